@@ -12,6 +12,7 @@ import type {
 import { asLogIndex, asMemberId, asSequence, asTerm } from '../../raft/types.ts';
 import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
+import { decodeCommands, encodeCommands } from './command-entries.ts';
 
 /** A larger configuration is treated as damaged. */
 export const maxMembers = 256;
@@ -30,9 +31,7 @@ export function encodeEntries(entries: readonly LogEntry[]): Uint8Array {
   if (last?.entries.length === entries.length && entries.every((entry, at) => entry === last.entries[at])) {
     return last.bytes;
   }
-  const proposers = new Map<MemberId, number>();
-  const wire = entries.map((entry) => entryToWire(entry, proposers));
-  const bytes = raftpad.Entries.encode({ entries: wire, proposers: [...proposers.keys()] });
+  const bytes = encodeCommands(entries) ?? raftpad.Entries.encode(entriesToWire(entries));
   if (last === null) queueMicrotask(() => (lastEncoded = null));
   lastEncoded = { entries, bytes };
   return bytes;
@@ -40,9 +39,17 @@ export function encodeEntries(entries: readonly LogEntry[]): Uint8Array {
 
 /** Throws DecodeError. */
 export function decodeEntries(bytes: Uint8Array): readonly LogEntry[] {
+  const commands = decodeCommands(bytes, maxEntries);
+  if (commands?.[0] !== undefined && isMemberId(commands[0].member)) return commands;
   const wire = raftpad.Entries.decode(bytes, { limits: { entries: maxEntries, proposers: maxEntries } });
   const proposers = wire.proposers.map((member) => memberId(member, 'entries.proposers'));
   return wire.entries.map((entry) => entryFromWire(entry, proposers));
+}
+
+function entriesToWire(entries: readonly LogEntry[]): raftpad.Entries {
+  const proposers = new Map<MemberId, number>();
+  const wire = entries.map((entry) => entryToWire(entry, proposers));
+  return { entries: wire, proposers: [...proposers.keys()] };
 }
 
 function entryToWire(entry: LogEntry, proposers: Map<MemberId, number>): raftpad.Entry {

@@ -5,6 +5,7 @@
 import type { LogIndex } from '../../raft/types.ts';
 import { DecodeError, decoding, known, required, text, texts, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
+import { decodeAppend, encodeAppend } from './append-codec.ts';
 import { inverse, logIndex, maxMembers, memberId, termNumber } from './entry-codec.ts';
 import { imagesFromWire, imagesLimits, imagesToWire } from './images-codec.ts';
 import { messageFromWire, messageToWire } from './message-codec.ts';
@@ -75,7 +76,9 @@ const diskStates = {
 const diskStateNames = inverse(diskStates);
 
 export function encodePeerFrame(frame: PeerFrame): Uint8Array {
-  return raftpad.PeerFrame.encode(peerFrameToWire(frame));
+  return (
+    (frame.type === 'raft' ? encodeAppend(frame.message) : null) ?? raftpad.PeerFrame.encode(peerFrameToWire(frame))
+  );
 }
 
 function peerFrameToWire(frame: PeerFrame): raftpad.PeerFrame {
@@ -123,6 +126,8 @@ const peerFrameLimits = {
 
 export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
   return decoding('frame', () => {
+    const message = decodeAppend(bytes);
+    if (message !== null) return { type: 'raft', message };
     const wire = raftpad.PeerFrame.decode(bytes, { limits: peerFrameLimits });
     if (wire.raft) return { type: 'raft', message: messageFromWire(wire.raft) };
     if (wire.joinAsked) {

@@ -47,11 +47,10 @@ export function frameHeader(length: number): Uint8Array {
 export function joinFrames(frames: readonly Uint8Array[]): Uint8Array {
   let size = 0;
   for (const frame of frames) size += headerBytes + frame.byteLength;
-  const joined = new Uint8Array(size);
-  const view = new DataView(joined.buffer);
+  const joined = Buffer.allocUnsafe(size);
   let at = 0;
   for (const frame of frames) {
-    view.setUint32(at, frame.byteLength);
+    joined.writeUInt32BE(frame.byteLength, at);
     joined.set(frame, at + headerBytes);
     at += headerBytes + frame.byteLength;
   }

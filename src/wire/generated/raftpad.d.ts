@@ -77,11 +77,16 @@ export declare namespace raftpad {
         function stream(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Entry>): Generator<EntryIndexFieldEvent | EntryTermFieldEvent | EntryCommandProposerFieldEvent | EntryCommandSequenceFieldEvent | EntryCommandPayloadFieldEvent | EntryConfigurationVotersFieldEvent | EntryConfigurationLearnersFieldEvent | EntryConfigurationChangesKindFieldEvent | EntryConfigurationChangesMemberFieldEvent | EntryConfigurationChangesBecauseFieldEvent | EntryConfigurationRequestedByFieldEvent | EntryConfigurationVotersOutgoingFieldEvent | EntryConfigurationDemotedFieldEvent>;
     }
     interface Entries {
-        entries: raftpad.Entry[];
         proposers: string[];
+        entries: raftpad.Entry[];
     }
     namespace Entries {
         const codec: () => Codec<Entries>;
+        interface EntriesProposersFieldEvent {
+            field: '$.proposers[]';
+            index: number;
+            value: string;
+        }
         interface EntriesEntriesIndexFieldEvent {
             field: '$.entries[].index';
             value: number;
@@ -147,14 +152,9 @@ export declare namespace raftpad {
             index: number;
             value: string;
         }
-        interface EntriesProposersFieldEvent {
-            field: '$.proposers[]';
-            index: number;
-            value: string;
-        }
         function encode(obj: Partial<Entries>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Entries>): Entries;
-        function stream(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Entries>): Generator<EntriesEntriesIndexFieldEvent | EntriesEntriesTermFieldEvent | EntriesEntriesCommandProposerFieldEvent | EntriesEntriesCommandSequenceFieldEvent | EntriesEntriesCommandPayloadFieldEvent | EntriesEntriesConfigurationVotersFieldEvent | EntriesEntriesConfigurationLearnersFieldEvent | EntriesEntriesConfigurationChangesKindFieldEvent | EntriesEntriesConfigurationChangesMemberFieldEvent | EntriesEntriesConfigurationChangesBecauseFieldEvent | EntriesEntriesConfigurationRequestedByFieldEvent | EntriesEntriesConfigurationVotersOutgoingFieldEvent | EntriesEntriesConfigurationDemotedFieldEvent | EntriesProposersFieldEvent>;
+        function stream(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Entries>): Generator<EntriesProposersFieldEvent | EntriesEntriesIndexFieldEvent | EntriesEntriesTermFieldEvent | EntriesEntriesCommandProposerFieldEvent | EntriesEntriesCommandSequenceFieldEvent | EntriesEntriesCommandPayloadFieldEvent | EntriesEntriesConfigurationVotersFieldEvent | EntriesEntriesConfigurationLearnersFieldEvent | EntriesEntriesConfigurationChangesKindFieldEvent | EntriesEntriesConfigurationChangesMemberFieldEvent | EntriesEntriesConfigurationChangesBecauseFieldEvent | EntriesEntriesConfigurationRequestedByFieldEvent | EntriesEntriesConfigurationVotersOutgoingFieldEvent | EntriesEntriesConfigurationDemotedFieldEvent>;
     }
     interface NoOp {
     }

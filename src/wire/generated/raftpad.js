@@ -167,16 +167,16 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    if (obj.entries != null && obj.entries.length > 0) {
-                        for (const value of obj.entries) {
-                            w.uint32(10);
-                            raftpad.Entry.codec().encode(value, w);
-                        }
-                    }
                     if (obj.proposers != null && obj.proposers.length > 0) {
                         for (const value of obj.proposers) {
-                            w.uint32(18);
+                            w.uint32(10);
                             w.string(value);
+                        }
+                    }
+                    if (obj.entries != null && obj.entries.length > 0) {
+                        for (const value of obj.entries) {
+                            w.uint32(18);
+                            raftpad.Entry.codec().encode(value, w);
                         }
                     }
                     if (opts.lengthDelimited !== false) {
@@ -184,27 +184,27 @@ export var raftpad;
                     }
                 }, (reader, length, opts = {}) => {
                     const obj = {
-                        entries: [],
-                        proposers: []
+                        proposers: [],
+                        entries: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
                         const tag = reader.uint32();
                         switch (tag >>> 3) {
                             case 1: {
+                                if (opts.limits?.proposers != null && obj.proposers.length === opts.limits.proposers) {
+                                    throw new MaxLengthError('Decode error - repeated field "proposers" had too many elements');
+                                }
+                                obj.proposers.push(reader.string());
+                                break;
+                            }
+                            case 2: {
                                 if (opts.limits?.entries != null && obj.entries.length === opts.limits.entries) {
                                     throw new MaxLengthError('Decode error - repeated field "entries" had too many elements');
                                 }
                                 obj.entries.push(raftpad.Entry.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.entries$
                                 }));
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.proposers != null && obj.proposers.length === opts.limits.proposers) {
-                                    throw new MaxLengthError('Decode error - repeated field "proposers" had too many elements');
-                                }
-                                obj.proposers.push(reader.string());
                                 break;
                             }
                             default: {
@@ -216,14 +216,26 @@ export var raftpad;
                     return obj;
                 }, function* (reader, length, prefix, opts = {}) {
                     const obj = {
-                        entries: 0,
-                        proposers: 0
+                        proposers: 0,
+                        entries: 0
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
                         const tag = reader.uint32();
                         switch (tag >>> 3) {
                             case 1: {
+                                if (opts.limits?.proposers != null && obj.proposers === opts.limits.proposers) {
+                                    throw new MaxLengthError('Streaming decode error - repeated field "proposers" had too many elements');
+                                }
+                                yield {
+                                    field: `${prefix}.proposers[]`,
+                                    index: obj.proposers,
+                                    value: reader.string()
+                                };
+                                obj.proposers++;
+                                break;
+                            }
+                            case 2: {
                                 if (opts.limits?.entries != null && obj.entries === opts.limits.entries) {
                                     throw new MaxLengthError('Streaming decode error - repeated field "entries" had too many elements');
                                 }
@@ -236,18 +248,6 @@ export var raftpad;
                                     };
                                 }
                                 obj.entries++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.proposers != null && obj.proposers === opts.limits.proposers) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "proposers" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.proposers[]`,
-                                    index: obj.proposers,
-                                    value: reader.string()
-                                };
-                                obj.proposers++;
                                 break;
                             }
                             default: {
