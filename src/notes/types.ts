@@ -36,6 +36,8 @@ export const limits = {
   historyLength: 10_000,
   /** The total weight of these edits: inserted characters plus changed places. */
   historyWeight: 4_000_000,
+  /** The size of these edits in all notes including the bin, see `NoteHistory.size`. */
+  historySize: 16_000_000,
   /**
    * Inserted characters and parts of one edit. Larger edits are split. The largest encoded edit must fit into a log
    * entry (512 KiB).

@@ -64,6 +64,11 @@ export class NoteHistory {
     return this.#window.oldestVersion - this.#packed.count;
   }
 
+  /** About the bytes in a snapshot: the weight of the edits, and 12 for each one. */
+  get size(): number {
+    return this.#packed.weight + this.#window.weight + 12 * (this.version - this.oldestVersion);
+  }
+
   push(edit: HistoryEdit): void {
     if (this.#packed.count > 0 && this.#overflowsWith(edit)) this.#unpack();
     let version = this.oldestVersion;

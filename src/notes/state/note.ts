@@ -68,7 +68,7 @@ export class Note {
   #title: string;
   #pinned: boolean;
   #text: Text;
-  readonly #history: NoteHistory;
+  #history: NoteHistory;
   #revisions: Revisions;
   /** Separate from the history, so that a repeated edit counts as a duplicate even after the history has dropped it. */
   #editors: ReadonlyMap<EditorId, EditorProgress>;
@@ -122,6 +122,10 @@ export class Note {
     return this.#revisions;
   }
 
+  get historySize(): number {
+    return this.#history.size;
+  }
+
   get changedIndex(): number {
     return this.#changedIndex;
   }
@@ -163,6 +167,13 @@ export class Note {
 
   dropOldestRevision(): void {
     this.#revisions = this.#revisions.withoutOldest();
+    this.#changed();
+  }
+
+  /** Afterwards, only edits of the present version are accepted. The revisions stay. */
+  forgetHistory(): void {
+    if (this.#history.size === 0) return;
+    this.#history = new NoteHistory({ ...emptyHistory, version: this.version });
     this.#changed();
   }
 

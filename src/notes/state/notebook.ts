@@ -5,6 +5,7 @@ import { applied, noEffect } from './applied.ts';
 import type { Applied } from './applied.ts';
 import { Bin } from './bin.ts';
 import type { BinnedCapture } from './bin.ts';
+import { HistoryBudget } from './history-budget.ts';
 import { Note, previewOf, validTime } from './note.ts';
 import type {
   CreateCommand,
@@ -42,7 +43,8 @@ export interface NoteDocument {
 export class Notebook {
   readonly #notes = new Map<NoteId, Note>();
   readonly #bin = new Bin();
-  readonly #budget = new RevisionBudget();
+  readonly #revisionBudget = new RevisionBudget();
+  readonly #historyBudget = new HistoryBudget();
   /** Notes that left the bin. The oldest are forgotten above the limit. */
   readonly #purgedIds = new Set<NoteId>();
   #purgedHash: Hash128 | null = null;
@@ -78,7 +80,9 @@ export class Notebook {
     const { revisions } = note;
     const result = note.edit(command, context);
     if (result.type === 'refused') return noEffect(result.reason);
-    this.#budget.changed(note, revisions);
+    this.#revisionBudget.changed(note, revisions);
+    this.#historyBudget.count(note);
+    this.#historyBudget.enforce();
     const { edit } = result;
     return {
       outcome: { type: 'edited', version: edit.version },
@@ -92,7 +96,7 @@ export class Notebook {
     const { revisions } = note;
     const refusal = note.beginRevision(command, context);
     if (refusal !== null) return noEffect(refusal);
-    this.#budget.changed(note, revisions);
+    this.#revisionBudget.changed(note, revisions);
     return applied();
   }
 
@@ -243,8 +247,9 @@ export class Notebook {
   }
 
   #countRestored(note: Note): NoEffectReason | null {
-    this.#budget.add(note);
-    return this.#budget.isExceeded ? 'too-large' : null;
+    this.#historyBudget.count(note);
+    this.#revisionBudget.add(note);
+    return this.#revisionBudget.isExceeded ? 'too-large' : null;
   }
 
   #find(id: NoteId): Note | undefined {
@@ -273,7 +278,8 @@ export class Notebook {
 
   #purged(notes: readonly Note[]): NotesEvent[] {
     for (const note of notes) {
-      this.#budget.remove(note);
+      this.#historyBudget.remove(note);
+      this.#revisionBudget.remove(note);
       this.#purgedIds.add(note.id);
     }
     this.#purgedHash = null;

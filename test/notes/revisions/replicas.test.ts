@@ -6,7 +6,7 @@ import { earlierPassages, stepsBack } from '../../../src/notes/revisions/version
 import type { StateCapture } from '../../../src/notes/state/state-capture.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
-import { changesToJson } from '../../../src/notes/text/change-json.ts';
+import { changesToJson, weightOf } from '../../../src/notes/text/change-json.ts';
 import { limits, type ApplyContext, type Command } from '../../../src/notes/types.ts';
 import { Random, seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
@@ -19,7 +19,14 @@ const imagesIn = (text: string): string[] => text.match(/attachments\/[0-9a-f]{6
 const usualLimits = { ...limits };
 // A few dozen commands reach these limits.
 beforeAll(
-  () => void Object.assign(limits, { noteRevisionBytes: 350, revisionBytes: 600, binBytes: 1_200, historyLength: 8 }),
+  () =>
+    void Object.assign(limits, {
+      noteRevisionBytes: 350,
+      revisionBytes: 600,
+      binBytes: 1_200,
+      historyLength: 8,
+      historySize: 600,
+    }),
 );
 afterAll(() => void Object.assign(limits, usualLimits));
 
@@ -144,6 +151,15 @@ class Run {
     const sizes = this.#notes.map(({ id }) => state.past(id)!.revisions.encode().length);
     assert.ok(Math.max(...sizes) <= limits.noteRevisionBytes);
     assert.ok(sizes.reduce((sum, size) => sum + size, 0) <= limits.revisionBytes);
+    const edits = this.#notes.flatMap(({ id, texts }) =>
+      state.history(
+        id,
+        texts.findIndex((_, version) => state.history(id, version) !== null),
+      )!,
+    );
+    assert.ok(
+      edits.reduce((sum, { changes }) => sum + 12 + weightOf(ChangeSet.fromJSON(changes)), 0) <= limits.historySize,
+    );
     for (const { id, oldest } of others) {
       if (state.past(id) === null || oldestOf(state, id) === oldest) continue;
       assert.ok(
