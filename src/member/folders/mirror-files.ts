@@ -55,7 +55,8 @@ export class MirrorFiles {
     this.#changed.delete(name);
     if (found !== hash) {
       await this.#ledger.record(name, { note, stem, hashes: found === null ? [hash] : [found, hash] });
-      await writeUserFile(join(this.#folder, name), text);
+      const isUnchanged = async (): Promise<boolean> => (await this.#hashOnDisk(name)) === found;
+      if (!(await writeUserFile(join(this.#folder, name), text, isUnchanged))) return void this.#changed.add(name);
     }
     await this.#ledger.record(name, { note, stem, hashes: [hash] });
   }

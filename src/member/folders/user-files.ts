@@ -15,8 +15,15 @@ export function temporaryIn(folder: string): string {
   return join(folder, `.raftpad-${randomBytes(6).toString('hex')}.tmp`);
 }
 
-/** Replaces a file atomically. The umask decides who may read it, unlike in the data directory. */
-export async function writeUserFile(path: string, content: string | Uint8Array): Promise<void> {
+/**
+ * Replaces a file atomically. The umask decides who may read it, unlike in the data directory. `mayReplace` is called after the
+ * slow part, and its answer is the result.
+ */
+export async function writeUserFile(
+  path: string,
+  content: string | Uint8Array,
+  mayReplace = (): Promise<boolean> => Promise.resolve(true),
+): Promise<boolean> {
   const temporary = temporaryIn(dirname(path));
   try {
     const file = await open(temporary, 'wx');
@@ -26,7 +33,9 @@ export async function writeUserFile(path: string, content: string | Uint8Array):
     } finally {
       await file.close();
     }
-    await renameFile(temporary, path);
+    const isAllowed = await mayReplace();
+    await (isAllowed ? renameFile(temporary, path) : rm(temporary));
+    return isAllowed;
   } catch (error) {
     await rm(temporary, { force: true }).catch(() => undefined); // report the first error
     throw error;
