@@ -1,7 +1,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import type { Events } from '../../api/contract.ts';
 import { NoteSession, type DocumentChange } from '../../notes/local/note-session.ts';
-import { unsentText, type LostEdits } from '../../notes/local/saved-session.ts';
+import { savedText, unsentText, type LostEdits } from '../../notes/local/saved-session.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { EditorId, NoEffectReason, NoteId } from '../../notes/types.ts';
 import type { EditOutbox } from '../../storage/types.ts';
@@ -188,9 +188,9 @@ export class NotesInUse {
     else this.leave(opened);
   }
 
-  /** Only the waiting changes are left of the note, not its whole text. */
+  /** Without a saved base, only the waiting changes are left of the note. */
   #rescueSaved(note: NoteId, kept: unknown): void {
-    const text = unsentText(kept);
+    const text = savedText(kept) ?? unsentText(kept);
     if (text === null) this.#sender.forget(note);
     else this.#rescue(note, '', text);
   }

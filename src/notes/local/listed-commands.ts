@@ -4,6 +4,7 @@ import { isWithinPause } from '../revisions/revisions.ts';
 import { changesToJson, insertedLength, parseChangesOfAnyLength } from '../text/change-json.ts';
 import { joinEdits } from '../text/own-text.ts';
 import type { Edit } from '../text/rebase.ts';
+import { limits } from '../types.ts';
 import type { ChangeJson, Command, EditorId, NoteId } from '../types.ts';
 
 /** Edits are joined up to about this length. */
@@ -62,8 +63,8 @@ export function isEdit(command: Listed): command is Listed<WaitingEdit> {
 export function joinListed(last: Listed, next: Listed<WaitingEdit>): Listed | null {
   // A long text remains separate, so that its rejection does not affect other edits.
   if (!isEdit(last) || last.isRest || isLong(last) || isLong(next)) return null;
-  // Edits with a pause between them belong to different revisions.
-  const joined = isWithinPause(last.atMs, next.atMs) ? joinEdits(last, next) : null;
+  const isSameRevision = isWithinPause(last.atMs, next.atMs) && next.atMs - last.sinceMs <= limits.revisionMs;
+  const joined = isSameRevision ? joinEdits(last, next) : null;
   return joined === null ? null : { ...next, ...joined, sinceMs: last.sinceMs };
 }
 

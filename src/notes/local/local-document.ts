@@ -70,6 +70,13 @@ export class LocalDocument {
     return this.#text;
   }
 
+  /** Returns true if the text is equal, and continues with that object. Texts that share their parts compare much faster. */
+  shareIfEqual(text: Text): boolean {
+    const isEqual = text.eq(this.#text);
+    if (isEqual) this.#text = text;
+    return isEqual;
+  }
+
   /**
    * Accepts all or none of the updates that a window made after `version`. An update that makes the note too long is
    * accepted and undone at once: after a rejection, the window could not send any later update.

@@ -345,7 +345,7 @@ export class NoteSession {
     const waiting = this.#waiting.changes();
     if (waiting !== null && waiting.length !== confirmed.length) this.#waiting.clear();
     const expected = this.#waiting.localText(confirmed);
-    if (expected.eq(this.text)) return null;
+    if (this.#document.shareIfEqual(expected)) return null;
     return this.#repair(diffText(this.text, expected));
   }
 

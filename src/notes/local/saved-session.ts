@@ -92,6 +92,13 @@ export function unsentText(saved: unknown): string | null {
   return changes === null ? null : lostEdits('note-deleted', changes).text;
 }
 
+/** Returns the whole text after the saved edits, or null if their base is not saved. */
+export function savedText(saved: unknown): string | null {
+  const waiting = WaitingCommands.restore(saved);
+  const base = waiting === null ? null : savedBase(saved, waiting);
+  return waiting === null || base === null ? null : waiting.localText(base).toString();
+}
+
 export function lostEdits(reason: LostEdits['reason'], changes: ChangeSet): LostEdits {
   const inserted: string[] = [];
   changes.iterChanges((_fromA, _toA, _fromB, _toB, text) => {
