@@ -141,8 +141,7 @@
     font-weight: 650;
   }
   div {
-    min-height: 0;
-    overflow: hidden;
+    contain: strict;
   }
   svg {
     display: block;

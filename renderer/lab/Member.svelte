@@ -58,7 +58,7 @@
       r={radius + 5.5}
       pathLength="100"
       transform="rotate(-90)"
-      stroke-dasharray="{waiting * 100} 200"
+      stroke-dasharray="{(waiting * 100).toFixed(1)} 200"
     />
   {/if}
   <text aria-hidden="true" y="5.5">{Array.from(name)[0]}</text>

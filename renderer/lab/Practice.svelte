@@ -32,6 +32,8 @@
   let { practice, toast, copyLink, children }: Props = $props();
   const t = $derived(i18n.messages.lab);
   const view = $derived(practice.view);
+  const memberCount = $derived(view?.members.length ?? 0);
+  const names = $derived(t.names.slice(0, memberCount));
   const seconds = (ms: number): string => i18n.number(Math.round((ms * slowMotion) / 1000));
 
   let menu = $state.raw<{ target: FaultTarget; x: number; y: number } | null>(null);
@@ -66,8 +68,8 @@
 
   function openMenu(target: FaultTarget, at: Element, event: MouseEvent | KeyboardEvent): void {
     const { right, top } = at.getBoundingClientRect();
-    // Keys have no position. The box of a link is much larger than the place that was clicked.
-    const isPointer = event instanceof MouseEvent && target.type === 'link';
+    // Keys have no position. The box of a link or of the messages is much larger than the place that was clicked.
+    const isPointer = event instanceof MouseEvent && target.type !== 'member';
     menu = { target, x: isPointer ? event.clientX + 8 : right + 8, y: isPointer ? event.clientY + 8 : top };
   }
 
@@ -136,7 +138,7 @@
         </Controls>
         <Timeline
           timeline={practice.timeline}
-          names={t.names.slice(0, view.members.length)}
+          {names}
           atMs={view.atMs}
           endMs={practice.endMs}
           time={t.seconds(seconds(view.atMs))}

@@ -4,7 +4,7 @@
   import type { FaultTarget } from './fault-items.ts';
   import Dial from './Dial.svelte';
   import Member from './Member.svelte';
-  import { along, curve, ringOf, width, type Point } from './ring-layout.ts';
+  import { along, circle, curve, ringOf, width, type Point } from './ring-layout.ts';
   import { nameOf, shownRole, type Words } from './sentence.ts';
 
   interface Props {
@@ -21,6 +21,7 @@
   const members = $derived(view.members);
   const count = $derived(members.length);
   const ring = $derived(ringOf(count));
+  const viewBox = $derived(`${-width / 2} ${ring.top} ${width} ${ring.height}`);
   const leader = $derived(leaderIn(view));
   /** The member with the current configuration. */
   const reference = $derived(members[leader ?? 0]);
@@ -46,28 +47,34 @@
 
   const placeOf = (member: number): Point => ring.places[member] ?? { x: 0, y: 0 };
 
-  let flights: SVGGElement;
-
-  /** Moves all messages in one go, because an effect for each attribute is slow with 200 of them. */
-  $effect(() => {
-    messages.forEach((message, position) => {
-      const { x, y, opacity } = placeOnTheWay(message, view.atMs);
-      const element = flights.children[position];
-      element?.setAttribute('transform', `translate(${x} ${y})`);
-      if (element?.getAttribute('opacity') !== opacity) element?.setAttribute('opacity', opacity);
-    });
+  const dots = $derived(messages.map((message) => dotOf(message, view.atMs)));
+  /** One path for all messages that look alike, because 200 moving elements take longer than a frame. */
+  const paths = $derived.by(() => {
+    const byClass: Record<string, string> = {};
+    for (const { message, x, y, radius } of dots) {
+      const name = look(message.kind) + (message.fate === 'held' ? ' held' : '');
+      byClass[name] = (byClass[name] ?? '') + circle({ x, y }, radius);
+    }
+    return Object.entries(byClass);
   });
 
-  /** Messages move slowly at both ends, and stay outside of the circles. */
-  function placeOnTheWay(message: MessageView, atMs: number): Point & { readonly opacity: string } {
+  /** Messages move slowly at both ends, where they grow and shrink, and stay outside of the members. */
+  function dotOf(message: MessageView, atMs: number): Point & { message: MessageView; radius: number } {
     const { from, to, sentAtMs, arrivesAtMs, fate } = message;
-    if (fate === 'held') return { ...along(placeOf(from), placeOf(to), 0.5), opacity: '1' };
-    const part = Math.min(1, Math.max(0, (atMs - sentAtMs) / (arrivesAtMs - sentAtMs)));
+    const part = fate === 'held' ? 0.5 : Math.min(1, Math.max(0, (atMs - sentAtMs) / (arrivesAtMs - sentAtMs)));
     const eased = part < 0.5 ? 2 * part * part : 1 - 2 * (1 - part) * (1 - part);
     const isLost = fate === 'lost';
-    const opacity = isLost ? 2 * (1 - part) : Math.min(8 * part, 8 * (1 - part));
-    const place = along(placeOf(from), placeOf(to), Math.min(0.17 + 0.66 * eased, isLost ? 0.45 : 1));
-    return { ...place, opacity: Math.min(1, opacity).toFixed(2) };
+    const scale = Math.min(1, isLost ? 2 * (1 - part) : Math.min(8 * part, 8 * (1 - part)));
+    const { x, y } = along(placeOf(from), placeOf(to), Math.min(0.17 + 0.66 * eased, isLost ? 0.45 : 1));
+    return { message, x, y, radius: scale * sizes[look(message.kind)] };
+  }
+
+  function selectMessage(event: MouseEvent & { currentTarget: SVGGElement }): void {
+    const { clientX, clientY, currentTarget } = event;
+    const click = new DOMPoint(clientX, clientY).matrixTransform(currentTarget.getScreenCTM()?.inverse());
+    const distance = ({ x, y }: Point): number => Math.hypot(x - click.x, y - click.y);
+    const [nearest] = [...dots].sort((a, b) => distance(a) - distance(b));
+    if (nearest !== undefined) onselect({ type: 'message', message: nearest.message.id }, currentTarget, event);
   }
 
   function look(kind: MessageKind): keyof typeof sizes {
@@ -98,82 +105,79 @@
   const sizes = { snapshot: 10, change: 6, stored: 5, vote: 5, request: 4.5, refusal: 4, beat: 2.4 } as const;
 </script>
 
-<svg class:passive={isPassive} viewBox="{-width / 2} {ring.top} {width} {ring.height}" role="group" aria-label={t.ring}>
-  {#each pairs as { a, b, path, isUsed, cuts, isPoor } (`${a} ${b}`)}
-    {@const target = { type: 'link', a, b } as const}
-    {@const select = (event: MouseEvent | KeyboardEvent) => onselect(target, event.currentTarget as Element, event)}
-    <g
-      class="link"
-      class:used={isUsed}
-      class:poor={isPoor}
-      class:cut={cuts.length > 0}
-      class:selected={selected?.type === 'link' && selected.a === a && selected.b === b}
-      role="button"
-      tabindex="-1"
-      aria-hidden={isPassive}
-      aria-label={t.link(nameOf(a, t), nameOf(b, t))}
-      data-testid="lab-link"
-      data-link="{a}-{b}"
-      onclick={select}
-      onkeydown={(event) => event.key === 'Enter' && select(event)}
-    >
-      <path class="area" d={path} />
-      <path class="wire" d={path} />
-      {#each cuts as { from, to } (from)}
-        <!-- A cut in one direction is next to the sender. -->
-        {@const { x, y } = along(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3)}
-        <path class="cross" d="M{x - 4.5} {y - 4.5}l9 9m0 -9l-9 9" />
-      {/each}
-    </g>
-  {/each}
-
-  <Dial {view} {leader} />
-
-  {#each members as member, number (number)}
-    <Member
-      {t}
-      {number}
-      {member}
-      role={shownRole(number, member, reference ?? member)}
-      atMs={view.atMs}
-      place={placeOf(number)}
-      radius={ring.radius}
-      isAbove={number === 0}
-      isSelected={selected?.type === 'member' && selected.member === number}
-      onselect={selectable === 'none'
-        ? null
-        : (at: Element, event: MouseEvent | KeyboardEvent) => onselect({ type: 'member', member: number }, at, event)}
-    />
-  {/each}
-
-  <g bind:this={flights}>
-    {#each messages as message (`${message.id} ${message.fate}`)}
-      {@const kind = look(message.kind)}
-      {@const select = (event: MouseEvent | KeyboardEvent) =>
-        onselect({ type: 'message', message: message.id }, event.currentTarget as Element, event)}
-      <!-- One element for each message, because each frame moves all of them. -->
-      <circle
-        class="message {kind}"
-        class:held={message.fate === 'held'}
-        r={sizes[kind]}
+<div class:passive={isPassive}>
+  <svg {viewBox} role="group" aria-label={t.ring}>
+    {#each pairs as { a, b, path, isUsed, cuts, isPoor } (`${a} ${b}`)}
+      {@const target = { type: 'link', a, b } as const}
+      {@const select = (event: MouseEvent | KeyboardEvent) => onselect(target, event.currentTarget as Element, event)}
+      <g
+        class="link"
+        class:used={isUsed}
+        class:poor={isPoor}
+        class:cut={cuts.length > 0}
+        class:selected={selected?.type === 'link' && selected.a === a && selected.b === b}
         role="button"
         tabindex="-1"
         aria-hidden={isPassive}
-        aria-label={t.message(t.kind[message.kind], nameOf(message.from, t), nameOf(message.to, t))}
-        data-testid="lab-message"
+        aria-label={t.link(nameOf(a, t), nameOf(b, t))}
+        data-testid="lab-link"
+        data-link="{a}-{b}"
         onclick={select}
         onkeydown={(event) => event.key === 'Enter' && select(event)}
+      >
+        <path class="area" d={path} />
+        <path class="wire" d={path} />
+        {#each cuts as { from, to } (from)}
+          <!-- A cut in one direction is next to the sender. -->
+          {@const { x, y } = along(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3)}
+          <path class="cross" d="M{x - 4.5} {y - 4.5}l9 9m0 -9l-9 9" />
+        {/each}
+      </g>
+    {/each}
+
+    <Dial {view} {leader} />
+
+    {#each members as member, number (number)}
+      <Member
+        {t}
+        {number}
+        {member}
+        role={shownRole(number, member, reference ?? member)}
+        atMs={view.atMs}
+        place={placeOf(number)}
+        radius={ring.radius}
+        isAbove={number === 0}
+        isSelected={selected?.type === 'member' && selected.member === number}
+        onselect={selectable === 'none'
+          ? null
+          : (at: Element, event: MouseEvent | KeyboardEvent) => onselect({ type: 'member', member: number }, at, event)}
       />
     {/each}
-  </g>
-</svg>
+  </svg>
+  <!-- A drawing of its own, because it changes in each frame. By keyboard, the menu of a link lists its messages. -->
+  <svg class="messages" {viewBox} aria-hidden="true">
+    <g aria-hidden="true" data-testid="lab-messages" data-count={messages.length} onclick={selectMessage}>
+      {#each paths as [name, path] (name)}
+        <path class="message {name}" d={path} data-testid="lab-message" />
+      {/each}
+    </g>
+  </svg>
+</div>
 
 <style>
+  div {
+    margin-inline: -16px -8px;
+    contain: strict;
+  }
   svg {
-    display: block;
+    position: absolute;
     width: 100%;
     height: 100%;
-    min-height: 0;
+    contain: strict;
+  }
+  .messages {
+    pointer-events: none;
+    will-change: transform;
   }
   .link,
   .message {
@@ -243,5 +247,6 @@
   }
   .held {
     stroke: var(--danger);
+    stroke-width: 2;
   }
 </style>

@@ -73,10 +73,6 @@
     min-height: 0;
     padding: 6px 8px 10px 16px;
   }
-  .ring > :global(svg) {
-    width: calc(100% + 24px);
-    margin-inline: -16px -8px;
-  }
   .ring > header {
     display: flex;
     align-items: center;

@@ -34,7 +34,9 @@
     while (span < endMs * 1.04) span *= 1.5;
     return span;
   });
-  const xOf = (ms: number): number => left + (ms / spanMs) * (boxWidth - left - 7);
+  /** In half pixels, so that most frames change nothing. */
+  const xOf = (ms: number): number => left + Math.round(2 * (ms / spanMs) * (boxWidth - left - 7)) / 2;
+  const endX = $derived(xOf(endMs));
   const barHeight = $derived(Math.min(8, rowHeight - 2));
   const yOf = (member: number): number => 20 + rowHeight * (member + 0.5);
 
@@ -45,8 +47,9 @@
       to: xOf(all[position + 1]?.fromMs ?? endMs),
     })),
   );
+  const commits = $derived(timeline.commitsMs.map((commitMs) => `M${xOf(commitMs)} ${trackY}h0`).join(''));
   /** Periods at the end of the recording go on. */
-  const endOf = (toMs: number): number => xOf(toMs >= timeline.endMs ? endMs : toMs);
+  const endOf = (toMs: number): number => (toMs >= timeline.endMs ? endX : xOf(toMs));
 </script>
 
 <div style:--left="{left - 7}px" bind:clientWidth={boxWidth}>
@@ -67,7 +70,7 @@
     {/each}
     {#each names as name, member (member)}
       <text y={yOf(member) + 4} class:small={members > 5}>{shortened(name)}</text>
-      <path class="follower" d="M{left + 2} {yOf(member)}H{Math.max(left + 2, xOf(endMs) - 2)}" />
+      <path class="follower" d="M{left + 2} {yOf(member)}H{Math.max(left + 2, endX - 2)}" />
     {/each}
     {#each timeline.periods as { member, state, fromMs, toMs }, position (position)}
       <rect
@@ -80,10 +83,8 @@
       />
     {/each}
     <path class="track" d="M{left} {trackY}H{boxWidth - 7}" />
-    <path class="passed" d="M{left} {trackY}H{xOf(endMs)}" />
-    {#each timeline.commitsMs as commitMs, position (position)}
-      <circle cx={xOf(commitMs)} cy={trackY} r="3" />
-    {/each}
+    <path class="passed" d="M{left} {trackY}H{endX}" />
+    <path class="commits" d={commits} />
     {#if atMs < endMs}<rect class="later" x={xOf(atMs)} width={boxWidth} {height} />{/if}
     <path class="now" d="M{xOf(atMs)} 1V{trackY}" />
     <circle class="now" cx={xOf(atMs)} cy={trackY} r="5.5" />
@@ -106,6 +107,7 @@
   div {
     position: relative;
     margin-top: 6px;
+    isolation: isolate;
   }
   svg {
     display: block;
@@ -119,6 +121,7 @@
     margin: 0;
     cursor: ew-resize;
     opacity: 0;
+    contain: strict;
   }
   div:has(input:focus-visible) {
     border-radius: var(--radius-small);
@@ -164,8 +167,9 @@
   .track {
     stroke: var(--line);
   }
-  circle {
-    fill: var(--accent);
+  .commits {
+    stroke: var(--accent);
+    stroke-width: 6;
   }
   .later {
     fill: var(--raised);

@@ -262,19 +262,10 @@ export class PracticeState {
   #take(frame: LabFrame): void {
     this.#view = updatedView(this.#view, frame);
     this.#endMs = frame.endMs;
-    if (frame.timeline !== null) this.#takeTimeline(frame.timeline);
+    if (frame.timeline !== null) this.#timeline = frame.timeline;
     if (frame.moment !== null) this.#moment = frame.moment;
     this.#takeTask(frame.task);
     if (this.#view.broken !== null && !this.isPast) this.pause();
-  }
-
-  /** Keeps the old commits if they are the same, because each one is an element of the timeline. */
-  #takeTimeline(timeline: LabTimeline): void {
-    const { commitsMs } = this.#timeline;
-    const isSame =
-      commitsMs.length === timeline.commitsMs.length &&
-      commitsMs.every((atMs, position) => atMs === timeline.commitsMs[position]);
-    this.#timeline = isSame ? { ...timeline, commitsMs } : timeline;
   }
 
   #takeTask(task: TaskState | null): void {

@@ -57,3 +57,10 @@ export function curve(a: Point, b: Point): string {
   const { x, y } = bend(a, b);
   return `M${a.x} ${a.y}Q${x} ${y} ${b.x} ${b.y}`;
 }
+
+/** A circle as a part of an SVG path. Short numbers are faster to write and to read. */
+export function circle({ x, y }: Point, radius: number): string {
+  const short = (value: number): number => Math.round(value * 10) / 10;
+  const r = short(radius);
+  return `M${short(x - r)} ${short(y)}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0`;
+}

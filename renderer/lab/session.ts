@@ -61,7 +61,7 @@ export class LabSession {
   private readonly cores: LabCores;
   private lab: Lab;
   private shownMs = 0;
-  private discarded: { readonly lab: Lab; readonly shownMs: number } | null = null;
+  private discarded: Readonly<{ lab: Lab; shownMs: number; task: number; progress: TaskProgress | null }> | null = null;
   private lesson: Lesson | null = null;
   private task = 0;
   private progress: TaskProgress | null = null;
@@ -116,8 +116,9 @@ export class LabSession {
         return true;
       case 'return':
         if (this.discarded === null) return false;
-        ({ lab: this.lab, shownMs: this.shownMs } = this.discarded);
+        ({ lab: this.lab, shownMs: this.shownMs, task: this.task, progress: this.progress } = this.discarded);
         this.discarded = null;
+        this.isSolving = false;
         return true;
       case 'next-task':
         this.shownMs = this.lab.nowMs;
@@ -139,7 +140,7 @@ export class LabSession {
     const task = this.lesson?.tasks[position];
     this.task = position;
     this.isSolving = false;
-    this.progress = task === undefined ? null : new TaskProgress(task, this.lab.view());
+    this.progress = task === undefined ? null : new TaskProgress(task, this.lab);
   }
 
   /** Checks the statements of a task after each millisecond, because some are true only for a moment. */
@@ -157,6 +158,7 @@ export class LabSession {
     const { lab, shownMs } = this;
     if (!isBack && shownMs >= lab.nowMs) {
       lab.step();
+      lab.advance(Math.ceil(lab.nowMs));
       this.progress?.update(lab);
       this.shownMs = lab.nowMs;
       return;
@@ -178,14 +180,11 @@ export class LabSession {
   /** Continues from the shown moment, if that is not the last one. */
   private fork(): void {
     if (this.shownMs >= this.lab.nowMs) return;
-    this.discarded = { lab: this.lab, shownMs: this.shownMs };
+    this.discarded = { lab: this.lab, shownMs: this.shownMs, task: this.task, progress: this.progress };
     this.lab = this.lab.rewound(this.shownMs);
     this.shownMs = this.lab.nowMs;
-    const { progress } = this;
-    if (progress === null) return;
-    // A task that began later begins again, but keeps its statements.
-    this.progress = new TaskProgress(progress.task, this.lab.view());
-    this.progress.done = progress.done;
+    this.isSolving = false;
+    this.progress = this.progress?.rewound(this.lab) ?? null;
   }
 
   private taskState(): TaskState | null {

@@ -34,7 +34,7 @@ export async function practice(): Promise<Report> {
       'practice.continueMs': continueMs,
       'practice.frame.p50Ms': quantile(framesMs, 0.5),
       'practice.frame.p95Ms': quantile(framesMs, 0.95),
-      'practice.frame.messages': await app.get('lab-message').count(),
+      'practice.frame.messages': Number(await app.get('lab-messages').getAttribute('data-count')),
     };
     return { figures: Object.fromEntries(Object.entries(figures).map(([name, value]) => [name, rounded(value)])) };
   } finally {

@@ -107,6 +107,14 @@ describe('the practice lab', () => {
     await member(0, '[data-role=leader]').waitFor();
   });
 
+  it('holds the message that a person clicks', async () => {
+    await open(`5;2;215;time-out,0@0;write,1,rope@208`);
+    await app.page.locator('[data-testid=lab-message].change').click();
+    expect(await app.get('fault-menu').innerText()).toMatch(/Bo.*Ana/);
+    await app.get('fault-hold').click();
+    await app.page.locator('[data-testid=lab-message].change.held').waitFor();
+  });
+
   it('breaks a rule with each bug, and none without the bug', async () => {
     for (let slower = 0; slower < 8; slower += 1) await app.get('lab-slower').click();
     await app.get('lesson-bugs').click();

@@ -30,6 +30,25 @@ describe('the practice lab of a window', () => {
     expect(view).toEqual({ ...expected, atMs: view!.atMs });
   });
 
+  it('completes a task that the person continues from its middle', () => {
+    const session = new LabSession(cores);
+    const { endMs } = session.handle({ type: 'begin', from: 'leader-crash' });
+    session.handle({ type: 'solve' });
+    for (const laterMs of [20, 10]) session.handle({ type: 'show', atMs: endMs + laterMs, withTimeline: true });
+    expect(session.handle({ type: 'continue' }).task).toMatchObject({ isSolving: false });
+    expect(session.handle({ type: 'show', atMs: endMs + 1_000, withTimeline: true }).task).toMatchObject({ done: 3 });
+  });
+
+  it('shares the exact moment after each step', () => {
+    const session = new LabSession(cores);
+    let view = updatedView(null, session.handle({ type: 'begin', from: 'leader-crash' }));
+    for (let step = 0; step < 10; step += 1) {
+      const frame = session.handle({ type: 'step', isBack: false });
+      view = updatedView(view, frame);
+      expect(new Lab(core, decodeMoment(frame.moment!)!).view()).toEqual(view);
+    }
+  });
+
   it.each([0, 7, 14, 21, 28, 35, 42, 49])(
     'waits for a slow person who splits a vote by hand after %i ms',
     (delayMs) => {

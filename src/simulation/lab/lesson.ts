@@ -39,11 +39,25 @@ export class TaskProgress {
   /** The number of statements that are done. */
   done = 0;
   holdsTime = false;
-  private readonly start: LabView;
+  private start: LabView;
+  /** Time may stand still, so the first events of the task may be as old as these last ones before it. */
+  private earlierEvents: number;
 
-  constructor(task: LessonTask, start: LabView) {
+  constructor(task: LessonTask, lab: Lab) {
     this.task = task;
-    this.start = start;
+    this.start = lab.view();
+    this.earlierEvents = lab.events(lab.nowMs - 1).length;
+  }
+
+  /** Continues in the result of `Lab.rewound`. A task that began later begins again, but keeps its statements. */
+  rewound(lab: Lab): TaskProgress {
+    const progress = new TaskProgress(this.task, lab);
+    progress.done = this.done;
+    if (lab.nowMs >= this.start.atMs) {
+      progress.start = this.start;
+      progress.earlierEvents = this.earlierEvents;
+    }
+    return progress;
   }
 
   get isComplete(): boolean {
@@ -51,11 +65,9 @@ export class TaskProgress {
   }
 
   /** Call this after the lab has advanced. */
-  update(lab: Pick<Lab, 'view' | 'events'>): void {
+  update(lab: Lab): void {
     const { start, task } = this;
-    // Time may stand still, so the first new events may be as old as the latest one before.
-    const recent = lab.events(start.atMs - 1);
-    const events = start.event === null ? recent : recent.slice(recent.indexOf(start.event) + 1);
+    const events = lab.events(start.atMs - 1).slice(this.earlierEvents);
     const history = { start, now: lab.view(), events };
     while (task.statements[this.done]?.isTrue(history) === true) this.done += 1;
     this.holdsTime = this.done === 0 && task.holdsTime?.(history) === true;

@@ -17,7 +17,7 @@ const patienceMs = 60_000 / slowMotion;
 
 /** Returns the statements that do not become true after these actions. */
 function openStatements(lab: Lab, task: LessonTask, actions: readonly LabAction[] = []): string[] {
-  const progress = new TaskProgress(task, lab.view());
+  const progress = new TaskProgress(task, lab);
   for (const action of actions) expect(lab.act(action), JSON.stringify(action)).toBe(true);
   const endMs = lab.nowMs + patienceMs;
   while (!progress.isComplete && lab.nowMs < endMs) {

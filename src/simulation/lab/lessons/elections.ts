@@ -63,7 +63,9 @@ export const leaderCrash = {
           id: 'committed-entries-kept',
           isTrue: ({ start, now }) =>
             committed(now).length > committed(start).length &&
-            committed(start).every((entry) => committed(now).includes(entry)),
+            committed(start).every(({ index, term }) =>
+              committed(now).some((entry) => entry.index === index && entry.term === term),
+            ),
         },
       ],
     },
