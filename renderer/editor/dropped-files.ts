@@ -69,12 +69,19 @@ async function insertFiles(view: EditorView, files: readonly File[]): Promise<vo
   const [words] = view.state.facet(fileWords);
   if (words === undefined || view.state.readOnly) return;
   view.focus();
+  const replaced = selectedText(view.state);
   const results: Converted[] = [];
   for (const file of files) results.push(await convert(file, view.state, words));
+  // Large files take seconds. Text that the person has selected meanwhile must stay.
+  if (selectedText(view.state) !== replaced) view.dispatch({ selection: { anchor: view.state.selection.main.to } });
   const inserted = results.filter(({ type }) => type !== 'problem');
   if (inserted.length > 0) insertConverted(view, inserted);
   const messages = results.filter(({ type }) => type === 'problem').map(({ text }) => text);
   if (messages.length > 0) view.dispatch({ effects: setProblems.of(messages) });
+}
+
+function selectedText(state: EditorState): string {
+  return state.sliceDoc(state.selection.main.from, state.selection.main.to);
 }
 
 /** An image gets a line of its own, and the cursor continues below. */

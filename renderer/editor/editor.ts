@@ -1,7 +1,7 @@
 /** The Markdown editor of a note. */
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
-import { EditorState, Prec, StateEffect, Text, Transaction } from '@codemirror/state';
+import { Compartment, EditorState, Prec, StateEffect, Text, Transaction } from '@codemirror/state';
 import type { Extension, TransactionSpec } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, placeholder } from '@codemirror/view';
 import type { FailureCode } from '../lib/rpc.ts';
@@ -36,12 +36,9 @@ export interface EditorWords {
   readonly search: Readonly<Record<string, string>>;
 }
 
-export interface EditorOptions {
+/** The settings that change when a person returns to a note. */
+export interface EditorVisit {
   readonly parent: HTMLElement;
-  readonly note: string;
-  readonly text: string;
-  /** Extensions of the caller, for example to synchronize the text. */
-  readonly extensions: Extension;
   readonly words: EditorWords;
   readonly targets: LinkTargets;
   onLocalChange(): void;
@@ -49,11 +46,17 @@ export interface EditorOptions {
   onCompositionEnd(): void;
   /** A change was refused because the note would be too long. */
   onTooLong(): void;
+}
+
+export interface EditorOptions extends EditorVisit {
+  readonly note: string;
+  readonly text: string;
+  /** Extensions of the caller, for example to synchronize the text. */
+  readonly extensions: Extension;
   openLink(address: string): void;
 }
 
 export function makeEditor(options: EditorOptions): EditorView {
-  const { words, targets } = options;
   const doc = Text.of(options.text.split('\n'));
   const { selection, scrollTo } = rememberedPlace(options.note, doc);
   const state = EditorState.create({
@@ -61,42 +64,52 @@ export function makeEditor(options: EditorOptions): EditorView {
     ...(selection === undefined ? {} : { selection }),
     extensions: [
       options.extensions,
-      textLimit(() => options.onTooLong()),
       // Only local changes enter the history, so undo never takes back the text of other people.
       history(),
       drawSelection(),
-      openNoteLinks(targets),
+      openNoteLinks(options.targets),
       tableEditing,
       tableClicks,
       pastedContent,
       rememberPlace(options.note),
       steadyText,
-      droppedFiles({ ...words.droppedFiles, failures: words.failures }),
       keymap.of([...listKeys, ...formattingKeys, ...searchKeymap, ...defaultKeymap, ...historyKeymap]),
       formattedText((address) => options.openLink(address)),
       search({ top: true }),
       highlightSelectionMatches(),
       foundText,
-      insertMenu(words.insertMenu, [titleCompletion(targets), tagCompletion(targets)]),
-      selectionToolbar(words.toolbar),
-      EditorState.phrases.of(words.search),
-      placeholder(words.placeholder),
       spaceIsNoLineBreak,
-      // CodeMirror reads the composed word after this event.
-      EditorView.domEventHandlers({ compositionend: () => void setTimeout(() => options.onCompositionEnd(), 50) }),
-      EditorView.contentAttributes.of({
-        'aria-label': words.label,
-        'data-testid': 'editor',
-        spellcheck: 'true',
-        tabindex: '0',
-      }),
-      EditorView.updateListener.of(({ transactions }) => {
-        const isLocal = (each: Transaction): boolean => each.docChanged && each.annotation(Transaction.remote) !== true;
-        if (transactions.some(isLocal)) options.onLocalChange();
-      }),
+      currentVisit.of(extensionsOf(options)),
     ],
   });
   return new EditorView({ parent: options.parent, state, ...(scrollTo === undefined ? {} : { scrollTo }) });
+}
+
+const currentVisit = new Compartment();
+
+function extensionsOf(visit: EditorVisit): Extension {
+  const { words, targets } = visit;
+  return [
+    // Filters with a higher precedence run later, so this one sees the final change.
+    Prec.high(textLimit(() => visit.onTooLong())),
+    droppedFiles({ ...words.droppedFiles, failures: words.failures }),
+    insertMenu(words.insertMenu, [titleCompletion(targets), tagCompletion(targets)]),
+    selectionToolbar(words.toolbar),
+    EditorState.phrases.of(words.search),
+    placeholder(words.placeholder),
+    // CodeMirror reads the composed word after this event.
+    EditorView.domEventHandlers({ compositionend: () => void setTimeout(() => visit.onCompositionEnd(), 50) }),
+    EditorView.contentAttributes.of({
+      'aria-label': words.label,
+      'data-testid': 'editor',
+      spellcheck: 'true',
+      tabindex: '0',
+    }),
+    EditorView.updateListener.of(({ transactions }) => {
+      const isLocal = (each: Transaction): boolean => each.docChanged && each.annotation(Transaction.remote) !== true;
+      if (transactions.some(isLocal)) visit.onLocalChange();
+    }),
+  ];
 }
 
 /** The appearance of a note, in its editor and in its history. */
@@ -124,9 +137,10 @@ export function closeEditor(view: EditorView): void {
 }
 
 /** Makes an editor that continues where an earlier one ended, with its undo history, cursor and scroll position. */
-export function resumeEditor(parent: HTMLElement, state: EditorState): EditorView {
-  const scrollTo = scrollPositions.get(state);
-  return new EditorView({ parent, state, ...(scrollTo === undefined ? {} : { scrollTo }) });
+export function resumeEditor(visit: EditorVisit, before: EditorState): EditorView {
+  const scrollTo = scrollPositions.get(before);
+  const { state } = before.update({ effects: currentVisit.reconfigure(extensionsOf(visit)) });
+  return new EditorView({ parent: visit.parent, state, ...(scrollTo === undefined ? {} : { scrollTo }) });
 }
 
 /** Makes the text read-only. It can still be selected and copied. */

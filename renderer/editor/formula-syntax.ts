@@ -60,7 +60,12 @@ export function isDrawable(source: string): boolean {
   return source.length < 10_000 && !/\\([gex]?def|(future)?let|(new|renew|provide)command)(?![a-zA-Z])/.test(source);
 }
 
-const beginsFormula = (line: Line): boolean => line.text.startsWith('$$', line.pos);
+/** A line such as `$$x$$ is small` is text. As a block without an end, it would swallow the rest of the note. */
+export function beginsBlockFormula(line: string): boolean {
+  return line.startsWith('$$') && (!line.includes('$$', 2) || line.trimEnd().endsWith('$$'));
+}
+
+const beginsFormula = (line: Line): boolean => beginsBlockFormula(line.text.slice(line.pos));
 
 /** Moves on to the last line of the formula. Without an end, the formula goes to the end of the text. */
 function endOfFormula(context: BlockContext, line: Line): number {

@@ -35,7 +35,8 @@ export class SectionedParser extends Parser {
 }
 
 interface OldSection {
-  readonly tree: Tree;
+  /** Its number in the old tree. */
+  readonly index: number;
   readonly fragment: TreeFragment;
   readonly from: number;
   /** The present position of its end. */
@@ -81,7 +82,7 @@ class SectionedParse implements PartialParse {
   advance(): Tree | null {
     if (this.#next === null) {
       if (this.#top !== null && this.#isFinished()) return this.#finish(this.#top);
-      if (!this.#reuseSection()) this.#begin(this.#size);
+      if (!this.#reuseSections()) this.#begin(this.#size);
       return null;
     }
     const tree = this.#next.parse.advance();
@@ -132,22 +133,23 @@ class SectionedParse implements PartialParse {
   }
 
   /**
-   * Reuses the old section at this position if its text and the next two lines are unchanged. They decide where its last block
-   * ends: a table, for example, begins where the second line has dashes.
+   * Reuses the old sections from this position on, as long as their text and the next two lines are unchanged. These decide where
+   * the last block ends: a table, for example, begins where the second line has dashes.
    */
-  #reuseSection(): boolean {
+  #reuseSections(): boolean {
     const from = this.parsedPos;
     const old = this.#oldSectionAround(from);
-    if (old === null || old.from !== from || old.fragment.from > from) return false;
-    const to = from + old.tree.length;
-    if (to > this.#end) return false;
-    const { fragment } = old;
-    const unchangedTo = this.#endOfLine(this.#endOfLine(to));
-    const isEnd = unchangedTo === this.#end && fragment.tree.length === unchangedTo + fragment.offset;
-    if (fragment.to < unchangedTo || (unchangedTo === this.#end && !isEnd)) return false;
-    this.#top ??= old.fragment.tree.type;
-    this.#add(old.tree);
-    return true;
+    if (old?.from !== from) return false;
+    const { tree, to, offset } = old.fragment;
+    const hasSameEnd = to >= this.#end && tree.length === this.#end + offset;
+    const changedLine = this.#startOfLine(Math.min(to, this.#end - 1));
+    const limit = hasSameEnd ? this.#end : this.#startOfLine(this.#startOfLine(changedLine - 1) - 1);
+    for (const section of tree.children.slice(old.index)) {
+      if (!(section instanceof Tree) || this.parsedPos + section.length > limit) break;
+      this.#top ??= tree.type;
+      this.#add(section);
+    }
+    return this.parsedPos > from;
   }
 
   #oldSectionAround(position: number): OldSection | null {
@@ -165,7 +167,7 @@ class SectionedParse implements PartialParse {
     const unchanged =
       fragment.to + fragment.offset >= end ? fragment : this.#fragments.find(({ from }) => from >= fragment.to);
     return {
-      tree,
+      index,
       fragment,
       from: start - fragment.offset,
       to: unchanged === undefined ? this.#end : end - unchanged.offset,
@@ -198,15 +200,6 @@ class SectionedParse implements PartialParse {
       if (lineBreak >= 0) return start + lineBreak + 1;
     }
     return this.#start;
-  }
-
-  #endOfLine(position: number): number {
-    for (let start = position; start < this.#end; start += 256) {
-      const end = Math.min(this.#end, start + 256);
-      const lineBreak = this.#input.read(start, end).indexOf('\n');
-      if (lineBreak >= 0) return start + lineBreak + 1;
-    }
-    return this.#end;
   }
 }
 

@@ -5,7 +5,7 @@ import type { MarkdownIt, StateBlock, StateCore, StateInline } from 'markdown-it
 import { attachmentAt } from '../../src/api/attachments.ts';
 import { noteLinkAt, titleKey } from '../../src/notes/text/tags-and-links.ts';
 import { completeAddress, isOpenable } from '../editor/addresses.ts';
-import { formulaLimits, inlineFormulaAt, isDrawable } from '../editor/formula-syntax.ts';
+import { beginsBlockFormula, formulaLimits, inlineFormulaAt, isDrawable } from '../editor/formula-syntax.ts';
 
 /** `anchors`: the element ID for each `titleKey`. Links to other titles become text. */
 export function createNoteRenderer(anchors: ReadonlyMap<string, string>): MarkdownIt {
@@ -54,7 +54,7 @@ function inlineFormula(state: StateInline, isSilent: boolean): boolean {
 function blockFormula(state: StateBlock, first: number, end: number, isSilent: boolean): boolean {
   const lines = (from: number, to: number): string => state.getLines(from, to, state.blkIndent, false).trim();
   const opening = lines(first, first + 1);
-  if (!opening.startsWith('$$')) return false;
+  if (!beginsBlockFormula(opening)) return false;
   if (isSilent) return true;
   let next = first + 1;
   for (let line = opening.slice(2); !line.endsWith('$$') && next < end; next += 1) line = lines(next, next + 1);

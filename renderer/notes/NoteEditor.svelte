@@ -1,7 +1,7 @@
 <!-- An open note: a bar with its state, the title, and the text in step with the member. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import Icon from '../components/Icon.svelte';
   import Menu from '../components/Menu.svelte';
   import Spinner from '../components/Spinner.svelte';
@@ -12,7 +12,7 @@
   import { isShortcut, shortcutName } from '../lib/shortcuts.ts';
   import { Steady } from '../lib/steady.svelte.ts';
   import type { DocumentSession, SessionState } from './document-session.ts';
-  import { closeEditor, makeEditor, readOnly, resumeEditor } from '../editor/editor.ts';
+  import { closeEditor, makeEditor, readOnly, resumeEditor, type EditorVisit } from '../editor/editor.ts';
   import { twoVersions } from '../editor/two-versions.ts';
   import HistoryButton from '../history/HistoryButton.svelte';
   import { chooseImages } from '../editor/dropped-files.ts';
@@ -60,10 +60,21 @@
   onMount(() => {
     // The padding of the text depends on the heading. An editor without padding cannot scroll to its last lines.
     measureHeading();
+    const visit: EditorVisit = {
+      parent,
+      words: { label: t.notes.text, placeholder: t.notes.placeholder, failures: t.failures, ...t.editor },
+      targets: linkTargets(app, note),
+      onLocalChange() {
+        isTooLong = false;
+        opened.send();
+      },
+      onCompositionEnd: () => opened.compositionEnded(),
+      onTooLong: () => (isTooLong = true),
+    };
     const opened = app.openNotes.enter(note, {
       makeEditor(text, synchronization) {
         const made = makeEditor({
-          parent,
+          ...visit,
           note,
           text,
           // The editor may outlive this component: see OpenNotes.
@@ -74,26 +85,22 @@
             twoVersions(() => i18n.messages.versions),
             notePresence({ note, session: opened, member: app.connection, presence: app.presence }),
           ],
-          words: { label: t.notes.text, placeholder: t.notes.placeholder, failures: t.failures, ...t.editor },
-          targets: linkTargets(app, note),
-          onLocalChange: () => opened.send(),
-          onCompositionEnd: () => opened.compositionEnded(),
-          onTooLong: () => (isTooLong = true),
           openLink: (address) => void window.raftpad.openLink(address),
         });
         show(made);
         return made;
       },
       resumeEditor(state) {
-        const resumed = resumeEditor(parent, state);
+        const resumed = resumeEditor(visit, state);
         show(resumed);
         return resumed;
       },
       showPending(ranges) {
         pendingCount = ranges.length;
-        view?.dispatch(showPending(ranges));
+        if (pending.holds) view?.dispatch(showPending(ranges));
       },
       onState: (next) => (phase = next),
+      whenIdle: (callback) => requestIdleCallback(callback, { timeout: 100 }),
     });
     session = opened;
     const measure = new ResizeObserver(measureHeading);
@@ -103,6 +110,12 @@
       if (view !== null) closeEditor(view);
       app.openNotes.leave(note);
     };
+  });
+
+  // Most edits reach a majority before anyone could see an underline.
+  $effect(() => {
+    const ranges = pending.holds ? (session?.pendingRanges ?? []) : [];
+    untrack(() => view?.dispatch(showPending(ranges)));
   });
 
   function measureHeading(): void {
@@ -160,7 +173,7 @@
 
 <svelte:window onkeydown={keydown} />
 
-<article class="screen" class:show-pending={pending.holds}>
+<article class="screen">
   <h1 class="visually-hidden">{title === '' ? t.notes.untitled : title}</h1>
   <div class="bar">
     <span class="edited">

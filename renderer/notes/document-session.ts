@@ -13,6 +13,7 @@ import { mapSelection, type TextSelection } from '../../src/notes/text/selection
 import { failureCode } from '../lib/failure.ts';
 import type { FailureCode, Member } from '../lib/rpc.ts';
 import { carryOver } from './carry-over.ts';
+import { EventQueue, type QueuedEvent } from './event-queue.ts';
 import { confirmOwn, endOfOwnText, progressOf, receive, restart, synchronization } from './synchronization.ts';
 
 export type Range = readonly [from: number, to: number];
@@ -58,6 +59,8 @@ export interface SessionView {
   /** The ranges that are not on a majority yet, in the editor's own positions. */
   showPending(ranges: readonly Range[]): void;
   onState(state: SessionState): void;
+  /** Calls back when the window has time for more text of other people. Absent: it always has. */
+  whenIdle?(callback: () => void): void;
 }
 
 export class DocumentSession {
@@ -79,8 +82,12 @@ export class DocumentSession {
   #unanswered = 0;
   /** Ranges of the member's text that are not on a majority. */
   #pending: readonly Range[] = [];
-  /** Events that wait until the input method is done. A change in the composed word would repeat its letters. */
-  #postponed: Events['document'][] = [];
+  readonly #postponed = new EventQueue();
+  /**
+   * - `composition`: all events wait, because a change in the composed word would repeat its letters.
+   * - `window`: the edits of others wait and are drawn together. One by one, a busy window would fall further and further behind.
+   */
+  #waitsFor: 'composition' | 'window' | null = null;
   #retry: ReturnType<typeof setTimeout> | undefined;
   /** The call of `reveal` that waits until the text is open. */
   #toReveal: { readonly range: Range | undefined } | null = null;
@@ -227,17 +234,43 @@ export class DocumentSession {
   }
 
   receive(event: Events['document']): void {
-    if (event.note !== this.#options.note || this.#state.type !== 'open' || this.#editor === null) return;
-    if (this.#postponed.length > 0 || this.#disturbsComposition(this.#editor, event)) {
-      this.#postponed.push(event);
-      return;
+    if (event.note !== this.#options.note || this.#state.type !== 'open') return;
+    this.#postponed.add(event);
+    const { clientId } = this.#options;
+    if (event.type !== 'updates' || event.updates.some((update) => update.clientId === clientId)) this.catchUp();
+    else if (this.#waitsFor === null) this.#catchUpAndWait();
+  }
+
+  /** Applies the postponed events, unless they wait for an input method. */
+  catchUp(): void {
+    while (this.#editor !== null && this.#state.type === 'open' && this.#waitsFor !== 'composition') {
+      const event = this.#postponed.first;
+      if (event === undefined) return;
+      if (this.#disturbsComposition(this.#editor, event)) this.#waitsFor = 'composition';
+      else {
+        this.#postponed.removeFirst();
+        this.#apply(this.#editor, event);
+      }
     }
+  }
+
+  #catchUpAndWait(): void {
+    if (this.#view.whenIdle !== undefined) this.#waitsFor = 'window';
+    this.#view.whenIdle?.(() => {
+      if (this.#waitsFor !== 'window') return;
+      this.#waitsFor = null;
+      if (this.#postponed.first !== undefined) this.#catchUpAndWait();
+    });
+    this.catchUp();
+  }
+
+  #apply(editor: Editor, event: QueuedEvent): void {
     switch (event.type) {
       case 'updates':
-        return this.#receiveUpdates(this.#editor, event);
+        return this.#receiveUpdates(editor, event);
       case 'pending':
         if (event.epoch !== this.#epoch) void this.open();
-        else if (event.version === progressOf(this.#editor.state).version) this.#showPending(event.pending);
+        else if (event.version === progressOf(editor.state).version) this.#showPending(event.pending);
         return undefined;
       case 'deleted':
         // The member still accepts what was typed before, and the note comes back.
@@ -249,13 +282,12 @@ export class DocumentSession {
 
   /** To be called when the input method is done. */
   compositionEnded(): void {
-    const events = this.#postponed;
-    this.#postponed = [];
-    for (const event of events) this.receive(event);
+    this.#waitsFor = null;
+    this.catchUp();
   }
 
   /** True if someone else changed the line in which an input method is composing. */
-  #disturbsComposition({ composing, state: before }: Editor, event: Events['document']): boolean {
+  #disturbsComposition({ composing, state: before }: Editor, event: QueuedEvent): boolean {
     if (composing !== true || event.type !== 'updates') return false;
     let state = before;
     for (const { clientId, changes: json, continues } of event.updates) {
@@ -273,11 +305,11 @@ export class DocumentSession {
     const known = progressOf(editor.state).version - event.fromVersion;
     if (event.epoch !== this.#epoch || known < 0) return void this.open();
     const transactions: Transaction[] = [];
-    for (const { clientId, changes: json, continues } of event.updates.slice(known)) {
+    for (const { clientId, changes: json, continues, by } of event.updates.slice(known)) {
       const state = transactions.at(-1)?.state ?? editor.state;
       const changes = ChangeSet.fromJSON(json);
       const isOwn = clientId === this.#options.clientId;
-      transactions.push(isOwn ? confirmOwn(state) : receive(state, { changes, continues }, event.by));
+      transactions.push(isOwn ? confirmOwn(state) : receive(state, { changes, continues }, by));
       this.#reversals = this.#reversals.map((reversal) => ({ ...reversal, changes: reversal.changes.map(changes) }));
       if (isOwn) {
         this.#inFlight = Math.max(0, this.#inFlight - 1);
@@ -297,7 +329,8 @@ export class DocumentSession {
 
   /** What is under way counts no more. */
   #cutOff(): number {
-    this.#postponed = [];
+    this.#postponed.clear();
+    this.#waitsFor = null;
     clearTimeout(this.#retry);
     return ++this.#opening;
   }
@@ -330,7 +363,7 @@ export class DocumentSession {
 
   /** The confirmation may be among the postponed events. */
   #openUnlessPostponed(): void {
-    if (this.#postponed.length === 0) void this.open();
+    if (this.#waitsFor !== 'composition') void this.open();
   }
 
   #pushFailed(code: FailureCode): void {
@@ -373,18 +406,23 @@ export class DocumentSession {
     this.#tellIfSettled();
   }
 
-  /** `ranges` in the member's text; what is not even there yet is pending too. */
+  /** `ranges` refer to the member's text. */
   #showPending(ranges: readonly Range[]): void {
     this.#pending = ranges;
-    if (this.#editor === null) return;
+    if (this.#editor !== null) this.#view.showPending(this.pendingRanges);
+  }
+
+  /** The ranges of the editor's text that no majority has yet. */
+  get pendingRanges(): readonly Range[] {
+    if (this.#editor === null) return [];
     const unconfirmed = progressOf(this.#editor.state).unconfirmed.reduce(
       (all, { changes }) => all.compose(changes),
       ChangeSet.empty(this.#synced.length),
     );
-    const shown: Range[] = ranges.map(([from, to]) => [unconfirmed.mapPos(from, 1), unconfirmed.mapPos(to, -1)]);
+    const shown: Range[] = this.#pending.map(([from, to]) => [unconfirmed.mapPos(from, 1), unconfirmed.mapPos(to, -1)]);
     unconfirmed.iterChanges((_fromA, _toA, fromB, toB) => shown.push([fromB, toB]));
     const length = this.#editor.state.doc.length;
-    this.#view.showPending(shown.filter(([from, to]) => from < to && to <= length));
+    return shown.filter(([from, to]) => from < to && to <= length);
   }
 
   #fail(code: FailureCode): void {
@@ -415,7 +453,7 @@ class EditorWithoutView implements Editor {
   }
 }
 
-type UpdatesEvent = Extract<Events['document'], { type: 'updates' }>;
+type UpdatesEvent = Extract<QueuedEvent, { type: 'updates' }>;
 
 const retryDelayMs = 2_000;
 const confirmationTimeoutMs = 5_000;

@@ -12,7 +12,7 @@ import type { PresenceState } from './presence-state.svelte.ts';
 
 export interface NotePresenceOptions {
   readonly note: string;
-  readonly session: Pick<DocumentSession, 'selection' | 'toEditor'>;
+  readonly session: Pick<DocumentSession, 'selection' | 'toEditor' | 'catchUp'>;
   readonly member: Member;
   readonly presence: PresenceState;
 }
@@ -95,6 +95,7 @@ class NotePresence {
     if (version === null) return;
     try {
       const { ranges, ...position } = await member.call('notes.insertedSince', { note, version });
+      session.catchUp();
       const marks = ranges.flatMap(({ from, to, by }) => {
         const range = session.toEditor({ ...position, anchor: from, head: to });
         if (range === null || range.anchor >= range.head) return [];

@@ -149,6 +149,9 @@ describe('the editor', () => {
 
   it('undoes a refused paste without the text before it, also after another note was open', async () => {
     await write('Long', 'Before. ');
+    await app.openNote('List');
+    await app.openNote('Long');
+    await app.get('editor').click();
     await app.page.evaluate(`(() => {
       const data = new DataTransfer();
       data.setData('text/plain', 'x'.repeat(1_100_000));
@@ -158,6 +161,7 @@ describe('the editor', () => {
     await app.get('unkept').filter({ hasText: 'million' }).waitFor();
     await press('Control+z');
     await app.page.keyboard.type('After.');
+    await app.get('unkept').waitFor({ state: 'detached' });
     await expect.poll(() => markdownOf('Long')).toBe('Before. After.');
     await app.openNote('List');
     await app.openNote('Long');

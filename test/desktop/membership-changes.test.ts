@@ -6,8 +6,8 @@ import { setUpDesktop } from './support/set-up.ts';
 
 const laptopNames = { ana: 'Ana’s laptop', bo: 'Bo’s ThinkPad', chen: 'Chen’s Air', dana: 'Dana’s Framework' };
 const typed = 'Typed by Chen during all changes.';
-/** Windows draw each remote edit separately. Four of them on two slow cores fall behind if words come faster. */
-const betweenWordsMs = 2_000;
+/** Faster than a window on a busy machine can draw single edits. */
+const betweenWordsMs = 40;
 
 /**
  * Four apps change the membership and the leader while a client writes at each. Each test continues where the last one

@@ -201,6 +201,25 @@ describe('screens are accessible:', () => {
     await check('small-cluster');
   });
 
+  it('a deletion that the person undoes, and the bin', async () => {
+    const deleteNote = async (): Promise<void> => {
+      await app.openNote('实验记录 · 第三组');
+      await app.page.locator('article').getByTestId('menu-button').last().click();
+      await app.get('delete-note').click();
+    };
+    await deleteNote();
+    await app.get('toast-action').click();
+    await app.get('editor').filter({ hasText: 'Restored.' }).waitFor();
+    await deleteNote();
+    await app.get('nav-bin').click();
+    await app.get('bin-item').waitFor();
+    await check('small-bin');
+    await app.get('restore-note').press('Enter');
+    await app.get('bin-item').waitFor({ state: 'detached' });
+    await app.openNote('实验记录 · 第三组');
+    await app.untilPersisted(' Restored.');
+  });
+
   it('the removal of this laptop', async () => {
     const self = ana.status.cluster?.members.find((member) => !member.self);
     await ana.call('remove', { members: [self?.member ?? ''] });

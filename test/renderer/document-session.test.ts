@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import type { Client } from './local-document.ts';
 import { LocalDocument } from './local-document.ts';
 
@@ -18,6 +18,25 @@ describe('an open note', () => {
     document.edit(0, 0, 'Oh, ');
     await client.settle();
     expect([client.text, document.text.toString()]).toEqual(['Oh, hello world', 'Oh, hello world']);
+  });
+
+  test('draws the edits together that arrive while the window is busy', async () => {
+    const document = new LocalDocument('');
+    const client = await opened(document);
+    const idleCallbacks: (() => void)[] = [];
+    client.session.attach({ ...client.view(), whenIdle: (callback) => idleCallbacks.push(callback) });
+    const update = vi.spyOn(client.editor!, 'update');
+    for (const letter of 'dcba') document.edit(0, 0, letter);
+    await client.settle();
+    expect(client.text).toBe('d');
+    idleCallbacks.shift()?.();
+    expect(client.text).toBe('abcd');
+    expect(update).toHaveBeenCalledTimes(2);
+
+    document.edit(0, 0, '>');
+    client.type(4, 4, '!');
+    await client.settle();
+    expect([client.text, client.session.isSettled]).toEqual(['>abcd!', true]);
   });
 
   test('accepts input while a batch is in flight, and sends the input with the next one', async () => {

@@ -16,6 +16,7 @@ it.each([
   ['$5 or $6', '<p>$5 or $6</p>'],
   ['$a_1$', '<msub><mi>a</mi><mn>1</mn></msub>'],
   ['text\n$$\na\n$$\nmore', '</math></span></p>\n<p>more</p>'],
+  ['$$a$$ is small\n\nmore', '<p>more</p>'],
   ['![map](example.com/a.png)', '<a href="https://example.com/a.png" rel="noreferrer">map</a>'],
 ])('the page of %j contains %j', (text, html) => {
   expect(htmlOf(text)).toContain(html);
