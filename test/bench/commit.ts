@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { ControlClient, Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { ClientProcess } from './client-process.ts';
 import { EtcdCluster } from './etcd.ts';
@@ -35,20 +36,18 @@ export async function commit({ against, rounds, seconds }: BenchOptions): Promis
   try {
     const folder = await laptops.folder();
     await probe.measure(2_000); // warms up the JavaScript engine
-    const runs = [
-      [() => raftpad(3, laptops), ...(against === null ? [] : [() => etcd(3, folder)])],
-      [() => raftpad(5, laptops)],
-    ];
-    for (const run of runs) {
+    for (const size of [3, 5]) {
       const systems: System[] = [];
       try {
-        for (const start of run) systems.push(await start());
+        systems.push(await raftpad(size, laptops, null));
+        if (against !== null && against !== 'etcd') systems.push(await raftpad(size, laptops, against));
+        else if (against === 'etcd' && size === 3) systems.push(await etcd(size, folder));
         for (const { client } of systems) await (await client()).apply({ inFlight: 512, seconds: 2 * (seconds ?? 2) });
         for (let round = 0; round < (rounds ?? 5); round += 1) {
           record('fdatasync.p50Ms', measureSync(folder, 300));
           record('roundTrip.p50Ms', await probe.measure(1_000));
           for (const inFlight of inFlights) {
-            for (const { name, client, pids } of systems) {
+            for (const { name, client, pids } of round % 2 === 0 ? systems : [...systems].reverse()) {
               const load = { inFlight, seconds: seconds ?? 2 };
               const result = await withCpu(await client(), pids(), load);
               console.error(progressLine(`${name}.${inFlight}`, result));
@@ -65,16 +64,22 @@ export async function commit({ against, rounds, seconds }: BenchOptions): Promis
     await laptops.close();
   }
   const figures = Object.fromEntries([...results].map(([figure, values]) => [figure, rounded(median(values))]));
+  for (const [figure, values] of results) {
+    const others = figure.startsWith('commit.') ? results.get(figure.replace('commit', 'other')) : undefined;
+    if (others !== undefined)
+      figures[`${figure}.ratio`] = rounded(median(values.map((value, round) => value / (others[round] ?? NaN))));
+  }
   return { figures };
 }
 
 /** Closes the control connections of the harness, because members would send events to them. */
-async function raftpad(size: number, laptops: Laptops): Promise<System> {
-  const members = await laptops.cluster(...laptopNames.slice(0, size));
+async function raftpad(size: number, laptops: Laptops, otherCheckout: string | null): Promise<System> {
+  const version = otherCheckout === null ? {} : { bundle: resolve(otherCheckout, 'out/member.cjs') };
+  const members = await laptops.clusterOf(laptopNames.slice(0, size).map((name) => ({ name, ...version })));
   for (const member of members) member.client.close();
   let client: ClientProcess | null = null;
   return {
-    name: `commit.${size}`,
+    name: `${otherCheckout === null ? 'commit' : 'other'}.${size}`,
     pids() {
       const isLeader = (member: MemberProcess): boolean => member.dataDirectory === client?.target;
       return [...members.filter(isLeader), ...members.filter((member) => !isLeader(member))].map(pidOf);

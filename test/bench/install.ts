@@ -7,9 +7,7 @@ import { registerName, registerValue } from './load.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const commandsPerSecond = 200;
-/**
- * Notes of random letters. Half of the snapshot is their text, half is their edit history. Compressed, it has 100 MB.
- */
+/** Notes of random letters. Compressed, their snapshot has 100 MB. */
 const notes = 8_000;
 const noteLength = 16_400;
 /** Long enough for a snapshot of this size on a busy machine. */

@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 import { median, quantile, rounded } from './figures.ts';
+import { recordSpans, type Span } from './spans.ts';
 import type { Report } from './types.ts';
 
 const letters = 200;
@@ -25,13 +26,19 @@ export async function keystroke(): Promise<Report> {
     anasMember.close();
     const startsMs: number[] = [];
     for (let start = 0; start < starts; start += 1) startsMs.push(await measureStart(ana));
-    const workMs = await measureLongNote(ana, bosMember, note);
+    // The window of another laptop would not share the processor.
+    await bo.get('nav-settings').click();
+    const letterTimes = await measureLongNote(ana, bosMember, note);
+    const workMs = letterTimes.map(({ cpuMs }) => cpuMs);
+    const elapsedMs = letterTimes.map((time) => time.elapsedMs);
     const figures = {
       'keystroke.p50Ms': quantile(shownAfterMs, 0.5),
       'keystroke.p99Ms': quantile(shownAfterMs, 0.99),
       'keystroke.firstLetterMs': median(startsMs),
-      'keystroke.longNote.p50Ms': quantile(workMs, 0.5),
-      'keystroke.longNote.p95Ms': quantile(workMs, 0.95),
+      'keystroke.longNote.p50Ms': quantile(elapsedMs, 0.5),
+      'keystroke.longNote.p95Ms': quantile(elapsedMs, 0.95),
+      'keystroke.longNote.cpu.p50Ms': quantile(workMs, 0.5),
+      'keystroke.longNote.cpu.p95Ms': quantile(workMs, 0.95),
       'keystroke.memoryMb': await memoryMb(ana),
     };
     bosMember.close();
@@ -100,7 +107,7 @@ async function measureStart(app: DesktopApp): Promise<number> {
  * Returns the time on the main thread for each letter in the middle of a note of 1 MB, from the key event to the layout of the
  * new text. Three others type ten letters per second each, near the same place.
  */
-async function measureLongNote(app: DesktopApp, other: ControlClient, note: string): Promise<number[]> {
+async function measureLongNote(app: DesktopApp, other: ControlClient, note: string): Promise<Span[]> {
   const part = section.repeat(Math.floor(100_000 / section.length));
   for (let count = 0; count < 9; count += 1)
     await other.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: part }], committed: true });
@@ -112,6 +119,7 @@ async function measureLongNote(app: DesktopApp, other: ControlClient, note: stri
   })()`);
   await wait(3_000); // the parser and the snapshot finish
   await app.page.evaluate(recordWork);
+  const endRecording = await recordSpans(app.page);
   let isTyping = true;
   const others = [-900, 300, 900].map(async (distance) => {
     while (isTyping) {
@@ -126,7 +134,7 @@ async function measureLongNote(app: DesktopApp, other: ControlClient, note: stri
   }
   isTyping = false;
   await Promise.all(others);
-  return (await app.page.evaluate<number[]>('window.workMs')).slice(warmUp);
+  return (await endRecording()).slice(warmUp);
 }
 
 const section = `## Saturday
@@ -170,14 +178,13 @@ const recordKeys = `window.addEventListener('keydown', () => { window.typedAtMs 
  * included.
  */
 const recordWork = `(() => {
-  let startedAtMs = null;
-  window.workMs = [];
-  window.addEventListener('keydown', () => { startedAtMs = performance.now(); }, { capture: true });
+  let isTyping = false;
+  window.addEventListener('keydown', () => { isTyping = true; performance.mark('begin'); }, { capture: true });
   new MutationObserver(() => {
-    if (startedAtMs === null) return;
+    if (!isTyping) return;
     ${view}.coordsAtPos(${view}.state.selection.main.head);
-    window.workMs.push(performance.now() - startedAtMs);
-    startedAtMs = null;
+    performance.mark('end');
+    isTyping = false;
   }).observe(document.querySelector('[data-testid=editor]'), { subtree: true, childList: true, characterData: true });
 })()`;
 

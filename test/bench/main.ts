@@ -72,7 +72,7 @@ if (process.env[insideKey] === undefined) {
   const itself = [process.execPath, fileURLToPath(import.meta.url), ...process.argv.slice(2)];
   // Only the result goes to stdout.
   const built = await run(process.execPath, build, { stdio: ['ignore', 2, 2] });
-  if (built === 0 && options.against !== null && options.against !== 'etcd') {
+  if (built === 0 && options.against !== null && name !== 'commit') {
     print(await sideBySide(name, options.against, options));
   } else if (built === 0) {
     const { command, environment } = ['keystroke', 'idle', 'practice', 'recording'].includes(name)
