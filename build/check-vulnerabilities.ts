@@ -1,6 +1,6 @@
 /**
  * Asks the package registry for known vulnerabilities. Fails if a package inside the app has a serious one. Only prints the
- * others, which concern packages that build or test the app.
+ * others, which concern packages that build or test the app. With `--required`, also fails without an answer.
  */
 import { execFile } from 'node:child_process';
 import { z } from 'zod';
@@ -22,7 +22,7 @@ await runScript(async () => {
   const report = auditSchema.safeParse(JSON.parse(await audit()));
   if (!report.success) {
     console.log('Not checked: this package registry does not answer questions about vulnerabilities.');
-    return 0;
+    return process.argv.includes('--required') ? 1 : 0;
   }
   await buildIfNeeded();
   const shipped = new Set((await readLicences(licencesFile)).map(({ name }) => name));

@@ -49,7 +49,7 @@ export class InviteLinks {
   }
 }
 
-/** Makes this app the system's program for invite links. Installers do the same (build/package.ts). */
+/** Makes this app the system's program for invite links. Installers do the same (build/installers/). */
 export function registerInviteScheme(app: { setAsDefaultProtocolClient(protocol: string): boolean }): void {
   if (!app.setAsDefaultProtocolClient(scheme)) console.warn('The system does not open invite links with this app.');
 }

@@ -11,16 +11,18 @@ export class CommandLineError extends Error {
 const profileName = /^[\p{L}\p{N}][\p{L}\p{N}_-]{0,39}$/u;
 
 /**
- * Reads `--profile NAME`, `--no-mdns` and `--listen ADDRESS`, also in the form `--profile=NAME`. Ignores other
- * options, which are for Electron and Chromium.
+ * Reads `--profile NAME`, `--no-mdns`, `--listen ADDRESS` and `--metrics-port N`, also in the form `--profile=NAME`.
+ * Ignores other options, which are for Electron and Chromium.
  *
  * @throws CommandLineError with a correction
  */
 export function parseCommandLine(argv: readonly string[]): CommandLine {
-  const listen = valueOf(argv, '--listen');
   const memberArguments = [
     ...(argv.includes('--no-mdns') ? ['--no-mdns'] : []),
-    ...(listen === null ? [] : ['--listen', listen]),
+    ...['--listen', '--metrics-port'].flatMap((option) => {
+      const value = valueOf(argv, option);
+      return value === null ? [] : [option, value];
+    }),
   ];
   const profile = valueOf(argv, '--profile');
   if (profile !== null && !profileName.test(profile)) {

@@ -2,8 +2,8 @@
 name: Lab
 
 on:
-  release:
-    types: [published]
+  push:
+    branches: [main]
   workflow_dispatch:
 
 permissions:

@@ -1,4 +1,4 @@
-# Builds and tests the installers for all systems, and creates a draft of a release with their checksums.
+# Builds the installers for all systems, and creates a draft of a release with their checksums.
 # Starts for each tag such as v1.2.3. A start by hand only builds and tests.
 name: Release
 
@@ -28,7 +28,7 @@ jobs:
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install --yes rpm
       - run: npm ci
-      - run: node build/check-vulnerabilities.ts
+      - run: node build/check-vulnerabilities.ts --required
       - run: npm run package -- --release
         env:
           # Without a certificate, the installers are not signed by name.

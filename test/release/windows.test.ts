@@ -94,6 +94,16 @@ describe('a member on Windows', () => {
     await appendText(windows, note, ' and a rope');
     expect(await readText(linux, note)).toBe('two tents and pegs and a rope');
   });
+
+  it('joins a cluster that a member on Linux has created', async () => {
+    const [linux] = (await laptops.cluster('Linux')) as [MemberProcess];
+    const plan = await writeNote(linux, 'Plan', 'leave at nine');
+    const within = onWindows({ RAFTPAD_CONTROL_PORT: '47998' });
+    const newcomer = await laptops.start({ name: 'Newcomer', within, controlPort: 47_998 });
+    await joinAt(linux, newcomer);
+    await everyoneVotes([linux, newcomer]);
+    expect(await readText(newcomer, plan)).toBe('leave at nine');
+  });
 });
 
 it('a member on Windows rejects edits while its disk is full, and then continues', async () => {

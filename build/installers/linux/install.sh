@@ -3,6 +3,10 @@
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 if [ "$(id -u)" = 0 ]; then prefix=/usr/local; else prefix=$HOME/.local; fi
+if [ "$(id -u)" != 0 ] && ! unshare --map-root-user true 2>/dev/null; then
+  echo "Nothing was installed: on this system, only root can set up the sandbox of Raftpad. Run: sudo $0" >&2
+  exit 1
+fi
 
 rm -rf "$prefix/lib/raftpad"
 mkdir -p "$prefix"

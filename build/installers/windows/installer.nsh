@@ -11,6 +11,7 @@
   ${ifNot} ${isUpdated}
     ExecShellWait "runas" "$SYSDIR\netsh.exe" 'advfirewall firewall delete rule name=all program="$INSTDIR\${APP_EXECUTABLE_FILENAME}"' SW_HIDE
     DeleteRegValue HKCU "Software\Microsoft\Windows\CurrentVersion\Run" "${APP_ID}"
-    MessageBox MB_OK|MB_ICONINFORMATION "Your notes are still on this laptop, in $APPDATA\Raftpad.$\r$\n$\r$\nDelete this folder if you no longer need them." /SD IDOK
+    DeleteRegKey HKCU "Software\Classes\raftpad"
+    MessageBox MB_OK|MB_ICONINFORMATION "Your notes are still on this laptop, in %APPDATA%\Raftpad.$\r$\n$\r$\nDelete this folder if you no longer need them." /SD IDOK
   ${endIf}
 !macroend
