@@ -142,6 +142,8 @@ export class DocumentSession {
     if (this.#editor !== null) this.#editor = view.resumeEditor(this.#editor.state);
     view.onState(this.#state);
     this.#showPending(this.#pending);
+    // A view that is gone does not report the end of its composition.
+    if (this.#waitsFor === 'composition') queueMicrotask(() => this.compositionEnded());
   }
 
   /** The view goes away. The session stays, for as long as its owner likes: what was typed is sent all the same. */

@@ -62,6 +62,8 @@ class NotePresence {
   }
 
   #synchronize(): void {
+    // The cursors of others refer to the latest text.
+    this.#options.session.catchUp();
     this.#timer = undefined;
     const { selection } = this.#options.session;
     if (selection === null) return; // the next update follows when the note is open

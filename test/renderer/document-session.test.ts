@@ -139,6 +139,19 @@ describe('an open note', () => {
     expect([client.text, document.text.toString()]).toEqual(['yx你好\nanother line', 'yx你好\nanother line']);
   });
 
+  test('sends all text if the person leaves it in the middle of a composition', async () => {
+    const document = new LocalDocument('');
+    const client = await opened(document);
+    client.editor!.composing = true;
+    document.edit(0, 0, 'x');
+    client.type(0, 0, '你');
+    client.type(1, 1, '好');
+    await client.settle();
+    client.session.detach(() => undefined);
+    await client.settle();
+    expect(document.text.toString()).toBe('x你好');
+  });
+
   test('keeps its text in the window when another person deletes the note', async () => {
     const document = new LocalDocument('precious');
     const client = await opened(document);
