@@ -2,6 +2,7 @@ import type { Desktop, DesktopApp } from '../desktop/support/desktop.ts';
 import { descendantsOf } from '../desktop/support/processes.ts';
 import { addressOf, everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
 import { writeNote } from '../member/support/notes.ts';
+import { memberOf } from './member-of.ts';
 import { pidOf } from './usage.ts';
 
 export interface IdleApp {
@@ -33,15 +34,13 @@ export async function startIdleApps(desktop: Desktop): Promise<IdleApp[]> {
 async function startFollower(desktop: Desktop, leader: MemberProcess, profile: string): Promise<DesktopApp> {
   // With mDNS, the apps would greet the other measured members.
   const app = await desktop.start(profile, '--no-mdns');
-  await app.get('welcome').waitFor();
   // The API differs less between versions than the screens do.
-  const client = await app.connectToMember();
+  const client = await memberOf(app);
   const { self } = await client.call('status', {});
   await client.call('requestJoin', { address: addressOf(leader) });
   client.close();
   await leader.until('the app asks', ({ joinRequests }) => joinRequests.some(({ member }) => member === self.member));
   await leader.call('approve', { members: [self.member] });
-  await app.openNote('Camp');
   await app.get('editor').focus();
   return app;
 }

@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 import { median, quantile, rounded } from './figures.ts';
+import { memberOf } from './member-of.ts';
 import { recordSpans, type Span } from './spans.ts';
 import type { Report } from './types.ts';
 
@@ -45,15 +46,6 @@ export async function keystroke(): Promise<Report> {
     return { figures: Object.fromEntries(Object.entries(figures).map(([name, value]) => [name, rounded(value)])) };
   } finally {
     await desktop.close();
-  }
-}
-
-/** Older versions show their window before the member has started. */
-async function memberOf(app: DesktopApp): Promise<ControlClient> {
-  for (;;) {
-    const client = await app.connectToMember().catch(() => null);
-    if (client !== null) return client;
-    await wait(100);
   }
 }
 

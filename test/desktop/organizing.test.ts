@@ -16,6 +16,7 @@ describe('two people who organize their notes', () => {
   beforeAll(async () => {
     [chen] = (await desktop.members.cluster('Chen')) as [MemberProcess];
     [ana, bo] = await Promise.all([desktop.start('Ana', '--no-mdns'), desktop.start('Bo', '--no-mdns')]);
+    await ana.resize(1280, 800);
     await bo.join(chen, 'Bo');
     await bo.untilHere(2, 2);
     await ana.join(chen, 'Ana');

@@ -1,0 +1,12 @@
+import { setTimeout as wait } from 'node:timers/promises';
+import type { DesktopApp } from '../desktop/support/desktop.ts';
+import type { ControlClient } from '../member/support/harness.ts';
+
+/** Older versions show their window before the member has started. */
+export async function memberOf(app: DesktopApp): Promise<ControlClient> {
+  for (;;) {
+    const client = await app.connectToMember().catch(() => null);
+    if (client !== null) return client;
+    await wait(100);
+  }
+}
