@@ -148,8 +148,7 @@ describe('an open note', () => {
     client.type(1, 1, '好');
     await client.settle();
     client.session.detach(() => undefined);
-    await client.settle();
-    expect(document.text.toString()).toBe('x你好');
+    await expect.poll(() => client.settle().then(() => document.text.toString())).toBe('x你好');
   });
 
   test('keeps its text in the window when another person deletes the note', async () => {

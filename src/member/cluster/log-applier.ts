@@ -155,6 +155,7 @@ export class LogApplier implements Replica {
   /** Every member checks the same rule when it applies the command, so a leader cannot exclude a member. */
   #raiseFeatureLevel(): void {
     const { notes, consensus } = this.#parts;
+    if (notes.featureLevel >= supportedFeatureLevel) return;
     // This laptop may have an older app now than when it reported its feature level.
     const level = Math.min(notes.commonFeatureLevel, supportedFeatureLevel);
     if (level <= notes.featureLevel || this.#isRaisingLevel || this.#isReplaying) return;

@@ -177,9 +177,9 @@ export class Divergence {
 
   #mark(): void {
     const { consensus, policy } = this.#options;
-    if (consensus.status().role !== 'leader' || this.#markUnderWay || membersOf(this.#configuration).length < 2) return;
     const nowMs = performance.now();
     if (nowMs < this.#notBeforeMs) return this.#wakeBy(this.#notBeforeMs);
+    if (consensus.status().role !== 'leader' || this.#markUnderWay || membersOf(this.#configuration).length < 2) return;
     this.#notBeforeMs = nowMs + policy.atMostEveryMs;
     this.#markUnderWay = this.#propose({ type: 'digest-mark' });
   }

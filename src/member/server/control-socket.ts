@@ -170,7 +170,7 @@ class LineSplitter {
 }
 
 /**
- * Combines all messages of one turn of the event loop into one system call. This allows several times more calls per
+ * Combines all messages that one event causes into one system call. This allows several times more calls per
  * second.
  */
 class LineWriter {
@@ -182,7 +182,7 @@ class LineWriter {
   }
 
   write(message: RpcResponse | RpcNotification): void {
-    if (this.#lines.length === 0) setImmediate(() => this.#flush());
+    if (this.#lines.length === 0) process.nextTick(() => this.#flush());
     this.#lines.push(JSON.stringify(message).replace(/[\u2028\u2029]/g, escapeSeparator));
   }
 

@@ -22,7 +22,7 @@ const writeBytes = 256 * 1024;
 const uncopiedBytes = 16 * 1024;
 
 /**
- * A long-lived stream of frames between two members. Frames that are sent within one turn of the event loop leave in one
+ * A long-lived stream of frames between two members. Frames that are sent in answer to one event leave in one
  * write. If the peer reads too slowly, frames wait in a bounded queue.
  */
 export class FramedStream {
@@ -55,7 +55,7 @@ export class FramedStream {
     this.#queuedBytes += frame.byteLength;
     if (!this.#flushPlanned) {
       this.#flushPlanned = true;
-      setImmediate(() => {
+      process.nextTick(() => {
         this.#flushPlanned = false;
         this.#flush();
       });
