@@ -1,35 +1,16 @@
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
+import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { KeptEvents } from '../../../src/member/trace/kept-events.ts';
-import type { RecordedEvent } from '../../../src/member/trace/recorded-event.ts';
+import { events, type measure } from './kept-events-memory.ts';
 
 const minuteMs = 60_000;
 
-/** A new object with its own texts, as if a message had brought it. */
-const name = (seed: number): string => Buffer.from(`12D3KooW${String(seed).padStart(44, 'x')}`).toString('latin1');
-const events: Record<string, (seed: number) => RecordedEvent['event']> = {
-  votes: (seed) => ({ type: 'vote', term: seed, candidate: name(seed), granted: false, isPreVote: true }),
-  'configurations of 20 members': (seed) => {
-    const voters = Array.from({ length: 20 }, (_, at) => name(seed * 20 + at));
-    return { type: 'group', index: seed, voters, votersOutgoing: [], learners: [] };
-  },
-};
-
-function heapBytes(): number {
-  setFlagsFromString('--expose-gc');
-  const collect = runInNewContext('gc') as () => void;
-  collect();
-  return process.memoryUsage().heapUsed;
-}
-
 describe('the events that a member keeps while nobody watches', () => {
   it.each(Object.keys(events))('100,000 %s take at most 1 MB', (kind) => {
-    const before = heapBytes();
-    const kept = new KeptEvents();
-    for (let seed = 0; seed < 100_000; seed += 1) kept.add({ atMs: seed, event: events[kind]!(seed) });
-    const bytes = heapBytes() - before;
-    expect(kept.after(0, 0, Infinity, 100_000).at(-1)?.number).toBe(100_000);
+    const script = `console.log(JSON.stringify(require('./kept-events-memory.ts').measure('${kind}')))`;
+    const output = execFileSync(process.execPath, ['--expose-gc', '--eval', script], { cwd: import.meta.dirname });
+    const { bytes, lastNumber } = JSON.parse(output.toString()) as ReturnType<typeof measure>;
+    expect(lastNumber).toBe(100_000);
     expect(bytes).toBeLessThan(1_000_000);
     expect(bytes).toBeGreaterThan(100_000);
   });
