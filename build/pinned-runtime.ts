@@ -46,7 +46,7 @@ export async function recentFailure(): Promise<string | null> {
 
 /** Runs Electron's installer. Returns null, or the error. */
 export async function downloadPinned(): Promise<string | null> {
-  console.log(`Downloading Electron ${pinnedElectronVersion}, once …`);
+  console.error(`Downloading Electron ${pinnedElectronVersion}, once …`);
   await mkdir(cacheDirectory(), { recursive: true });
   const temporary = await mkdtemp(path.join(cacheDirectory(), 'download-'));
   try {
