@@ -7,7 +7,7 @@ import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { openDataDirectory } from '../../src/storage/data-directory.ts';
 import { DataDirectoryInUseError, DataDirectoryUnsafeError } from '../../src/storage/errors.ts';
 
@@ -188,6 +188,28 @@ describe('the lock', () => {
   it('of another host is never taken over, and the error says what to do', async () => {
     writeLock({ pid: 2 ** 22 + 1, host: 'elsewhere', startedAtMs: 1 });
     await expect(openDataDirectory(path)).rejects.toThrow(/on elsewhere .*delete .*lock/);
+  });
+
+  it('of another host name is taken over on macOS only if the machine is the same', async () => {
+    const { platform } = process;
+    onTestFinished(() => {
+      Object.defineProperty(process, 'platform', { value: platform });
+      vi.unstubAllEnvs();
+    });
+    // Linux ignores the flag for an exclusive open, so the open succeeds.
+    Object.defineProperty(process, 'platform', { value: 'darwin' });
+    writeFileSync(join(root, 'ioreg'), `#!/bin/sh\necho '"IOPlatformUUID" = "'$MACHINE'"'`, { mode: 0o755 });
+    vi.stubEnv('PATH', root);
+    vi.stubEnv('MACHINE', 'first');
+    const directory = await openDataDirectory(path);
+    const holder = JSON.parse(readFileSync(lockFile(), 'utf8'));
+    await directory.release();
+    writeLock({ ...holder, host: 'former-name' });
+
+    vi.stubEnv('MACHINE', 'second');
+    await expect(openDataDirectory(path)).rejects.toThrow(DataDirectoryInUseError);
+    vi.stubEnv('MACHINE', 'first');
+    await (await openDataDirectory(path)).release();
   });
 
   it.each(['', '{', '{"pid":"x"}'])('is ignored if a power cut left the content %j', async (content) => {

@@ -7,7 +7,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import { DataDirectoryInUseError, errorCode } from '../errors.ts';
 import { renameFile } from '../files/rename.ts';
-import { isAlive, ownProcessIdentity, readBootId } from './process-identity.ts';
+import { hashedMachineId } from './machine-id.ts';
+import { isAlive, ownProcessIdentity } from './process-identity.ts';
 import type { LockHolder } from '../types.ts';
 
 export interface Lock {
@@ -32,7 +33,8 @@ export interface LockOptions {
  * have unique names, so any process can remove a dead claim at any time.
  *
  * On macOS and Windows, a process cannot be told from a later one with the same PID. There, the holder also keeps the file
- * `lock.open` exclusively open. The system closes the file when the process ends.
+ * `lock.open` exclusively open. The system closes the file when the process ends. A shared drive may not enforce this
+ * between machines, and the host name can change with the network, so the lock also contains the ID of the machine.
  *
  * A lock of another host (for example in a home directory on a server) is never taken over, because this host cannot
  * see whether the process runs. Processes in different PID namespaces do not see each other either; the desktop app has
@@ -65,6 +67,8 @@ const lockRecord = z.object({
     .min(1)
     .max(2 ** 31 - 1),
   host: z.string(),
+  /** Only with an exclusive open. Cloned systems share this ID, so the ID alone does not prove that a lock is dead. */
+  machine: z.string().nullable().default(null),
   startedAtMs: z.number(),
   bootId: z.string().nullable(),
   startTicks: z.number().nullable(),
@@ -81,6 +85,7 @@ async function tryTake(directory: string, path: string): Promise<Attempt> {
   const own: LockRecord = {
     ...(await ownProcessIdentity()),
     host: hostname(),
+    machine: null,
     startedAtMs: Date.now(),
     inode,
     nonce: randomBytes(12).toString('hex'),
@@ -90,7 +95,8 @@ async function tryTake(directory: string, path: string): Promise<Attempt> {
   if (exclusive === 'in use') return { type: 'held', holder: (await readLock(path)) ?? own };
   let attempt: Attempt | null = null;
   try {
-    attempt = await replaceDeadLock(directory, path, own, exclusive);
+    const machine = exclusive === null ? null : await hashedMachineId();
+    attempt = await replaceDeadLock(directory, path, { ...own, machine }, exclusive);
     return attempt;
   } finally {
     if (attempt?.type !== 'taken') await exclusive?.close();
@@ -107,7 +113,7 @@ async function replaceDeadLock(
   const { inode } = own;
   const isHeld = async (holder: LockRecord): Promise<boolean> => {
     if (holder.inode !== inode) return false; // the lock was copied
-    if (!(await isOfThisMachine(holder))) return true;
+    if (!isSameMachine(holder, own)) return true;
     return exclusive === null && (await isAlive(holder, holder.startedAtMs));
   };
   const current = await readLock(path);
@@ -161,9 +167,11 @@ async function readLock(path: string): Promise<LockRecord | null> {
   }
 }
 
-/** The boot ID is the same even if the laptop was renamed. */
-async function isOfThisMachine({ host, bootId }: LockRecord): Promise<boolean> {
-  return host === hostname() || (bootId !== null && bootId === (await readBootId()));
+/** Both IDs stay the same if the laptop is renamed. */
+function isSameMachine({ host, bootId, machine }: LockRecord, own: LockRecord): boolean {
+  return (
+    host === own.host || (bootId !== null && bootId === own.bootId) || (machine !== null && machine === own.machine)
+  );
 }
 
 function inUse(directory: string, path: string, { pid, host, startedAtMs }: LockRecord): DataDirectoryInUseError {

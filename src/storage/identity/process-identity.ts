@@ -36,7 +36,7 @@ export async function isAlive({ pid, bootId, startTicks }: ProcessIdentity, sinc
   return true;
 }
 
-export async function readBootId(): Promise<string | null> {
+async function readBootId(): Promise<string | null> {
   return (await readSystemFile('/proc/sys/kernel/random/boot_id'))?.trim() ?? null;
 }
 
