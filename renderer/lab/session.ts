@@ -20,7 +20,7 @@ export type LabRequest = Readonly<
   | { type: 'step'; isBack: boolean }
   /** At an earlier moment, this discards everything after the moment. */
   | { type: 'act'; actions: readonly LabAction[] }
-  /** Solves the current task. */
+  /** Solves the current task. Discards the run if the solution no longer works there. */
   | { type: 'solve' }
   /** Discards everything after the shown moment. */
   | { type: 'continue' }
@@ -61,10 +61,10 @@ export class LabSession {
   private readonly cores: LabCores;
   private lab: Lab;
   private shownMs = 0;
-  private discarded: Readonly<{ lab: Lab; shownMs: number; task: number; progress: TaskProgress | null }> | null = null;
+  private discarded: Readonly<{ lab: Lab; shownMs: number; tasks: readonly TaskProgress[] }> | null = null;
   private lesson: Lesson | null = null;
-  private task = 0;
-  private progress: TaskProgress | null = null;
+  /** The tasks that have begun. The last one is current. */
+  private tasks: readonly TaskProgress[] = [];
   private isSolving = false;
   private sent: LabView | null = null;
 
@@ -89,6 +89,10 @@ export class LabSession {
     };
   }
 
+  private get progress(): TaskProgress | null {
+    return this.tasks.at(-1) ?? null;
+  }
+
   /** Returns false if an action was impossible. */
   private perform(request: LabRequest): boolean {
     switch (request.type) {
@@ -105,9 +109,10 @@ export class LabSession {
         this.step(request.isBack);
         return true;
       case 'act':
+        this.isSolving = false;
         return this.act(request.actions);
       case 'solve': {
-        this.fork();
+        this.reachSolvableMoment();
         this.isSolving = true;
         return this.act(this.progress?.task.solution(this.lab.view()) ?? []);
       }
@@ -116,13 +121,12 @@ export class LabSession {
         return true;
       case 'return':
         if (this.discarded === null) return false;
-        ({ lab: this.lab, shownMs: this.shownMs, task: this.task, progress: this.progress } = this.discarded);
+        ({ lab: this.lab, shownMs: this.shownMs, tasks: this.tasks } = this.discarded);
         this.discarded = null;
         this.isSolving = false;
         return true;
       case 'next-task':
-        this.shownMs = this.lab.nowMs;
-        this.startTask(this.task + 1);
+        this.startNextTask();
         return true;
     }
   }
@@ -133,14 +137,41 @@ export class LabSession {
     if (moment === undefined) throw new Error('There is no such lesson.');
     this.lab = new Lab(this.cores[moment.bug ?? 'correct'], moment);
     this.discarded = null;
-    this.startTask(0);
+    this.tasks = [];
+    this.startNextTask();
   }
 
-  private startTask(position: number): void {
-    const task = this.lesson?.tasks[position];
-    this.task = position;
+  private startNextTask(): void {
+    const task = this.lesson?.tasks[this.tasks.length];
     this.isSolving = false;
-    this.progress = task === undefined ? null : new TaskProgress(task, this.lab);
+    if (task === undefined) return;
+    this.finishMillisecond();
+    this.tasks = [...this.tasks, new TaskProgress(task, this.lab)];
+  }
+
+  /** A lab can be rewound only to a full millisecond. */
+  private finishMillisecond(): void {
+    this.lab.advance(Math.ceil(this.lab.nowMs));
+    this.shownMs = this.lab.nowMs;
+  }
+
+  /**
+   * Tries the solution of the current task in a copy of the lab. If that fails, the lesson begins again with the solutions of
+   * the earlier tasks. The start of the task is not enough, because a person may have done the harm before.
+   */
+  private reachSolvableMoment(): void {
+    const { lab, shownMs, tasks, lesson } = this;
+    if (lesson === null) return;
+    this.fork();
+    this.finishMillisecond();
+    const copy = this.lab.rewound(this.lab.nowMs);
+    if (this.tasks.length === tasks.length && this.progress?.rewound(copy)?.solve(copy) === true) return;
+    this.begin(lesson.id);
+    this.discarded = { lab, shownMs, tasks };
+    while (this.tasks.length < tasks.length) {
+      this.progress?.solve(this.lab);
+      this.startNextTask();
+    }
   }
 
   /** Checks the statements of a task after each millisecond, because some are true only for a moment. */
@@ -177,18 +208,21 @@ export class LabSession {
     return isPossible || actions.length === 0;
   }
 
-  /** Continues from the shown moment, if that is not the last one. */
+  /** Continues from the shown moment, if that is not the last one. A lesson keeps its set-up, which its tasks need. */
   private fork(): void {
     if (this.shownMs >= this.lab.nowMs) return;
-    this.discarded = { lab: this.lab, shownMs: this.shownMs, task: this.task, progress: this.progress };
-    this.lab = this.lab.rewound(this.shownMs);
+    this.discarded = { lab: this.lab, shownMs: this.shownMs, tasks: this.tasks };
+    const begin = this.lesson?.begin;
+    const isInSetUp = begin !== undefined && this.shownMs < begin.atMs;
+    this.lab = isInSetUp ? new Lab(this.cores.correct, begin) : this.lab.rewound(this.shownMs);
     this.shownMs = this.lab.nowMs;
     this.isSolving = false;
-    this.progress = this.progress?.rewound(this.lab) ?? null;
+    this.tasks = this.tasks.flatMap((task) => task.rewound(this.lab) ?? []);
   }
 
   private taskState(): TaskState | null {
-    const { lesson, task, progress, isSolving } = this;
+    const { lesson, progress, isSolving } = this;
+    const task = this.tasks.length - 1;
     return lesson === null || progress === null ? null : { lesson: lesson.id, task, done: progress.done, isSolving };
   }
 

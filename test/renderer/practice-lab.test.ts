@@ -4,6 +4,7 @@ import { Raft, limits, recoverFromLostMajority } from '../../src/raft/raft.ts';
 import type { LabAction } from '../../src/simulation/lab/actions.ts';
 import type { LabCores } from '../../src/simulation/lab/bugs.ts';
 import { Lab } from '../../src/simulation/lab/lab.ts';
+import { lessons } from '../../src/simulation/lab/lessons.ts';
 import { decodeMoment } from '../../src/simulation/lab/moment.ts';
 import type { LabView } from '../../src/simulation/lab/view.ts';
 
@@ -85,5 +86,57 @@ describe('the practice lab of a window', () => {
       endMs: 500,
     });
     expect(session.handle({ type: 'return' })).toMatchObject({ hasForked: false, endMs: 900 });
+  });
+});
+
+describe('a lesson', () => {
+  const solve = { type: 'solve' } as const;
+  const next = { type: 'next-task' } as const;
+  const fork = { type: 'continue' } as const;
+  const act = (...actions: readonly LabAction[]): LabRequest => ({ type: 'act', actions });
+  const show = (atMs: number): LabRequest => ({ type: 'show', atMs, withTimeline: true });
+  const cutAnaOff = act(...[1, 2, 3, 4].map((to) => ({ type: 'cut', from: 0, to }) as const));
+  const heal = act({ type: 'heal-all' });
+  const wait = 2_000;
+
+  /** Returns the last frame. A number lets this many milliseconds pass. */
+  function play(lesson: string, ...steps: readonly (LabRequest | number)[]): LabFrame {
+    const session = new LabSession(cores);
+    return steps.reduce<LabFrame>(
+      ({ endMs }, step) => session.handle(typeof step === 'number' ? show(endMs + step) : step),
+      session.handle({ type: 'begin', from: lesson }),
+    );
+  }
+
+  it.each(lessons)('$id is solved by its buttons without going back', ({ id, tasks }) => {
+    const steps = tasks.flatMap((_, task) => (task === 0 ? [solve, 1500.5] : [next, solve, 1500.5]));
+    expect(play(id, ...steps, { type: 'return' })).toMatchObject({
+      isRefused: true,
+      task: { task: tasks.length - 1, done: tasks.at(-1)!.statements.length },
+    });
+  });
+
+  it('is solved by the button after a person made the task impossible', () => {
+    expect(play('leader-crash', cutAnaOff, wait, solve, wait).task).toMatchObject({ task: 0, done: 3 });
+    expect(play('partition', heal, wait, solve, wait).task).toMatchObject({ task: 0, done: 2 });
+  });
+
+  it('is solved by the button after a person made the task impossible before it began', () => {
+    expect(play('partition', solve, wait, heal, wait, next, solve, wait).task).toMatchObject({ task: 1, done: 2 });
+  });
+
+  it('solves the shown task while the slider is in an earlier one', () => {
+    expect(play('leader-crash', solve, wait, next, show(460), solve, wait).task).toMatchObject({ task: 1, done: 2 });
+  });
+
+  it('offers the button again if a person disturbs the solution', () => {
+    expect(play('leader-crash', solve, act({ type: 'start', member: 0 })).task).toMatchObject({ isSolving: false });
+  });
+
+  it.each([0, 500])('returns to the first task if a person continues from %i ms, before the crash', (atMs) => {
+    const steps = [100, solve, wait, next, 100, show(atMs), fork, wait];
+    expect(play('leader-crash', ...steps).task).toMatchObject({ task: 0, done: 0 });
+    expect(play('leader-crash', ...steps, solve, wait).task).toMatchObject({ task: 0, done: 3 });
+    expect(play('leader-crash', ...steps, { type: 'return' }).task).toMatchObject({ task: 1, done: 0 });
   });
 });

@@ -1,3 +1,4 @@
+import { slowMotion } from './view.ts';
 import type { LabAction } from './actions.ts';
 import type { Lab } from './lab.ts';
 import type { LabMoment } from './moment.ts';
@@ -33,12 +34,14 @@ export interface TaskHistory {
   readonly events: readonly LabEvent[];
 }
 
+/** The longest time that a solution may take: a minute on the screen. */
+const patienceMs = 60_000 / slowMotion;
+
 /** The progress of a person in one task. A statement that was true once stays done. */
 export class TaskProgress {
   readonly task: LessonTask;
-  /** The number of statements that are done. */
-  done = 0;
   holdsTime = false;
+  private doneAtMs: number[] = [];
   private start: LabView;
   /** Time may stand still, so the first events of the task may be as old as these last ones before it. */
   private earlierEvents: number;
@@ -49,15 +52,19 @@ export class TaskProgress {
     this.earlierEvents = lab.events(lab.nowMs - 1).length;
   }
 
-  /** Continues in the result of `Lab.rewound`. A task that began later begins again, but keeps its statements. */
-  rewound(lab: Lab): TaskProgress {
+  /** Returns the progress at the time of a result of `Lab.rewound`. Null: the task began later. */
+  rewound(lab: Lab): TaskProgress | null {
+    if (lab.nowMs < this.start.atMs) return null;
     const progress = new TaskProgress(this.task, lab);
-    progress.done = this.done;
-    if (lab.nowMs >= this.start.atMs) {
-      progress.start = this.start;
-      progress.earlierEvents = this.earlierEvents;
-    }
+    progress.doneAtMs = this.doneAtMs.filter((atMs) => atMs <= lab.nowMs);
+    progress.start = this.start;
+    progress.earlierEvents = this.earlierEvents;
     return progress;
+  }
+
+  /** The number of statements that are done. */
+  get done(): number {
+    return this.doneAtMs.length;
   }
 
   get isComplete(): boolean {
@@ -69,7 +76,18 @@ export class TaskProgress {
     const { start, task } = this;
     const events = lab.events(start.atMs - 1).slice(this.earlierEvents);
     const history = { start, now: lab.view(), events };
-    while (task.statements[this.done]?.isTrue(history) === true) this.done += 1;
+    while (task.statements[this.done]?.isTrue(history) === true) this.doneAtMs.push(lab.nowMs);
     this.holdsTime = this.done === 0 && task.holdsTime?.(history) === true;
+  }
+
+  /** Performs the solution, and runs the lab until the task is complete. Returns false if the solution does not work. */
+  solve(lab: Lab): boolean {
+    if (!this.task.solution(lab.view()).every((action) => lab.act(action))) return false;
+    const endMs = lab.nowMs + patienceMs;
+    while (!this.isComplete && !lab.hasEnded && lab.nowMs < endMs) {
+      lab.advance(lab.nowMs + 1);
+      this.update(lab);
+    }
+    return this.isComplete;
   }
 }
