@@ -93,7 +93,11 @@
   {@render children()}
   <Course {practice} />
   {#if view !== null}
-    <Stage sentence={sentenceOf(view)} event={view.event?.type} hint={t.hint}>
+    <Stage
+      sentence={sentenceOf(view)}
+      event={view.event?.type}
+      hint={practice.isStill ? i18n.messages.live.stillHint : t.hint}
+    >
       {#snippet menuItems()}
         {#each commands.filter(({ isInMenu }) => isInMenu) as { id, icon, label, keys, run } (id)}
           <button type="button" role="menuitem" data-testid="lab-{id}" onclick={run}>
@@ -113,7 +117,7 @@
         >
       {/snippet}
       {#snippet ring()}<Ring
-          {view}
+          view={practice.isStill ? { ...view, messages: [] } : view}
           {t}
           selectable="all"
           selected={menu?.target ?? null}

@@ -45,7 +45,7 @@ export function runKey(event: KeyboardEvent, commands: readonly LabCommand[], sh
   const isForField =
     target instanceof HTMLInputElement
       ? target.type !== 'range' || key.startsWith('Arrow')
-      : target instanceof HTMLTextAreaElement;
+      : target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement;
   if (isElsewhere || isForField || event.ctrlKey || event.metaKey || event.altKey) return;
   // Space clicks the focused button.
   if (key === ' ' && target instanceof HTMLButtonElement) return;

@@ -1,3 +1,4 @@
+import { prefersReducedMotion } from 'svelte/motion';
 import { labBugs, type LabBugId } from '../../src/simulation/lab/bugs.ts';
 import { lessons } from '../../src/simulation/lab/lessons.ts';
 import { decodeMoment, type LabMoment } from '../../src/simulation/lab/moment.ts';
@@ -82,6 +83,10 @@ export class PracticeState {
   get isPlaying(): boolean {
     return this.#isPlaying;
   }
+  /** True if messages must be hidden, because they would move. */
+  get isStill(): boolean {
+    return prefersReducedMotion.current && this.#isPlaying;
+  }
   get speed(): number {
     return speeds[this.#speed] ?? 1;
   }
@@ -95,7 +100,7 @@ export class PracticeState {
     if (this.#worker !== null) return this.release();
     if (lesson === null) this.beginFreely(5);
     else this.begin(lesson);
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches) this.pause();
+    if (prefersReducedMotion.current) this.pause();
   }
 
   leave(): void {

@@ -95,6 +95,7 @@ describe('the practice lab', () => {
     await leaders().waitFor();
     await press('.');
     await stepBackTo('not-elected');
+    expect(await app.get('lab-sentence').innerText()).toContain('asked at once');
     await checkScreen(app, 'practice-split-vote');
     await app.get('lab-slider').fill('150');
     await member(0, '[data-role=leader]').waitFor();
@@ -115,9 +116,21 @@ describe('the practice lab', () => {
     await app.page.locator('[data-testid=lab-message].change.held').waitFor();
   });
 
+  it('shows messages only during a pause if the system asks for reduced motion', async () => {
+    await app.page.emulateMedia({ reducedMotion: 'reduce' });
+    await press('.');
+    await app.page.getByText('Pause to see the messages').waitFor();
+    expect(await app.get('lab-message').count()).toBe(0);
+    await press('.');
+    await app.page.locator('[data-testid=lab-message].held').waitFor();
+    await app.page.emulateMedia({ reducedMotion: null });
+  });
+
   it('breaks a rule with each bug, and none without the bug', async () => {
     for (let slower = 0; slower < 8; slower += 1) await app.get('lab-slower').click();
     await app.get('lesson-bugs').click();
+    await app.get('bug').press('ArrowRight');
+    expect(await app.get('bug').inputValue()).toBe(labBugIds[labBugIds.indexOf('half-quorum') + 1]);
     for (const bug of labBugIds) {
       await app.get('bug').selectOption(bug);
       await app.get('bug-skip').click();
