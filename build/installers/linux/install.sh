@@ -9,8 +9,11 @@ if [ "$(id -u)" != 0 ] && ! unshare --map-root-user true 2>/dev/null; then
 fi
 
 rm -rf "$prefix/lib/raftpad"
-mkdir -p "$prefix"
-cp -R "$here/bin" "$here/lib" "$here/share" "$prefix/"
+# Any folder in the prefix may be a symbolic link. cp -R refuses these, and a relative link would miss the app.
+mkdir -p "$prefix/bin" "$prefix/lib"
+cp -R "$here/lib/raftpad" "$prefix/lib/"
+ln -sf "$prefix/lib/raftpad/raftpad" "$prefix/bin/raftpad"
+(cd "$here" && find share -type f) | while read -r file; do install -D -m 644 "$here/$file" "$prefix/$file"; done
 # The folder may be missing in the PATH of the desktop.
 sed -i "s|Exec=raftpad|Exec=$prefix/bin/raftpad|" "$prefix/share/applications/raftpad.desktop"
 if [ "$(id -u)" = 0 ]; then
