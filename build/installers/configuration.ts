@@ -25,7 +25,7 @@ export function builderConfiguration(runtime: ElectronRuntime): Configuration {
     electronDist: runtime.directory,
     npmRebuild: false,
     artifactName: 'Raftpad-${version}-${arch}.${ext}',
-    // Windows needs a registration by the running app too (electron/invite-links.ts).
+    // The installer for Windows ignores this option (see windows/installer.nsh).
     protocols: { name: 'Raftpad invite', schemes: [inviteScheme], role: 'Viewer' },
     fileAssociations: fileTypes.map(({ extension, mimeType, name }) => ({ ext: extension, name, mimeType })),
     electronFuses: fuses(runtime.version),
