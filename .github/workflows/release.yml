@@ -36,9 +36,12 @@ jobs:
           CSC_KEY_PASSWORD: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE_PASSWORD || '' }}
           WIN_CSC_LINK: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE || '' }}
           WIN_CSC_KEY_PASSWORD: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
-      # On macOS and Windows, this also checks that the app rejects a changed archive.
+      # Checks the fuses. On macOS and Windows, this also checks that the app rejects a changed archive.
       - if: runner.os != 'Linux'
         run: npm run test:desktop -- --packaged
+      # As root, the script installs the missing system packages.
+      - if: runner.os == 'Linux'
+        run: sudo env "PATH=$PATH" npm run test:desktop -- --packaged
       - uses: actions/upload-artifact@v4
         with:
           name: installers-${{ matrix.machine }}

@@ -119,8 +119,13 @@ describe('the app', () => {
 
   it('gives up its vote while the laptop sleeps', async () => {
     await everyoneVotes([boris], 3);
-    await app.electron.evaluate(({ powerMonitor }) => powerMonitor.emit('suspend'));
-    await untilResting();
+    const pid = app.memberPid()!;
+    // The system freezes all processes as soon as the listeners return.
+    await app.electron.evaluate(({ powerMonitor }, member) => {
+      powerMonitor.emit('suspend');
+      process.kill(member, 'SIGSTOP');
+    }, pid);
+    await untilResting().finally(() => process.kill(pid, 'SIGCONT'));
     await app.electron.evaluate(({ powerMonitor }) => powerMonitor.emit('resume'));
     await everyoneVotes([boris], 3);
   });

@@ -54,7 +54,7 @@ const formats: readonly Format[] = [
     // The desktop does not know an AppImage.
     open: appImage,
     install: 'install --mode=755 $FILE Raftpad.AppImage',
-    remove: 'rm Raftpad.AppImage && echo "The notes are still in /home/ana/.config/Raftpad"',
+    remove: 'rm Raftpad.AppImage',
   },
 ];
 
@@ -147,8 +147,9 @@ describe.each(formats.filter(({ name }) => name in packages))('Raftpad from the 
     await app.close();
   });
 
-  it('leaves only the notes when it is removed, and names their folder', async () => {
-    expect(await debian.run(format.account, format.remove)).toContain('still in /home/ana/.config/Raftpad');
+  it('leaves only the notes when it is removed, and names their folder unless it is an AppImage', async () => {
+    const output = await debian.run(format.account, format.remove);
+    if (format.name !== 'AppImage') expect(output).toContain('still in /home/ana/.config/Raftpad');
     const left = await debian.newFiles('raftpad');
     expect(left.some((file) => file.startsWith('/home/ana/.config/Raftpad/member/log/'))).toBe(true);
     expect(left.filter((file) => !allowedFiles.some((pattern) => pattern.test(file)))).toEqual([]);
