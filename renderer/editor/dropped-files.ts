@@ -14,11 +14,14 @@ export interface DroppedFileWords {
   readonly notText: (file: string) => string;
   readonly tooLong: (file: string) => string;
   readonly notInserted: (file: string) => string;
+  readonly noteLeft: string;
   readonly close: string;
 }
 
 interface FileWords extends DroppedFileWords {
   readonly failures: Readonly<Record<FailureCode, string>>;
+  /** Shows a message after the editor has closed. */
+  notify(message: string): void;
 }
 
 const fileWords = Facet.define<FileWords>();
@@ -72,6 +75,9 @@ async function insertFiles(view: EditorView, files: readonly File[]): Promise<vo
   const replaced = selectedText(view.state);
   const results: Converted[] = [];
   for (const file of files) results.push(await convert(file, view.state, words));
+  if (!view.dom.isConnected) {
+    return words.notify(`${words.notInserted(files.map(({ name }) => name).join(', '))} ${words.noteLeft}`);
+  }
   // Large files take seconds. Text that the person has selected meanwhile must stay.
   if (selectedText(view.state) !== replaced) view.dispatch({ selection: { anchor: view.state.selection.main.to } });
   const inserted = results.filter(({ type }) => type !== 'problem');

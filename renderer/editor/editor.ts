@@ -1,7 +1,7 @@
 /** The Markdown editor of a note. */
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
-import { Compartment, EditorState, Prec, StateEffect, Text, Transaction } from '@codemirror/state';
+import { Compartment, EditorState, Prec, Text, Transaction } from '@codemirror/state';
 import type { Extension, TransactionSpec } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, placeholder } from '@codemirror/view';
 import type { FailureCode } from '../lib/rpc.ts';
@@ -38,6 +38,7 @@ export interface EditorWords {
 
 /** The settings that change when a person returns to a note. */
 export interface EditorVisit {
+  readonly note: string;
   readonly parent: HTMLElement;
   readonly words: EditorWords;
   readonly targets: LinkTargets;
@@ -46,10 +47,11 @@ export interface EditorVisit {
   onCompositionEnd(): void;
   /** A change was refused because the note would be too long. */
   onTooLong(): void;
+  /** Shows a message after the editor has closed. */
+  notify(message: string): void;
 }
 
 export interface EditorOptions extends EditorVisit {
-  readonly note: string;
   readonly text: string;
   /** Extensions of the caller, for example to synchronize the text. */
   readonly extensions: Extension;
@@ -65,7 +67,8 @@ export function makeEditor(options: EditorOptions): EditorView {
     extensions: [
       options.extensions,
       // Only local changes enter the history, so undo never takes back the text of other people.
-      history(),
+      history({ minDepth: undoSteps }),
+      writeProtection.of([]),
       drawSelection(),
       openNoteLinks(options.targets),
       tableEditing,
@@ -85,15 +88,19 @@ export function makeEditor(options: EditorOptions): EditorView {
   return new EditorView({ parent: options.parent, state, ...(scrollTo === undefined ? {} : { scrollTo }) });
 }
 
+/** CodeMirror copies the list of steps at each change, so the list needs a limit. */
+const undoSteps = 10_000;
+
 const currentVisit = new Compartment();
+const writeProtection = new Compartment();
 
 function extensionsOf(visit: EditorVisit): Extension {
   const { words, targets } = visit;
   return [
     // Filters with a higher precedence run later, so this one sees the final change.
     Prec.high(textLimit(() => visit.onTooLong())),
-    droppedFiles({ ...words.droppedFiles, failures: words.failures }),
-    insertMenu(words.insertMenu, [titleCompletion(targets), tagCompletion(targets)]),
+    droppedFiles({ ...words.droppedFiles, failures: words.failures, notify: (message) => visit.notify(message) }),
+    insertMenu({ ...words.toolbar, ...words.insertMenu }, [titleCompletion(targets), tagCompletion(targets)]),
     selectionToolbar(words.toolbar),
     EditorState.phrases.of(words.search),
     placeholder(words.placeholder),
@@ -127,25 +134,22 @@ export function formattedText(openLink: (address: string) => void): Extension {
   ];
 }
 
-const scrollPositions = new WeakMap<EditorState, StateEffect<unknown>>();
-
 /** Removes the editor from the window. Its state can be resumed later. */
 export function closeEditor(view: EditorView): void {
   hideToolbar(view);
-  scrollPositions.set(view.state, view.scrollSnapshot());
   view.destroy();
 }
 
 /** Makes an editor that continues where an earlier one ended, with its undo history, cursor and scroll position. */
 export function resumeEditor(visit: EditorVisit, before: EditorState): EditorView {
-  const scrollTo = scrollPositions.get(before);
+  const { scrollTo } = rememberedPlace(visit.note, before.doc);
   const { state } = before.update({ effects: currentVisit.reconfigure(extensionsOf(visit)) });
   return new EditorView({ parent: visit.parent, state, ...(scrollTo === undefined ? {} : { scrollTo }) });
 }
 
-/** Makes the text read-only. It can still be selected and copied. */
-export function readOnly(): TransactionSpec {
-  return { effects: StateEffect.appendConfig.of(EditorState.readOnly.of(true)) };
+/** Read-only text can still be selected and copied. */
+export function setReadOnly(isReadOnly: boolean): TransactionSpec {
+  return { effects: writeProtection.reconfigure(EditorState.readOnly.of(isReadOnly)) };
 }
 
 /**

@@ -28,19 +28,30 @@ const delayMs = 300;
 export function rememberPlace(note: string): Extension {
   return ViewPlugin.define((view) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
+    let place: ReadingPlace | undefined;
+    // Svelte removes the editor from the window before `destroy`, and a removed editor has no scroll position.
+    const measure = (): void => {
+      if (view.dom.isConnected) place = placeOf(view);
+    };
     const save = (): void => {
       timer = undefined;
+      measure();
+      if (place === undefined) return;
       const others = Object.entries(places()).filter(([other]) => other !== note);
-      remember(key, Object.fromEntries([...others.slice(1 - mostNotes), [note, placeOf(view)]]));
+      remember(key, Object.fromEntries([...others.slice(1 - mostNotes), [note, place]]));
     };
     const saveSoon = (): void => {
       timer ??= setTimeout(save, delayMs);
     };
-    view.scrollDOM.addEventListener('scroll', saveSoon, { passive: true });
+    const scrolled = (): void => {
+      measure();
+      saveSoon();
+    };
+    view.scrollDOM.addEventListener('scroll', scrolled, { passive: true });
     return {
       update: ({ selectionSet, docChanged }: ViewUpdate) => void ((selectionSet || docChanged) && saveSoon()),
       destroy() {
-        view.scrollDOM.removeEventListener('scroll', saveSoon);
+        view.scrollDOM.removeEventListener('scroll', scrolled);
         if (timer === undefined) return;
         clearTimeout(timer);
         save();

@@ -1,7 +1,7 @@
 <!-- An open note: a bar with its state, the title, and the text in step with the member. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import { onMount, tick, untrack } from 'svelte';
+  import { onMount, untrack } from 'svelte';
   import Icon from '../components/Icon.svelte';
   import Menu from '../components/Menu.svelte';
   import Spinner from '../components/Spinner.svelte';
@@ -12,7 +12,7 @@
   import { isShortcut, shortcutName } from '../lib/shortcuts.ts';
   import { Steady } from '../lib/steady.svelte.ts';
   import type { DocumentSession, SessionState } from './document-session.ts';
-  import { closeEditor, makeEditor, readOnly, resumeEditor, type EditorVisit } from '../editor/editor.ts';
+  import { closeEditor, makeEditor, resumeEditor, setReadOnly, type EditorVisit } from '../editor/editor.ts';
   import { twoVersions } from '../editor/two-versions.ts';
   import HistoryButton from '../history/HistoryButton.svelte';
   import { chooseImages } from '../editor/dropped-files.ts';
@@ -61,6 +61,7 @@
     // The padding of the text depends on the heading. An editor without padding cannot scroll to its last lines.
     measureHeading();
     const visit: EditorVisit = {
+      note,
       parent,
       words: { label: t.notes.text, placeholder: t.notes.placeholder, failures: t.failures, ...t.editor },
       targets: linkTargets(app, note),
@@ -70,12 +71,12 @@
       },
       onCompositionEnd: () => opened.compositionEnded(),
       onTooLong: () => (isTooLong = true),
+      notify: (message) => app.toast.show(message),
     };
     const opened = app.openNotes.enter(note, {
       makeEditor(text, synchronization) {
         const made = makeEditor({
           ...visit,
-          note,
           text,
           // The editor may outlive this component: see OpenNotes.
           extensions: [
@@ -140,7 +141,13 @@
   }
 
   $effect(() => {
-    if (phase.type === 'deleted') view?.dispatch(readOnly());
+    const isDeleted = phase.type === 'deleted';
+    if (view !== null && view.state.readOnly !== isDeleted) view.dispatch(setReadOnly(isDeleted));
+  });
+
+  // A restored note returns to the list.
+  $effect(() => {
+    if (line !== null) untrack(() => session?.restored());
   });
 
   /** If the note has left the bin, the text in this window becomes a new note. */
@@ -148,10 +155,7 @@
     const text = view?.state.doc.toString() ?? '';
     try {
       await app.connection.call('bin.restore', { note });
-      // Opens the note again, in a new editor.
-      app.notes.select(null);
-      await tick();
-      app.notes.select(note);
+      session?.restored();
     } catch (error) {
       if (failureCode(error) !== 'unknown-note') throw error;
       await app.notes.create(title, text);

@@ -68,6 +68,7 @@ export class DocumentSession {
   #view: SessionView;
   #editor: Editor | null = null;
   #isResting = false;
+  #wasEdited = false;
   #state: SessionState = { type: 'opening' };
   #epoch = '';
   /** The member's local text at the synced version: the editor's text without what is not confirmed. */
@@ -102,6 +103,11 @@ export class DocumentSession {
   /** True if the member has confirmed that all typed text is on this disk. */
   get isSettled(): boolean {
     return this.#editor === null || (this.#unanswered === 0 && progressOf(this.#editor.state).unconfirmed.length === 0);
+  }
+
+  /** True if the editor has sent a change, and so has an undo history. */
+  get wasEdited(): boolean {
+    return this.#wasEdited;
   }
 
   get state(): SessionState {
@@ -170,6 +176,14 @@ export class DocumentSession {
     }
   }
 
+  /** Opens a deleted note again, in the same editor. */
+  restored(): void {
+    if (this.#state.type !== 'deleted') return;
+    this.#isResting = true;
+    this.#state = { type: 'opening' };
+    void this.open();
+  }
+
   /** The member is away: typing goes on, sending waits for `open`. */
   disconnected(): void {
     if (this.#state.type === 'deleted') return;
@@ -230,6 +244,7 @@ export class DocumentSession {
     const { version, unconfirmed } = progressOf(editor.state);
     const updates = nextBatch(unconfirmed);
     if (updates.length === 0) return;
+    this.#wasEdited = true;
     this.#inFlight = updates.length;
     const batch = ++this.#batch;
     void this.#push(batch, updates, version);

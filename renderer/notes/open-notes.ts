@@ -22,7 +22,7 @@ export class OpenNotes {
   readonly #sessions = new Map<string, DocumentSession>();
   /** Those without an editor, and what their notes were called. */
   readonly #left = new Map<string, string>();
-  /** Closed notes. Their undo history lasts as long as the window, for the notes that were open last. */
+  /** Closed notes. Edited notes stay as long as the window, because of their undo history. */
   readonly #resting = new Map<string, DocumentSession>();
   /** Notes whose last changes cannot be kept at present. */
   #unkept: ReadonlySet<string> = new Set();
@@ -160,7 +160,8 @@ export class OpenNotes {
     this.#noteState(note, { type: 'deleted' });
     session.rest();
     this.#resting.set(note, session);
-    for (const oldest of this.#resting.keys()) if (this.#resting.size > mostResting) this.#resting.delete(oldest);
+    const unedited = [...this.#resting].filter(([, { wasEdited }]) => !wasEdited);
+    for (const [old] of unedited.slice(0, -mostUnedited)) this.#resting.delete(old);
   }
 
   #end(note: string, session: DocumentSession): void {
@@ -171,7 +172,7 @@ export class OpenNotes {
   }
 }
 
-const mostResting = 50;
+const mostUnedited = 50;
 const gone: ReadonlySet<FailureCode> = new Set(['not-a-member', 'unknown-note']);
 
 /** True if the note or its group does not exist any more. */

@@ -146,6 +146,25 @@ describe('a note that is closed', () => {
   });
 });
 
+test('an edited note keeps its editor while many other notes are read', async () => {
+  const window = new Window(new LocalDocument(''));
+  await window.open();
+  const edited = window.session;
+  window.type(0, 'mine');
+  await window.client.settle();
+  window.leave();
+  const read = async (other: string): Promise<DocumentSession> => {
+    const session = window.notes.enter(other, window.client.view());
+    await window.client.settle();
+    window.notes.leave(other);
+    return session;
+  };
+  const first = await read('first');
+  for (let other = 0; other < 60; other += 1) await read(String(other));
+  expect((await read('first')) === first).toBe(false);
+  expect((await read(note)) === edited).toBe(true);
+});
+
 describe('a closing window', () => {
   test('waits until all text is persisted, or until a timeout', async () => {
     const { document, window } = await typeOnFullDisk();

@@ -27,6 +27,7 @@ export const editorEn = {
     notText: (file: string) => `“${file}” is neither an image nor a text file, so it cannot go into a note.`,
     tooLong: (file: string) => `“${file}” is too long. A note can hold a million characters.`,
     notInserted: (file: string) => `“${file}” was not inserted.`,
+    noteLeft: 'You left the note too early. Please try again.',
     close: 'Close',
   },
   /** The find and replace panel. The keys are the words of `@codemirror/search`. */

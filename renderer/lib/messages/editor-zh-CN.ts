@@ -29,6 +29,7 @@ export const editorZhCN: typeof editorEn = {
     notText: (file: string) => `“${file}”既不是图片也不是文本文件，无法放入笔记。`,
     tooLong: (file: string) => `“${file}”太长。一篇笔记最多一百万个字符。`,
     notInserted: (file: string) => `没有插入“${file}”。`,
+    noteLeft: '你在插入完成前离开了笔记。请重试。',
     close: '关闭',
   },
   search: {
