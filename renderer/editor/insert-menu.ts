@@ -7,13 +7,24 @@ import {
   insertCompletionText,
 } from '@codemirror/autocomplete';
 import type { Completion, CompletionContext, CompletionResult, CompletionSource } from '@codemirror/autocomplete';
-import { EditorSelection, Prec } from '@codemirror/state';
+import { Prec } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
-import type { Command, EditorView, KeyBinding } from '@codemirror/view';
+import type { Command, KeyBinding } from '@codemirror/view';
 import { shortcutName } from '../lib/shortcuts.ts';
 import { chooseImages } from './dropped-files.ts';
-import { bulletList, heading, numberedList, quote, task, toggleBlock } from './formatting.ts';
+import {
+  bold,
+  bulletList,
+  heading,
+  insertBlock,
+  italic,
+  numberedList,
+  quote,
+  task,
+  toggleBlock,
+} from './formatting.ts';
+import { askForAddress, type ToolbarWords } from './selection-toolbar.ts';
 
 export interface InsertMenuWords {
   readonly title: string;
@@ -32,7 +43,7 @@ export interface InsertMenuWords {
 }
 
 /** `others`: further suggestions that use the same menu. */
-export function insertMenu(words: InsertMenuWords, others: readonly CompletionSource[]): Extension {
+export function insertMenu(words: InsertMenuWords & ToolbarWords, others: readonly CompletionSource[]): Extension {
   const options: readonly Completion[] = [
     { ...command(words.task, task), detail: words.ticks(`${shortcutName('')}Enter`) },
     command(words.list, bulletList),
@@ -41,10 +52,13 @@ export function insertMenu(words: InsertMenuWords, others: readonly CompletionSo
     command(words.title, toggleBlock('# ')),
     command(words.quote, quote),
     command(words.image, chooseImages),
-    block(words.table, '|  |  |\n| --- | --- |\n|  |  |', 2),
-    block(words.code, '```\n\n```', 4),
-    block(words.formula, '$$\n\n$$', 3),
-    block(words.rule, '---\n', 4),
+    command(words.table, insertBlock('|  |  |\n| --- | --- |\n|  |  |', 2)),
+    command(words.code, insertBlock('```\n\n```', 4)),
+    command(words.formula, insertBlock('$$\n\n$$', 3)),
+    command(words.rule, insertBlock('---\n', 4)),
+    command(words.bold, bold),
+    command(words.italic, italic),
+    command(words.link, askForAddress(words.address)),
   ];
   const source = ({ state, pos }: CompletionContext): CompletionResult | null => {
     const line = state.doc.lineAt(pos);
@@ -77,20 +91,5 @@ const command = (label: string, run: Command): Completion => ({
   apply: (view, _completion, from, to) => {
     view.dispatch(insertCompletionText(view.state, '', from, to));
     run(view);
-  },
-});
-
-/** Inserts a block with lines of its own. `cursor`: its offset in the text. */
-const block = (label: string, text: string, cursor: number): Completion => ({
-  label,
-  apply: (view: EditorView, _completion, from, to) => {
-    const line = view.state.doc.lineAt(from);
-    const before = line.text.slice(0, from - line.from).trim() === '' ? '' : '\n\n';
-    view.dispatch({
-      changes: { from, to, insert: before + text },
-      selection: EditorSelection.cursor(from + before.length + cursor),
-      userEvent: 'input.complete',
-      scrollIntoView: true,
-    });
   },
 });

@@ -1,4 +1,5 @@
 /** Enter, Backspace, Tab and Ctrl+Enter in lists and quotes. */
+import { indentLess, indentMore } from '@codemirror/commands';
 import { syntaxTree } from '@codemirror/language';
 import { EditorSelection } from '@codemirror/state';
 import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
@@ -39,27 +40,37 @@ const deleteMark: Command = (view) => {
   return endMarkup(view, at.line, at.mark);
 };
 
+/** The new place of a list item. */
+interface Move {
+  /** Negative: to the left. */
+  readonly columns: number;
+  /** Absent: the item keeps its number. */
+  readonly number?: number;
+}
+
 const indent: Command = (view) =>
-  changeItems(view, (item, line) => {
-    const previous = item.prevSibling;
-    if (previous?.name !== 'ListItem') return null; // the first item cannot be below another one
-    const { text, from } = view.state.doc.lineAt(previous.from);
-    const inner = readMark(text);
-    const columns = (inner?.prefix.length ?? 0) + (inner?.marker.length ?? 2) - (item.from - line.from);
-    return { from: line.from + (previous.from - from), insert: ' '.repeat(Math.max(1, columns)) };
+  moveItems(view, (item, previous) => {
+    if (previous === null) return null; // the first item cannot be below another one
+    const { state } = view;
+    const width = readMark(state.sliceDoc(markOf(previous).from, state.doc.lineAt(previous.from).to))?.marker.length;
+    const columns = Math.max(1, columnOf(state, previous) + (width ?? 2) - columnOf(state, item));
+    // In CommonMark, a list directly below text must start at 1.
+    return previous.lastChild?.name === 'OrderedList' ? { columns } : { columns, number: 1 };
   });
 
 const outdent: Command = (view) =>
-  changeItems(view, (item, line) => {
+  moveItems(view, (item) => {
     const outer = item.parent?.parent;
     if (outer?.name !== 'ListItem') return null;
-    const columns = item.from - line.from - (outer.from - view.state.doc.lineAt(outer.from).from);
-    return columns > 0 ? { from: item.from - columns, to: item.from } : null;
+    const columns = columnOf(view.state, outer) - columnOf(view.state, item);
+    const number = numberOf(view.state, outer);
+    return number === '' ? { columns } : { columns, number: Number(number) + 1 };
   });
 
-/** Without a list, Tab inserts spaces. It never moves the focus; Escape and then Tab does that. */
+/** Without a list, Tab inserts spaces or indents the selected lines. It never moves the focus; Escape and then Tab does that. */
 const insertSpaces: Command = (view) => {
   if (view.state.readOnly) return false;
+  if (!view.state.selection.main.empty) return indentMore(view);
   view.dispatch(view.state.replaceSelection('  '), { userEvent: 'input', scrollIntoView: true });
   return true;
 };
@@ -82,7 +93,11 @@ export const listKeys: readonly KeyBinding[] = [
   { key: 'Enter', run: continueMarkup },
   { key: 'Mod-Enter', run: tick },
   { key: 'Backspace', run: deleteMark },
-  { key: 'Tab', run: (view) => indent(view) || insertSpaces(view), shift: (view) => outdent(view) || true },
+  {
+    key: 'Tab',
+    run: (view) => indent(view) || insertSpaces(view),
+    shift: (view) => outdent(view) || indentLess(view) || true,
+  },
 ];
 
 /** Takes a line out of its list or quote. An inner list item becomes an item of the outer list. */
@@ -147,25 +162,57 @@ function isIn(state: EditorState, position: number, names: readonly string[]): b
   return false;
 }
 
-/** Changes the lines of all selected list items. Returns false if the selection has none. */
-function changeItems(view: EditorView, changeOf: (item: SyntaxNode, line: Line) => ChangeSpec | null): boolean {
+/** Moves the selected list items with their sub-items. Returns false if the selection has no item. */
+function moveItems(view: EditorView, moveOf: (item: SyntaxNode, previous: SyntaxNode | null) => Move | null): boolean {
   const { state } = view;
+  const items = state.selection.ranges
+    .flatMap(({ from, to }) => linesBetween(state, from, to))
+    .flatMap((line) => itemAt(state, line) ?? []);
   const changes: ChangeSpec[] = [];
-  let hasItem = false;
-  for (const { from, to } of state.selection.ranges) {
-    for (let at = state.doc.lineAt(from).from; at <= to;) {
-      const line = state.doc.lineAt(at);
-      const item = itemAt(state, line);
-      if (item !== null) {
-        hasItem = true;
-        changes.push(changeOf(item, line) ?? []);
-      }
-      at = line.to + 1;
-    }
+  let last: { readonly to: number; readonly columns: number } | undefined;
+  for (const item of items) {
+    if (last !== undefined && item.from < last.to) continue;
+    let previous = item.prevSibling;
+    while (previous?.name === 'QuoteMark') previous = previous.prevSibling;
+    // Neighbours stay neighbours.
+    const move: Move | null =
+      last !== undefined && previous?.to === last.to ? { columns: last.columns } : moveOf(item, previous);
+    if (move === null) continue;
+    changes.push(changesOf(state, item, move));
+    last = { to: item.to, columns: move.columns };
   }
-  if (hasItem && !state.readOnly) view.dispatch({ changes, userEvent: 'input.indent' });
-  return hasItem;
+  if (items.length > 0 && !state.readOnly) view.dispatch({ changes, userEvent: 'input.indent' });
+  return items.length > 0;
 }
+
+function changesOf(state: EditorState, item: SyntaxNode, move: Move): ChangeSpec {
+  const column = columnOf(state, item);
+  const oldNumber = numberOf(state, item);
+  const number = oldNumber === '' ? '' : String(move.number ?? oldNumber);
+  const shifts = linesBetween(state, item.from, item.to).map(({ from, text }, index): ChangeSpec => {
+    // The text of a paragraph may continue without indentation.
+    if (text.search(/[^\s>]/) < column) return [];
+    // Sub-items begin below the text of the item, which moves with the length of the number.
+    const columns = move.columns + (index === 0 ? 0 : number.length - oldNumber.length);
+    const at = from + column;
+    return columns < 0 ? { from: Math.max(from, at + columns), to: at } : { from: at, insert: ' '.repeat(columns) };
+  });
+  const { from } = markOf(item);
+  return number === oldNumber ? shifts : [shifts, { from, to: from + oldNumber.length, insert: number }];
+}
+
+function linesBetween({ doc }: EditorState, from: number, to: number): Line[] {
+  const first = doc.lineAt(from).number;
+  return Array.from({ length: doc.lineAt(to).number - first + 1 }, (_, index) => doc.line(first + index));
+}
+
+const markOf = (item: SyntaxNode): SyntaxNode => item.getChild('ListMark') ?? item;
+
+const columnOf = ({ doc }: EditorState, item: SyntaxNode): number => markOf(item).from - doc.lineAt(item.from).from;
+
+/** Empty for an item with a bullet. */
+const numberOf = (state: EditorState, item: SyntaxNode): string =>
+  state.sliceDoc(markOf(item).from, markOf(item).to - 1);
 
 /** The list item that begins in a line. */
 function itemAt(state: EditorState, line: Line): SyntaxNode | null {

@@ -22,23 +22,16 @@ export interface ToolbarWords {
 const show = StateEffect.define<Tooltip | null>();
 
 export function selectionToolbar(words: ToolbarWords): Extension {
-  const askForAddress: Command = (view) => {
-    const { selection, readOnly } = view.state;
-    if (readOnly) return false;
-    view.dispatch({ effects: show.of({ pos: selection.main.from, above: true, create: createField }) });
-    return true;
-  };
   const buttons: readonly Button[] = [
     { icon: 'heading', label: words.heading, run: heading },
     { icon: 'bold', label: words.bold, run: bold },
     { icon: 'italic', label: words.italic, run: italic },
-    { icon: 'link', label: words.link, run: askForAddress },
+    { icon: 'link', label: words.link, run: askForAddress(words.address) },
     { icon: 'list', label: words.list, run: bulletList },
     { icon: 'task', label: words.task, run: task },
   ];
   // CodeMirror keeps the elements of a tooltip as long as this function is the same.
   const createButtons = (view: EditorView): TooltipView => ({ dom: buttonBar(view, words.toolbar, buttons) });
-  const createField = (view: EditorView): TooltipView => addressField(view, words.address);
 
   const buttonsFor = ({ selection, readOnly }: EditorState): Tooltip | null =>
     selection.main.empty || readOnly ? null : { pos: selection.main.from, above: true, create: createButtons };
@@ -49,15 +42,25 @@ export function selectionToolbar(words: ToolbarWords): Extension {
     // The app also selects text, for example where a search found it.
     if (transaction.isUserEvent('select') && !transaction.isUserEvent('select.search')) return buttonsFor(state);
     if (shown === null || (!docChanged && selection === undefined)) return shown;
-    return shown.create === createField ? { ...shown, pos: changes.mapPos(shown.pos) } : buttonsFor(state);
+    return shown.create === createButtons ? buttonsFor(state) : { ...shown, pos: changes.mapPos(shown.pos) };
   };
   return [
     StateField.define<Tooltip | null>({ create: () => null, update, provide: (field) => showTooltip.from(field) }),
     EditorView.domEventHandlers({ blur: (_event, view) => hideWithoutFocus(view) }),
     // By default, this key deletes the line.
-    Prec.high(keymap.of([{ key: 'Mod-Shift-k', run: askForAddress }])),
+    Prec.high(keymap.of([{ key: 'Mod-Shift-k', run: askForAddress(words.address) }])),
   ];
 }
+
+export const askForAddress =
+  (label: string): Command =>
+  (view) => {
+    const { selection, readOnly } = view.state;
+    if (readOnly) return false;
+    const create = (): TooltipView => addressField(view, label);
+    view.dispatch({ effects: show.of({ pos: selection.main.from, above: true, create }) });
+    return true;
+  };
 
 export function hideToolbar(view: EditorView): void {
   view.dispatch({ effects: show.of(null) });

@@ -1,5 +1,5 @@
 /**
- * Writing below a table. Markdown makes a row of the line directly behind a table, and a further column of the text behind the
+ * Writing above and below a table. Markdown makes a row of the line directly behind a table, and a further column of the text behind the
  * last bar of a row.
  */
 import { EditorState } from '@codemirror/state';
@@ -22,6 +22,18 @@ export function writeBelow(view: EditorView, table: SyntaxNode, from?: number): 
   view.dispatch({
     changes: { from: start, to, insert: '\n\n' },
     selection: { anchor: start + 2 },
+    scrollIntoView: true,
+    userEvent: 'input',
+  });
+  return true;
+}
+
+/** Begins a paragraph above a table at the start of the text. */
+export function writeAbove(view: EditorView): boolean {
+  if (view.state.readOnly) return false;
+  view.dispatch({
+    changes: { from: 0, insert: '\n\n' },
+    selection: { anchor: 0 },
     scrollIntoView: true,
     userEvent: 'input',
   });

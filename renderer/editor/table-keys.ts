@@ -1,11 +1,11 @@
 /** Keys and typing in the cells of a table. */
-import { Prec } from '@codemirror/state';
-import type { Extension } from '@codemirror/state';
+import { EditorState, Prec } from '@codemirror/state';
+import type { Extension, TransactionSpec } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import type { Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { cellAt, type Cell, type Place } from './table-cells.ts';
-import { backToTable, moveTo, tableEdges, writeBelow } from './table-edges.ts';
+import { backToTable, moveTo, tableEdges, writeAbove, writeBelow } from './table-edges.ts';
 
 const inCell =
   (run: (view: EditorView, place: Place, cursor: number) => boolean): Command =>
@@ -24,7 +24,8 @@ const vertical = (direction: 1 | -1): Command =>
     if (next !== undefined) return moveTo(view, Math.min(next.from + Math.max(0, cursor - cell.from), next.to));
     const { to } = doc.lineAt(table.to);
     if (direction === 1) return to === doc.length ? writeBelow(view, table) : moveTo(view, to + 1);
-    return moveTo(view, Math.max(0, doc.lineAt(table.from).from - 1));
+    const { from } = doc.lineAt(table.from);
+    return from === 0 ? writeAbove(view) : moveTo(view, from - 1);
   });
 
 /** True if a long cell is wrapped and the next visual line belongs to it. */
@@ -73,11 +74,21 @@ function addRow(view: EditorView, table: SyntaxNode, columns: number, column: nu
 }
 
 /** The borders of a cell cannot be deleted from within it. A selection can delete whole rows. */
-const keepBorder = (side: 'from' | 'to'): Command =>
-  inCell((view, { cell }, cursor) => {
-    if (!view.state.selection.main.empty) return false;
-    return side === 'from' ? cursor <= cell.from : cursor >= cell.to;
+const keepBorders = EditorState.transactionFilter.of((transaction) => {
+  if (!transaction.isUserEvent('delete.backward') && !transaction.isUserEvent('delete.forward')) return transaction;
+  const { startState, changes } = transaction;
+  const { head, empty } = startState.selection.main;
+  const cell = empty ? cellAt(startState, head)?.cell : undefined;
+  if (cell === undefined) return transaction;
+  // The cursor is behind the text of the cell after a typed space.
+  const [start, end] = [Math.min(cell.from, head), Math.max(cell.to, head)];
+  let allowed: TransactionSpec = transaction;
+  changes.iterChangedRanges((from, to) => {
+    if (from < start || to > end)
+      allowed = { changes: { from: Math.max(from, start), to: Math.min(to, end) }, userEvent: 'delete' };
   });
+  return allowed;
+});
 
 /** A typed bar would begin a new cell, and a line break would end the table. */
 const typeText = EditorView.inputHandler.of((view, from, to, text) => {
@@ -111,14 +122,15 @@ export const tableEditing: Extension = [
       { key: 'ArrowUp', run: vertical(-1) },
       { key: 'Home', run: inCell((view, { cell }) => moveTo(view, cell.from)) },
       { key: 'End', run: inCell((view, { cell }) => moveTo(view, cell.to)) },
-      { key: 'Backspace', run: (view) => keepBorder('from')(view) || backToTable(view) },
-      { key: 'Delete', run: keepBorder('to') },
+      { key: 'Backspace', run: backToTable, shift: backToTable },
+      { key: 'Mod-Backspace', mac: 'Alt-Backspace', run: backToTable },
       { key: 'Tab', run: nextCell, shift: previousCell },
       { key: 'Enter', run: nextRow, shift: nextRow },
       { key: 'Mod-Enter', run: inCell((view, { table }) => writeBelow(view, table)) },
     ]),
   ),
   tableEdges,
+  keepBorders,
   typeText,
   pasteText,
 ];

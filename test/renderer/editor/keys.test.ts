@@ -1,10 +1,11 @@
+import { deleteCharBackward, deleteCharForward, deleteGroupBackward, deleteGroupForward } from '@codemirror/commands';
 import { EditorSelection, EditorState } from '@codemirror/state';
 import type { Transaction, TransactionSpec } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import type { EditorView, KeyBinding } from '@codemirror/view';
 import { describe, expect, it } from 'vitest';
 import { completeAddress } from '../../../renderer/editor/addresses.ts';
-import { bold, task, toggleBlock } from '../../../renderer/editor/formatting.ts';
+import { bold, insertBlock, italic, task, toggleBlock } from '../../../renderer/editor/formatting.ts';
 import { linkTo } from '../../../renderer/editor/link-commands.ts';
 import { listKeys } from '../../../renderer/editor/list-keys.ts';
 import { noteLanguage } from '../../../renderer/editor/markdown-language.ts';
@@ -62,6 +63,12 @@ const type =
     return true;
   };
 
+/** Runs commands one after the other. */
+const all =
+  (...commands: readonly NonNullable<KeyBinding['run']>[]): NonNullable<KeyBinding['run']> =>
+  (view) =>
+    commands.every((command) => command(view));
+
 describe('Enter', () => {
   it.each([
     ['continues a list', '- one|', '- one\n- |'],
@@ -84,15 +91,27 @@ describe('Enter', () => {
 describe('Tab', () => {
   it.each([
     ['puts an item below the one before', '- one\n- two|', '- one\n  - two|'],
-    ['puts an item below a numbered one', '1. one\n2. two|', '1. one\n   2. two|'],
+    ['puts an item below a numbered one', '1. one\n2. two|', '1. one\n   1. two|'],
+    ['keeps the number of an item that joins a sub-list', '1. a\n   1. b\n2. c|', '1. a\n   1. b\n   2. c|'],
+    ['renumbers only the first moved item', '9. a\n10. |b\n11. c|\n12. d', '9. a\n   1. b\n   11. c|\n12. d'],
+    ['moves sub-items along', '- a\n- b|\n  - c\n\n    d\n- e', '- a\n  - b|\n    - c\n\n      d\n- e'],
+    ['moves selected sub-items once', '- a\n- |b\n  - c\n  - d|', '- a\n  - b\n    - c\n    - d|'],
+    ['moves items within a quote', '> - a\n> - b|\n>   - c', '> - a\n>   - b|\n>     - c'],
+    ['indents selected text', 'o|ne\ntw|o', '  one\n  tw|o'],
+    ['indents selected code', '```\n|a\nb|\n```', '```\n  a\n  b|\n```'],
     ['leaves the first item where it is', '- one|', '- one|'],
     ['inserts spaces in other text', 'one|', 'one  |'],
   ])('%s', (_claim, before, expected) => {
     expect(after(before, key('Tab'))).toBe(expected);
   });
 
-  it('with Shift takes an item out of the outer one', () => {
-    expect(after('- one\n  - two|', key('Tab', true))).toBe('- one\n- two|');
+  it.each([
+    ['takes an item out of the outer one', '- one\n  - two|', '- one\n- two|'],
+    ['moves sub-items along', '- a\n  - b|\n    - c', '- a\n- b|\n  - c'],
+    ['counts on in the outer list', '9. a\n   1. b|\n      - c', '9. a\n10. b|\n    - c'],
+    ['outdents selected text', '  o|ne\n  tw|o', 'one\ntw|o'],
+  ])('with Shift %s', (_claim, before, expected) => {
+    expect(after(before, key('Tab', true))).toBe(expected);
   });
 });
 
@@ -134,6 +153,20 @@ describe('formatting', () => {
     ['marks the selection as bold', 'a |word| b', bold, 'a **word|** b'],
     ['marks the word at the cursor', 'a wo|rd b', bold, 'a **wo|rd** b'],
     ['removes marks that are there', 'a **|word|** b', bold, 'a word| b'],
+    ['ends bold text', 'a |', all(bold, type('hello world'), bold), 'a **hello world**|'],
+    ['ends bold text before a typed space', 'a |', all(bold, type('hello '), bold), 'a **hello** |'],
+    ['ends bold and italic text', 'a |', all(bold, italic, type('b'), bold, italic), 'a ***b***|'],
+    ['removes marks without text', 'a |', all(bold, italic, italic, bold), 'a |'],
+    ['removes italic from a bold word', 'wo|rd', all(bold, italic, italic), '**wo|rd**'],
+    ['takes a mark back at the end of a word', 'word|', all(bold, italic, italic), '**word|**'],
+    ['removes bold from an italic word', '***|word|***', bold, '*word|*'],
+    ['removes the marks around several words', '**one t|wo three**', bold, 'one t|wo three'],
+    ['removes selected marks', 'a |**word** |b', bold, 'a word |b'],
+    ['leaves spaces outside the marks', 'a| word |b', bold, 'a **word|** b'],
+    ['keeps a rule away from the text above', 'a\n|', insertBlock('---\n', 4), 'a\n\n---\n|'],
+    ['keeps a block away from the text below', '|\nb', insertBlock('block', 0), '|block\n\nb'],
+    ['splits a line for a block', 'a|b', insertBlock('block', 0), 'a\n\n|block\n\nb'],
+    ['adds no second blank line to a block', 'a\n\n|\n\nb', insertBlock('block', 0), 'a\n\n|block\n\nb'],
     ['makes a task of a line', 'buy food|', task, '- [ ] buy food|'],
     ['makes plain text of a task', '- [ ] buy food|', task, 'buy food|'],
     ['replaces one mark by another', '- buy food|', toggleBlock('## '), '## buy food|'],
@@ -172,6 +205,21 @@ describe('in a table', () => {
     ['Backspace in an empty line below returns to the last cell', 'Backspace', '¦ Tea ¦ 2 ¦\n|', '¦ Tea ¦ 2| ¦'],
   ])('%s', (_claim, name, before, expected) => {
     expect(after(head + before, key(name))).toBe(head + expected);
+  });
+
+  it('the arrow key leaves a table at the start of the text', () => {
+    expect(after('¦ a| ¦\n¦ - ¦', key('ArrowUp'))).toBe('|\n\n¦ a ¦\n¦ - ¦');
+  });
+
+  it.each([
+    ['Backspace keeps the bar', deleteCharBackward, '¦ a ¦ |b ¦', '¦ a ¦ |b ¦'],
+    ['Backspace deletes a typed space', deleteCharBackward, '¦ a | ¦ b ¦', '¦ a| ¦ b ¦'],
+    ['Delete keeps the bar', deleteCharForward, '¦ a| ¦ b ¦', '¦ a| ¦ b ¦'],
+    ['Ctrl+Backspace keeps the bar', deleteGroupBackward, '¦ a ¦ |b ¦', '¦ a ¦ |b ¦'],
+    ['Ctrl+Delete keeps the bar', deleteGroupForward, '¦ a| ¦ b ¦', '¦ a| ¦ b ¦'],
+    ['Ctrl+Backspace deletes up to the bar', deleteGroupBackward, '¦a¦??|¦', '¦a¦|¦'],
+  ])('%s', (_claim, command, before, expected) => {
+    expect(after(head + before, command)).toBe(head + expected);
   });
 
   it('typing in the line directly behind begins a paragraph', () => {
