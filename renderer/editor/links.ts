@@ -1,6 +1,6 @@
 import { syntaxTree } from '@codemirror/language';
-import type { EditorState, Extension } from '@codemirror/state';
-import { Decoration, EditorView } from '@codemirror/view';
+import type { EditorState, Extension, Text } from '@codemirror/state';
+import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { completeAddress, isOpenable } from './addresses.ts';
 import type { Preview } from './preview.ts';
@@ -39,6 +39,20 @@ function addressOf(node: SyntaxNode, text: string): string {
   return completeAddress(address.replace(/^<|>$/g, ''));
 }
 
+/** Finds the `[1]: address` of `[text][1]` or `[1][]`. Reads the whole note, which is too slow for the preview. */
+function definedAddress(node: SyntaxNode, doc: Text): string {
+  const label = node.getChild('LinkLabel');
+  if (label === null) return '';
+  const keyOf = (text: string): string => text.trim().replace(/\s+/g, ' ').toLowerCase();
+  const { from, to } = label.to - label.from > 2 ? label : { from: node.from, to: label.from };
+  const key = keyOf(doc.sliceString(from + 1, to - 1));
+  for (const line of doc.iterLines()) {
+    const [, name, address = ''] = /^ {0,3}\[([^\]]+)\]:\s*<?([^\s>]+)/.exec(line) ?? [];
+    if (name !== undefined && keyOf(name) === key) return completeAddress(address);
+  }
+  return '';
+}
+
 /** The address of the link at a position. Null: there is none that may be opened. */
 export function linkAt(state: EditorState, position: number): string | null {
   for (const side of [1, -1] as const) {
@@ -46,22 +60,29 @@ export function linkAt(state: EditorState, position: number): string | null {
     while (node !== null && !isPartOfLink(node) && node.name !== 'URL') node = node.parent;
     if (node?.name === 'URL' && isPartOfLink(node.parent)) node = node.parent;
     if (node === null) continue;
-    const address = addressOf(node, state.doc.sliceString(node.from, node.to));
+    const address = addressOf(node, state.doc.sliceString(node.from, node.to)) || definedAddress(node, state.doc);
     if (isOpenable(address)) return address;
   }
   return null;
 }
 
-/** Opens links in the browser with Ctrl+click, or Cmd+click on macOS. */
+/** Opens links in the browser with Alt+Enter and Ctrl+click, or Cmd+click on macOS. */
 export function openLinks(open: (address: string) => void): Extension {
-  return EditorView.domEventHandlers({
-    mousedown(event, view) {
-      if (event.button !== 0 || !(event.ctrlKey || event.metaKey)) return false;
-      const position = view.posAtCoords(event);
-      const address = position === null ? null : linkAt(view.state, position);
-      if (address === null) return false;
-      open(address);
-      return true;
-    },
-  });
+  const openAt = (state: EditorState, position: number | null): boolean => {
+    const address = position === null ? null : linkAt(state, position);
+    if (address !== null) open(address);
+    return address !== null;
+  };
+  return [
+    keymap.of([{ key: 'Alt-Enter', run: ({ state }) => openAt(state, state.selection.main.head) }]),
+    EditorView.domEventHandlers({
+      mousedown: (event, view) =>
+        event.button === 0 && (event.ctrlKey || event.metaKey) && openAt(view.state, view.posAtCoords(event)),
+      // The preview leaves out the address of a reference: see `definedAddress`.
+      mouseover({ target }, view) {
+        const link = target instanceof Element ? target.closest('[data-address=""]') : null;
+        link?.setAttribute('title', linkAt(view.state, view.posAtDOM(link)) ?? '');
+      },
+    }),
+  ];
 }

@@ -284,13 +284,73 @@ describe('the editor', () => {
     expect(await app.text()).toBe('one\n会议记录\nKäse');
   });
 
-  it('opens the last note after a restart, at the same place and with the same cursor', async () => {
+  it('says that a file was not inserted if the note was left meanwhile', async () => {
+    await write('Left', 'one');
+    await writeFile(desktop.file('slow.txt'), 'text');
+    await app.page.evaluate(`void (File.prototype.arrayBuffer = function () {
+      delete File.prototype.arrayBuffer;
+      return new Promise((resolve) => (window.finishReading = () => resolve(this.arrayBuffer())));
+    })`);
+    await dropFiles(app, '.cm-line', [desktop.file('slow.txt')]);
+    await app.createNote('Elsewhere');
+    await app.page.evaluate('finishReading()');
+    await app.page.getByText('“slow.txt” was not inserted. You left the note').waitFor();
+  });
+
+  it('shows the address of a reference link, and opens the link with Alt+Enter', async () => {
+    await write('Reference', '[the map][Map]\n\n[map]: https://example.org/reference\n');
+    const link = app.page.locator('.cm-link').first();
+    await link.hover();
+    await expect.poll(() => link.getAttribute('title')).toBe('https://example.org/reference');
+    await press('Control+Home', 'Alt+Enter');
+    await expect.poll(() => app.electron.evaluate(() => process.env['OPENED'])).toBe('https://example.org/reference');
+  });
+
+  it('offers bold text and a link in the menu of the slash', async () => {
+    await write('Slash', '');
+    await app.page.keyboard.type('/link');
+    await app.page.getByRole('option', { name: 'Link' }).click();
+    await app.page.keyboard.type('example.com\n /bold');
+    await app.page.getByRole('option', { name: 'Bold' }).click();
+    await app.page.keyboard.type('now');
+    await app.untilText('https://example.com **now**');
+  });
+
+  it('undoes more steps than CodeMirror keeps by default', async () => {
+    await write('Steps', '');
+    await app.page.evaluate(`for (const key of [{ key: 'Enter' }, { key: 'z', ctrlKey: true }]) {
+      for (let step = 0; step < 130; step += 1) document.activeElement.dispatchEvent(new KeyboardEvent('keydown', key));
+    }`);
+    await app.page.keyboard.type('empty');
+    await app.untilText('empty');
+  });
+
+  it('continues in a deleted note when somebody restores the note', async () => {
+    await write('Returning', 'one');
+    await expect.poll(() => markdownOf('Returning')).toBe('one');
+    const { notes } = await member.call('notes.list', {});
+    const { note } = notes.find(({ title }) => title === 'Returning')!;
+    await member.call('notes.delete', { note });
+    await app.get('note-gone').waitFor();
+    await member.call('bin.restore', { note });
+    await app.get('note-gone').waitFor({ state: 'detached' });
+    await app.page.keyboard.type(' two');
+    await expect.poll(() => markdownOf('Returning')).toBe('one two');
+  });
+
+  it('keeps the place and the cursor after another note, another screen and a restart', async () => {
     await write('Middle', Array.from({ length: 400 }, (_, line) => `line ${line}`).join('\n'));
     await app.createNote('Newest');
     await app.openNote('Middle');
     await app.page.evaluate(`document.querySelector('.cm-scroller').scrollTop = 5_000`);
     await app.page.locator('.cm-line', { hasText: 'line 190' }).click();
     const before = await firstVisibleLine(app);
+    await app.openNote('Newest');
+    await app.openNote('Middle');
+    await expect.poll(() => firstVisibleLine(app)).toEqual(before);
+    await app.get('nav-cluster').click();
+    await app.openNote('Middle');
+    await expect.poll(() => firstVisibleLine(app)).toEqual(before);
     await expect.poll(() => app.page.evaluate<string>(`localStorage.getItem('places')`)).toContain('line 190');
     await app.close();
     await app.start();
