@@ -16,7 +16,7 @@ const schema = fileURLToPath(new URL('../src/wire/raftpad.proto', import.meta.ur
 const outputDirectory = fileURLToPath(new URL('../src/wire/generated/', import.meta.url));
 const banner = '// Generated from src/wire/raftpad.proto by build/generate-wire.ts. Do not edit.\n';
 
-const source = await generateSource();
+const source = withoutStreaming(await generateSource());
 const outputs = new Map([
   ['raftpad.js', toJavaScript(source)],
   ['raftpad.d.ts', toDeclarations(source)],
@@ -44,6 +44,18 @@ async function generateSource(): Promise<string> {
   } finally {
     await rm(directory, { recursive: true });
   }
+}
+
+/** Removes the streaming decoders. Raftpad does not use them, but each member would compile them at its start. */
+function withoutStreaming(source: string): string {
+  const isStreaming = (node: ts.Node): boolean =>
+    (ts.isFunctionDeclaration(node) && node.name?.text === 'stream') ||
+    (ts.isFunctionExpression(node) && node.asteriskToken !== undefined) ||
+    (ts.isInterfaceDeclaration(node) && node.members[0]?.name?.getText() === 'field');
+  const visit = (node: ts.Node): ts.Node | undefined =>
+    isStreaming(node) ? undefined : ts.visitEachChild(node, visit, undefined);
+  const file = ts.createSourceFile('raftpad.ts', source, ts.ScriptTarget.ES2022, true);
+  return ts.createPrinter().printFile(ts.visitEachChild(file, visit, undefined));
 }
 
 function toJavaScript(source: string): string {

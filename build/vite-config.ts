@@ -92,7 +92,7 @@ function nodeBundle(name: string, entry: string): InlineConfig {
       minify: false,
       rolldownOptions: {
         external: ['electron', ...builtinModules, /^node:/],
-        output: { format: 'cjs', entryFileNames: `${name}.cjs`, codeSplitting: false },
+        output: { format: 'cjs', entryFileNames: `${name}.cjs`, codeSplitting: false, comments: false },
       },
     },
   };

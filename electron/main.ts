@@ -231,10 +231,11 @@ function run({ profile, memberArguments }: CommandLine): void {
   followLifecycle(window, member);
 
   void app.whenReady().then(() => {
+    // The member takes longer to start than the window.
+    member.start();
     restrictSession(session.defaultSession);
     serveApp(session.defaultSession, path.join(__dirname, 'renderer'), dataFolder);
     applySettings();
-    member.start();
     if (startsHidden()) tray.show(messages());
     else window.show();
     watchPower(member);

@@ -1,5 +1,5 @@
 // Generated from src/wire/raftpad.proto by build/generate-wire.ts. Do not edit.
-import { decodeMessage, encodeMessage, enumeration, MaxLengthError, message, streamMessage } from 'protons-runtime';
+import { decodeMessage, encodeMessage, enumeration, MaxLengthError, message } from 'protons-runtime';
 export var raftpad;
 (function (raftpad) {
     let Entry;
@@ -98,49 +98,6 @@ export var raftpad;
                         delete obj.command;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.term`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.NoOp.codec().stream(reader, reader.uint32(), `${prefix}.noOp`, {
-                                    limits: opts.limits?.noOp
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.CommandBody.codec().stream(reader, reader.uint32(), `${prefix}.command`, {
-                                    limits: opts.limits?.command
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield* raftpad.ConfigurationBody.codec().stream(reader, reader.uint32(), `${prefix}.configuration`, {
-                                    limits: opts.limits?.configuration
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -153,10 +110,6 @@ export var raftpad;
             return decodeMessage(buf, Entry.codec(), opts);
         }
         Entry.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Entry.codec(), opts);
-        }
-        Entry.stream = stream;
     })(Entry = raftpad.Entry || (raftpad.Entry = {}));
     let Entries;
     (function (Entries) {
@@ -214,48 +167,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        proposers: 0,
-                        entries: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.proposers != null && obj.proposers === opts.limits.proposers) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "proposers" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.proposers[]`,
-                                    index: obj.proposers,
-                                    value: reader.string()
-                                };
-                                obj.proposers++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.entries != null && obj.entries === opts.limits.entries) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "entries" had too many elements');
-                                }
-                                for (const evt of raftpad.Entry.codec().stream(reader, reader.uint32(), `${prefix}.entries[]`, {
-                                    limits: opts.limits?.entries$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.entries
-                                    };
-                                }
-                                obj.entries++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -268,10 +179,6 @@ export var raftpad;
             return decodeMessage(buf, Entries.codec(), opts);
         }
         Entries.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Entries.codec(), opts);
-        }
-        Entries.stream = stream;
     })(Entries = raftpad.Entries || (raftpad.Entries = {}));
     let NoOp;
     (function (NoOp) {
@@ -298,17 +205,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -321,10 +217,6 @@ export var raftpad;
             return decodeMessage(buf, NoOp.codec(), opts);
         }
         NoOp.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, NoOp.codec(), opts);
-        }
-        NoOp.stream = stream;
     })(NoOp = raftpad.NoOp || (raftpad.NoOp = {}));
     let CommandBody;
     (function (CommandBody) {
@@ -375,38 +267,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.proposer`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.payload`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -419,10 +279,6 @@ export var raftpad;
             return decodeMessage(buf, CommandBody.codec(), opts);
         }
         CommandBody.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CommandBody.codec(), opts);
-        }
-        CommandBody.stream = stream;
     })(CommandBody = raftpad.CommandBody || (raftpad.CommandBody = {}));
     let ConfigurationBody;
     (function (ConfigurationBody) {
@@ -530,94 +386,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        voters: 0,
-                        learners: 0,
-                        changes: 0,
-                        votersOutgoing: 0,
-                        demoted: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.voters != null && obj.voters === opts.limits.voters) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "voters" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.voters[]`,
-                                    index: obj.voters,
-                                    value: reader.string()
-                                };
-                                obj.voters++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.learners != null && obj.learners === opts.limits.learners) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "learners" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.learners[]`,
-                                    index: obj.learners,
-                                    value: reader.string()
-                                };
-                                obj.learners++;
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.changes != null && obj.changes === opts.limits.changes) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "changes" had too many elements');
-                                }
-                                for (const evt of raftpad.ConfigurationChange.codec().stream(reader, reader.uint32(), `${prefix}.changes[]`, {
-                                    limits: opts.limits?.changes$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.changes
-                                    };
-                                }
-                                obj.changes++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.requestedBy`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.votersOutgoing != null && obj.votersOutgoing === opts.limits.votersOutgoing) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "votersOutgoing" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.votersOutgoing[]`,
-                                    index: obj.votersOutgoing,
-                                    value: reader.string()
-                                };
-                                obj.votersOutgoing++;
-                                break;
-                            }
-                            case 6: {
-                                if (opts.limits?.demoted != null && obj.demoted === opts.limits.demoted) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "demoted" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.demoted[]`,
-                                    index: obj.demoted,
-                                    value: reader.string()
-                                };
-                                obj.demoted++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -630,10 +398,6 @@ export var raftpad;
             return decodeMessage(buf, ConfigurationBody.codec(), opts);
         }
         ConfigurationBody.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ConfigurationBody.codec(), opts);
-        }
-        ConfigurationBody.stream = stream;
     })(ConfigurationBody = raftpad.ConfigurationBody || (raftpad.ConfigurationBody = {}));
     let ChangeKind;
     (function (ChangeKind) {
@@ -726,38 +490,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.kind`,
-                                    value: raftpad.ChangeKind.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.member`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.because`,
-                                    value: raftpad.DemotionCause.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -770,10 +502,6 @@ export var raftpad;
             return decodeMessage(buf, ConfigurationChange.codec(), opts);
         }
         ConfigurationChange.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ConfigurationChange.codec(), opts);
-        }
-        ConfigurationChange.stream = stream;
     })(ConfigurationChange = raftpad.ConfigurationChange || (raftpad.ConfigurationChange = {}));
     let SnapshotMetadata;
     (function (SnapshotMetadata) {
@@ -818,31 +546,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.member`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.sequence`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -855,10 +558,6 @@ export var raftpad;
                 return decodeMessage(buf, Session.codec(), opts);
             }
             Session.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Session.codec(), opts);
-            }
-            Session.stream = stream;
         })(Session = SnapshotMetadata.Session || (SnapshotMetadata.Session = {}));
         let _codec;
         SnapshotMetadata.codec = () => {
@@ -980,108 +679,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        voters: 0,
-                        learners: 0,
-                        votersOutgoing: 0,
-                        demoted: 0,
-                        sessions: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.term`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.voters != null && obj.voters === opts.limits.voters) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "voters" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.voters[]`,
-                                    index: obj.voters,
-                                    value: reader.string()
-                                };
-                                obj.voters++;
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.learners != null && obj.learners === opts.limits.learners) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "learners" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.learners[]`,
-                                    index: obj.learners,
-                                    value: reader.string()
-                                };
-                                obj.learners++;
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.votersOutgoing != null && obj.votersOutgoing === opts.limits.votersOutgoing) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "votersOutgoing" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.votersOutgoing[]`,
-                                    index: obj.votersOutgoing,
-                                    value: reader.string()
-                                };
-                                obj.votersOutgoing++;
-                                break;
-                            }
-                            case 6: {
-                                if (opts.limits?.demoted != null && obj.demoted === opts.limits.demoted) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "demoted" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.demoted[]`,
-                                    index: obj.demoted,
-                                    value: reader.string()
-                                };
-                                obj.demoted++;
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.configurationIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 8: {
-                                if (opts.limits?.sessions != null && obj.sessions === opts.limits.sessions) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "sessions" had too many elements');
-                                }
-                                for (const evt of raftpad.SnapshotMetadata.Session.codec().stream(reader, reader.uint32(), `${prefix}.sessions[]`, {
-                                    limits: opts.limits?.sessions$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.sessions
-                                    };
-                                }
-                                obj.sessions++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -1094,10 +691,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotMetadata.codec(), opts);
         }
         SnapshotMetadata.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotMetadata.codec(), opts);
-        }
-        SnapshotMetadata.stream = stream;
     })(SnapshotMetadata = raftpad.SnapshotMetadata || (raftpad.SnapshotMetadata = {}));
     let PeerFrame;
     (function (PeerFrame) {
@@ -1499,83 +1092,6 @@ export var raftpad;
                         delete obj.joinAsked;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.RaftMessage.codec().stream(reader, reader.uint32(), `${prefix}.raft`, {
-                                    limits: opts.limits?.raft
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.JoinRequest.codec().stream(reader, reader.uint32(), `${prefix}.joinAsked`, {
-                                    limits: opts.limits?.joinAsked
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.JoinWithdrawn.codec().stream(reader, reader.uint32(), `${prefix}.joinWithdrawn`, {
-                                    limits: opts.limits?.joinWithdrawn
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.Progress.codec().stream(reader, reader.uint32(), `${prefix}.progress`, {
-                                    limits: opts.limits?.progress
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield* raftpad.Membership.codec().stream(reader, reader.uint32(), `${prefix}.membership`, {
-                                    limits: opts.limits?.membership
-                                });
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.SnapshotWanted.codec().stream(reader, reader.uint32(), `${prefix}.snapshotWanted`, {
-                                    limits: opts.limits?.snapshotWanted
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.Condition.codec().stream(reader, reader.uint32(), `${prefix}.condition`, {
-                                    limits: opts.limits?.condition
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.StartKnown.codec().stream(reader, reader.uint32(), `${prefix}.startKnown`, {
-                                    limits: opts.limits?.startKnown
-                                });
-                                break;
-                            }
-                            case 9: {
-                                yield* raftpad.Start.codec().stream(reader, reader.uint32(), `${prefix}.started`, {
-                                    limits: opts.limits?.started
-                                });
-                                break;
-                            }
-                            case 10: {
-                                yield* raftpad.Presence.codec().stream(reader, reader.uint32(), `${prefix}.presence`, {
-                                    limits: opts.limits?.presence
-                                });
-                                break;
-                            }
-                            case 11: {
-                                yield* raftpad.HeldImages.codec().stream(reader, reader.uint32(), `${prefix}.images`, {
-                                    limits: opts.limits?.images
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -1588,10 +1104,6 @@ export var raftpad;
             return decodeMessage(buf, PeerFrame.codec(), opts);
         }
         PeerFrame.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, PeerFrame.codec(), opts);
-        }
-        PeerFrame.stream = stream;
     })(PeerFrame = raftpad.PeerFrame || (raftpad.PeerFrame = {}));
     let HeldImages;
     (function (HeldImages) {
@@ -1649,48 +1161,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        added: 0,
-                        removed: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.added != null && obj.added === opts.limits.added) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "added" had too many elements');
-                                }
-                                for (const evt of raftpad.HeldImage.codec().stream(reader, reader.uint32(), `${prefix}.added[]`, {
-                                    limits: opts.limits?.added$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.added
-                                    };
-                                }
-                                obj.added++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.removed != null && obj.removed === opts.limits.removed) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "removed" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.removed[]`,
-                                    index: obj.removed,
-                                    value: reader.string()
-                                };
-                                obj.removed++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -1703,10 +1173,6 @@ export var raftpad;
             return decodeMessage(buf, HeldImages.codec(), opts);
         }
         HeldImages.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, HeldImages.codec(), opts);
-        }
-        HeldImages.stream = stream;
     })(HeldImages = raftpad.HeldImages || (raftpad.HeldImages = {}));
     let HeldImage;
     (function (HeldImage) {
@@ -1765,45 +1231,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.size`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.width`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.height`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -1816,10 +1243,6 @@ export var raftpad;
             return decodeMessage(buf, HeldImage.codec(), opts);
         }
         HeldImage.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, HeldImage.codec(), opts);
-        }
-        HeldImage.stream = stream;
     })(HeldImage = raftpad.HeldImage || (raftpad.HeldImage = {}));
     let ImageRequest;
     (function (ImageRequest) {
@@ -1870,38 +1293,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.offset`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.size`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -1914,10 +1305,6 @@ export var raftpad;
             return decodeMessage(buf, ImageRequest.codec(), opts);
         }
         ImageRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ImageRequest.codec(), opts);
-        }
-        ImageRequest.stream = stream;
     })(ImageRequest = raftpad.ImageRequest || (raftpad.ImageRequest = {}));
     let Presence;
     (function (Presence) {
@@ -1976,45 +1363,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.version`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.anchor`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.head`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -2027,10 +1375,6 @@ export var raftpad;
             return decodeMessage(buf, Presence.codec(), opts);
         }
         Presence.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Presence.codec(), opts);
-        }
-        Presence.stream = stream;
     })(Presence = raftpad.Presence || (raftpad.Presence = {}));
     let RaftMessage;
     (function (RaftMessage) {
@@ -2946,146 +2290,6 @@ export var raftpad;
                         delete obj.preVoteResponse;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.term`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.epoch`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.event`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.PreVoteRequest.codec().stream(reader, reader.uint32(), `${prefix}.preVoteRequest`, {
-                                    limits: opts.limits?.preVoteRequest
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield* raftpad.PreVoteResponse.codec().stream(reader, reader.uint32(), `${prefix}.preVoteResponse`, {
-                                    limits: opts.limits?.preVoteResponse
-                                });
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.VoteRequest.codec().stream(reader, reader.uint32(), `${prefix}.voteRequest`, {
-                                    limits: opts.limits?.voteRequest
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.VoteResponse.codec().stream(reader, reader.uint32(), `${prefix}.voteResponse`, {
-                                    limits: opts.limits?.voteResponse
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.AppendRequest.codec().stream(reader, reader.uint32(), `${prefix}.appendRequest`, {
-                                    limits: opts.limits?.appendRequest
-                                });
-                                break;
-                            }
-                            case 9: {
-                                yield* raftpad.AppendAccepted.codec().stream(reader, reader.uint32(), `${prefix}.appendAccepted`, {
-                                    limits: opts.limits?.appendAccepted
-                                });
-                                break;
-                            }
-                            case 10: {
-                                yield* raftpad.AppendRejected.codec().stream(reader, reader.uint32(), `${prefix}.appendRejected`, {
-                                    limits: opts.limits?.appendRejected
-                                });
-                                break;
-                            }
-                            case 11: {
-                                yield* raftpad.Propose.codec().stream(reader, reader.uint32(), `${prefix}.propose`, {
-                                    limits: opts.limits?.propose
-                                });
-                                break;
-                            }
-                            case 12: {
-                                yield* raftpad.ChangeRequest.codec().stream(reader, reader.uint32(), `${prefix}.changeRequest`, {
-                                    limits: opts.limits?.changeRequest
-                                });
-                                break;
-                            }
-                            case 13: {
-                                yield* raftpad.ChangeResponse.codec().stream(reader, reader.uint32(), `${prefix}.changeResponse`, {
-                                    limits: opts.limits?.changeResponse
-                                });
-                                break;
-                            }
-                            case 14: {
-                                yield* raftpad.ReadRequest.codec().stream(reader, reader.uint32(), `${prefix}.readRequest`, {
-                                    limits: opts.limits?.readRequest
-                                });
-                                break;
-                            }
-                            case 15: {
-                                yield* raftpad.ReadResponse.codec().stream(reader, reader.uint32(), `${prefix}.readResponse`, {
-                                    limits: opts.limits?.readResponse
-                                });
-                                break;
-                            }
-                            case 16: {
-                                yield* raftpad.SnapshotOffer.codec().stream(reader, reader.uint32(), `${prefix}.snapshotOffer`, {
-                                    limits: opts.limits?.snapshotOffer
-                                });
-                                break;
-                            }
-                            case 17: {
-                                yield* raftpad.SnapshotAccepted.codec().stream(reader, reader.uint32(), `${prefix}.snapshotAccepted`, {
-                                    limits: opts.limits?.snapshotAccepted
-                                });
-                                break;
-                            }
-                            case 18: {
-                                yield* raftpad.TimeoutNow.codec().stream(reader, reader.uint32(), `${prefix}.timeoutNow`, {
-                                    limits: opts.limits?.timeoutNow
-                                });
-                                break;
-                            }
-                            case 19: {
-                                yield* raftpad.ProposeHeld.codec().stream(reader, reader.uint32(), `${prefix}.proposeHeld`, {
-                                    limits: opts.limits?.proposeHeld
-                                });
-                                break;
-                            }
-                            case 20: {
-                                yield* raftpad.TransferRequest.codec().stream(reader, reader.uint32(), `${prefix}.transferRequest`, {
-                                    limits: opts.limits?.transferRequest
-                                });
-                                break;
-                            }
-                            case 21: {
-                                yield* raftpad.TransferResponse.codec().stream(reader, reader.uint32(), `${prefix}.transferResponse`, {
-                                    limits: opts.limits?.transferResponse
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3098,10 +2302,6 @@ export var raftpad;
             return decodeMessage(buf, RaftMessage.codec(), opts);
         }
         RaftMessage.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, RaftMessage.codec(), opts);
-        }
-        RaftMessage.stream = stream;
     })(RaftMessage = raftpad.RaftMessage || (raftpad.RaftMessage = {}));
     let SnapshotOffer;
     (function (SnapshotOffer) {
@@ -3162,44 +2362,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.SnapshotMetadata.codec().stream(reader, reader.uint32(), `${prefix}.snapshot`, {
-                                    limits: opts.limits?.snapshot
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.session`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.nextMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3212,10 +2374,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotOffer.codec(), opts);
         }
         SnapshotOffer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotOffer.codec(), opts);
-        }
-        SnapshotOffer.stream = stream;
     })(SnapshotOffer = raftpad.SnapshotOffer || (raftpad.SnapshotOffer = {}));
     let SnapshotAccepted;
     (function (SnapshotAccepted) {
@@ -3258,31 +2416,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.session`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3295,10 +2428,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotAccepted.codec(), opts);
         }
         SnapshotAccepted.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotAccepted.codec(), opts);
-        }
-        SnapshotAccepted.stream = stream;
     })(SnapshotAccepted = raftpad.SnapshotAccepted || (raftpad.SnapshotAccepted = {}));
     let TimeoutNow;
     (function (TimeoutNow) {
@@ -3333,24 +2462,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.successor`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3363,10 +2474,6 @@ export var raftpad;
             return decodeMessage(buf, TimeoutNow.codec(), opts);
         }
         TimeoutNow.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TimeoutNow.codec(), opts);
-        }
-        TimeoutNow.stream = stream;
     })(TimeoutNow = raftpad.TimeoutNow || (raftpad.TimeoutNow = {}));
     let HoldReason;
     (function (HoldReason) {
@@ -3420,24 +2527,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.reason`,
-                                    value: raftpad.HoldReason.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3450,10 +2539,6 @@ export var raftpad;
             return decodeMessage(buf, ProposeHeld.codec(), opts);
         }
         ProposeHeld.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ProposeHeld.codec(), opts);
-        }
-        ProposeHeld.stream = stream;
     })(ProposeHeld = raftpad.ProposeHeld || (raftpad.ProposeHeld = {}));
     let TransferRequest;
     (function (TransferRequest) {
@@ -3496,31 +2581,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.to`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3533,10 +2593,6 @@ export var raftpad;
             return decodeMessage(buf, TransferRequest.codec(), opts);
         }
         TransferRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TransferRequest.codec(), opts);
-        }
-        TransferRequest.stream = stream;
     })(TransferRequest = raftpad.TransferRequest || (raftpad.TransferRequest = {}));
     let TransferRefusal;
     (function (TransferRefusal) {
@@ -3604,24 +2660,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.leader`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -3634,10 +2672,6 @@ export var raftpad;
                 return decodeMessage(buf, Transferred.codec(), opts);
             }
             Transferred.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Transferred.codec(), opts);
-            }
-            Transferred.stream = stream;
         })(Transferred = TransferResponse.Transferred || (TransferResponse.Transferred = {}));
         let Already;
         (function (Already) {
@@ -3664,17 +2698,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -3687,10 +2710,6 @@ export var raftpad;
                 return decodeMessage(buf, Already.codec(), opts);
             }
             Already.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Already.codec(), opts);
-            }
-            Already.stream = stream;
         })(Already = TransferResponse.Already || (TransferResponse.Already = {}));
         let Refused;
         (function (Refused) {
@@ -3725,24 +2744,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: raftpad.TransferRefusal.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -3755,10 +2756,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = TransferResponse.Refused || (TransferResponse.Refused = {}));
         let _codec;
         TransferResponse.codec = () => {
@@ -3846,42 +2843,6 @@ export var raftpad;
                         delete obj.already;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.TransferResponse.Transferred.codec().stream(reader, reader.uint32(), `${prefix}.transferred`, {
-                                    limits: opts.limits?.transferred
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.TransferResponse.Already.codec().stream(reader, reader.uint32(), `${prefix}.already`, {
-                                    limits: opts.limits?.already
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.TransferResponse.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3894,10 +2855,6 @@ export var raftpad;
             return decodeMessage(buf, TransferResponse.codec(), opts);
         }
         TransferResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TransferResponse.codec(), opts);
-        }
-        TransferResponse.stream = stream;
     })(TransferResponse = raftpad.TransferResponse || (raftpad.TransferResponse = {}));
     let PreVoteRequest;
     (function (PreVoteRequest) {
@@ -3940,31 +2897,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.lastLogIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.lastLogTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -3977,10 +2909,6 @@ export var raftpad;
             return decodeMessage(buf, PreVoteRequest.codec(), opts);
         }
         PreVoteRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, PreVoteRequest.codec(), opts);
-        }
-        PreVoteRequest.stream = stream;
     })(PreVoteRequest = raftpad.PreVoteRequest || (raftpad.PreVoteRequest = {}));
     let PreVoteResponse;
     (function (PreVoteResponse) {
@@ -4023,31 +2951,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.granted`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.askedTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4060,10 +2963,6 @@ export var raftpad;
             return decodeMessage(buf, PreVoteResponse.codec(), opts);
         }
         PreVoteResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, PreVoteResponse.codec(), opts);
-        }
-        PreVoteResponse.stream = stream;
     })(PreVoteResponse = raftpad.PreVoteResponse || (raftpad.PreVoteResponse = {}));
     let VoteRequest;
     (function (VoteRequest) {
@@ -4106,31 +3005,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.lastLogIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.lastLogTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4143,10 +3017,6 @@ export var raftpad;
             return decodeMessage(buf, VoteRequest.codec(), opts);
         }
         VoteRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, VoteRequest.codec(), opts);
-        }
-        VoteRequest.stream = stream;
     })(VoteRequest = raftpad.VoteRequest || (raftpad.VoteRequest = {}));
     let VoteResponse;
     (function (VoteResponse) {
@@ -4181,24 +3051,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.granted`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4211,10 +3063,6 @@ export var raftpad;
             return decodeMessage(buf, VoteResponse.codec(), opts);
         }
         VoteResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, VoteResponse.codec(), opts);
-        }
-        VoteResponse.stream = stream;
     })(VoteResponse = raftpad.VoteResponse || (raftpad.VoteResponse = {}));
     let AppendRequest;
     (function (AppendRequest) {
@@ -4289,59 +3137,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.previousIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.previousTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.entries`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.leaderCommit`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.nextMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4354,10 +3149,6 @@ export var raftpad;
             return decodeMessage(buf, AppendRequest.codec(), opts);
         }
         AppendRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, AppendRequest.codec(), opts);
-        }
-        AppendRequest.stream = stream;
     })(AppendRequest = raftpad.AppendRequest || (raftpad.AppendRequest = {}));
     let AppendAccepted;
     (function (AppendAccepted) {
@@ -4416,45 +3207,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.matchIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.full`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.resting`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4467,10 +3219,6 @@ export var raftpad;
             return decodeMessage(buf, AppendAccepted.codec(), opts);
         }
         AppendAccepted.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, AppendAccepted.codec(), opts);
-        }
-        AppendAccepted.stream = stream;
     })(AppendAccepted = raftpad.AppendAccepted || (raftpad.AppendAccepted = {}));
     let AppendRejected;
     (function (AppendRejected) {
@@ -4529,45 +3277,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.rejectedIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.conflictIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.conflictTerm`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.round`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4580,10 +3289,6 @@ export var raftpad;
             return decodeMessage(buf, AppendRejected.codec(), opts);
         }
         AppendRejected.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, AppendRejected.codec(), opts);
-        }
-        AppendRejected.stream = stream;
     })(AppendRejected = raftpad.AppendRejected || (raftpad.AppendRejected = {}));
     let Propose;
     (function (Propose) {
@@ -4627,35 +3332,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        commands: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.commands != null && obj.commands === opts.limits.commands) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "commands" had too many elements');
-                                }
-                                for (const evt of raftpad.ProposedCommand.codec().stream(reader, reader.uint32(), `${prefix}.commands[]`, {
-                                    limits: opts.limits?.commands$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.commands
-                                    };
-                                }
-                                obj.commands++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4668,10 +3344,6 @@ export var raftpad;
             return decodeMessage(buf, Propose.codec(), opts);
         }
         Propose.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Propose.codec(), opts);
-        }
-        Propose.stream = stream;
     })(Propose = raftpad.Propose || (raftpad.Propose = {}));
     let ProposedCommand;
     (function (ProposedCommand) {
@@ -4714,31 +3386,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.payload`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4751,10 +3398,6 @@ export var raftpad;
             return decodeMessage(buf, ProposedCommand.codec(), opts);
         }
         ProposedCommand.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ProposedCommand.codec(), opts);
-        }
-        ProposedCommand.stream = stream;
     })(ProposedCommand = raftpad.ProposedCommand || (raftpad.ProposedCommand = {}));
     let ChangeRequest;
     (function (ChangeRequest) {
@@ -4806,42 +3449,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        changes: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.changes != null && obj.changes === opts.limits.changes) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "changes" had too many elements');
-                                }
-                                for (const evt of raftpad.ConfigurationChange.codec().stream(reader, reader.uint32(), `${prefix}.changes[]`, {
-                                    limits: opts.limits?.changes$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.changes
-                                    };
-                                }
-                                obj.changes++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -4854,10 +3461,6 @@ export var raftpad;
             return decodeMessage(buf, ChangeRequest.codec(), opts);
         }
         ChangeRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ChangeRequest.codec(), opts);
-        }
-        ChangeRequest.stream = stream;
     })(ChangeRequest = raftpad.ChangeRequest || (raftpad.ChangeRequest = {}));
     let ChangeRefusal;
     (function (ChangeRefusal) {
@@ -4927,24 +3530,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -4957,10 +3542,6 @@ export var raftpad;
                 return decodeMessage(buf, Committed.codec(), opts);
             }
             Committed.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Committed.codec(), opts);
-            }
-            Committed.stream = stream;
         })(Committed = ChangeResponse.Committed || (ChangeResponse.Committed = {}));
         let Already;
         (function (Already) {
@@ -4987,17 +3568,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -5010,10 +3580,6 @@ export var raftpad;
                 return decodeMessage(buf, Already.codec(), opts);
             }
             Already.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Already.codec(), opts);
-            }
-            Already.stream = stream;
         })(Already = ChangeResponse.Already || (ChangeResponse.Already = {}));
         let Refused;
         (function (Refused) {
@@ -5048,24 +3614,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: raftpad.ChangeRefusal.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -5078,10 +3626,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = ChangeResponse.Refused || (ChangeResponse.Refused = {}));
         let _codec;
         ChangeResponse.codec = () => {
@@ -5169,42 +3713,6 @@ export var raftpad;
                         delete obj.already;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.ChangeResponse.Committed.codec().stream(reader, reader.uint32(), `${prefix}.committed`, {
-                                    limits: opts.limits?.committed
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.ChangeResponse.Already.codec().stream(reader, reader.uint32(), `${prefix}.already`, {
-                                    limits: opts.limits?.already
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.ChangeResponse.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5217,10 +3725,6 @@ export var raftpad;
             return decodeMessage(buf, ChangeResponse.codec(), opts);
         }
         ChangeResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ChangeResponse.codec(), opts);
-        }
-        ChangeResponse.stream = stream;
     })(ChangeResponse = raftpad.ChangeResponse || (raftpad.ChangeResponse = {}));
     let ReadRequest;
     (function (ReadRequest) {
@@ -5255,24 +3759,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5285,10 +3771,6 @@ export var raftpad;
             return decodeMessage(buf, ReadRequest.codec(), opts);
         }
         ReadRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReadRequest.codec(), opts);
-        }
-        ReadRequest.stream = stream;
     })(ReadRequest = raftpad.ReadRequest || (raftpad.ReadRequest = {}));
     let ReadResponse;
     (function (ReadResponse) {
@@ -5331,31 +3813,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.readIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5368,10 +3825,6 @@ export var raftpad;
             return decodeMessage(buf, ReadResponse.codec(), opts);
         }
         ReadResponse.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReadResponse.codec(), opts);
-        }
-        ReadResponse.stream = stream;
     })(ReadResponse = raftpad.ReadResponse || (raftpad.ReadResponse = {}));
     let JoinRequest;
     (function (JoinRequest) {
@@ -5461,74 +3914,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.peer`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.via`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.isRepair`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.code`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 7: {
-                                yield {
-                                    field: `${prefix}.epoch`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5541,10 +3926,6 @@ export var raftpad;
             return decodeMessage(buf, JoinRequest.codec(), opts);
         }
         JoinRequest.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinRequest.codec(), opts);
-        }
-        JoinRequest.stream = stream;
     })(JoinRequest = raftpad.JoinRequest || (raftpad.JoinRequest = {}));
     let JoinWithdrawn;
     (function (JoinWithdrawn) {
@@ -5579,24 +3960,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.peer`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5609,10 +3972,6 @@ export var raftpad;
             return decodeMessage(buf, JoinWithdrawn.codec(), opts);
         }
         JoinWithdrawn.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinWithdrawn.codec(), opts);
-        }
-        JoinWithdrawn.stream = stream;
     })(JoinWithdrawn = raftpad.JoinWithdrawn || (raftpad.JoinWithdrawn = {}));
     let Progress;
     (function (Progress) {
@@ -5657,31 +4016,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.member`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.matchIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -5694,10 +4028,6 @@ export var raftpad;
                 return decodeMessage(buf, Match.codec(), opts);
             }
             Match.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Match.codec(), opts);
-            }
-            Match.stream = stream;
         })(Match = Progress.Match || (Progress.Match = {}));
         let _codec;
         Progress.codec = () => {
@@ -5739,35 +4069,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        matches: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.matches != null && obj.matches === opts.limits.matches) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "matches" had too many elements');
-                                }
-                                for (const evt of raftpad.Progress.Match.codec().stream(reader, reader.uint32(), `${prefix}.matches[]`, {
-                                    limits: opts.limits?.matches$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.matches
-                                    };
-                                }
-                                obj.matches++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5780,10 +4081,6 @@ export var raftpad;
             return decodeMessage(buf, Progress.codec(), opts);
         }
         Progress.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Progress.codec(), opts);
-        }
-        Progress.stream = stream;
     })(Progress = raftpad.Progress || (raftpad.Progress = {}));
     let Membership;
     (function (Membership) {
@@ -5835,42 +4132,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        members: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.configurationIndex`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.members != null && obj.members === opts.limits.members) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "members" had too many elements');
-                                }
-                                for (const evt of raftpad.KnownMember.codec().stream(reader, reader.uint32(), `${prefix}.members[]`, {
-                                    limits: opts.limits?.members$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.members
-                                    };
-                                }
-                                obj.members++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5883,10 +4144,6 @@ export var raftpad;
             return decodeMessage(buf, Membership.codec(), opts);
         }
         Membership.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Membership.codec(), opts);
-        }
-        Membership.stream = stream;
     })(Membership = raftpad.Membership || (raftpad.Membership = {}));
     let SignedAdmission;
     (function (SignedAdmission) {
@@ -5945,45 +4202,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.member`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.approver`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.signature`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -5996,10 +4214,6 @@ export var raftpad;
             return decodeMessage(buf, SignedAdmission.codec(), opts);
         }
         SignedAdmission.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SignedAdmission.codec(), opts);
-        }
-        SignedAdmission.stream = stream;
     })(SignedAdmission = raftpad.SignedAdmission || (raftpad.SignedAdmission = {}));
     let SignedAdmissions;
     (function (SignedAdmissions) {
@@ -6043,35 +4257,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        admissions: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.admissions != null && obj.admissions === opts.limits.admissions) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "admissions" had too many elements');
-                                }
-                                for (const evt of raftpad.SignedAdmission.codec().stream(reader, reader.uint32(), `${prefix}.admissions[]`, {
-                                    limits: opts.limits?.admissions$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.admissions
-                                    };
-                                }
-                                obj.admissions++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6084,10 +4269,6 @@ export var raftpad;
             return decodeMessage(buf, SignedAdmissions.codec(), opts);
         }
         SignedAdmissions.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SignedAdmissions.codec(), opts);
-        }
-        SignedAdmissions.stream = stream;
     })(SignedAdmissions = raftpad.SignedAdmissions || (raftpad.SignedAdmissions = {}));
     let KnownMember;
     (function (KnownMember) {
@@ -6145,46 +4326,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.member`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6197,10 +4338,6 @@ export var raftpad;
             return decodeMessage(buf, KnownMember.codec(), opts);
         }
         KnownMember.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, KnownMember.codec(), opts);
-        }
-        KnownMember.stream = stream;
     })(KnownMember = raftpad.KnownMember || (raftpad.KnownMember = {}));
     let SnapshotWanted;
     (function (SnapshotWanted) {
@@ -6243,31 +4380,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.request`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.atLeast`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6280,10 +4392,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotWanted.codec(), opts);
         }
         SnapshotWanted.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotWanted.codec(), opts);
-        }
-        SnapshotWanted.stream = stream;
     })(SnapshotWanted = raftpad.SnapshotWanted || (raftpad.SnapshotWanted = {}));
     let DiskState;
     (function (DiskState) {
@@ -6345,31 +4453,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.session`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.proof`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6382,10 +4465,6 @@ export var raftpad;
             return decodeMessage(buf, Start.codec(), opts);
         }
         Start.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Start.codec(), opts);
-        }
-        Start.stream = stream;
     })(Start = raftpad.Start || (raftpad.Start = {}));
     let StartKnown;
     (function (StartKnown) {
@@ -6430,30 +4509,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.Start.codec().stream(reader, reader.uint32(), `${prefix}.latest`, {
-                                    limits: opts.limits?.latest
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.isPair`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6466,10 +4521,6 @@ export var raftpad;
             return decodeMessage(buf, StartKnown.codec(), opts);
         }
         StartKnown.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, StartKnown.codec(), opts);
-        }
-        StartKnown.stream = stream;
     })(StartKnown = raftpad.StartKnown || (raftpad.StartKnown = {}));
     let Condition;
     (function (Condition) {
@@ -6504,24 +4555,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.disk`,
-                                    value: raftpad.DiskState.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6534,10 +4567,6 @@ export var raftpad;
             return decodeMessage(buf, Condition.codec(), opts);
         }
         Condition.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Condition.codec(), opts);
-        }
-        Condition.stream = stream;
     })(Condition = raftpad.Condition || (raftpad.Condition = {}));
     let Removed;
     (function (Removed) {
@@ -6588,38 +4617,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.by`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -6632,10 +4629,6 @@ export var raftpad;
             return decodeMessage(buf, Removed.codec(), opts);
         }
         Removed.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Removed.codec(), opts);
-        }
-        Removed.stream = stream;
     })(Removed = raftpad.Removed || (raftpad.Removed = {}));
     let HelloInfo;
     (function (HelloInfo) {
@@ -6731,76 +4724,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            people: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.id`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.name`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.memberCount`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.epoch`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 5: {
-                                    yield* raftpad.HelloInfo.Recovery.codec().stream(reader, reader.uint32(), `${prefix}.recovery`, {
-                                        limits: opts.limits?.recovery
-                                    });
-                                    break;
-                                }
-                                case 6: {
-                                    yield {
-                                        field: `${prefix}.featureLevel`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 7: {
-                                    if (opts.limits?.people != null && obj.people === opts.limits.people) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "people" had too many elements');
-                                    }
-                                    for (const evt of raftpad.HelloInfo.Person.codec().stream(reader, reader.uint32(), `${prefix}.people[]`, {
-                                        limits: opts.limits?.people$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.people
-                                        };
-                                    }
-                                    obj.people++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -6813,10 +4736,6 @@ export var raftpad;
                 return decodeMessage(buf, Cluster.codec(), opts);
             }
             Cluster.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Cluster.codec(), opts);
-            }
-            Cluster.stream = stream;
         })(Cluster = HelloInfo.Cluster || (HelloInfo.Cluster = {}));
         let Person;
         (function (Person) {
@@ -6859,31 +4778,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.name`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.color`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -6896,10 +4790,6 @@ export var raftpad;
                 return decodeMessage(buf, Person.codec(), opts);
             }
             Person.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Person.codec(), opts);
-            }
-            Person.stream = stream;
         })(Person = HelloInfo.Person || (HelloInfo.Person = {}));
         let Recovery;
         (function (Recovery) {
@@ -6957,46 +4847,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            before: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    if (opts.limits?.before != null && obj.before === opts.limits.before) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "before" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.before[]`,
-                                        index: obj.before,
-                                        value: reader.uint64Number()
-                                    };
-                                    obj.before++;
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.by`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.atMs`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -7009,10 +4859,6 @@ export var raftpad;
                 return decodeMessage(buf, Recovery.codec(), opts);
             }
             Recovery.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Recovery.codec(), opts);
-            }
-            Recovery.stream = stream;
         })(Recovery = HelloInfo.Recovery || (HelloInfo.Recovery = {}));
         let Stranger;
         (function (Stranger) {
@@ -7039,17 +4885,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -7062,10 +4897,6 @@ export var raftpad;
                 return decodeMessage(buf, Stranger.codec(), opts);
             }
             Stranger.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Stranger.codec(), opts);
-            }
-            Stranger.stream = stream;
         })(Stranger = HelloInfo.Stranger || (HelloInfo.Stranger = {}));
         let Member;
         (function (Member) {
@@ -7092,17 +4923,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -7115,10 +4935,6 @@ export var raftpad;
                 return decodeMessage(buf, Member.codec(), opts);
             }
             Member.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Member.codec(), opts);
-            }
-            Member.stream = stream;
         })(Member = HelloInfo.Member || (HelloInfo.Member = {}));
         let _codec;
         HelloInfo.codec = () => {
@@ -7255,86 +5071,6 @@ export var raftpad;
                         delete obj.member;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0,
-                        admissions: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.appVersion`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.HelloInfo.Cluster.codec().stream(reader, reader.uint32(), `${prefix}.cluster`, {
-                                    limits: opts.limits?.cluster
-                                });
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.admissions != null && obj.admissions === opts.limits.admissions) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "admissions" had too many elements');
-                                }
-                                for (const evt of raftpad.SignedAdmission.codec().stream(reader, reader.uint32(), `${prefix}.admissions[]`, {
-                                    limits: opts.limits?.admissions$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.admissions
-                                    };
-                                }
-                                obj.admissions++;
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.HelloInfo.Stranger.codec().stream(reader, reader.uint32(), `${prefix}.stranger`, {
-                                    limits: opts.limits?.stranger
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.HelloInfo.Member.codec().stream(reader, reader.uint32(), `${prefix}.member`, {
-                                    limits: opts.limits?.member
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.Removed.codec().stream(reader, reader.uint32(), `${prefix}.removed`, {
-                                    limits: opts.limits?.removed
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7347,10 +5083,6 @@ export var raftpad;
             return decodeMessage(buf, HelloInfo.codec(), opts);
         }
         HelloInfo.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, HelloInfo.codec(), opts);
-        }
-        HelloInfo.stream = stream;
     })(HelloInfo = raftpad.HelloInfo || (raftpad.HelloInfo = {}));
     let JoinAsk;
     (function (JoinAsk) {
@@ -7432,67 +5164,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.clusterId`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.isRepair`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.commitment`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.epoch`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7505,10 +5176,6 @@ export var raftpad;
             return decodeMessage(buf, JoinAsk.codec(), opts);
         }
         JoinAsk.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinAsk.codec(), opts);
-        }
-        JoinAsk.stream = stream;
     })(JoinAsk = raftpad.JoinAsk || (raftpad.JoinAsk = {}));
     let JoinReveal;
     (function (JoinReveal) {
@@ -7543,24 +5210,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.nonce`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7573,10 +5222,6 @@ export var raftpad;
             return decodeMessage(buf, JoinReveal.codec(), opts);
         }
         JoinReveal.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinReveal.codec(), opts);
-        }
-        JoinReveal.stream = stream;
     })(JoinReveal = raftpad.JoinReveal || (raftpad.JoinReveal = {}));
     let JoinReply;
     (function (JoinReply) {
@@ -7654,37 +5299,6 @@ export var raftpad;
                         delete obj.nonce;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.commitment`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.nonce`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.JoinAnswer.codec().stream(reader, reader.uint32(), `${prefix}.answer`, {
-                                    limits: opts.limits?.answer
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -7697,10 +5311,6 @@ export var raftpad;
             return decodeMessage(buf, JoinReply.codec(), opts);
         }
         JoinReply.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinReply.codec(), opts);
-        }
-        JoinReply.stream = stream;
     })(JoinReply = raftpad.JoinReply || (raftpad.JoinReply = {}));
     let JoinUnavailable;
     (function (JoinUnavailable) {
@@ -7811,70 +5421,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            members: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.clusterId`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.clusterName`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    if (opts.limits?.members != null && obj.members === opts.limits.members) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "members" had too many elements');
-                                    }
-                                    for (const evt of raftpad.KnownMember.codec().stream(reader, reader.uint32(), `${prefix}.members[]`, {
-                                        limits: opts.limits?.members$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.members
-                                        };
-                                    }
-                                    obj.members++;
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.configurationIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 5: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 6: {
-                                    yield {
-                                        field: `${prefix}.epoch`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -7887,10 +5433,6 @@ export var raftpad;
                 return decodeMessage(buf, Approved.codec(), opts);
             }
             Approved.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Approved.codec(), opts);
-            }
-            Approved.stream = stream;
         })(Approved = JoinAnswer.Approved || (JoinAnswer.Approved = {}));
         let Refused;
         (function (Refused) {
@@ -7925,24 +5467,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.by`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -7955,10 +5479,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = JoinAnswer.Refused || (JoinAnswer.Refused = {}));
         let Unavailable;
         (function (Unavailable) {
@@ -7993,24 +5513,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: raftpad.JoinUnavailable.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8023,10 +5525,6 @@ export var raftpad;
                 return decodeMessage(buf, Unavailable.codec(), opts);
             }
             Unavailable.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Unavailable.codec(), opts);
-            }
-            Unavailable.stream = stream;
         })(Unavailable = JoinAnswer.Unavailable || (JoinAnswer.Unavailable = {}));
         let _codec;
         JoinAnswer.codec = () => {
@@ -8132,41 +5630,6 @@ export var raftpad;
                         delete obj.refused;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.JoinAnswer.Approved.codec().stream(reader, reader.uint32(), `${prefix}.approved`, {
-                                    limits: opts.limits?.approved
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.JoinAnswer.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.JoinAnswer.Unavailable.codec().stream(reader, reader.uint32(), `${prefix}.unavailable`, {
-                                    limits: opts.limits?.unavailable
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.Removed.codec().stream(reader, reader.uint32(), `${prefix}.removed`, {
-                                    limits: opts.limits?.removed
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -8179,10 +5642,6 @@ export var raftpad;
             return decodeMessage(buf, JoinAnswer.codec(), opts);
         }
         JoinAnswer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, JoinAnswer.codec(), opts);
-        }
-        JoinAnswer.stream = stream;
     })(JoinAnswer = raftpad.JoinAnswer || (raftpad.JoinAnswer = {}));
     let InviteAsk;
     (function (InviteAsk) {
@@ -8227,31 +5686,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.invite`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.nonce`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8264,10 +5698,6 @@ export var raftpad;
                 return decodeMessage(buf, Hello.codec(), opts);
             }
             Hello.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Hello.codec(), opts);
-            }
-            Hello.stream = stream;
         })(Hello = InviteAsk.Hello || (InviteAsk.Hello = {}));
         let Proof;
         (function (Proof) {
@@ -8325,46 +5755,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            addresses: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.signature`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.name`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.addresses[]`,
-                                        index: obj.addresses,
-                                        value: reader.string()
-                                    };
-                                    obj.addresses++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8377,10 +5767,6 @@ export var raftpad;
                 return decodeMessage(buf, Proof.codec(), opts);
             }
             Proof.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Proof.codec(), opts);
-            }
-            Proof.stream = stream;
         })(Proof = InviteAsk.Proof || (InviteAsk.Proof = {}));
         let _codec;
         InviteAsk.codec = () => {
@@ -8438,29 +5824,6 @@ export var raftpad;
                         delete obj.proof;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.InviteAsk.Hello.codec().stream(reader, reader.uint32(), `${prefix}.hello`, {
-                                    limits: opts.limits?.hello
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.InviteAsk.Proof.codec().stream(reader, reader.uint32(), `${prefix}.proof`, {
-                                    limits: opts.limits?.proof
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -8473,10 +5836,6 @@ export var raftpad;
             return decodeMessage(buf, InviteAsk.codec(), opts);
         }
         InviteAsk.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, InviteAsk.codec(), opts);
-        }
-        InviteAsk.stream = stream;
     })(InviteAsk = raftpad.InviteAsk || (raftpad.InviteAsk = {}));
     let InviteRefusal;
     (function (InviteRefusal) {
@@ -8546,31 +5905,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.nonce`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.proof`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8583,10 +5917,6 @@ export var raftpad;
                 return decodeMessage(buf, Challenge.codec(), opts);
             }
             Challenge.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Challenge.codec(), opts);
-            }
-            Challenge.stream = stream;
         })(Challenge = InviteReply.Challenge || (InviteReply.Challenge = {}));
         let Refused;
         (function (Refused) {
@@ -8621,24 +5951,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: raftpad.InviteRefusal.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8651,10 +5963,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = InviteReply.Refused || (InviteReply.Refused = {}));
         let _codec;
         InviteReply.codec = () => {
@@ -8732,36 +6040,6 @@ export var raftpad;
                         delete obj.refused;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.InviteReply.Challenge.codec().stream(reader, reader.uint32(), `${prefix}.challenge`, {
-                                    limits: opts.limits?.challenge
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.InviteReply.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.answer`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -8774,10 +6052,6 @@ export var raftpad;
             return decodeMessage(buf, InviteReply.codec(), opts);
         }
         InviteReply.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, InviteReply.codec(), opts);
-        }
-        InviteReply.stream = stream;
     })(InviteReply = raftpad.InviteReply || (raftpad.InviteReply = {}));
     let InviteLink;
     (function (InviteLink) {
@@ -8837,46 +6111,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            addresses: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.publicKey`,
-                                        value: reader.bytes()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.name`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.addresses[]`,
-                                        index: obj.addresses,
-                                        value: reader.bytes()
-                                    };
-                                    obj.addresses++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -8889,10 +6123,6 @@ export var raftpad;
                 return decodeMessage(buf, Laptop.codec(), opts);
             }
             Laptop.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Laptop.codec(), opts);
-            }
-            Laptop.stream = stream;
         })(Laptop = InviteLink.Laptop || (InviteLink.Laptop = {}));
         let _codec;
         InviteLink.codec = () => {
@@ -8968,62 +6198,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        others: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.clusterId`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.clusterName`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.secret`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.InviteLink.Laptop.codec().stream(reader, reader.uint32(), `${prefix}.inviter`, {
-                                    limits: opts.limits?.inviter
-                                });
-                                break;
-                            }
-                            case 5: {
-                                if (opts.limits?.others != null && obj.others === opts.limits.others) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "others" had too many elements');
-                                }
-                                for (const evt of raftpad.InviteLink.Laptop.codec().stream(reader, reader.uint32(), `${prefix}.others[]`, {
-                                    limits: opts.limits?.others$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.others
-                                    };
-                                }
-                                obj.others++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9036,10 +6210,6 @@ export var raftpad;
             return decodeMessage(buf, InviteLink.codec(), opts);
         }
         InviteLink.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, InviteLink.codec(), opts);
-        }
-        InviteLink.stream = stream;
     })(InviteLink = raftpad.InviteLink || (raftpad.InviteLink = {}));
     let SnapshotTransfer;
     (function (SnapshotTransfer) {
@@ -9106,52 +6276,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.session`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.index`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.term`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.totalBytes`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.check`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9164,10 +6288,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotTransfer.codec(), opts);
         }
         SnapshotTransfer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotTransfer.codec(), opts);
-        }
-        SnapshotTransfer.stream = stream;
     })(SnapshotTransfer = raftpad.SnapshotTransfer || (raftpad.SnapshotTransfer = {}));
     let SnapshotAnswer;
     (function (SnapshotAnswer) {
@@ -9204,24 +6324,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.offset`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -9234,10 +6336,6 @@ export var raftpad;
                 return decodeMessage(buf, Accepted.codec(), opts);
             }
             Accepted.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Accepted.codec(), opts);
-            }
-            Accepted.stream = stream;
         })(Accepted = SnapshotAnswer.Accepted || (SnapshotAnswer.Accepted = {}));
         let Written;
         (function (Written) {
@@ -9272,24 +6370,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.offset`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -9302,10 +6382,6 @@ export var raftpad;
                 return decodeMessage(buf, Written.codec(), opts);
             }
             Written.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Written.codec(), opts);
-            }
-            Written.stream = stream;
         })(Written = SnapshotAnswer.Written || (SnapshotAnswer.Written = {}));
         let Finished;
         (function (Finished) {
@@ -9332,17 +6408,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -9355,10 +6420,6 @@ export var raftpad;
                 return decodeMessage(buf, Finished.codec(), opts);
             }
             Finished.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Finished.codec(), opts);
-            }
-            Finished.stream = stream;
         })(Finished = SnapshotAnswer.Finished || (SnapshotAnswer.Finished = {}));
         let Refused;
         (function (Refused) {
@@ -9393,24 +6454,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.reason`,
-                                        value: reader.string()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -9423,10 +6466,6 @@ export var raftpad;
                 return decodeMessage(buf, Refused.codec(), opts);
             }
             Refused.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Refused.codec(), opts);
-            }
-            Refused.stream = stream;
         })(Refused = SnapshotAnswer.Refused || (SnapshotAnswer.Refused = {}));
         let _codec;
         SnapshotAnswer.codec = () => {
@@ -9532,41 +6571,6 @@ export var raftpad;
                         delete obj.written;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.SnapshotAnswer.Accepted.codec().stream(reader, reader.uint32(), `${prefix}.accepted`, {
-                                    limits: opts.limits?.accepted
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.SnapshotAnswer.Written.codec().stream(reader, reader.uint32(), `${prefix}.written`, {
-                                    limits: opts.limits?.written
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.SnapshotAnswer.Finished.codec().stream(reader, reader.uint32(), `${prefix}.finished`, {
-                                    limits: opts.limits?.finished
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.SnapshotAnswer.Refused.codec().stream(reader, reader.uint32(), `${prefix}.refused`, {
-                                    limits: opts.limits?.refused
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9579,10 +6583,6 @@ export var raftpad;
             return decodeMessage(buf, SnapshotAnswer.codec(), opts);
         }
         SnapshotAnswer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SnapshotAnswer.codec(), opts);
-        }
-        SnapshotAnswer.stream = stream;
     })(SnapshotAnswer = raftpad.SnapshotAnswer || (raftpad.SnapshotAnswer = {}));
     let ReachAsk;
     (function (ReachAsk) {
@@ -9617,24 +6617,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.port`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9647,10 +6629,6 @@ export var raftpad;
             return decodeMessage(buf, ReachAsk.codec(), opts);
         }
         ReachAsk.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReachAsk.codec(), opts);
-        }
-        ReachAsk.stream = stream;
     })(ReachAsk = raftpad.ReachAsk || (raftpad.ReachAsk = {}));
     let ReachOutcome;
     (function (ReachOutcome) {
@@ -9730,38 +6708,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.outcome`,
-                                    value: raftpad.ReachOutcome.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.tookMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.host`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9774,10 +6720,6 @@ export var raftpad;
             return decodeMessage(buf, ReachAnswer.codec(), opts);
         }
         ReachAnswer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ReachAnswer.codec(), opts);
-        }
-        ReachAnswer.stream = stream;
     })(ReachAnswer = raftpad.ReachAnswer || (raftpad.ReachAnswer = {}));
     let TraceAsk;
     (function (TraceAsk) {
@@ -9812,24 +6754,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.afterMs`,
-                                    value: reader.double()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -9842,10 +6766,6 @@ export var raftpad;
             return decodeMessage(buf, TraceAsk.codec(), opts);
         }
         TraceAsk.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TraceAsk.codec(), opts);
-        }
-        TraceAsk.stream = stream;
     })(TraceAsk = raftpad.TraceAsk || (raftpad.TraceAsk = {}));
     let TraceAnswer;
     (function (TraceAnswer) {
@@ -9927,69 +6847,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        members: 0,
-                        events: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                if (opts.limits?.members != null && obj.members === opts.limits.members) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "members" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.members[]`,
-                                    index: obj.members,
-                                    value: reader.string()
-                                };
-                                obj.members++;
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.events != null && obj.events === opts.limits.events) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "events" had too many elements');
-                                }
-                                for (const evt of raftpad.TracedEvent.codec().stream(reader, reader.uint32(), `${prefix}.events[]`, {
-                                    limits: opts.limits?.events$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.events
-                                    };
-                                }
-                                obj.events++;
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.isPast`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.sentAtMs`,
-                                    value: reader.double()
-                                };
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.heldMs`,
-                                    value: reader.double()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -10002,10 +6859,6 @@ export var raftpad;
             return decodeMessage(buf, TraceAnswer.codec(), opts);
         }
         TraceAnswer.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TraceAnswer.codec(), opts);
-        }
-        TraceAnswer.stream = stream;
     })(TraceAnswer = raftpad.TraceAnswer || (raftpad.TraceAnswer = {}));
     let TracedEvent;
     (function (TracedEvent) {
@@ -10058,38 +6911,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.role`,
-                                        value: raftpad.TracedRole.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.leader`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10102,10 +6923,6 @@ export var raftpad;
                 return decodeMessage(buf, Role.codec(), opts);
             }
             Role.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Role.codec(), opts);
-            }
-            Role.stream = stream;
         })(Role = TracedEvent.Role || (TracedEvent.Role = {}));
         let Vote;
         (function (Vote) {
@@ -10164,45 +6981,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.candidate`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.granted`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.isPreVote`,
-                                        value: reader.bool()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10215,10 +6993,6 @@ export var raftpad;
                 return decodeMessage(buf, Vote.codec(), opts);
             }
             Vote.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Vote.codec(), opts);
-            }
-            Vote.stream = stream;
         })(Vote = TracedEvent.Vote || (TracedEvent.Vote = {}));
         let Group;
         (function (Group) {
@@ -10296,65 +7070,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            voters: 0,
-                            votersOutgoing: 0,
-                            learners: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    if (opts.limits?.voters != null && obj.voters === opts.limits.voters) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "voters" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.voters[]`,
-                                        index: obj.voters,
-                                        value: reader.uint32()
-                                    };
-                                    obj.voters++;
-                                    break;
-                                }
-                                case 3: {
-                                    if (opts.limits?.votersOutgoing != null && obj.votersOutgoing === opts.limits.votersOutgoing) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "votersOutgoing" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.votersOutgoing[]`,
-                                        index: obj.votersOutgoing,
-                                        value: reader.uint32()
-                                    };
-                                    obj.votersOutgoing++;
-                                    break;
-                                }
-                                case 4: {
-                                    if (opts.limits?.learners != null && obj.learners === opts.limits.learners) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "learners" had too many elements');
-                                    }
-                                    yield {
-                                        field: `${prefix}.learners[]`,
-                                        index: obj.learners,
-                                        value: reader.uint32()
-                                    };
-                                    obj.learners++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10367,10 +7082,6 @@ export var raftpad;
                 return decodeMessage(buf, Group.codec(), opts);
             }
             Group.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Group.codec(), opts);
-            }
-            Group.stream = stream;
         })(Group = TracedEvent.Group || (TracedEvent.Group = {}));
         let State;
         (function (State) {
@@ -10474,82 +7185,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const obj = {
-                            log: 0
-                        };
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield* raftpad.TracedEvent.Role.codec().stream(reader, reader.uint32(), `${prefix}.role`, {
-                                        limits: opts.limits?.role
-                                    });
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.votedFor`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.commitIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.lastIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 5: {
-                                    yield {
-                                        field: `${prefix}.durableIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 6: {
-                                    yield {
-                                        field: `${prefix}.snapshotIndex`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 7: {
-                                    yield* raftpad.TracedEvent.Group.codec().stream(reader, reader.uint32(), `${prefix}.group`, {
-                                        limits: opts.limits?.group
-                                    });
-                                    break;
-                                }
-                                case 8: {
-                                    if (opts.limits?.log != null && obj.log === opts.limits.log) {
-                                        throw new MaxLengthError('Streaming decode error - repeated field "log" had too many elements');
-                                    }
-                                    for (const evt of raftpad.TracedEvent.Appended.codec().stream(reader, reader.uint32(), `${prefix}.log[]`, {
-                                        limits: opts.limits?.log$
-                                    })) {
-                                        yield {
-                                            ...evt,
-                                            index: obj.log
-                                        };
-                                    }
-                                    obj.log++;
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10562,10 +7197,6 @@ export var raftpad;
                 return decodeMessage(buf, State.codec(), opts);
             }
             State.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, State.codec(), opts);
-            }
-            State.stream = stream;
         })(State = TracedEvent.State || (TracedEvent.State = {}));
         let Sent;
         (function (Sent) {
@@ -10632,52 +7263,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.id`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.to`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.kind`,
-                                        value: raftpad.TracedMessage.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 5: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10690,10 +7275,6 @@ export var raftpad;
                 return decodeMessage(buf, Sent.codec(), opts);
             }
             Sent.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Sent.codec(), opts);
-            }
-            Sent.stream = stream;
         })(Sent = TracedEvent.Sent || (TracedEvent.Sent = {}));
         let Received;
         (function (Received) {
@@ -10736,31 +7317,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.id`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.from`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10773,10 +7329,6 @@ export var raftpad;
                 return decodeMessage(buf, Received.codec(), opts);
             }
             Received.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Received.codec(), opts);
-            }
-            Received.stream = stream;
         })(Received = TracedEvent.Received || (TracedEvent.Received = {}));
         let Appended;
         (function (Appended) {
@@ -10835,45 +7387,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.from`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.to`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 3: {
-                                    yield {
-                                        field: `${prefix}.term`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 4: {
-                                    yield {
-                                        field: `${prefix}.kind`,
-                                        value: raftpad.TracedEntry.codec().decode(reader)
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10886,10 +7399,6 @@ export var raftpad;
                 return decodeMessage(buf, Appended.codec(), opts);
             }
             Appended.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Appended.codec(), opts);
-            }
-            Appended.stream = stream;
         })(Appended = TracedEvent.Appended || (TracedEvent.Appended = {}));
         let Stored;
         (function (Stored) {
@@ -10932,31 +7441,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.tookMs`,
-                                        value: reader.double()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -10969,10 +7453,6 @@ export var raftpad;
                 return decodeMessage(buf, Stored.codec(), opts);
             }
             Stored.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, Stored.codec(), opts);
-            }
-            Stored.stream = stream;
         })(Stored = TracedEvent.Stored || (TracedEvent.Stored = {}));
         let SnapshotSent;
         (function (SnapshotSent) {
@@ -11015,31 +7495,6 @@ export var raftpad;
                             }
                         }
                         return obj;
-                    }, function* (reader, length, prefix, opts = {}) {
-                        const end = length == null ? reader.len : reader.pos + length;
-                        while (reader.pos < end) {
-                            const tag = reader.uint32();
-                            switch (tag >>> 3) {
-                                case 1: {
-                                    yield {
-                                        field: `${prefix}.index`,
-                                        value: reader.uint64Number()
-                                    };
-                                    break;
-                                }
-                                case 2: {
-                                    yield {
-                                        field: `${prefix}.to`,
-                                        value: reader.uint32()
-                                    };
-                                    break;
-                                }
-                                default: {
-                                    reader.skipType(tag & 7);
-                                    break;
-                                }
-                            }
-                        }
                     });
                 }
                 return _codec;
@@ -11052,10 +7507,6 @@ export var raftpad;
                 return decodeMessage(buf, SnapshotSent.codec(), opts);
             }
             SnapshotSent.decode = decode;
-            function stream(buf, opts) {
-                return streamMessage(buf, SnapshotSent.codec(), opts);
-            }
-            SnapshotSent.stream = stream;
         })(SnapshotSent = TracedEvent.SnapshotSent || (TracedEvent.SnapshotSent = {}));
         let _codec;
         TracedEvent.codec = () => {
@@ -11779,127 +8230,6 @@ export var raftpad;
                         delete obj.role;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.double()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.TracedEvent.State.codec().stream(reader, reader.uint32(), `${prefix}.state`, {
-                                    limits: opts.limits?.state
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.TracedEvent.Role.codec().stream(reader, reader.uint32(), `${prefix}.role`, {
-                                    limits: opts.limits?.role
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.TracedEvent.Vote.codec().stream(reader, reader.uint32(), `${prefix}.vote`, {
-                                    limits: opts.limits?.vote
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.heartbeat`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.TracedEvent.Sent.codec().stream(reader, reader.uint32(), `${prefix}.sent`, {
-                                    limits: opts.limits?.sent
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.TracedEvent.Received.codec().stream(reader, reader.uint32(), `${prefix}.received`, {
-                                    limits: opts.limits?.received
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.TracedEvent.Appended.codec().stream(reader, reader.uint32(), `${prefix}.appended`, {
-                                    limits: opts.limits?.appended
-                                });
-                                break;
-                            }
-                            case 9: {
-                                yield {
-                                    field: `${prefix}.truncated`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 10: {
-                                yield* raftpad.TracedEvent.Stored.codec().stream(reader, reader.uint32(), `${prefix}.stored`, {
-                                    limits: opts.limits?.stored
-                                });
-                                break;
-                            }
-                            case 11: {
-                                yield {
-                                    field: `${prefix}.committed`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 12: {
-                                yield* raftpad.TracedEvent.Group.codec().stream(reader, reader.uint32(), `${prefix}.group`, {
-                                    limits: opts.limits?.group
-                                });
-                                break;
-                            }
-                            case 13: {
-                                yield {
-                                    field: `${prefix}.transfer`,
-                                    value: reader.uint32()
-                                };
-                                break;
-                            }
-                            case 14: {
-                                yield {
-                                    field: `${prefix}.snapshotTaken`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 15: {
-                                yield {
-                                    field: `${prefix}.snapshotInstalled`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 16: {
-                                yield* raftpad.TracedEvent.SnapshotSent.codec().stream(reader, reader.uint32(), `${prefix}.snapshotSent`, {
-                                    limits: opts.limits?.snapshotSent
-                                });
-                                break;
-                            }
-                            case 17: {
-                                yield {
-                                    field: `${prefix}.steppedDown`,
-                                    value: raftpad.TracedStepDown.codec().decode(reader)
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -11912,10 +8242,6 @@ export var raftpad;
             return decodeMessage(buf, TracedEvent.codec(), opts);
         }
         TracedEvent.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, TracedEvent.codec(), opts);
-        }
-        TracedEvent.stream = stream;
     })(TracedEvent = raftpad.TracedEvent || (raftpad.TracedEvent = {}));
     let TracedRole;
     (function (TracedRole) {
@@ -12054,31 +8380,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.featureLevel`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.body`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -12091,10 +8392,6 @@ export var raftpad;
             return decodeMessage(buf, CommandEnvelope.codec(), opts);
         }
         CommandEnvelope.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CommandEnvelope.codec(), opts);
-        }
-        CommandEnvelope.stream = stream;
     })(CommandEnvelope = raftpad.CommandEnvelope || (raftpad.CommandEnvelope = {}));
     let Command;
     (function (Command) {
@@ -12986,125 +9283,6 @@ export var raftpad;
                         delete obj.renameNote;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield* raftpad.CreateNote.codec().stream(reader, reader.uint32(), `${prefix}.createNote`, {
-                                    limits: opts.limits?.createNote
-                                });
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.RenameNote.codec().stream(reader, reader.uint32(), `${prefix}.renameNote`, {
-                                    limits: opts.limits?.renameNote
-                                });
-                                break;
-                            }
-                            case 3: {
-                                yield* raftpad.DeleteNote.codec().stream(reader, reader.uint32(), `${prefix}.deleteNote`, {
-                                    limits: opts.limits?.deleteNote
-                                });
-                                break;
-                            }
-                            case 4: {
-                                yield* raftpad.EditNote.codec().stream(reader, reader.uint32(), `${prefix}.editNote`, {
-                                    limits: opts.limits?.editNote
-                                });
-                                break;
-                            }
-                            case 5: {
-                                yield* raftpad.SetRegister.codec().stream(reader, reader.uint32(), `${prefix}.setRegister`, {
-                                    limits: opts.limits?.setRegister
-                                });
-                                break;
-                            }
-                            case 6: {
-                                yield* raftpad.CompareAndSetRegister.codec().stream(reader, reader.uint32(), `${prefix}.compareAndSetRegister`, {
-                                    limits: opts.limits?.compareAndSetRegister
-                                });
-                                break;
-                            }
-                            case 7: {
-                                yield* raftpad.IntroduceMember.codec().stream(reader, reader.uint32(), `${prefix}.introduceMember`, {
-                                    limits: opts.limits?.introduceMember
-                                });
-                                break;
-                            }
-                            case 8: {
-                                yield* raftpad.NameCluster.codec().stream(reader, reader.uint32(), `${prefix}.nameCluster`, {
-                                    limits: opts.limits?.nameCluster
-                                });
-                                break;
-                            }
-                            case 9: {
-                                yield* raftpad.DigestMark.codec().stream(reader, reader.uint32(), `${prefix}.digestMark`, {
-                                    limits: opts.limits?.digestMark
-                                });
-                                break;
-                            }
-                            case 10: {
-                                yield* raftpad.DigestReport.codec().stream(reader, reader.uint32(), `${prefix}.digestReport`, {
-                                    limits: opts.limits?.digestReport
-                                });
-                                break;
-                            }
-                            case 11: {
-                                yield* raftpad.RaiseFeatureLevel.codec().stream(reader, reader.uint32(), `${prefix}.raiseFeatureLevel`, {
-                                    limits: opts.limits?.raiseFeatureLevel
-                                });
-                                break;
-                            }
-                            case 12: {
-                                yield* raftpad.CreateInvite.codec().stream(reader, reader.uint32(), `${prefix}.createInvite`, {
-                                    limits: opts.limits?.createInvite
-                                });
-                                break;
-                            }
-                            case 13: {
-                                yield* raftpad.ClaimInvite.codec().stream(reader, reader.uint32(), `${prefix}.claimInvite`, {
-                                    limits: opts.limits?.claimInvite
-                                });
-                                break;
-                            }
-                            case 14: {
-                                yield* raftpad.EndInvite.codec().stream(reader, reader.uint32(), `${prefix}.endInvite`, {
-                                    limits: opts.limits?.endInvite
-                                });
-                                break;
-                            }
-                            case 15: {
-                                yield* raftpad.RestoreNote.codec().stream(reader, reader.uint32(), `${prefix}.restoreNote`, {
-                                    limits: opts.limits?.restoreNote
-                                });
-                                break;
-                            }
-                            case 16: {
-                                yield* raftpad.EmptyBin.codec().stream(reader, reader.uint32(), `${prefix}.emptyBin`, {
-                                    limits: opts.limits?.emptyBin
-                                });
-                                break;
-                            }
-                            case 17: {
-                                yield* raftpad.PinNote.codec().stream(reader, reader.uint32(), `${prefix}.pinNote`, {
-                                    limits: opts.limits?.pinNote
-                                });
-                                break;
-                            }
-                            case 18: {
-                                yield* raftpad.BeginRevision.codec().stream(reader, reader.uint32(), `${prefix}.beginRevision`, {
-                                    limits: opts.limits?.beginRevision
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13117,10 +9295,6 @@ export var raftpad;
             return decodeMessage(buf, Command.codec(), opts);
         }
         Command.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Command.codec(), opts);
-        }
-        Command.stream = stream;
     })(Command = raftpad.Command || (raftpad.Command = {}));
     let CreateNote;
     (function (CreateNote) {
@@ -13171,38 +9345,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.title`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13215,10 +9357,6 @@ export var raftpad;
             return decodeMessage(buf, CreateNote.codec(), opts);
         }
         CreateNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CreateNote.codec(), opts);
-        }
-        CreateNote.stream = stream;
     })(CreateNote = raftpad.CreateNote || (raftpad.CreateNote = {}));
     let RenameNote;
     (function (RenameNote) {
@@ -13277,45 +9415,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.title`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13328,10 +9427,6 @@ export var raftpad;
             return decodeMessage(buf, RenameNote.codec(), opts);
         }
         RenameNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, RenameNote.codec(), opts);
-        }
-        RenameNote.stream = stream;
     })(RenameNote = raftpad.RenameNote || (raftpad.RenameNote = {}));
     let DeleteNote;
     (function (DeleteNote) {
@@ -13390,45 +9485,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.base`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13441,10 +9497,6 @@ export var raftpad;
             return decodeMessage(buf, DeleteNote.codec(), opts);
         }
         DeleteNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, DeleteNote.codec(), opts);
-        }
-        DeleteNote.stream = stream;
     })(DeleteNote = raftpad.DeleteNote || (raftpad.DeleteNote = {}));
     let RestoreNote;
     (function (RestoreNote) {
@@ -13495,38 +9547,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13539,10 +9559,6 @@ export var raftpad;
             return decodeMessage(buf, RestoreNote.codec(), opts);
         }
         RestoreNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, RestoreNote.codec(), opts);
-        }
-        RestoreNote.stream = stream;
     })(RestoreNote = raftpad.RestoreNote || (raftpad.RestoreNote = {}));
     let PinNote;
     (function (PinNote) {
@@ -13593,38 +9609,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.pinned`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13637,10 +9621,6 @@ export var raftpad;
             return decodeMessage(buf, PinNote.codec(), opts);
         }
         PinNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, PinNote.codec(), opts);
-        }
-        PinNote.stream = stream;
     })(PinNote = raftpad.PinNote || (raftpad.PinNote = {}));
     let BeginRevision;
     (function (BeginRevision) {
@@ -13691,38 +9671,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13735,10 +9683,6 @@ export var raftpad;
             return decodeMessage(buf, BeginRevision.codec(), opts);
         }
         BeginRevision.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, BeginRevision.codec(), opts);
-        }
-        BeginRevision.stream = stream;
     })(BeginRevision = raftpad.BeginRevision || (raftpad.BeginRevision = {}));
     let EmptyBin;
     (function (EmptyBin) {
@@ -13773,24 +9717,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.upTo`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13803,10 +9729,6 @@ export var raftpad;
             return decodeMessage(buf, EmptyBin.codec(), opts);
         }
         EmptyBin.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, EmptyBin.codec(), opts);
-        }
-        EmptyBin.stream = stream;
     })(EmptyBin = raftpad.EmptyBin || (raftpad.EmptyBin = {}));
     let EditNote;
     (function (EditNote) {
@@ -13890,70 +9812,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        changes: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.note`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.base`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.sequence`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 4: {
-                                if (opts.limits?.changes != null && obj.changes === opts.limits.changes) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "changes" had too many elements');
-                                }
-                                for (const evt of raftpad.ChangePart.codec().stream(reader, reader.uint32(), `${prefix}.changes[]`, {
-                                    limits: opts.limits?.changes$
-                                })) {
-                                    yield {
-                                        ...evt,
-                                        index: obj.changes
-                                    };
-                                }
-                                obj.changes++;
-                                break;
-                            }
-                            case 5: {
-                                yield {
-                                    field: `${prefix}.continues`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            case 6: {
-                                yield {
-                                    field: `${prefix}.atMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -13966,10 +9824,6 @@ export var raftpad;
             return decodeMessage(buf, EditNote.codec(), opts);
         }
         EditNote.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, EditNote.codec(), opts);
-        }
-        EditNote.stream = stream;
     })(EditNote = raftpad.EditNote || (raftpad.EditNote = {}));
     let ChangePart;
     (function (ChangePart) {
@@ -14027,30 +9881,6 @@ export var raftpad;
                         delete obj.replace;
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.keep`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield* raftpad.Replacement.codec().stream(reader, reader.uint32(), `${prefix}.replace`, {
-                                    limits: opts.limits?.replace
-                                });
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14063,10 +9893,6 @@ export var raftpad;
             return decodeMessage(buf, ChangePart.codec(), opts);
         }
         ChangePart.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ChangePart.codec(), opts);
-        }
-        ChangePart.stream = stream;
     })(ChangePart = raftpad.ChangePart || (raftpad.ChangePart = {}));
     let Replacement;
     (function (Replacement) {
@@ -14116,39 +9942,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        insertedLines: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.deleted`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                if (opts.limits?.insertedLines != null && obj.insertedLines === opts.limits.insertedLines) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "insertedLines" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.insertedLines[]`,
-                                    index: obj.insertedLines,
-                                    value: reader.string()
-                                };
-                                obj.insertedLines++;
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14161,10 +9954,6 @@ export var raftpad;
             return decodeMessage(buf, Replacement.codec(), opts);
         }
         Replacement.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, Replacement.codec(), opts);
-        }
-        Replacement.stream = stream;
     })(Replacement = raftpad.Replacement || (raftpad.Replacement = {}));
     let SetRegister;
     (function (SetRegister) {
@@ -14207,31 +9996,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.value`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14244,10 +10008,6 @@ export var raftpad;
             return decodeMessage(buf, SetRegister.codec(), opts);
         }
         SetRegister.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, SetRegister.codec(), opts);
-        }
-        SetRegister.stream = stream;
     })(SetRegister = raftpad.SetRegister || (raftpad.SetRegister = {}));
     let CompareAndSetRegister;
     (function (CompareAndSetRegister) {
@@ -14298,38 +10058,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.expected`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.value`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14342,10 +10070,6 @@ export var raftpad;
             return decodeMessage(buf, CompareAndSetRegister.codec(), opts);
         }
         CompareAndSetRegister.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CompareAndSetRegister.codec(), opts);
-        }
-        CompareAndSetRegister.stream = stream;
     })(CompareAndSetRegister = raftpad.CompareAndSetRegister || (raftpad.CompareAndSetRegister = {}));
     let IntroduceMember;
     (function (IntroduceMember) {
@@ -14411,53 +10135,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const obj = {
-                        addresses: 0
-                    };
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.member`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                if (opts.limits?.addresses != null && obj.addresses === opts.limits.addresses) {
-                                    throw new MaxLengthError('Streaming decode error - repeated field "addresses" had too many elements');
-                                }
-                                yield {
-                                    field: `${prefix}.addresses[]`,
-                                    index: obj.addresses,
-                                    value: reader.string()
-                                };
-                                obj.addresses++;
-                                break;
-                            }
-                            case 4: {
-                                yield {
-                                    field: `${prefix}.featureLevel`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14470,10 +10147,6 @@ export var raftpad;
             return decodeMessage(buf, IntroduceMember.codec(), opts);
         }
         IntroduceMember.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, IntroduceMember.codec(), opts);
-        }
-        IntroduceMember.stream = stream;
     })(IntroduceMember = raftpad.IntroduceMember || (raftpad.IntroduceMember = {}));
     let NameCluster;
     (function (NameCluster) {
@@ -14508,24 +10181,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.name`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14538,10 +10193,6 @@ export var raftpad;
             return decodeMessage(buf, NameCluster.codec(), opts);
         }
         NameCluster.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, NameCluster.codec(), opts);
-        }
-        NameCluster.stream = stream;
     })(NameCluster = raftpad.NameCluster || (raftpad.NameCluster = {}));
     let RaiseFeatureLevel;
     (function (RaiseFeatureLevel) {
@@ -14576,24 +10227,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.level`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14606,10 +10239,6 @@ export var raftpad;
             return decodeMessage(buf, RaiseFeatureLevel.codec(), opts);
         }
         RaiseFeatureLevel.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, RaiseFeatureLevel.codec(), opts);
-        }
-        RaiseFeatureLevel.stream = stream;
     })(RaiseFeatureLevel = raftpad.RaiseFeatureLevel || (raftpad.RaiseFeatureLevel = {}));
     let CreateInvite;
     (function (CreateInvite) {
@@ -14660,38 +10289,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.invite`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.publicKey`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 3: {
-                                yield {
-                                    field: `${prefix}.durationMs`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14704,10 +10301,6 @@ export var raftpad;
             return decodeMessage(buf, CreateInvite.codec(), opts);
         }
         CreateInvite.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, CreateInvite.codec(), opts);
-        }
-        CreateInvite.stream = stream;
     })(CreateInvite = raftpad.CreateInvite || (raftpad.CreateInvite = {}));
     let ClaimInvite;
     (function (ClaimInvite) {
@@ -14750,31 +10343,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.invite`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.newcomer`,
-                                    value: reader.string()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14787,10 +10355,6 @@ export var raftpad;
             return decodeMessage(buf, ClaimInvite.codec(), opts);
         }
         ClaimInvite.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, ClaimInvite.codec(), opts);
-        }
-        ClaimInvite.stream = stream;
     })(ClaimInvite = raftpad.ClaimInvite || (raftpad.ClaimInvite = {}));
     let EndInvite;
     (function (EndInvite) {
@@ -14833,31 +10397,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.invite`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.isExpired`,
-                                    value: reader.bool()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14870,10 +10409,6 @@ export var raftpad;
             return decodeMessage(buf, EndInvite.codec(), opts);
         }
         EndInvite.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, EndInvite.codec(), opts);
-        }
-        EndInvite.stream = stream;
     })(EndInvite = raftpad.EndInvite || (raftpad.EndInvite = {}));
     let DigestMark;
     (function (DigestMark) {
@@ -14900,17 +10435,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -14923,10 +10447,6 @@ export var raftpad;
             return decodeMessage(buf, DigestMark.codec(), opts);
         }
         DigestMark.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, DigestMark.codec(), opts);
-        }
-        DigestMark.stream = stream;
     })(DigestMark = raftpad.DigestMark || (raftpad.DigestMark = {}));
     let DigestReport;
     (function (DigestReport) {
@@ -14969,31 +10489,6 @@ export var raftpad;
                         }
                     }
                     return obj;
-                }, function* (reader, length, prefix, opts = {}) {
-                    const end = length == null ? reader.len : reader.pos + length;
-                    while (reader.pos < end) {
-                        const tag = reader.uint32();
-                        switch (tag >>> 3) {
-                            case 1: {
-                                yield {
-                                    field: `${prefix}.mark`,
-                                    value: reader.uint64Number()
-                                };
-                                break;
-                            }
-                            case 2: {
-                                yield {
-                                    field: `${prefix}.digest`,
-                                    value: reader.bytes()
-                                };
-                                break;
-                            }
-                            default: {
-                                reader.skipType(tag & 7);
-                                break;
-                            }
-                        }
-                    }
                 });
             }
             return _codec;
@@ -15006,10 +10501,6 @@ export var raftpad;
             return decodeMessage(buf, DigestReport.codec(), opts);
         }
         DigestReport.decode = decode;
-        function stream(buf, opts) {
-            return streamMessage(buf, DigestReport.codec(), opts);
-        }
-        DigestReport.stream = stream;
     })(DigestReport = raftpad.DigestReport || (raftpad.DigestReport = {}));
     let _codec;
     raftpad.codec = () => {
@@ -15034,17 +10525,6 @@ export var raftpad;
                     }
                 }
                 return obj;
-            }, function* (reader, length, prefix, opts = {}) {
-                const end = length == null ? reader.len : reader.pos + length;
-                while (reader.pos < end) {
-                    const tag = reader.uint32();
-                    switch (tag >>> 3) {
-                        default: {
-                            reader.skipType(tag & 7);
-                            break;
-                        }
-                    }
-                }
             });
         }
         return _codec;
@@ -15057,8 +10537,4 @@ export var raftpad;
         return decodeMessage(buf, raftpad.codec(), opts);
     }
     raftpad.decode = decode;
-    function stream(buf, opts) {
-        return streamMessage(buf, raftpad.codec(), opts);
-    }
-    raftpad.stream = stream;
 })(raftpad || (raftpad = {}));
