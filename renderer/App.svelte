@@ -16,7 +16,6 @@
   import Toast from './components/Toast.svelte';
   import LabBar from './lab/LabBar.svelte';
   import { practiceAddress } from './lab/practice-state.svelte.ts';
-  import Practice from './lab/Practice.svelte';
   import type { AppState } from './lib/app-state.svelte.ts';
   import { provideApp } from './lib/app-state.svelte.ts';
   import { i18n } from './lib/i18n.svelte.ts';
@@ -89,11 +88,13 @@
     {:else if app.screen === 'network'}
       <Network {status} />
     {:else if app.screen === 'practice'}
-      <Practice
-        practice={app.practice}
-        toast={app.toast}
-        copyLink={(moment: string) => app.settings.copyText(`${practiceAddress}#${moment}`)}><LabBar /></Practice
-      >
+      {#await import('./lab/Practice.svelte') then { default: Practice }}
+        <Practice
+          practice={app.practice}
+          toast={app.toast}
+          copyLink={(moment: string) => app.settings.copyText(`${practiceAddress}#${moment}`)}><LabBar /></Practice
+        >
+      {/await}
     {:else if cluster === null}
       <Welcome {status} />
     {:else if undecided !== undefined}
@@ -147,10 +148,10 @@
     }
   }
   /* A screen with a single decision, and mostly with a way back. */
-  .window:has(:global(main.solo)) {
+  .window:has(> .content > :global(main.solo)) {
     grid-template-columns: minmax(0, 1fr);
   }
-  .window:has(:global(main.solo)) > :global(nav) {
+  .window:has(> .content > :global(main.solo)) > :global(nav) {
     display: none;
   }
   .content {

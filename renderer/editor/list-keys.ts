@@ -20,7 +20,7 @@ interface Mark {
 /**
  * Continues the list or quote in the next line. In an empty item, ends it.
  *
- * The command of `@codemirror/lang-markdown` also renumbers the items below. If two people did that at the same time, merging
+ * The usual command of CodeMirror also renumbers the items below. If two people did that at the same time, merging
  * would make one number of two.
  */
 const continueMarkup: Command = (view) => {

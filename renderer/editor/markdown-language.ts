@@ -1,25 +1,35 @@
-import { markdown, markdownLanguage } from '@codemirror/lang-markdown';
-import { HighlightStyle, Language, LanguageSupport, syntaxHighlighting } from '@codemirror/language';
+import {
+  defineLanguageFacet,
+  HighlightStyle,
+  indentNodeProp,
+  Language,
+  syntaxHighlighting,
+} from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { tags } from '@lezer/highlight';
+import { Emoji, GFM, parser, Subscript, Superscript } from '@lezer/markdown';
 import { formulaSyntax } from './formula-syntax.ts';
 import { noteLinkSyntax } from './note-link-syntax.ts';
 import { SectionedParser } from './sectioned-parser.ts';
 
+/** A new line keeps the indentation of the line above. */
+const noIndentation = { props: [indentNodeProp.add({ Document: () => null })] };
+
+/** `@codemirror/lang-markdown` would also load parsers for HTML, CSS and JavaScript at each start. */
+export const noteParser = parser.configure([
+  GFM,
+  Subscript,
+  Superscript,
+  Emoji,
+  formulaSyntax,
+  noteLinkSyntax,
+  noIndentation,
+]);
+
 /** Markdown with tables, task lists and formulas, fast in long notes. */
 export function noteLanguage(): Extension {
-  const { language, support } = markdown({
-    base: markdownLanguage,
-    completeHTMLTags: false,
-    // Its Enter renumbers lists, see list-keys.ts.
-    addKeymap: false,
-    // See pasted-content.ts.
-    pasteURLAsLink: false,
-    extensions: [formulaSyntax, noteLinkSyntax],
-  });
-  // lang-markdown recognizes the language by its data.
-  const sectioned = new Language(language.data, new SectionedParser(language.parser), [], 'markdown');
-  return [new LanguageSupport(sectioned, support), syntaxHighlighting(textStyle)];
+  const language = new Language(defineLanguageFacet(), new SectionedParser(noteParser), [], 'markdown');
+  return [language, syntaxHighlighting(textStyle)];
 }
 
 const textStyle = HighlightStyle.define([

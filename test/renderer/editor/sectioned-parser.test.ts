@@ -1,12 +1,10 @@
-import { markdown, markdownLanguage } from '@codemirror/lang-markdown';
 import { TreeFragment } from '@lezer/common';
 import type { SyntaxNodeRef, Tree } from '@lezer/common';
 import { expect, it } from 'vitest';
-import { formulaSyntax } from '../../../renderer/editor/formula-syntax.ts';
+import { noteParser as whole } from '../../../renderer/editor/markdown-language.ts';
 import { SectionedParser } from '../../../renderer/editor/sectioned-parser.ts';
 import { seededRandom } from '../../seeded-random.ts';
 
-const whole = markdown({ base: markdownLanguage, extensions: [formulaSyntax] }).language.parser;
 const sectioned = new SectionedParser(whole, 300);
 
 /** The nodes of a tree without the sections. */
