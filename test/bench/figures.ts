@@ -18,6 +18,25 @@ export function rounded(value: number): number {
   return Number(value.toPrecision(4));
 }
 
+/** Adds `NAME.other` and `NAME.ratio` for each figure that the other version has too. */
+export function compared(ours: Figures, theirs: Figures): Figures {
+  const figures: Record<string, number> = {};
+  for (const [name, value] of Object.entries(ours)) {
+    figures[name] = rounded(value);
+    const other = theirs[name];
+    if (other === undefined) continue;
+    figures[`${name}.other`] = rounded(other);
+    figures[`${name}.ratio`] = rounded(value / other);
+  }
+  return figures;
+}
+
+/** Returns the median of each figure. */
+export function medians(rounds: readonly Figures[]): Figures {
+  const medianOf = (name: string): number => rounded(median(rounds.map((round) => round[name] ?? NaN)));
+  return Object.fromEntries(Object.keys(rounds[0] ?? {}).map((name) => [name, medianOf(name)]));
+}
+
 export function table(figures: Figures): string {
   const rows = Object.entries(figures).map(([name, value]) => [name, value.toLocaleString('en-US')] as const);
   const widths = [0, 1].map((column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));

@@ -1,52 +1,80 @@
+import { resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import type { ControlClient } from '../member/support/harness.ts';
-import { median, quantile, rounded } from './figures.ts';
+import { compared, median, quantile } from './figures.ts';
 import { memberOf } from './member-of.ts';
+import { environmentFor } from './on-display.ts';
 import { recordSpans, type Span } from './spans.ts';
-import type { Report } from './types.ts';
+import type { BenchOptions, Report } from './types.ts';
 
-const letters = 200;
-/** The first letters warm up the JavaScript engine. */
-const warmUp = 20;
-const starts = 3;
+const lettersPerRound = 20;
+
+/** Two apps of one version that show the same note. Ana types. */
+interface Pair {
+  readonly ana: DesktopApp;
+  readonly bo: DesktopApp;
+  readonly bosMember: ControlClient;
+  readonly note: string;
+}
 
 /**
  * Measures typing in real apps. Cluster and notes are created through the members, and windows open the only note by
  * themselves. So the benchmark also measures versions with another interface.
  */
-export async function keystroke(): Promise<Report> {
-  const desktop = new Desktop();
+export async function keystroke({ against, rounds }: BenchOptions): Promise<Report> {
+  const desktops = [new Desktop()];
+  if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
+  const pairs: Pair[] = [];
+  /** Returns the samples of each version. The first round only warms up. */
+  const inTurns = async <Sample>(measure: (pair: Pair) => Promise<Sample[]>): Promise<Sample[][]> => {
+    const sides = pairs.map((pair) => ({ pair, samples: new Array<Sample>() }));
+    for (let round = 0; round <= (rounds ?? 10); round += 1) {
+      for (const { pair, samples } of round % 2 === 0 ? sides : sides.toReversed()) {
+        const measured = await measure(pair);
+        if (round > 0) samples.push(...measured);
+      }
+    }
+    return sides.map(({ samples }) => samples);
+  };
   try {
-    const [ana, bo] = await Promise.all([desktop.start('Ana'), desktop.start('Bo')]);
-    const [anasMember, bosMember] = await Promise.all([memberOf(ana), memberOf(bo)]);
-    const note = await shareNote(anasMember, bosMember);
-    for (const app of [ana, bo]) await app.get('editor').waitFor();
-
-    const shownAfterMs = await measureOtherWindow(ana, bo);
-    anasMember.close();
-    const startsMs: number[] = [];
-    for (let start = 0; start < starts; start += 1) startsMs.push(await measureStart(ana));
-    // The window of another laptop would not share the processor.
-    await bo.get('nav-settings').click();
-    const letterTimes = await measureLongNote(ana, bosMember, note);
-    const workMs = letterTimes.map(({ cpuMs }) => cpuMs);
-    const elapsedMs = letterTimes.map((time) => time.elapsedMs);
-    const figures = {
-      'keystroke.p50Ms': quantile(shownAfterMs, 0.5),
-      'keystroke.p99Ms': quantile(shownAfterMs, 0.99),
-      'keystroke.firstLetterMs': median(startsMs),
-      'keystroke.longNote.p50Ms': quantile(elapsedMs, 0.5),
-      'keystroke.longNote.p95Ms': quantile(elapsedMs, 0.95),
-      'keystroke.longNote.cpu.p50Ms': quantile(workMs, 0.5),
-      'keystroke.longNote.cpu.p95Ms': quantile(workMs, 0.95),
-      'keystroke.memoryMb': await memoryMb(ana),
-    };
-    bosMember.close();
-    return { figures: Object.fromEntries(Object.entries(figures).map(([name, value]) => [name, rounded(value)])) };
+    for (const desktop of desktops) pairs.push(await startPair(desktop));
+    const shownAfterMs = await inTurns(measureOtherWindow);
+    const startsMs = await inTurns(async ({ ana }) => [await measureStart(ana)]);
+    for (const pair of pairs) await lengthenNote(pair);
+    const spans = await inTurns(measureLongNote);
+    const megabytes = await Promise.all(pairs.map(({ ana }) => memoryMb(ana)));
+    const [ours = {}, theirs] = pairs.map((_, side) => {
+      const [elapsedMs, cpuMs] = (['elapsedMs', 'cpuMs'] as const).map((clock) =>
+        spans[side]?.map((span) => span[clock]),
+      );
+      return {
+        'keystroke.p50Ms': quantile(shownAfterMs[side] ?? [], 0.5),
+        'keystroke.p99Ms': quantile(shownAfterMs[side] ?? [], 0.99),
+        'keystroke.firstLetterMs': median(startsMs[side] ?? []),
+        'keystroke.longNote.p50Ms': quantile(elapsedMs ?? [], 0.5),
+        'keystroke.longNote.p95Ms': quantile(elapsedMs ?? [], 0.95),
+        'keystroke.longNote.cpu.p50Ms': quantile(cpuMs ?? [], 0.5),
+        'keystroke.longNote.cpu.p95Ms': quantile(cpuMs ?? [], 0.95),
+        'keystroke.memoryMb': megabytes[side] ?? NaN,
+      };
+    });
+    return { figures: compared(ours, theirs ?? {}) };
   } finally {
-    await desktop.close();
+    for (const { bosMember } of pairs) bosMember.close();
+    for (const desktop of desktops) await desktop.close();
   }
+}
+
+async function startPair(desktop: Desktop): Promise<Pair> {
+  const [ana, bo] = await Promise.all([desktop.start('Ana'), desktop.start('Bo')]);
+  const [anasMember, bosMember] = await Promise.all([memberOf(ana), memberOf(bo)]);
+  const note = await shareNote(anasMember, bosMember);
+  anasMember.close();
+  for (const app of [ana, bo]) await app.get('editor').waitFor();
+  await ana.page.evaluate(recordKeys);
+  await bo.page.evaluate(recordFrames);
+  return { ana, bo, bosMember, note };
 }
 
 async function shareNote(ana: ControlClient, bo: ControlClient): Promise<string> {
@@ -67,18 +95,17 @@ async function shareNote(ana: ControlClient, bo: ControlClient): Promise<string>
 }
 
 /** Returns the times from a key press until another app has painted the letter. */
-async function measureOtherWindow(ana: DesktopApp, bo: DesktopApp): Promise<number[]> {
+async function measureOtherWindow({ ana, bo }: Pair): Promise<number[]> {
   await focusText(ana);
-  await ana.page.evaluate(recordKeys);
-  await bo.page.evaluate(recordFrames);
+  const { length } = await ana.text();
   const tookMs: number[] = [];
-  for (let letter = 1; letter <= letters + warmUp; letter += 1) {
+  for (let letter = 1; letter <= lettersPerRound; letter += 1) {
     await ana.page.keyboard.type('x');
-    const shownAtMs = await paintedAtMs(bo, letter);
-    const typedAtMs = await ana.page.evaluate<number>('window.typedAtMs');
-    if (letter > warmUp) tookMs.push(shownAtMs - typedAtMs);
+    const shownAtMs = await paintedAtMs(bo, length + letter);
+    tookMs.push(shownAtMs - (await ana.page.evaluate<number>('window.typedAtMs')));
     await wait(10 + Math.random() * 40); // random, so that key presses are not synchronous with frames
   }
+  await blurText(ana);
   return tookMs;
 }
 
@@ -87,46 +114,52 @@ async function measureStart(app: DesktopApp): Promise<number> {
   await app.close();
   const startedAtMs = performance.now();
   await app.start();
-  await app.get('editor').waitFor();
+  // Locators wait up to half a second before they look again.
+  await app.page.evaluate(untilFrameWith(`document.querySelector('[data-testid=editor]')`));
   await focusText(app);
   await app.page.keyboard.type('Y');
-  await app.page.locator('.cm-line', { hasText: 'Y' }).waitFor();
+  await app.page.evaluate(untilFrameWith(`document.querySelector('[data-testid=editor]').textContent.includes('Y')`));
+  const tookMs = performance.now() - startedAtMs;
   await app.page.keyboard.press('Backspace');
-  return performance.now() - startedAtMs;
+  await blurText(app);
+  return tookMs;
+}
+
+/** Makes the note 1 MB long, and moves the cursor to its middle. */
+async function lengthenNote({ ana, bo, bosMember, note }: Pair): Promise<void> {
+  // The window of another laptop would not share the processor.
+  await bo.get('nav-settings').click();
+  for (let count = 0; count < 9; count += 1)
+    await bosMember.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: part }], committed: true });
+  await ana.page.evaluate(untilFrameWith(`${view}.state.doc.length >= ${9 * part.length}`));
+  await ana.page.evaluate(`${view}.dispatch({ selection: { anchor: ${middle} }, scrollIntoView: true })`);
+  await wait(3_000); // the parser and the snapshot finish
+  await ana.page.evaluate(recordWork);
 }
 
 /**
- * Returns the time on the main thread for each letter in the middle of a note of 1 MB, from the key event to the layout of the
- * new text. Three others type ten letters per second each, near the same place.
+ * Returns the time on the main thread for each letter, from the key event to the layout of the new text. Three others type ten
+ * letters per second each, near the same place.
  */
-async function measureLongNote(app: DesktopApp, other: ControlClient, note: string): Promise<Span[]> {
-  const part = section.repeat(Math.floor(100_000 / section.length));
-  for (let count = 0; count < 9; count += 1)
-    await other.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: part }], committed: true });
-  const middle = part.length * 4 + part.indexOf('morning');
-  await app.page.evaluate(`(async () => {
-    while (${view}.state.doc.length < ${9 * part.length}) await new Promise((resolve) => setTimeout(resolve, 100));
-    ${view}.dispatch({ selection: { anchor: ${middle} }, scrollIntoView: true });
-    ${view}.focus();
-  })()`);
-  await wait(3_000); // the parser and the snapshot finish
-  await app.page.evaluate(recordWork);
-  const endRecording = await recordSpans(app.page);
+async function measureLongNote({ ana, bosMember, note }: Pair): Promise<Span[]> {
+  await focusText(ana);
+  const endRecording = await recordSpans(ana.page);
   let isTyping = true;
   const others = [-900, 300, 900].map(async (distance) => {
     while (isTyping) {
       const from = middle + distance;
-      await other.call('notes.edit', { note, splices: [{ from, to: from, insert: 'o' }] });
+      await bosMember.call('notes.edit', { note, splices: [{ from, to: from, insert: 'o' }] });
       await wait(50 + Math.random() * 100);
     }
   });
-  for (let letter = 0; letter < letters + warmUp; letter += 1) {
-    await app.page.keyboard.type('x');
+  for (let letter = 0; letter < lettersPerRound; letter += 1) {
+    await ana.page.keyboard.type('x');
     await wait(50 + Math.random() * 50);
   }
   isTyping = false;
   await Promise.all(others);
-  return (await endRecording()).slice(warmUp);
+  await blurText(ana);
+  return await endRecording();
 }
 
 const section = `## Saturday
@@ -145,6 +178,9 @@ We meet in the morning at the **station** and take the train to [the lake](https
 
 `;
 
+const part = section.repeat(Math.floor(100_000 / section.length));
+const middle = part.length * 4 + part.indexOf('morning');
+
 /** In megabytes, of all processes of the app. Shared memory counts several times. */
 async function memoryMb(app: DesktopApp): Promise<number> {
   const kibibytes = await app.electron.evaluate((electron) =>
@@ -159,6 +195,14 @@ const view = `document.querySelector('[data-testid=editor]').cmTile.root.view`;
 async function focusText(app: DesktopApp): Promise<void> {
   await app.page.evaluate(`${view}.focus()`);
 }
+
+/** A blinking cursor would take processor time from the other version. */
+async function blurText(app: DesktopApp): Promise<void> {
+  await app.page.evaluate(`${view}.contentDOM.blur()`);
+}
+
+const untilFrameWith = (condition: string): string =>
+  `(async () => { while (!(${condition})) await new Promise(requestAnimationFrame); })()`;
 
 /** The same clock in both windows. */
 const now = 'performance.timeOrigin + performance.now()';

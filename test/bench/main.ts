@@ -14,7 +14,7 @@ import { idle } from './idle.ts';
 import { install } from './install.ts';
 import { keystroke } from './keystroke.ts';
 import { notes } from './notes.ts';
-import { onDisplay } from './on-display.ts';
+import { environmentFor, onDisplay } from './on-display.ts';
 import { practice } from './practice.ts';
 import { recording } from './recording.ts';
 import { reopen } from './reopen.ts';
@@ -36,6 +36,10 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   notes,
   trace,
 };
+
+const withApps = ['keystroke', 'idle', 'practice', 'recording'];
+/** These benchmarks run both versions themselves, in short turns. */
+const takingTurns = ['commit', 'keystroke'];
 
 const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|CHECKOUT] [--rounds N] [--seconds S]
 
@@ -72,14 +76,13 @@ if (process.env[insideKey] === undefined) {
   const itself = [process.execPath, fileURLToPath(import.meta.url), ...process.argv.slice(2)];
   // Only the result goes to stdout.
   const built = await run(process.execPath, build, { stdio: ['ignore', 2, 2] });
-  if (built === 0 && options.against !== null && name !== 'commit') {
+  if (built === 0 && options.against !== null && !takingTurns.includes(name)) {
     print(await sideBySide(name, options.against, options));
   } else if (built === 0) {
-    const { command, environment } = ['keystroke', 'idle', 'practice', 'recording'].includes(name)
-      ? await onDisplay(itself, process.env[checkoutKey])
-      : { command: itself, environment: {} };
-    const [program = '', ...args] = inOwnNetwork(command);
-    process.exitCode = await run(program, args, { env: { ...process.env, ...environment, [insideKey]: '1' } });
+    const hasApps = withApps.includes(name);
+    const [program = '', ...args] = inOwnNetwork(hasApps ? await onDisplay(itself) : itself);
+    const environment = hasApps ? await environmentFor(process.env[checkoutKey]) : process.env;
+    process.exitCode = await run(program, args, { env: { ...environment, [insideKey]: '1' } });
   } else process.exitCode = built;
 } else {
   requireOwnNetwork();

@@ -2,7 +2,7 @@ import type { Command } from '../../src/notes/types.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { Random } from '../notes/support/random.ts';
-import { median, rounded, type Figures } from './figures.ts';
+import { medians, rounded, type Figures } from './figures.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, pidOf, rssMb, sleep, time } from './usage.ts';
 
@@ -35,8 +35,7 @@ export async function notes({ rounds }: BenchOptions): Promise<Report> {
   } finally {
     await laptops.close();
   }
-  const medianOf = (name: string): number => rounded(median(results.map((result) => result[name] ?? NaN)));
-  return { figures: Object.fromEntries(Object.keys(results[0] ?? {}).map((name) => [name, medianOf(name)])) };
+  return { figures: medians(results) };
 }
 
 async function measure(laptops: Laptops, { dataDirectory, options }: MemberProcess): Promise<Figures> {

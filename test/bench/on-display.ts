@@ -2,18 +2,16 @@ import { findElectronRuntime } from '../../build/electron-runtime.ts';
 import { prepareLaunch } from '../../build/launch.ts';
 import { ensureSystemPackages } from '../../build/system-packages.ts';
 
-/** Returns `command` with its own display, and the environment in which `DesktopApp` starts the app of a checkout. */
-export async function onDisplay(
-  command: readonly string[],
-  checkout: string | undefined,
-): Promise<{ readonly command: string[]; readonly environment: Readonly<Record<string, string>> }> {
-  const runtime = await findElectronRuntime();
-  await ensureSystemPackages(runtime.executable, 'tests');
-  const { executable, args } = await prepareLaunch(runtime, checkout);
+/** Returns `command` with its own display. Call this outside the network namespace, because it may download Electron. */
+export async function onDisplay(command: readonly string[]): Promise<string[]> {
+  await ensureSystemPackages((await findElectronRuntime()).executable, 'tests');
+  return ['xvfb-run', '-a', '-s', '-screen 0 1600x1000x24', ...command];
+}
+
+/** Returns the environment in which `DesktopApp` starts the app of a checkout. */
+export async function environmentFor(checkout: string | undefined): Promise<NodeJS.ProcessEnv> {
+  const { executable, args } = await prepareLaunch(await findElectronRuntime(), checkout);
   // The namespace makes every user root, and Chromium refuses to run as root with its sandbox.
   const unsandboxed = args.includes('--no-sandbox') ? args : ['--no-sandbox', ...args];
-  return {
-    command: ['xvfb-run', '-a', '-s', '-screen 0 1600x1000x24', ...command],
-    environment: { RAFTPAD_EXECUTABLE: executable, RAFTPAD_ARGUMENTS: JSON.stringify(unsandboxed) },
-  };
+  return { ...process.env, RAFTPAD_EXECUTABLE: executable, RAFTPAD_ARGUMENTS: JSON.stringify(unsandboxed) };
 }

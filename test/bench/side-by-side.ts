@@ -2,16 +2,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { median, rounded, type Figures } from './figures.ts';
+import { compared, medians, type Figures } from './figures.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const thisCheckout = join(import.meta.dirname, '../..');
 
 /** The environment variable with the checkout to measure. Missing: the one of the program. */
 export const checkoutKey = 'RAFTPAD_BENCH_CHECKOUT';
-
-/** These programs also measure older versions. */
-const measuredFromHere: ReadonlySet<string> = new Set(['idle', 'keystroke']);
 
 /**
  * Runs a benchmark in this checkout and in another one, in turn, so that changes of the machine affect both alike. Each
@@ -27,7 +24,7 @@ export async function sideBySide(
   const results = checkouts.map((): Figures[] => []);
   const run = async (side: number): Promise<void> => {
     const checkout = checkouts[side] ?? thisCheckout;
-    const program = measuredFromHere.has(bench) ? thisCheckout : checkout;
+    const program = bench === 'idle' ? thisCheckout : checkout;
     results[side]?.push(await runOnce(program, checkout, file === null ? [bench] : [bench, file], seconds));
   };
   for (let round = 0; round < (rounds ?? (bench === 'idle' ? 1 : 3)); round += 1) {
@@ -36,14 +33,7 @@ export async function sideBySide(
     else for (const side of round % 2 === 0 ? [0, 1] : [1, 0]) await run(side);
   }
   const [here = [], there = []] = results;
-  const figures: Record<string, number> = {};
-  for (const name of Object.keys(here[0] ?? {})) {
-    const [ours, theirs] = [here, there].map((runs) => median(runs.map((run) => run[name] ?? NaN)));
-    figures[name] = rounded(ours ?? NaN);
-    if (there[0]?.[name] === undefined) continue;
-    figures[`${name}.other`] = rounded(theirs ?? NaN);
-    figures[`${name}.ratio`] = rounded((ours ?? NaN) / (theirs ?? NaN));
-  }
+  const figures = compared(medians(here), medians(there));
   return { figures, remarks: [`.other: ${checkouts[1]}; .ratio: this checkout divided by the other one`] };
 }
 

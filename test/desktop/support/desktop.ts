@@ -17,10 +17,16 @@ export class Desktop {
   readonly members = new Laptops();
   readonly #home = mkdtempSync(join(tmpdir(), 'raftpad-desktop-'));
   readonly #apps: DesktopApp[] = [];
+  readonly #environment: NodeJS.ProcessEnv;
+
+  /** `environment` chooses the app, with `RAFTPAD_EXECUTABLE` and `RAFTPAD_ARGUMENTS`. */
+  constructor(environment = process.env) {
+    this.#environment = environment;
+  }
 
   /** Starts an app with a new profile. `args` are arguments of the app. */
   async start(profile: string, ...args: readonly string[]): Promise<DesktopApp> {
-    const app = new DesktopApp(this.#home, profile, args);
+    const app = new DesktopApp(this.#home, profile, args, this.#environment);
     this.#apps.push(app);
     return await app.start();
   }
@@ -52,9 +58,11 @@ export class DesktopApp {
   readonly profile: string;
   readonly #args: readonly string[];
   readonly #home: string;
+  readonly #environment: NodeJS.ProcessEnv;
   #app: RunningApp | null = null;
 
-  constructor(home: string, profile: string, args: readonly string[]) {
+  constructor(home: string, profile: string, args: readonly string[], environment = process.env) {
+    this.#environment = environment;
     this.#home = home;
     this.profile = profile;
     this.#args = args;
@@ -92,16 +100,16 @@ export class DesktopApp {
   }
 
   protected launch(): Promise<RunningApp> {
-    const executable = process.env['RAFTPAD_EXECUTABLE'];
+    const executable = this.#environment['RAFTPAD_EXECUTABLE'];
     if (executable === undefined) throw new Error('RAFTPAD_EXECUTABLE is not set: run npm run test:desktop');
-    const launchArgs = JSON.parse(process.env['RAFTPAD_ARGUMENTS'] ?? '[]') as string[];
+    const launchArgs = JSON.parse(this.#environment['RAFTPAD_ARGUMENTS'] ?? '[]') as string[];
     const configHome = join(this.#home, this.profile);
     const env = {
-      ...(process.env as Record<string, string>),
+      ...(this.#environment as Record<string, string>),
       XDG_CONFIG_HOME: configHome,
       XDG_STATE_HOME: join(configHome, 'state'),
     };
-    const launch = process.env['RAFTPAD_PACKAGED'] === 'true' ? launchPackaged : launchWithDebugger;
+    const launch = this.#environment['RAFTPAD_PACKAGED'] === 'true' ? launchPackaged : launchWithDebugger;
     return launch(executable, [...launchArgs, '--profile', this.profile, ...this.#args], env, patienceMs);
   }
 
