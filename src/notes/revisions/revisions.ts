@@ -147,13 +147,16 @@ export function isWithinPause(aMs: number, bMs: number): boolean {
  * Returns the duration of a revision with one more edit, or null if the edit begins a new revision.
  *
  * The clocks of two people who write together may differ by hours. Each author's own clock therefore measures the duration, and
- * can prove that no pause happened. Otherwise, each of their keystrokes would be a revision.
+ * can prove that no pause happened. Otherwise, each of their keystrokes would be a revision. An edit that waited on a laptop
+ * looks like one from a slow clock, and must not backdate later writing. Only the faster clock therefore joins the slower one.
  */
 function durationWith(revision: Revision, { editor, atMs, previousAtMs }: Authorship): number | null {
+  const { authors, durationMs } = revision;
+  const author = authors.find((each) => each.editor === editor);
   const followsLastEdit = isWithinPause(atMs, revision.atMs);
-  if (!followsLastEdit && !isWithinPause(atMs, previousAtMs)) return null;
-  const startMs =
-    revision.authors.find((author) => author.editor === editor)?.startMs ??
-    (followsLastEdit ? revision.atMs : atMs) - revision.durationMs;
+  const endMs = ((author ?? authors[0])?.startMs ?? 0) + durationMs;
+  const continuesOwnWriting = isWithinPause(atMs, previousAtMs) && atMs > endMs - limits.revisionPauseMs;
+  if (!followsLastEdit && !continuesOwnWriting) return null;
+  const startMs = author?.startMs ?? (followsLastEdit ? revision.atMs : atMs) - durationMs;
   return atMs - startMs > limits.revisionMs ? null : Math.max(0, atMs - startMs);
 }

@@ -50,6 +50,35 @@ it('two people whose clocks differ by hours share their revisions', () => {
   expect(versionsOf(machine).map(({ length }) => length)).toEqual([1, 123, 180]);
 });
 
+it('three people whose clocks differ share a revision, in any order', () => {
+  for (const offsets of [
+    [0, 300, 600],
+    [0, 600, 300],
+    [600, 300, 0],
+  ]) {
+    const machine = machineWithNote();
+    for (let minute = 0; minute < 30; minute += 1)
+      for (const offset of offsets) write(machine, `clock ${offset}`, minute + offset, 'x');
+    expect(versionsOf(machine).filter(({ length }) => length > 6)).toEqual([machine.text]);
+  }
+});
+
+it('an edit that waited for days does not join and backdate the later revision of someone else', () => {
+  const machine = machineWithNote();
+  write(machine, 'ann', 0, 'a');
+  write(machine, 'ben', 2 * 24 * 60, 'b');
+  write(machine, 'ann', 1, 'c');
+  expect(versionsOf(machine)).toEqual(['a', 'ab', 'abc']);
+});
+
+it('an edit that waited does not backdate a revision that others continued without its author', () => {
+  const machine = machineWithNote();
+  write(machine, 'ann', 0, 'a');
+  for (const minute of [4, 8, 12]) write(machine, 'ben', minute, 'b');
+  write(machine, 'ann', 1, 'c');
+  expect(versionsOf(machine)).toEqual(['abbb', 'abbbc']);
+});
+
 it('a time in the far future or an invalid time does not affect later revisions', () => {
   const machine = machineWithNote();
   for (const minute of [0, 1e10, Number.NaN, 1, 2, 10]) write(machine, 'ann', minute, 'x');
