@@ -23,7 +23,7 @@ beforeAll(
     void Object.assign(limits, {
       noteRevisionBytes: 350,
       revisionBytes: 600,
-      binBytes: 1_200,
+      binBytes: 700,
       historyLength: 8,
       historySize: 600,
     }),
@@ -151,6 +151,9 @@ class Run {
     const sizes = this.#notes.map(({ id }) => state.past(id)!.revisions.encode().length);
     assert.ok(Math.max(...sizes) <= limits.noteRevisionBytes);
     assert.ok(sizes.reduce((sum, size) => sum + size, 0) <= limits.revisionBytes);
+    const binned = state.deletedNotes().map(({ bytes }) => bytes);
+    // The last deleted note stays at any size, so that its deletion can be undone.
+    assert.ok(binned.length === 1 || binned.reduce((sum, size) => sum + size, 0) <= limits.binBytes, 'the bin fits');
     const edits = this.#notes.flatMap(({ id, texts }) =>
       state.history(
         id,
