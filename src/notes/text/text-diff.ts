@@ -51,25 +51,77 @@ export function diffText(before: Text, after: Text): ChangeSet {
 
 /** Each matcher fills the gaps of the previous one. Empty lines come last, because any two of them look alike. */
 const lineMatchers: readonly LineMatcher[] = [
-  equalLines((line) => line.trim() !== ''),
+  equalLines(hasText),
+  uniqueLines,
+  equalLines(hasText),
   similarLines(0.8),
   similarLines(0.5),
   equalLines(() => true),
 ];
 
 /** Returns the lines that are equal or similar in both texts, in ascending order. */
-export function matchLines(before: readonly string[], after: readonly string[], step = 0): LinePair[] {
-  const matcher = lineMatchers[step];
-  if (matcher === undefined || before.length === 0 || after.length === 0) return [];
+export function matchLines(before: readonly string[], after: readonly string[]): LinePair[] {
   const pairs: LinePair[] = [];
-  let [i, j] = [0, 0];
-  for (const pair of [...matcher(before, after), [before.length, after.length] as const]) {
-    for (const [a, b] of matchLines(before.slice(i, pair[0]), after.slice(j, pair[1]), step + 1))
-      pairs.push([i + a, j + b]);
-    pairs.push(pair);
-    [i, j] = [pair[0] + 1, pair[1] + 1];
+  const matchBetween = ([i, j]: LinePair, [endI, endJ]: LinePair, step: number): void => {
+    while (i < endI && j < endJ && before[i] === after[j]) pairs.push([i++, j++]);
+    let common = 0;
+    while (common < Math.min(endI - i, endJ - j) && before[endI - common - 1] === after[endJ - common - 1]) common += 1;
+    // The first of several empty lines must match, so that the same new paragraph has the same place on both sides of a merge.
+    while (common > 0 && !hasText(before[endI - common] ?? '')) common -= 1;
+    const end = [endI - common, endJ - common] as const;
+    const matcher = lineMatchers[step];
+    if (matcher !== undefined && i < end[0] && j < end[1]) {
+      let start: LinePair = [i, j];
+      for (const [a, b] of matcher(before.slice(i, end[0]), after.slice(j, end[1]))) {
+        matchBetween(start, [i + a, j + b], step + 1);
+        pairs.push([i + a, j + b]);
+        start = [i + a + 1, j + b + 1];
+      }
+      matchBetween(start, end, step + 1);
+    }
+    for (; common > 0; common -= 1) pairs.push([endI - common, endJ - common]);
+  };
+  matchBetween([0, 0], [before.length, after.length], 0);
+  return pairs;
+}
+
+function hasText(line: string): boolean {
+  return line.trim() !== '';
+}
+
+/**
+ * Matches the most lines that occur once in each text and kept their order (patience diff). Has no limit, so the rest of a text
+ * still matches after a large reordering.
+ */
+function uniqueLines(before: readonly string[], after: readonly string[]): LinePair[] {
+  interface Chain {
+    readonly pair: LinePair;
+    readonly previous: Chain | undefined;
   }
-  return pairs.slice(0, -1);
+  const inAfter = uniqueIndexes(after);
+  /** For each length, the chain that ends earliest in `after`. */
+  const chains: Chain[] = [];
+  for (const [line, i] of uniqueIndexes(before)) {
+    const j = inAfter.get(line) ?? null;
+    if (i === null || j === null || !hasText(line)) continue;
+    let [low, high] = [0, chains.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((chains[middle]?.pair[1] ?? j) < j) low = middle + 1;
+      else high = middle;
+    }
+    chains[low] = { pair: [i, j], previous: chains[low - 1] };
+  }
+  const pairs: LinePair[] = [];
+  for (let chain = chains.at(-1); chain !== undefined; chain = chain.previous) pairs.push(chain.pair);
+  return pairs.reverse();
+}
+
+/** Null: the line occurs more than once. */
+function uniqueIndexes(lines: readonly string[]): Map<string, number | null> {
+  const indexes = new Map<string, number | null>();
+  for (const [index, line] of lines.entries()) indexes.set(line, indexes.has(line) ? null : index);
+  return indexes;
 }
 
 function equalLines(isWanted: (line: string) => boolean): LineMatcher {

@@ -15,6 +15,7 @@ it.each([
   ['the same change', 'a|b', 'A|b|c', 'A|b|c', 'A|b|c'],
   ['new lines at the same place', 'a', 'a|milk', 'a|eggs', 'a|milk|eggs'],
   ['the same new line, and one more', 'a|b', 'a|milk|b', 'a|milk|eggs|b', 'a|milk|eggs|b'],
+  ['the same new paragraph below a changed line', 'a||b', 'A||new||b', 'a||new||b', 'A||new||b'],
   ['the first words of a note', '', 'milk', 'eggs', 'milk|eggs'],
   ['a changed line among deleted ones', 'a|b|c|d', 'd', 'a|B|c|d', 'B|d'],
   ['deletions of everything', 'a|b', 'a', 'b', ''],
@@ -24,6 +25,15 @@ it.each([
   ['a line that became two', 'a', 'x|y', 'z', `x|y|${heading} (↑2)|> z|`],
 ])('a merge by line handles %s', (_name, base, theirs, own, expected) => {
   expect(merged(base, theirs, own)).toBe(expected);
+});
+
+it('a large reordering is no conflict with changes of lines that stayed in place', () => {
+  const section = (name: string): string[] => Array.from({ length: 600 }, (_, i) => `${i} ${name} ${i}`);
+  const note = (order: (lines: string[]) => string[]): string =>
+    [order(section('first')), section('middle'), order(section('last'))].flat().join('|');
+  const [base, reordered] = [note((lines) => lines), note((lines) => lines.reverse())];
+  const edit = (lines: string): string => lines.replace('middle 300', 'middle 300!');
+  expect(merged(base, edit(base), reordered)).toBe(edit(reordered));
 });
 
 it('every new or changed line of both sides is in the result exactly once', () => {
