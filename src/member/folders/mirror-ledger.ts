@@ -5,6 +5,8 @@ import type { EditOutbox } from '../../storage/types.ts';
 
 const mirrorSettings = z.object({
   folder: z.string(),
+  /** Stays the same if the folder is moved. */
+  folderId: z.string(),
   /** The notes of another cluster must not appear in the folder. */
   clusterId: z.string(),
   /** The file name for notes without a title. */
@@ -23,7 +25,7 @@ const mirroredFile = z.object({
 });
 export type MirroredFile = z.output<typeof mirroredFile>;
 
-/** All other keys are file names, which end in `.md`. */
+/** All other keys are `<cluster ID>/<folder ID>/<file name>`. */
 const settingsKey = 'settings';
 
 /** Persists the settings of the mirror and the files that it wrote, in the same kind of journal as the outbox. */
@@ -31,6 +33,7 @@ export class MirrorLedger {
   readonly #journal: EditOutbox;
   readonly #files = new Map<string, MirroredFile>();
   #settings: MirrorSettings | null = null;
+  #prefix = '';
 
   /** Creates the directory if necessary. Throws if the journal is damaged. */
   static async open(directory: string): Promise<MirrorLedger> {
@@ -39,11 +42,8 @@ export class MirrorLedger {
 
   private constructor(journal: EditOutbox) {
     this.#journal = journal;
-    for (const [key, bytes] of journal.entries()) {
-      const value: unknown = JSON.parse(Buffer.from(bytes).toString());
-      if (key === settingsKey) this.#settings = mirrorSettings.parse(value);
-      else this.#files.set(key, mirroredFile.parse(value));
-    }
+    const settings = journal.entries().get(settingsKey);
+    if (settings !== undefined) this.#use(mirrorSettings.parse(jsonOf(settings)));
   }
 
   get settings(): MirrorSettings | null {
@@ -55,26 +55,37 @@ export class MirrorLedger {
     return this.#files;
   }
 
-  /** Keeps the files if folder and cluster stay the same, so that a mirror continues after it was off. */
+  /** Remembers the files of earlier folders, so that a mirror continues when one of them is chosen again. */
   async configure(settings: MirrorSettings): Promise<void> {
-    if (settings.folder !== this.#settings?.folder || settings.clusterId !== this.#settings.clusterId)
-      await Promise.all([...this.#files.keys()].map((name) => this.forget(name)));
     await this.#journal.put(settingsKey, Buffer.from(JSON.stringify(settings)));
-    this.#settings = settings;
+    this.#use(settings);
   }
 
   async record(name: string, file: MirroredFile): Promise<void> {
     if (isDeepStrictEqual(file, this.#files.get(name))) return;
     this.#files.set(name, file);
-    await this.#journal.put(name, Buffer.from(JSON.stringify(file)));
+    await this.#journal.put(this.#prefix + name, Buffer.from(JSON.stringify(file)));
   }
 
   forget(name: string): Promise<void> {
     this.#files.delete(name);
-    return this.#journal.delete(name);
+    return this.#journal.delete(this.#prefix + name);
   }
 
   close(): Promise<void> {
     return this.#journal.close();
   }
+
+  #use(settings: MirrorSettings): void {
+    this.#settings = settings;
+    this.#prefix = `${settings.clusterId}/${settings.folderId}/`;
+    this.#files.clear();
+    for (const [key, bytes] of this.#journal.entries())
+      if (key.startsWith(this.#prefix))
+        this.#files.set(key.slice(this.#prefix.length), mirroredFile.parse(jsonOf(bytes)));
+  }
+}
+
+function jsonOf(bytes: Uint8Array): unknown {
+  return JSON.parse(Buffer.from(bytes).toString());
 }

@@ -1,18 +1,22 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MirrorLine } from '../../api/contract.ts';
+import { errorCode } from '../../storage/errors.ts';
 import { messageOf } from '../errors.ts';
 import type { Lifecycle } from '../lifecycle/lifecycle.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 import { fileError } from '../snapshots/save-backup.ts';
 import { MirrorLedger } from './mirror-ledger.ts';
 import { MirrorWriter } from './mirror-writer.ts';
-import { requireOutside, temporaryIn, writeUserFile } from './user-files.ts';
+import { readUserFile, requireOutside, temporaryIn, writeUserFile } from './user-files.ts';
 
 /** A slow network disk must not keep the app from closing. */
 const lastWriteLimitMs = 500;
+const idFileName = '.raftpad-mirror';
+const maxIdBytes = 100;
 
 /** Turns the mirror on and off, and continues it whenever this laptop enters its cluster again. */
 export class Mirror {
@@ -40,11 +44,13 @@ export class Mirror {
       await requireOutside(this.#dataDirectory, probe);
       await writeUserFile(probe, '');
       await rm(probe);
+      const settings = this.#ledger?.settings;
+      const folderId = await identify(folder, settings?.folder === folder ? settings.folderId : randomUUID());
       await this.#switch(async () => {
         // Only a damaged ledger exists without being open.
         if (this.#ledger === null) await rm(this.#ledgerPath, { recursive: true, force: true });
         this.#ledger ??= await MirrorLedger.open(this.#ledgerPath);
-        await this.#ledger.configure({ folder, clusterId, untitled, isOn: true });
+        await this.#ledger.configure({ folder, folderId, clusterId, untitled, isOn: true });
       });
     } catch (error) {
       throw fileError(error, 'file-unwritable');
@@ -97,4 +103,18 @@ export class Mirror {
         this.#writer = new MirrorWriter({ cluster, lifecycle, ledger, settings: ledger.settings });
     });
   }
+}
+
+/**
+ * Returns the ID in a folder, or stores `newId` in it. The path cannot identify a folder that was moved. The texts cannot
+ * either, because the originals of imported notes have the same.
+ */
+async function identify(folder: string, newId: string): Promise<string> {
+  const path = join(folder, idFileName);
+  const found = await readUserFile(path, maxIdBytes).catch((error: unknown) => {
+    if (errorCode(error) !== 'ENOENT') throw error;
+    return null;
+  });
+  if (found === null) await writeUserFile(path, `${newId}\n`);
+  return found?.toString().trim() ?? newId;
 }

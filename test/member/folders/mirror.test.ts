@@ -84,6 +84,22 @@ describe('A mirror', () => {
     expect((await check())?.isFailing).toBe(false);
   });
 
+  it('continues with its files in a folder that was moved, and after another folder', async () => {
+    await rename(folder, `${folder} moved`);
+    folder = `${folder} moved`;
+    await ana.call('mirror.start', { path: folder });
+    await check();
+    expect(await markdownIn(folder)).toEqual({ ...own, 'Tour.md': 'abcde' });
+
+    const other = await writeFolder(await laptops.folder(), { 'Tour.md': 'abcde' });
+    await ana.call('mirror.start', { path: other });
+    await appendText(ana, note, 'f');
+    await check();
+    expect(await markdownIn(other)).toEqual({ 'Tour.md': 'abcde', 'Tour (2).md': 'abcdef' });
+    await ana.call('mirror.start', { path: folder });
+    await untilFiles({ 'Tour.md': 'abcdef' });
+  });
+
   it('gets the images of notes', async () => {
     const path = await writeFolder(await laptops.folder(), { 'Map.md': '![[a.png]]', 'a.png': icon });
     await ana.call('notes.import', { path });
