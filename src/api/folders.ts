@@ -29,8 +29,10 @@ export type ImportRemarkKind =
   | 'hidden' // the name begins with a dot
   | 'other-file' // neither Markdown nor an image that a note shows
   | 'image-rejected' // because of its format or size
+  | 'images-full' // the cluster has no space for this image
   | 'missing-target' // a link or image refers to a file that is not in the folder
   | 'other-encoding' // imported, but the encoding was guessed
+  | 'converted' // imported, but an export has other bytes than the file
   | 'renamed'; // imported, but another note has its title
 
 /** A folder that this laptop keeps up to date with all notes. */

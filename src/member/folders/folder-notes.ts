@@ -48,10 +48,11 @@ export class FolderNotes {
     this.#attachments = attachments;
   }
 
-  /** Stores the images of a file and returns its text. Null: a remark has the reason. Throws ApiError of the store. */
+  /** Stores the images of a file and returns its text. Null: a remark has the reason. Throws errors of the disk. */
   async textOf(file: string): Promise<string | null> {
-    const text = (await this.#parse(file))?.text;
-    if (text === undefined) return null;
+    const parsed = await this.#parse(file);
+    if (parsed === null) return null;
+    const { text, isConverted } = parsed;
     let converted = '';
     let end = 0;
     for (const reference of referencesIn(text)) {
@@ -61,7 +62,9 @@ export class FolderNotes {
       await nextTurn(); // thousands of links must not delay a heartbeat
     }
     converted += text.slice(end);
-    return converted.length > limits.noteLength ? this.#leaveOut('too-long', file) : converted;
+    if (converted.length > limits.noteLength) return this.#leaveOut('too-long', file);
+    if (isConverted || converted !== text) this.remark({ kind: 'converted', file });
+    return converted;
   }
 
   remark(remark: ImportRemark): void {
@@ -137,6 +140,7 @@ export class FolderNotes {
     } catch (error) {
       if (error instanceof ApiError && ['not-an-image', 'image-too-large'].includes(error.code))
         return this.#leaveOut('image-rejected', file);
+      if (error instanceof ApiError && error.code === 'images-full') return this.#leaveOut('images-full', file);
       throw error;
     }
   }

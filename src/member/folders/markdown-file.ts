@@ -9,6 +9,8 @@ export interface MarkdownFile {
   /** Lines end with `\n`. */
   readonly text: string;
   readonly isEncodingGuessed: boolean;
+  /** True if the text in UTF-8 differs from the file. */
+  readonly isConverted: boolean;
 }
 
 const notionId = / [0-9a-f]{32}$/;
@@ -27,7 +29,7 @@ export function parseMarkdownFile(path: string, bytes: Buffer): MarkdownFile | n
   if (text === undefined) return null;
   const name = posix.parse(path).name.normalize('NFC');
   const note = notionId.test(name) ? notionPage(name, text) : { title: joplinTitle(name, text) ?? name, text };
-  return { ...note, isEncodingGuessed: !isUnicode };
+  return { ...note, isEncodingGuessed: !isUnicode, isConverted: !bytes.equals(Buffer.from(note.text)) };
 }
 
 /** Returns the name of the folder that contains a file. Empty at the root. */
@@ -46,7 +48,7 @@ function notionPage(name: string, text: string): { title: string; text: string }
       .map((tag) => `#${tag.replace(/^#/, '').replaceAll(' ', '-')}`)
       .join(' '),
   );
-  return { title, text: tagged + body.slice(properties.length) };
+  return { title, text: heading + tagged + body.slice(properties.length) };
 }
 
 /**

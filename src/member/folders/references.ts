@@ -1,5 +1,5 @@
 /** Finds the places where a Markdown file refers to other files. */
-import { linesOutsideCode, noteLinkAt } from '../../notes/text/tags-and-links.ts';
+import { frontMatterLength, linesOutsideCode, noteLinkAt } from '../../notes/text/tags-and-links.ts';
 
 export interface FileReference {
   readonly from: number;
@@ -33,9 +33,11 @@ const patterns = [
 ];
 const pattern = new RegExp(patterns.join('|'), 'g');
 
-/** Yields the references in the order of the text. Skips code, web addresses and links within the file. */
+/** Yields the references in the order of the text. Skips front matter, code, web addresses and links within the file. */
 export function* referencesIn(text: string): Generator<FileReference> {
+  const bodyStart = frontMatterLength(text);
   for (const { line, from: lineStart } of linesOutsideCode(text)) {
+    if (lineStart < bodyStart) continue;
     const isInTable = /^[\s>]*\|/.test(line);
     for (const { 0: found, index, groups = {} } of line.matchAll(pattern)) {
       if (/^[\\`]/.test(found)) continue;

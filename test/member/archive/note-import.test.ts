@@ -1,10 +1,14 @@
-import { describe, expect, it } from 'vitest';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { ApiError } from '../../../src/member/errors.ts';
-import { importNotes } from '../../../src/member/archive/note-import.ts';
+import { importFolder, importNotes } from '../../../src/member/archive/note-import.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { limits, type Command } from '../../../src/notes/types.ts';
+import { writeFolder } from '../support/folders.ts';
 
-type Target = Parameters<typeof importNotes>[0];
+type Target = Parameters<typeof importFolder>[0];
 
 /** A cluster of one that applies a command immediately, or rejects it if `refuse` returns an error. */
 function cluster(notes: NotesState, refuse: (command: Command) => ApiError | null = () => null): Target {
@@ -82,6 +86,36 @@ describe('Imported notes', () => {
     });
     const titles = listed(here).filter(([, text]) => text === 'yours');
     expect(titles.map(([title]) => title).sort()).toEqual(['', `${'😀'.repeat(94)} (imported)`]);
+  });
+
+  it('link to each other after a title got a mark, and are all found by the next import', async () => {
+    const path = await mkdtemp(join(tmpdir(), 'raftpad-import-'));
+    onTestFinished(() => rm(path, { recursive: true }));
+    const head = '---\nup: "[[Plan]]"\n---\n';
+    await writeFolder(path, { 'Plan.md': 'yours', 'Home.md': `${head}[[plan#Day 1|first]] [[Home]]` });
+    const here = notesOf(['Plan', 'mine']);
+    expect((await importFolder(cluster(here), path, options)).remarks).toEqual(
+      expect.arrayContaining([{ kind: 'converted', file: 'Home.md' }]),
+    );
+    expect(await importFolder(cluster(here), path, options)).toMatchObject({ imported: [], skipped: 2 });
+    expect(listed(here).sort()).toEqual([
+      ['Home', `${head}[[Plan (imported)#Day 1|first]] [[Home]]`],
+      ['Plan (imported)', 'yours'],
+      ['Plan', 'mine'],
+    ]);
+  });
+
+  it('take over no links, whatever the case of their title is and however often it was marked', async () => {
+    const here = notesOf(['Plan', 'mine']);
+    for (const text of ['first', 'second', 'second'])
+      await importNotes(cluster(here), notesOf(['plan', text]), options);
+    expect(listed(here).map(([title]) => title)).toEqual(['plan (imported) 2', 'plan (imported)', 'Plan']);
+  });
+
+  it('are not repeated because a note that they link to has changed', async () => {
+    const here = notesOf(['Plan', 'changed'], ['Home', '[[Plan]]']);
+    const source = notesOf(['Plan', 'first'], ['Home', '[[Plan]]']);
+    expect(await importNotes(cluster(here), source, options)).toEqual({ imported: 1, skipped: 1 });
   });
 
   it('can be imported again after a failure, which states the number of imported notes', async () => {

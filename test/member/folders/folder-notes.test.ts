@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { identifyImage } from '../../../src/member/attachments/identify-image.ts';
+import { ApiError } from '../../../src/member/errors.ts';
 import { FolderNotes } from '../../../src/member/folders/folder-notes.ts';
 import { referencesIn } from '../../../src/member/folders/references.ts';
 import { tagsAndLinksOf } from '../../../src/notes/text/tags-and-links.ts';
@@ -15,9 +16,9 @@ beforeEach(async () => {
 });
 afterEach(() => rm(parent, { recursive: true, force: true }));
 
-async function convert(files: FolderContents) {
+async function convert(files: FolderContents, add = async (bytes: Uint8Array) => (await identifyImage(bytes)).name) {
   const path = await writeFolder(join(parent, 'vault'), files);
-  const folder = await FolderNotes.read(path, { add: async (bytes) => (await identifyImage(bytes)).name });
+  const folder = await FolderNotes.read(path, { add });
   const notes: Record<string, string | null> = {};
   for (const [file, title] of folder.titles) notes[title] = await folder.textOf(file);
   const { images, remarks } = folder.finish();
@@ -46,11 +47,28 @@ describe('An imported folder', () => {
       },
       images: 1,
       remarks: [
+        'converted Home.md',
+        'converted Plan.md',
         'hidden .obsidian',
         'missing-target Home.md Later',
         'other-file Files/a.pdf',
         'renamed Work/Plan.md Plan (Work)',
       ],
+    });
+  });
+
+  it('keeps its front matter', async () => {
+    const text = '---\ncover: "[[map.png]]"\nup: "[[Work/Plan]]"\n---\n';
+    const { notes, remarks } = await convert({ 'Work/Plan.md': text, 'map.png': icon });
+    expect({ notes, remarks }).toEqual({ notes: { Plan: text }, remarks: ['other-file map.png'] });
+  });
+
+  it('gives its texts although the space for images is full', async () => {
+    const add = () => Promise.reject(new ApiError('images-full', 'No space.'));
+    expect(await convert({ 'Map.md': '![[map.png]]', 'map.png': icon }, add)).toEqual({
+      notes: { Map: '![[map.png]]' },
+      images: 0,
+      remarks: ['images-full map.png'],
     });
   });
 
@@ -68,7 +86,7 @@ describe('An imported folder', () => {
       [long]: `${longHead}[[Bo's trip: why?|trip]] [![a](${iconAddress})](https://example.com)`,
     });
     expect(tagsAndLinksOf(notes["Bo's trip: why?"]!).tags).toEqual(['road-trip']);
-    expect(remarks).toEqual([]);
+    expect(remarks).toEqual(['converted Travel/Bo_s trip_ why_.md', `converted Work/${long.slice(0, 50)}.md`]);
   });
 
   it('from Notion loses the IDs in titles and links', async () => {
@@ -82,10 +100,10 @@ describe('An imported folder', () => {
       'Tasks_all.csv': 'Name',
     });
     expect(notes).toEqual({
-      'Wiki (draft)': `[[［计划］ A/B]]\n\n![Untitled](${iconAddress})`,
-      '[计划] A/B': 'Owner: Bo\nTags: #Travel #Team-event\n\nTags: not these',
+      'Wiki (draft)': `# Wiki (draft)\n\n[[［计划］ A/B]]\n\n![Untitled](${iconAddress})`,
+      '[计划] A/B': '# [计划] A/B\n\nOwner: Bo\nTags: #Travel #Team-event\n\nTags: not these',
     });
-    expect(remarks).toEqual(['other-file Tasks_all.csv']);
+    expect(remarks).toEqual([`converted ${wiki}.md`, `converted ${page}`, 'other-file Tasks_all.csv']);
   });
 
   it('may have other encodings and line endings', async () => {
@@ -97,7 +115,13 @@ describe('An imported folder', () => {
       'e.md': icon,
     });
     expect(notes).toEqual({ a: 'one\ntwo\nthree \u001b[0m', b: '帐篷', c: '中文', d: 'café €' });
-    expect(remarks).toEqual(['not-text e.md', 'other-encoding b.txt', 'other-encoding c.md', 'other-encoding d.md']);
+    expect(remarks).toEqual([
+      ...['a.MD', 'b.txt', 'c.md', 'd.md'].map((file) => `converted ${file}`),
+      'not-text e.md',
+      'other-encoding b.txt',
+      'other-encoding c.md',
+      'other-encoding d.md',
+    ]);
   });
 
   it('cannot make the import read other folders, pipes or huge files', async () => {
