@@ -14,7 +14,7 @@ export function highlightCode(code: SyntaxNode, preview: Preview): void {
   const info = code.getChild('CodeInfo');
   const content = code.getChild('CodeText');
   if (info === null || content === null || content.to - content.from > longest) return;
-  const language = languageNamed(preview.doc.sliceString(info.from, info.to));
+  const language = languageNamed(preview.doc.sliceString(info.from, info.to), preview);
   if (language === null) return;
   const text = preview.doc.sliceString(content.from, content.to);
   for (const { from, to, classes } of coloursOf(text, language)) {
@@ -45,11 +45,11 @@ function coloursOf(text: string, language: Language): readonly Colour[] {
   return colours;
 }
 
-/** Null: the language is unknown, or still loading. It is shown with the next change of the view. */
-function languageNamed(info: string): Language | null {
+/** Null: the language is unknown, or still loading. */
+function languageNamed(info: string, preview: Preview): Language | null {
   const [name = ''] = info.split(/[\s{,]/);
   const description = LanguageDescription.matchLanguageName(languages, name, true);
-  if (description?.support === undefined) void description?.load().catch(() => undefined);
+  if (description !== null && description.support === undefined) preview.repeatAfter(description.load());
   return description?.support?.language ?? null;
 }
 

@@ -11,7 +11,7 @@ import { Decoration, EditorView, logException, ViewPlugin } from '@codemirror/vi
 import type { BlockWrapper, DecorationSet, ViewUpdate } from '@codemirror/view';
 import { decorate } from './decorations.ts';
 import { decorateFrontMatter } from './front-matter.ts';
-import { Preview } from './preview.ts';
+import { Preview, repeatPreview } from './preview.ts';
 
 class LivePreview {
   decorations: DecorationSet;
@@ -23,7 +23,7 @@ class LivePreview {
   readonly #released: () => void;
   /** Marks that appear under a pressed mouse button would move the text and select some of it. */
   #isPressed = false;
-  /** The selection has changed while a mouse button was pressed. */
+  /** The decorations must change, but a mouse button may be pressed. */
   #isOutdated = false;
   /** A button has just formatted the selected text. Its marks would only disturb, until the selection changes. */
   #isFormatted = false;
@@ -48,6 +48,7 @@ class LivePreview {
       const isLocal = each.annotation(Transaction.remote) !== true;
       if (isLocal && (each.docChanged || each.selection !== undefined))
         this.#isFormatted = each.isUserEvent('input.format');
+      this.#isOutdated ||= each.effects.some((effect) => effect.is(repeatPreview));
     }
     const mustShowText = docChanged || viewportChanged || syntaxTree(startState) !== syntaxTree(state);
     this.#isOutdated = !mustShowText && (selectionSet || this.#isOutdated);

@@ -1,4 +1,4 @@
-import { RangeSet } from '@codemirror/state';
+import { RangeSet, StateEffect } from '@codemirror/state';
 import type { Line, Range, SelectionRange, Text } from '@codemirror/state';
 import { Decoration } from '@codemirror/view';
 import type { BlockWrapper, DecorationSet, EditorView } from '@codemirror/view';
@@ -6,6 +6,8 @@ import type { BlockWrapper, DecorationSet, EditorView } from '@codemirror/view';
 const hidden = Decoration.replace({});
 const directionOfText = Decoration.line({ class: 'cm-own-direction', attributes: { dir: 'auto' } });
 const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
+
+export const repeatPreview = StateEffect.define();
 
 /** Collects the decorations of the visible text. */
 export class Preview {
@@ -62,6 +64,14 @@ export class Preview {
 
   wrap(wrapper: BlockWrapper, from: number, to: number): void {
     this.#tables.push(wrapper.range(from, to));
+  }
+
+  /** Decorates the text again when a missing part has loaded. If loading fails, the text stays as it is. */
+  repeatAfter(loading: Promise<unknown>): void {
+    loading.then(
+      () => this.#view.dispatch({ effects: repeatPreview.of(null) }),
+      () => undefined,
+    );
   }
 
   /** Calls `visit` for each visible line between two positions. */
