@@ -8,7 +8,7 @@ const besideText = EditorView.domEventHandlers({
   mousedown(event, view) {
     const element = event.target instanceof Element ? event.target.closest('.cm-cell') : null;
     if (element === null || event.button !== 0 || event.shiftKey || event.detail > 1) return false;
-    const place = cellAt(view.state, view.posAtDOM(element));
+    const place = cellAt(view.state, view.posAtDOM(element, element.childNodes.length));
     const text = document.createRange();
     text.selectNodeContents(element);
     const { left, right } = text.getBoundingClientRect();

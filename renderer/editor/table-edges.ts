@@ -2,7 +2,7 @@
  * Writing above and below a table. Markdown makes a row of the line directly behind a table, and a further column of the text behind the
  * last bar of a row.
  */
-import { EditorState } from '@codemirror/state';
+import { EditorSelection, EditorState } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { Command } from '@codemirror/view';
@@ -10,7 +10,8 @@ import type { SyntaxNode } from '@lezer/common';
 import { cellAt, tableAt } from './table-cells.ts';
 
 export function moveTo(view: EditorView, position: number): boolean {
-  view.dispatch({ selection: { anchor: position }, scrollIntoView: true });
+  // In `|a|b|`, the end of a cell is also the start of the next one.
+  view.dispatch({ selection: EditorSelection.create([EditorSelection.cursor(position, -1)]), scrollIntoView: true });
   return true;
 }
 

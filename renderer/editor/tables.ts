@@ -72,6 +72,8 @@ function cell(column: number, alignment: Alignment, kind: 'cell' | 'head' | 'emp
   const known =
     cells.get(key) ??
     Decoration.mark({
+      // The hidden bars must be inside the cell. Otherwise, a cursor beside them appears at the start of the row.
+      inclusive: true,
       class: kind === 'empty head' ? 'cm-cell cm-cell-empty' : 'cm-cell',
       attributes: {
         role: kind === 'cell' ? 'cell' : 'columnheader',

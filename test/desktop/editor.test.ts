@@ -110,6 +110,21 @@ describe('the editor', () => {
     await expect.poll(() => markdownOf('Camp')).toContain('| Tents \\| two | 1200 |\n| 35 |  |');
   });
 
+  it('shows the cursor in its cell', async () => {
+    await write('Cursor', '| A | B | C |\n| - | - | - |\n|x|y|z|\n\nEnd');
+    for (const name of ['B', 'y', 'z']) {
+      const cell = app.page.locator('.cm-cell', { hasText: name });
+      await cell.click();
+      const { x, width } = (await cell.boundingBox())!;
+      for (const key of ['Home', 'End']) {
+        await press(key);
+        await app.page.evaluate('new Promise(requestAnimationFrame)');
+        const cursor = (await app.page.locator('.cm-cursor').boundingBox())!;
+        expect(Math.abs(cursor.x - x), `${key} in ${name}`).toBeLessThan(width / 2);
+      }
+    }
+  });
+
   it('begins a paragraph at a click below a table, and at text directly behind one', async () => {
     const table = '| What | Costs |\n| --- | ---: |\n| Tent | 120 |';
     await write('Below', table);
