@@ -3,24 +3,24 @@ import { expect } from 'vitest';
 import type { Language } from '../../../src/api/languages.ts';
 import type { DesktopApp } from './desktop.ts';
 
-/** Besides the present size of the window: the smallest one, and a large screen. */
-const otherSizes = [
+/** Checks every combination of size, language and colour scheme. Too slow for each change. */
+const isThorough = process.env['RAFTPAD_SCREENS'] === 'all';
+
+/** Besides the present size of the window: the smallest one, a large screen, and the size of the design. */
+const otherSizes: readonly (readonly [number, number])[] = [
   [900, 600],
   [1920, 1080],
-] as const;
+  ...(isThorough ? [[1280, 800] as const] : []),
+];
 
 type Appearance = readonly [Language, 'light' | 'dark'];
 
 /** Cover each language and each colour scheme once. */
-const checkedAppearances: readonly Appearance[] = [
+const usualAppearances: readonly Appearance[] = [
   ['zh-CN', 'dark'],
   ['en', 'light'],
 ];
-/** Only for screenshots, with `RAFTPAD_PICTURES=all`. */
-const otherAppearances: readonly Appearance[] = [
-  ['zh-CN', 'light'],
-  ['en', 'dark'],
-];
+const allAppearances: readonly Appearance[] = [['zh-CN', 'light'], ['en', 'dark'], ...usualAppearances];
 
 /**
  * Saves screenshots of the current screen in both languages and colour schemes, and expects that axe finds no
@@ -28,16 +28,24 @@ const otherAppearances: readonly Appearance[] = [
  * afterwards.
  */
 export async function checkScreen(app: DesktopApp, screen: string): Promise<void> {
-  if (process.env['RAFTPAD_PICTURES'] === 'all') await takeScreenshots(app, screen, otherAppearances);
-  await takeScreenshots(app, screen, checkedAppearances, async (name) => {
+  const [widthBefore, heightBefore] = await app.page.evaluate<[number, number]>('[innerWidth, innerHeight]');
+  await takeScreenshots(app, screen, isThorough ? allAppearances : usualAppearances, async (name) => {
     await expectAccessible(app, name);
-    await expectToFit(app, name);
+    for (const [width, height] of otherSizes) {
+      const sizedName = `${name}-${width}x${height}`;
+      await app.resize(width, height);
+      await expectToFit(app, sizedName);
+      if (!isThorough) continue;
+      await app.screenshot(sizedName);
+      await expectAccessible(app, sizedName);
+    }
+    await app.resize(widthBefore, heightBefore);
   });
 }
 
 /** Saves only screenshots. Enough for a screen that consists of the same elements as a checked one. */
 export async function captureScreen(app: DesktopApp, screen: string): Promise<void> {
-  await takeScreenshots(app, screen, checkedAppearances);
+  await takeScreenshots(app, screen, usualAppearances);
 }
 
 async function takeScreenshots(
@@ -75,24 +83,20 @@ export async function expectAccessible(app: Pick<DesktopApp, 'page'>, name: stri
 
 /** Quiet buttons exceed their parent by their padding, so that their text is aligned. In pixels. */
 const alignment = 14;
+/** The rest of the editor has parts that CodeMirror keeps outside the window on purpose. */
+const controlsInEditor = '.cm-panels, .cm-version-choice, [data-testid=picture]';
 
 /** Expects that no element is wider than its place, unless it scrolls or ends with an ellipsis. */
 async function expectToFit(app: DesktopApp, name: string): Promise<void> {
-  const [widthBefore, heightBefore] = await app.page.evaluate<[number, number]>('[innerWidth, innerHeight]');
-  const tooWide: Record<string, readonly string[]> = {};
-  for (const [width, height] of otherSizes) {
-    await app.resize(width, height);
-    const texts = await app.page.evaluate<string[]>(`[...document.querySelectorAll('#app *')]
-      .filter((element) => {
-        const { display, overflowX } = getComputedStyle(element);
-        const { left, right, width } = element.getBoundingClientRect();
-        if (width <= 1 || display === 'inline' || element.closest('svg, input, .cm-editor, .visually-hidden')) return false;
-        const exceeds = overflowX === 'visible' && element.scrollWidth > element.clientWidth + ${alignment};
-        return exceeds || left < 0 || right > innerWidth + 1;
-      })
-      .map((element) => element.localName + ' ' + (element.dataset.testid ?? '') + ' ' + element.textContent.trim().slice(0, 60))`);
-    if (texts.length > 0) tooWide[`${name}, ${width} × ${height}`] = texts;
-  }
-  await app.resize(widthBefore, heightBefore);
-  expect(tooWide).toEqual({});
+  const tooWide = await app.page.evaluate<string[]>(`[...document.querySelectorAll('#app *')]
+    .filter((element) => {
+      const { display, overflowX } = getComputedStyle(element);
+      const { left, right, width } = element.getBoundingClientRect();
+      if (width <= 1 || display === 'inline' || element.closest('svg, input, .visually-hidden')) return false;
+      if (element.closest('.cm-editor') && !element.closest('${controlsInEditor}')) return false;
+      const exceeds = overflowX === 'visible' && element.scrollWidth > element.clientWidth + ${alignment};
+      return exceeds || left < 0 || right > innerWidth + 1;
+    })
+    .map((element) => element.localName + ' ' + (element.dataset.testid ?? '') + ' ' + element.textContent.trim().slice(0, 60))`);
+  expect(tooWide, name).toEqual([]);
 }
