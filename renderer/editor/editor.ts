@@ -3,8 +3,9 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
 import { Compartment, EditorState, Prec, Text, Transaction } from '@codemirror/state';
 import type { Extension, TransactionSpec } from '@codemirror/state';
-import { drawSelection, EditorView, keymap, placeholder } from '@codemirror/view';
+import { EditorView, keymap, placeholder } from '@codemirror/view';
 import type { FailureCode } from '../lib/rpc.ts';
+import { directTyping } from './direct-typing.ts';
 import { droppedFiles, type DroppedFileWords } from './dropped-files.ts';
 import { foundText } from './found-text.ts';
 import { formattingKeys } from './formatting.ts';
@@ -69,7 +70,6 @@ export function makeEditor(options: EditorOptions): EditorView {
       // Only local changes enter the history, so undo never takes back the text of other people.
       history({ minDepth: undoSteps }),
       writeProtection.of([]),
-      drawSelection(),
       openNoteLinks(options.targets),
       tableEditing,
       tableClicks,
@@ -81,7 +81,7 @@ export function makeEditor(options: EditorOptions): EditorView {
       search({ top: true }),
       highlightSelectionMatches(),
       foundText,
-      spaceIsNoLineBreak,
+      directTyping,
       currentVisit.of(extensionsOf(options)),
     ],
   });
@@ -151,16 +151,3 @@ export function resumeEditor(visit: EditorVisit, before: EditorState): EditorVie
 export function setReadOnly(isReadOnly: boolean): TransactionSpec {
   return { effects: writeProtection.reconfigure(EditorState.readOnly.of(isReadOnly)) };
 }
-
-/**
- * Chromium also inserts a line break if a space is typed where a wrapped line begins. CodeMirror removes the line break at its own
- * cursor, but not if a change of another person arrives at the same moment.
- */
-const spaceIsNoLineBreak = EditorView.domEventHandlers({
-  beforeinput(event, view) {
-    const isSpace = event.inputType === 'insertText' && event.data === ' ';
-    if (!isSpace || event.isComposing || view.state.readOnly) return false;
-    view.dispatch(view.state.replaceSelection(' '), { userEvent: 'input.type', scrollIntoView: true });
-    return true;
-  },
-});

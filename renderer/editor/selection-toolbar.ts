@@ -1,7 +1,7 @@
 /** The buttons above selected text, and the field for the address of a link. */
 import { Prec, StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension, Transaction } from '@codemirror/state';
-import { EditorView, keymap, showTooltip } from '@codemirror/view';
+import { Decoration, EditorView, keymap, showTooltip } from '@codemirror/view';
 import type { Command, Tooltip, TooltipView } from '@codemirror/view';
 import { completeAddress } from './addresses.ts';
 import { bold, bulletList, heading, italic, task } from './formatting.ts';
@@ -20,6 +20,7 @@ export interface ToolbarWords {
 }
 
 const show = StateEffect.define<Tooltip | null>();
+const linkTarget = Decoration.mark({ class: 'cm-link-target' });
 
 export function selectionToolbar(words: ToolbarWords): Extension {
   const buttons: readonly Button[] = [
@@ -44,8 +45,17 @@ export function selectionToolbar(words: ToolbarWords): Extension {
     if (shown === null || (!docChanged && selection === undefined)) return shown;
     return shown.create === createButtons ? buttonsFor(state) : { ...shown, pos: changes.mapPos(shown.pos) };
   };
+  const tooltip = StateField.define<Tooltip | null>({ create: () => null, update });
   return [
-    StateField.define<Tooltip | null>({ create: () => null, update, provide: (field) => showTooltip.from(field) }),
+    tooltip,
+    showTooltip.from(tooltip),
+    // The browser hides the selection while the field has the focus.
+    EditorView.decorations.compute([tooltip, 'selection'], (state) => {
+      const { from, to } = state.selection.main;
+      const shown = state.field(tooltip);
+      const isMarked = shown !== null && shown.create !== createButtons && from < to;
+      return isMarked ? Decoration.set(linkTarget.range(from, to)) : Decoration.none;
+    }),
     EditorView.domEventHandlers({ blur: (_event, view) => hideWithoutFocus(view) }),
     // By default, this key deletes the line.
     Prec.high(keymap.of([{ key: 'Mod-Shift-k', run: askForAddress(words.address) }])),

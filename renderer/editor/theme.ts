@@ -6,15 +6,13 @@ export const theme = EditorView.theme({
   '&.cm-focused': { outline: 'none' },
   // The text keeps its place when it becomes long enough to scroll. Lines have 27 pixels, because scroll positions are whole numbers.
   '.cm-scroller': { scrollbarGutter: 'stable', fontFamily: 'var(--sans)', fontSize: '16px', lineHeight: '1.6875' },
+  // The browser draws cursor and selection. CodeMirror's `drawSelection` would add two style passes to each letter.
   '.cm-content': { padding: '0 0 40vh', caretColor: 'var(--ink)' },
   '.cm-line': { padding: '0' },
   // The invisible elements beside hidden marks must not make a line higher.
   '.cm-line .cm-widgetBuffer': { height: '.7em', verticalAlign: 'baseline' },
   '.cm-placeholder': { color: 'var(--ink-3)' },
-  '.cm-cursor, .cm-dropCursor': { borderLeftColor: 'var(--ink)', borderLeftWidth: '2px' },
-  '.cm-selectionBackground, &.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground': {
-    backgroundColor: 'var(--selection)',
-  },
+  '.cm-link-target': { background: 'var(--selection)' },
 
   '.cm-heading': { fontWeight: '650' },
   '.cm-h1': { paddingBottom: '8px', fontSize: '24px', lineHeight: '1.3', letterSpacing: '-.02em' },
@@ -49,6 +47,8 @@ export const theme = EditorView.theme({
     marginInlineStart: '-26px',
     color: 'var(--ink-3)',
   },
+  // The cursor at the start of the line stands in front of the marker.
+  '.cm-item:not(.cm-item-more) > .cm-widgetBuffer:first-child': { position: 'relative', insetInlineStart: '-28px' },
   '.cm-marker input': {
     appearance: 'none',
     width: '17px',

@@ -1,4 +1,4 @@
-const isMac = /^Mac/.test(navigator.platform);
+export const isMac = /^Mac/.test(navigator.platform);
 
 /** Returns true for Ctrl, or Cmd on macOS, together with a letter and no other modifier, or also with Shift. */
 export function isShortcut(event: KeyboardEvent, letter: string, { shift = false } = {}): boolean {

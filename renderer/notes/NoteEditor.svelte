@@ -317,8 +317,8 @@
     width: 100%;
     padding: var(--heading) var(--end) 40vh var(--start);
   }
-  /* CodeMirror draws selected lines across the padding too. These layers have no height. */
-  .text :global(:is(.cm-selectionLayer, .cm-people-selections)) {
+  /* CodeMirror draws selected lines across the padding too. The layer has no height. */
+  .text :global(.cm-people-selections) {
     width: 100%;
     clip-path: inset(0 var(--end) -1e7px var(--start));
   }

@@ -115,12 +115,10 @@ describe('the editor', () => {
     for (const name of ['B', 'y', 'z']) {
       const cell = app.page.locator('.cm-cell', { hasText: name });
       await cell.click();
-      const { x, width } = (await cell.boundingBox())!;
       for (const key of ['Home', 'End']) {
         await press(key);
-        await app.page.evaluate('new Promise(requestAnimationFrame)');
-        const cursor = (await app.page.locator('.cm-cursor').boundingBox())!;
-        expect(Math.abs(cursor.x - x), `${key} in ${name}`).toBeLessThan(width / 2);
+        const cellOfCursor = `getSelection().focusNode.parentElement.closest('.cm-cell')?.textContent`;
+        expect(await app.page.evaluate(cellOfCursor), key).toBe(name);
       }
     }
   });
@@ -208,6 +206,7 @@ describe('the editor', () => {
     await press('Control+Shift+ArrowLeft');
     await button.click();
     await app.page.keyboard.type('example.com');
+    expect(await app.page.locator('.cm-link-target').textContent()).toBe('shop');
     await app.screenshot('editor-address');
     await press('Escape');
     await field.waitFor({ state: 'detached' });

@@ -1,0 +1,24 @@
+import type { Transaction } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { isMac } from '../lib/shortcuts.ts';
+
+/**
+ * Inserts typed letters without Chromium's own editing, which lays out the text a second time. On macOS, the spelling
+ * check and the menu of accents need that editing.
+ *
+ * Spaces never go through it. Where a wrapped line begins, Chromium also inserts a line break. CodeMirror removes the line break
+ * at its own cursor, but not if a change of another person arrives at the same moment.
+ */
+export const directTyping = EditorView.domEventHandlers({
+  beforeinput({ inputType, data: text, isComposing }, view) {
+    const { state } = view;
+    if (inputType !== 'insertText' || text === null || isComposing || state.readOnly) return false;
+    if (isMac && text !== ' ') return false;
+    const { from, to } = state.selection.main;
+    const insert = (): Transaction =>
+      state.update(state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
+    if (!state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, text, insert)))
+      view.dispatch(insert());
+    return true;
+  },
+});
