@@ -80,7 +80,7 @@ export default defineConfig(
     },
   },
   {
-    files: ['{src,electron,build,test}/**/*.ts'],
+    files: ['**/*.ts', '**/*.svelte'],
     plugins: { raftpad: { rules: { 'doc-comment-start': docCommentStart } } },
     rules: { 'raftpad/doc-comment-start': 'error' },
   },

@@ -41,7 +41,7 @@
   const status = $derived(app.member.status);
   const cluster = $derived(app.member.cluster);
   const copy = $derived(status === null ? null : app.copies.shown(status));
-  /** Where the cluster was recovered without this laptop, and its person has not said what to do. */
+  /** A recovery without this laptop, about which the user has not decided yet. */
   const undecided = $derived(cluster?.elsewhere.find(({ epoch }) => !app.putOff.includes(epoch)));
 
   function keydown(event: KeyboardEvent): void {

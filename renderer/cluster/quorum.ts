@@ -2,17 +2,14 @@ import type { ClusterStatus, MemberLine } from '../../src/api/contract.ts';
 
 type Voter = Pick<MemberLine, 'vote' | 'self' | 'connected'>;
 
-/**
- * Who decides alone while all others have closed or are away; null: nobody does, or there is nobody else. What it writes
- * is on its disk only.
- */
+/** Returns the only voter of a cluster with several members, or null. Its commits exist on one disk only. */
 export function loneVoter<Line extends Voter>(members: readonly Line[]): Line | null {
   const [voter, ...otherVoters] = members.filter((each) => each.vote);
   return voter === undefined || otherVoters.length > 0 || members.length === 1 ? null : voter;
 }
 
 /**
- * How many of the voters that can be reached may vanish before the rest is no majority of all voters any more.
+ * Returns the number of reachable voters that may fail without a loss of the majority.
  * Negative: it is none now.
  */
 export function spareVoters(members: readonly Voter[]): number {

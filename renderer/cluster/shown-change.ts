@@ -1,6 +1,6 @@
 import type { ConfigurationLine } from '../../src/api/contract.ts';
 
-/** A change of membership as the log tells it: a demotion that the leader decided by itself, by its cause. */
+/** A change of membership. An automatic demotion appears as its cause. */
 export type ShownChange = ConfigurationLine['change'] | NonNullable<ConfigurationLine['because']>;
-/** What a joint configuration only intends until it ends. */
+/** A change that takes effect when its joint configuration ends. */
 export type ShownDeparture = Exclude<ShownChange, 'create' | 'recover' | 'add-learner' | 'promote'>;

@@ -2,7 +2,7 @@ import type { BlockContext, Line, MarkdownConfig } from '@lezer/markdown';
 import { tags } from '@lezer/highlight';
 
 const dollar = 36;
-/** As in Pandoc: no space within the marks, and no digit after them. Text that begins with a number, such as `$3, or 2$`, is a price. */
+/** The rule of Pandoc: no space within the marks, and no digit after them. Text that begins with a number, such as `$3, or 2$`, is a price. */
 const inline = /\$(?![\s$]|[-+]?\d[\d.,]*[\s,$])(?:\\.|[^\\$\n])+(?<!\s)\$(?!\d)/y;
 
 /** `$a + b$` within a line, and blocks between lines with `$$`. Prices like “$5 or $6” are no formulas. */

@@ -68,7 +68,7 @@ class I18n {
     return this.#number.format(value);
   }
 
-  /** So much of a disk, rounded for people. */
+  /** Returns a rounded size in megabytes or gigabytes. */
   bytes(count: number): string {
     const isLarge = count >= 1e9;
     const unit = isLarge ? 'gigabyte' : 'megabyte';

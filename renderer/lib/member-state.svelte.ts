@@ -9,7 +9,7 @@ export interface Person {
   readonly offline: boolean;
 }
 
-/** How this laptop's member and its cluster stand, as the member's events say. */
+/** The latest state of this laptop's member and its cluster. */
 export class MemberState {
   readonly #connection: MemberConnection;
   readonly #shell: Shell;

@@ -15,7 +15,7 @@ export interface LocalEdits {
   readonly unconfirmed: readonly Edit[];
   /** The latest edits that are part of `synced`, as changes that take them out of it. */
   readonly reversals: readonly Edit[];
-  /** How many of `unconfirmed` the member holds. Negative: it lost so many of those in `synced`. */
+  /** The number of `unconfirmed` edits that the member holds. Negative: the member lost this many edits of `synced`. */
   readonly held: number;
   /** The position behind the text that the editor wrote last; null: there is none. */
   readonly endOfOwnText: number | null;
@@ -39,7 +39,7 @@ export function carryOver(local: LocalEdits, current: Text, end: number): CarryO
   };
 }
 
-/** Where the last word that the member holds goes on. If it holds everything, that is where its person will type. */
+/** The position at which the last persisted word continues. If no edit is missing, the user types there next. */
 function placeOfNext([next]: readonly Edit[], endOfOwnText: number | null): number | null {
   if (next === undefined) return endOfOwnText;
   return next.continues ? (insertionsOf(next.changes)[0] ?? null) : null;

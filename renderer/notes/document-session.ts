@@ -36,7 +36,7 @@ export type SessionState =
       /** Why the last changes were undone: they are neither here nor in the note. */
       readonly refused: FailureCode | null;
     }
-  /** The member is away or has to be asked afresh. What is typed stays in the editor and is sent then. */
+  /** The member is away, or the note must be opened again. Typed text waits in the editor. */
   | { readonly type: 'reopening' }
   | { readonly type: 'failed'; readonly code: FailureCode }
   | { readonly type: 'deleted' };
@@ -46,15 +46,14 @@ export interface SessionOptions {
   readonly note: string;
   /** Names this editor among all that write to the member's local text. */
   readonly clientId: string;
-  /** Nothing that was typed waits any more to be kept by the member. */
+  /** The member has persisted all typed text. */
   onSettled(): void;
 }
 
-/** Where the text is shown and typed. */
 export interface SessionView {
   /** Makes the editor with the text as it was opened; `synchronization` belongs to its extensions. */
   makeEditor(text: string, synchronization: Extension): Editor;
-  /** Makes an editor that goes on where one before it was left. */
+  /** Makes an editor with the state of an earlier one. */
   resumeEditor(state: EditorState): Editor;
   /** The ranges that are not on a majority yet, in the editor's own positions. */
   showPending(ranges: readonly Range[]): void;
@@ -71,15 +70,15 @@ export class DocumentSession {
   #wasEdited = false;
   #state: SessionState = { type: 'opening' };
   #epoch = '';
-  /** The member's local text at the synced version: the editor's text without what is not confirmed. */
+  /** The member's local text at the synced version: the editor's text without its unconfirmed changes. */
   #synced = Text.empty;
   /** Changes that were sent and have not come back. */
   #inFlight = 0;
   /** Changes that came back, since the editor began. */
   #confirmed = 0;
-  /** Takes out of the synced text what came back and is not on the disk yet, the oldest first. */
+  /** The inverses of confirmed changes that are not persisted yet, oldest first. */
   #reversals: readonly Edit[] = [];
-  /** Batches of which the member has not said yet that they are on its disk. */
+  /** The number of batches that the member has not persisted yet. */
   #unanswered = 0;
   /** Ranges of the member's text that are not on a majority. */
   #pending: readonly Range[] = [];
@@ -142,7 +141,6 @@ export class DocumentSession {
     });
   }
 
-  /** Another view takes the place of the one before. */
   attach(view: SessionView): void {
     this.#view = view;
     if (this.#editor !== null) this.#editor = view.resumeEditor(this.#editor.state);
@@ -152,7 +150,7 @@ export class DocumentSession {
     if (this.#waitsFor === 'composition') queueMicrotask(() => this.compositionEnded());
   }
 
-  /** The view goes away. The session stays, for as long as its owner likes: what was typed is sent all the same. */
+  /** Removes the view. The session continues to send typed text. */
   detach(onState: (state: SessionState) => void): void {
     this.attach({
       makeEditor: (text, synchronization) =>
@@ -163,7 +161,7 @@ export class DocumentSession {
     });
   }
 
-  /** Opens the note, or opens it again and carries over what the member does not hold. */
+  /** Opens the note, or opens it again and carries over the edits that the member lacks. */
   async open(): Promise<void> {
     if (this.#state.type === 'deleted') return;
     const opening = this.#cutOff();
@@ -200,7 +198,7 @@ export class DocumentSession {
     this.#closeAtMember();
   }
 
-  /** Ends the session, whatever was typed; the editor is left to its owner. */
+  /** Ends the session, even if typed text waits. The caller destroys the editor. */
   close(): void {
     this.#cutOff();
     this.#state = { type: 'deleted' };
@@ -344,7 +342,7 @@ export class DocumentSession {
     this.#tellIfSettled();
   }
 
-  /** What is under way counts no more. */
+  /** Discards waiting events and running calls. Returns the number of the next opening. */
   #cutOff(): number {
     this.#postponed.clear();
     this.#waitsFor = null;
@@ -369,7 +367,7 @@ export class DocumentSession {
       if (this.#state.type === 'open' && (this.#state.unkept !== null || this.#state.refused !== refused))
         this.#enter({ type: 'open', unkept: null, refused });
       this.#tellIfSettled();
-      // The event that confirms them comes about now. Should it never come, opening again finds out what is kept.
+      // The confirming event should follow now. If it is lost, opening the note again shows which edits are persisted.
       if (batch !== this.#batch || this.#inFlight === 0) return;
       clearTimeout(this.#retry);
       this.#retry = setTimeout(() => this.#openUnlessPostponed(), confirmationTimeoutMs);
@@ -384,7 +382,7 @@ export class DocumentSession {
   }
 
   #pushFailed(code: FailureCode): void {
-    // Only a member that died leaves open whether the batch was kept; any other answer means that it was not.
+    // After a crash of the member, the batch may be persisted. After any other failure, it is not.
     if (code === 'disconnected') return this.disconnected();
     this.#inFlight = 0;
     clearTimeout(this.#retry);
@@ -457,7 +455,7 @@ export class DocumentSession {
   }
 }
 
-/** Holds a text and what was typed into it, and shows nothing. */
+/** Holds the state of an editor that is not shown. */
 class EditorWithoutView implements Editor {
   state: EditorState;
 
@@ -478,7 +476,7 @@ const confirmationTimeoutMs = 5_000;
 const batchUpdates = 500;
 const batchSize = 500_000;
 
-/** The first changes, as many as fit a batch and one at least. */
+/** Returns the first edits that fit into a batch, and at least one. */
 function nextBatch(edits: readonly Edit[]): readonly Edit[] {
   let size = 0;
   const end = edits.findIndex(({ changes }, position) => {
@@ -488,7 +486,7 @@ function nextBatch(edits: readonly Edit[]): readonly Edit[] {
   return end === -1 ? edits : edits.slice(0, end);
 }
 
-/** CodeMirror leaves the type of its JSON open; the contract names it. */
+/** CodeMirror declares no type for its JSON. */
 function toChange(changes: ChangeSet): Change {
   return changes.toJSON() as Change;
 }

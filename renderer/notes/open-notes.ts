@@ -9,18 +9,18 @@ export interface OpenNotesOptions {
   readonly connection: SessionConnection;
   readonly notices: Pick<NoticesState, 'add'>;
   readonly titleOf: (note: string) => string;
-  /** Hears of which notes the last changes are in this window only, because they could not be kept on the disk. */
+  /** Receives the notes whose last changes could not be persisted. */
   readonly unkeptChanged: (notes: ReadonlySet<string>) => void;
 }
 
 /**
- * The notes of this window with an editor, and those whose editor is gone while what was typed last is not on the disk
- * yet: a full disk, or a member that is just being started, must not cost a word because somebody looked at another note.
+ * The sessions of this window. A session outlives its editor until all typed text is persisted. Otherwise, opening another
+ * note would lose text while the disk is full or the member restarts.
  */
 export class OpenNotes {
   readonly #options: OpenNotesOptions;
   readonly #sessions = new Map<string, DocumentSession>();
-  /** Those without an editor, and what their notes were called. */
+  /** The titles of notes that are still open, but have no editor. */
   readonly #left = new Map<string, string>();
   /** Closed notes. Edited notes stay as long as the window, because of their undo history. */
   readonly #resting = new Map<string, DocumentSession>();
@@ -49,7 +49,7 @@ export class OpenNotes {
     else session.reveal(range);
   }
 
-  /** Opens a note in an editor, with what may still wait of it. One editor for each note. */
+  /** Opens a note in an editor, including text that still waits. A note has at most one editor. */
   enter(note: string, view: SessionView): DocumentSession {
     const session = this.#enter(note, view);
     if (this.#toReveal?.note === note) session.reveal(this.#toReveal.range);
@@ -86,7 +86,7 @@ export class OpenNotes {
     return new DocumentSession({ member, note, clientId, onSettled: () => this.#settled(note) }, view);
   }
 
-  /** Its editor is gone. It stays open until all that was typed is kept. */
+  /** Detaches the editor. The note stays open until all typed text is persisted. */
   leave(note: string): void {
     const session = this.#sessions.get(note);
     if (session === undefined) return;
@@ -94,12 +94,12 @@ export class OpenNotes {
     this.#left.set(note, this.#options.titleOf(note));
     session.detach((state) => {
       this.#noteState(note, state);
-      // Nothing will keep it any more: its person gets the text.
+      // The text can never be persisted, so the user gets it back.
       if (isOver(state)) this.#giveBack(note, session);
     });
   }
 
-  /** The texts of notes of which something is in this window only. */
+  /** The texts of all notes with changes that exist only in this window. */
   unsettled(): readonly { readonly note: string; readonly title: string; readonly text: string }[] {
     return [...this.#sessions].flatMap(([note, session]) => {
       if (session.isSettled || isOver(session.state)) return [];
@@ -107,7 +107,7 @@ export class OpenNotes {
     });
   }
 
-  /** Resolves as soon as nothing is in this window only, or after `limitMs`. */
+  /** Resolves when all changes are persisted, or after `limitMs`. */
   settled(limitMs: number): Promise<void> {
     return new Promise((resolve) => {
       const done = (): void => {

@@ -1,11 +1,11 @@
-/** Underlines what is kept on this laptop and not on a majority yet. */
+/** Underlines text that no majority has yet. */
 import { StateEffect, StateField } from '@codemirror/state';
 import type { Extension, TransactionSpec } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { DecorationSet } from '@codemirror/view';
 import type { Range } from './document-session.ts';
 
-/** `label`: what the underline means, said when the pointer rests on it. */
+/** `label`: the tooltip of the underline. */
 export function pendingRanges(label: () => string): Extension {
   return StateField.define<DecorationSet>({
     create: () => Decoration.none,
@@ -26,7 +26,7 @@ export function showPending(ranges: readonly Range[]): TransactionSpec {
 const setPending = StateEffect.define<readonly Range[]>();
 
 function underline(ranges: readonly Range[], title: string): DecorationSet {
-  // Inclusive: what is typed at its edges until the next word from the member is not on a majority either.
+  // Inclusive, because text typed at the edges is not on a majority either.
   const mark = Decoration.mark({
     class: 'cm-pending',
     attributes: { 'data-testid': 'pending-mark', title },
@@ -38,7 +38,7 @@ function underline(ranges: readonly Range[], title: string): DecorationSet {
   );
 }
 
-/** Sorted, and what touches made one. */
+/** Sorts the ranges, and joins those that touch. */
 function joined(ranges: readonly Range[]): Range[] {
   const result: Range[] = [];
   for (const [from, to] of [...ranges].sort((a, b) => a[0] - b[0])) {

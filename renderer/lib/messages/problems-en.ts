@@ -42,7 +42,7 @@ export const problemsEn = {
     leaveAction: 'Leave',
   },
 
-  /** How this laptop gets its notes from the others again. */
+  /** The repair, in which this laptop gets its notes from the others again. */
   progress: {
     looking: (names: readonly string[]): string => `Looking for ${list(names)}. Open Raftpad there, on this network.`,
     asking: (by: string): string => `Asking ${by}…`,
