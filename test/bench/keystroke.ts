@@ -30,7 +30,7 @@ export async function keystroke({ against, rounds }: BenchOptions): Promise<Repo
   const inTurns = async <Sample>(measure: (pair: Pair) => Promise<Sample[]>): Promise<Sample[][]> => {
     const sides = pairs.map((pair) => ({ pair, samples: new Array<Sample>() }));
     for (let round = 0; round <= (rounds ?? 10); round += 1) {
-      for (const { pair, samples } of round % 2 === 0 ? sides : sides.toReversed()) {
+      for (const { pair, samples } of round % 2 === 0 ? sides : [...sides].reverse()) {
         const measured = await measure(pair);
         if (round > 0) samples.push(...measured);
       }
