@@ -99,6 +99,7 @@
       </div>
     {:else}
       <VersionList {history} {versions} />
+      {#if versions.length === 1}<p class="message hint">{t.history.onlyOne}</p>{/if}
     {/if}
   </div>
 

@@ -14,7 +14,7 @@
   ] as const;
   /** The share of the members that are here, as one to three dots. */
   const lit = $derived(
-    Math.max(1, Math.floor((dots.length * cluster.reachable) / Math.max(3, cluster.members.length))),
+    Math.max(1, Math.floor((dots.length * cluster.reachable) / Math.max(2, cluster.members.length))),
   );
   const leader = $derived(cluster.leader === null ? null : app.member.nameOf(cluster.leader));
 </script>

@@ -7,6 +7,7 @@ export const historyEn = {
   failed: 'The history could not be read.',
   empty: 'No versions yet',
   emptyHint: 'Write something. Each pause of five minutes ends a version.',
+  onlyOne: 'This is the only version so far. A new one begins after a pause of five minutes.',
   waiting: 'Your last changes appear here when more laptops have them. Then you can bring versions back.',
   you: 'You',
   unknownTime: 'Time unknown',

@@ -8,6 +8,7 @@ export const historyZhCN: typeof historyEn = {
   failed: '无法读取历史。',
   empty: '还没有版本',
   emptyHint: '写点什么吧。每停顿五分钟，就会留下一个版本。',
+  onlyOne: '目前只有这一个版本。停顿五分钟后再写，就会开始新的版本。',
   waiting: '更多电脑收到你最近的修改后，它们会显示在这里。之后才能恢复版本。',
   you: '你',
   unknownTime: '时间未知',

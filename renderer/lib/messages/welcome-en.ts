@@ -46,8 +46,8 @@ export const welcomeEn = {
     title: (names: readonly string[]): string => `${anyOf.format(names)} can let you in`,
     titleOfGroup: (group: string): string =>
       group === '' ? 'Someone there can let you in' : `Anyone in ${group} can let you in`,
-    connecting: 'Your question is on its way…',
-    digits: 'Your question is on their screens now, with these six digits:',
+    connecting: 'Your request is on its way…',
+    digits: 'Your request is on their screens now, with these six digits:',
     compare: 'Do they see the same? Then they press **Let in**. If the digits differ, cancel.',
     cancel: 'Cancel',
     ownFingerprint: 'Fingerprint of this laptop',
