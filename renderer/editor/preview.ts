@@ -19,6 +19,7 @@ export class Preview {
   readonly #tables: Range<BlockWrapper>[] = [];
   /** Nodes at the border of two visible ranges are visited twice. */
   readonly #done = new Set<string>();
+  readonly #awaited = new Set<Promise<unknown>>();
 
   /** `touching`: the selections that show the marks at them. */
   constructor(view: EditorView, touching: readonly SelectionRange[]) {
@@ -68,6 +69,8 @@ export class Preview {
 
   /** Decorates the text again when a missing part has loaded. If loading fails, the text stays as it is. */
   repeatAfter(loading: Promise<unknown>): void {
+    if (this.#awaited.has(loading)) return;
+    this.#awaited.add(loading);
     loading.then(
       () => this.#view.dispatch({ effects: repeatPreview.of(null) }),
       () => undefined,

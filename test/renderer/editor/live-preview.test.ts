@@ -16,7 +16,7 @@ const stateOf = (doc: string, cursor = 0): EditorState =>
 function shownText(state: EditorState): string {
   ensureSyntaxTree(state, state.doc.length, 5_000);
   const all = { from: 0, to: state.doc.length };
-  const { decorations } = previewOf({ state, visibleRanges: [all], viewport: all });
+  const { decorations } = previewOf({ state, dispatch: () => undefined, visibleRanges: [all], viewport: all });
   let shown = '';
   let end = 0;
   decorations.between(0, state.doc.length, (from, to, { point }) => {
