@@ -12,6 +12,7 @@
     | 'export'
     | 'print'
     | 'image'
+    | 'table'
     | 'list'
     | 'laptop'
     | 'warning'
@@ -56,6 +57,7 @@
     trash: 'M4 6h12M8 6V4.2h4V6M5.6 6l.7 9.8h7.4L14.4 6M8.6 9v4M11.4 9v4',
     close: 'M5.5 5.5l9 9M14.5 5.5l-9 9',
     image: 'M3.5 4.5h13v11h-13zM3.5 13l4-4 6.5 6.5M13 8h.1',
+    table: 'M3.5 4.5h13v11h-13zM3.5 8.5h13M9 4.5v11',
     copy: 'M7.5 7.5h8v8h-8zM12.5 7.5v-3h-8v8h3',
     import: 'M10 12.5V4M6.6 7.2L10 3.8l3.4 3.4M4 13.5V16h12v-2.5',
     export: 'M10 3.5V12M6.6 8.8l3.4 3.4 3.4-3.4M4 13.5V16h12v-2.5',

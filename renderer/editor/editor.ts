@@ -125,7 +125,8 @@ export function formattedText(openLink: (address: string) => void): Extension {
   return [
     tableStyle,
     noteLanguage(),
-    livePreview,
+    // Other marks, such as found text, must be inside the cells of a table.
+    Prec.lowest(livePreview),
     openLinks(openLink),
     EditorView.lineWrapping,
     EditorView.perLineTextDirection.of(true),

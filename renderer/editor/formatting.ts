@@ -4,6 +4,7 @@ import { EditorSelection } from '@codemirror/state';
 import type { ChangeSpec, EditorState, Line, SelectionRange, Text } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import { inlineTexts } from './inline-text.ts';
 
 type Mark = '*' | '**';
 
@@ -21,11 +22,10 @@ const toggleMark =
   (view) => {
     const { state } = view;
     if (state.readOnly) return false;
-    const change = state.changeByRange(
-      (range) =>
-        (range.empty ? endMark(state, range.head, mark) : null) ??
-        removeMark(state, range, mark) ??
-        addMark(state, range, mark),
+    const change = state.changeByRange((range) =>
+      range.empty
+        ? (endMark(state, range.head, mark) ?? removeMark(state, range, mark) ?? addMark(state, range, mark))
+        : toggleInSelection(state, range, mark),
     );
     view.dispatch(state.update(change, { userEvent: 'input.format', scrollIntoView: true }));
     if (!change.changes.empty) justMarked.add(view.state.doc);
@@ -34,6 +34,25 @@ const toggleMark =
 
 export const bold = toggleMark('**');
 export const italic = toggleMark('*');
+
+/** Marks the text of each selected line and cell. Removes the marks if all of these have them. */
+function toggleInSelection(state: EditorState, range: SelectionRange, mark: Mark): Toggled {
+  // Markdown ignores a mark with a space on its inner side.
+  const texts = inlineTexts(state, range).map((text) => trimmed(state, text, /\S/));
+  const plain = texts.filter((text) => removeMark(state, text, mark) === null);
+  const toggled =
+    plain.length > 0
+      ? plain.map((text) => addMark(state, text, mark))
+      : texts.map((text) => removeMark(state, text, mark));
+  const changes = state.changes(toggled.map((each) => each?.changes ?? []));
+  const { from, to } =
+    plain.length > 0 ? { from: texts[0]?.from ?? range.from, to: texts.at(-1)?.to ?? range.to } : range;
+  const [start, end] = [changes.mapPos(from, 1), changes.mapPos(to, -1)];
+  return {
+    changes,
+    range: range.anchor > range.head ? EditorSelection.range(end, start) : EditorSelection.range(start, end),
+  };
+}
 
 /** Continues with plain text if the cursor is before a closing mark. */
 function endMark(state: EditorState, cursor: number, mark: Mark): Toggled | null {
@@ -72,14 +91,12 @@ function removeMark(state: EditorState, range: SelectionRange, mark: Mark): Togg
 }
 
 function addMark(state: EditorState, range: SelectionRange, mark: Mark): Toggled {
-  // Markdown ignores a mark with a space on its inner side.
-  const inner = trimmed(state, range, /\S/);
-  const { from, to } = range.empty ? (state.wordAt(range.head) ?? range) : inner;
+  const { from, to } = range.empty ? (state.wordAt(range.head) ?? range) : range;
   const changes = [
     { from, insert: mark },
     { from: to, insert: mark },
   ];
-  return { changes, range: EditorSelection.range(inner.anchor + mark.length, inner.head + mark.length) };
+  return { changes, range: EditorSelection.range(range.anchor + mark.length, range.head + mark.length) };
 }
 
 /** Shrinks a selection until both ends are characters that match `kept`. */
@@ -87,7 +104,7 @@ function trimmed(state: EditorState, range: SelectionRange, kept: RegExp): Selec
   let { from, to } = range;
   while (from < to && !kept.test(state.sliceDoc(from, from + 1))) from += 1;
   while (from < to && !kept.test(state.sliceDoc(to - 1, to))) to -= 1;
-  return range.anchor > range.head ? EditorSelection.range(to, from) : EditorSelection.range(from, to);
+  return EditorSelection.range(from, to);
 }
 
 function markedAround(state: EditorState, from: number, to: number, mark: Mark): SyntaxNode | null {

@@ -25,6 +25,7 @@ import {
   toggleBlock,
 } from './formatting.ts';
 import { askForAddress, type ToolbarWords } from './selection-toolbar.ts';
+import { insertTable } from './table-commands.ts';
 
 export interface InsertMenuWords {
   readonly title: string;
@@ -52,7 +53,7 @@ export function insertMenu(words: InsertMenuWords & ToolbarWords, others: readon
     command(words.title, toggleBlock('# ')),
     command(words.quote, quote),
     command(words.image, chooseImages),
-    command(words.table, insertBlock('|  |  |\n| --- | --- |\n|  |  |', 2)),
+    command(words.table, insertTable),
     command(words.code, insertBlock('```\n\n```', 4)),
     command(words.formula, insertBlock('$$\n\n$$', 3)),
     command(words.rule, insertBlock('---\n', 4)),

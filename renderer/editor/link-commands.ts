@@ -3,6 +3,7 @@ import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { escapeAddress, isAddress } from './addresses.ts';
+import { inlineTexts } from './inline-text.ts';
 
 /** The address of the selected link, or a selected address. */
 export function addressToEdit(state: EditorState): string {
@@ -24,9 +25,9 @@ function changeFor(state: EditorState, address: string, selects: boolean): Trans
   const present = selectedAddress(state);
   if (present !== null) return { changes: { from: present.from, to: present.to, insert: address } };
   const { main } = state.selection;
-  const { from, to } = main.empty ? (state.wordAt(main.head) ?? main) : main;
-  // A link cannot contain the end of a paragraph or of a list item.
-  const end = Math.min(to, state.doc.lineAt(from).to);
+  // A link cannot contain the end of a paragraph, a list item or a cell.
+  const text = main.empty ? state.wordAt(main.head) : inlineTexts(state, main)[0];
+  const { from, to: end } = text ?? { from: main.head, to: main.head };
   if (from === end) return { changes: { from, insert: address }, selection: { anchor: from + address.length } };
   const changes = [
     { from, insert: '[' },

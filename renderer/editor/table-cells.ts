@@ -50,7 +50,8 @@ function rowsOf({ doc }: EditorState, table: SyntaxNode): Cell[][] {
   return rows;
 }
 
-function cellsOf(line: string): Cell[] {
+/** The positions refer to the line. */
+export function cellsOf(line: string): Cell[] {
   const cells: Cell[] = [];
   let start = /^\s*\|?/.exec(line)?.[0].length ?? 0;
   for (let at = start; at <= line.length; at += 1) {

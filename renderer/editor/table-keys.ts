@@ -3,8 +3,8 @@ import { EditorState, Prec } from '@codemirror/state';
 import type { Extension, TransactionSpec } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import type { Command } from '@codemirror/view';
-import type { SyntaxNode } from '@lezer/common';
 import { cellAt, type Cell, type Place } from './table-cells.ts';
+import { addRow } from './table-commands.ts';
 import { backToTable, moveTo, tableEdges, writeAbove, writeBelow } from './table-edges.ts';
 
 const inCell =
@@ -38,9 +38,10 @@ function isWithinCell(view: EditorView, cell: Cell, direction: 1 | -1): boolean 
   return isInCell && before !== null && after !== null && Math.abs(before.top - after.top) > 8;
 }
 
-const nextCell = inCell((view, { table, rows, row, column }) => {
+const nextCell = inCell((view, place) => {
+  const { rows, row, column } = place;
   const next = rows[row]?.[column + 1] ?? rows[row + 1]?.[0];
-  return next === undefined ? addRow(view, table, rows[0]?.length ?? 1, 0) : moveTo(view, next.to);
+  return next === undefined ? addRow(view, place) : moveTo(view, next.to);
 });
 
 const previousCell = inCell((view, { rows, row, column }) => {
@@ -49,7 +50,8 @@ const previousCell = inCell((view, { rows, row, column }) => {
 });
 
 /** Enter goes down. In the last column, it begins the next row, and in an empty last row, it leaves the table. */
-const nextRow = inCell((view, { table, rows, row, column }) => {
+const nextRow = inCell((view, place) => {
+  const { table, rows, row, column } = place;
   const columns = rows[0]?.length ?? 1;
   if (row > 0 && row === rows.length - 1 && rows[row]?.every(({ from, to }) => from === to)) {
     // The only row below the head stays.
@@ -57,21 +59,8 @@ const nextRow = inCell((view, { table, rows, row, column }) => {
   }
   const target = column < columns - 1 ? column : 0;
   const next = rows[row + 1]?.[target];
-  return next === undefined ? addRow(view, table, columns, target) : moveTo(view, next.to);
+  return next === undefined ? addRow(view, place, target) : moveTo(view, next.to);
 });
-
-function addRow(view: EditorView, table: SyntaxNode, columns: number, column: number): boolean {
-  if (view.state.readOnly) return false;
-  const end = view.state.doc.lineAt(table.to).to;
-  const insert = `\n|${'  |'.repeat(columns)}`;
-  view.dispatch({
-    changes: { from: end, insert },
-    selection: { anchor: end + 3 + 3 * column },
-    scrollIntoView: true,
-    userEvent: 'input',
-  });
-  return true;
-}
 
 /** The borders of a cell cannot be deleted from within it. A selection can delete whole rows. */
 const keepBorders = EditorState.transactionFilter.of((transaction) => {

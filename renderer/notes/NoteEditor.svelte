@@ -26,6 +26,7 @@
   import NoteTitle from './NoteTitle.svelte';
   import { pendingRanges, showPending } from './pending-ranges.ts';
   import SavedState from './SavedState.svelte';
+  import TableItems from './TableItems.svelte';
 
   /** `note` never changes: another note is another editor. */
   let { note }: { note: string } = $props();
@@ -198,6 +199,7 @@
         <button type="button" role="menuitem" data-testid="insert-image" onclick={() => view && chooseImages(view)}
           ><Icon name="image" />{t.images.insert}</button
         >
+        {#if view !== null}<TableItems {view} isOpen={isMenuOpen} />{/if}
         <OrganizingItems {note} {view} isOpen={isMenuOpen} />
         <hr />
         <button type="button" role="menuitem" data-testid="copy-markdown" onclick={() => void copyMarkdown()}

@@ -117,10 +117,22 @@ describe('the editor', () => {
       await cell.click();
       for (const key of ['Home', 'End']) {
         await press(key);
-        const cellOfCursor = `getSelection().focusNode.parentElement.closest('.cm-cell')?.textContent`;
+        const cellOfCursor = `[...document.querySelectorAll('.cm-cell')].find((cell) => cell.contains(getSelection().focusNode))?.textContent`;
         expect(await app.page.evaluate(cellOfCursor), key).toBe(name);
       }
     }
+  });
+
+  it('keeps a cell whole while its text is marked, and adds a column with the menu', async () => {
+    await press('Control+f');
+    await app.page.keyboard.type('y');
+    await app.page.locator('.cm-row > .cm-cell > .cm-searchMatch').waitFor();
+    await press('Enter', 'Escape');
+    await app.get('menu-button').click();
+    await app.screenshot('editor-table-menu');
+    await app.page.getByRole('menuitem', { name: 'Add a column' }).click();
+    await app.page.keyboard.type('New');
+    await app.untilText('| A | B | New | C |\n| - | - | --- | - |\n|x|y | |z|\n\nEnd');
   });
 
   it('begins a paragraph at a click below a table, and at text directly behind one', async () => {

@@ -23,6 +23,13 @@ export const editorEn = {
     rule: 'Line',
     ticks: (key: string) => `${key} ticks it`,
   },
+  table: {
+    insert: 'Insert a table',
+    addRow: 'Add a row below',
+    addColumn: 'Add a column',
+    removeRow: 'Remove this row',
+    removeColumn: 'Remove this column',
+  },
   droppedFiles: {
     notText: (file: string) => `“${file}” is neither an image nor a text file, so it cannot go into a note.`,
     tooLong: (file: string) => `“${file}” is too long. A note can hold a million characters.`,

@@ -25,6 +25,13 @@ export const editorZhCN: typeof editorEn = {
     rule: '分隔线',
     ticks: (key) => `按 ${key} 勾选`,
   },
+  table: {
+    insert: '插入表格',
+    addRow: '在下方添加一行',
+    addColumn: '添加一列',
+    removeRow: '删除这一行',
+    removeColumn: '删除这一列',
+  },
   droppedFiles: {
     notText: (file: string) => `“${file}”既不是图片也不是文本文件，无法放入笔记。`,
     tooLong: (file: string) => `“${file}”太长。一篇笔记最多一百万个字符。`,

@@ -10,6 +10,7 @@ import { linkTo } from '../../../renderer/editor/link-commands.ts';
 import { listKeys } from '../../../renderer/editor/list-keys.ts';
 import { noteLanguage } from '../../../renderer/editor/markdown-language.ts';
 import { cellAt } from '../../../renderer/editor/table-cells.ts';
+import { addColumn, addRow, removeColumn, removeRow } from '../../../renderer/editor/table-commands.ts';
 import { tableEditing } from '../../../renderer/editor/table-keys.ts';
 
 /**
@@ -148,6 +149,21 @@ describe('the address of a link', () => {
   });
 });
 
+describe('the menu of a table', () => {
+  const table = '¦ a ¦ b ¦\n¦ - ¦ - ¦\n¦ c ¦ d ¦';
+  const at = (letter: string): string => table.replace(letter, `${letter}|`);
+  it.each([
+    ['adds a row below the head', at('a'), addRow, '¦ a ¦ b ¦\n¦ - ¦ - ¦\n¦ | ¦  ¦\n¦ c ¦ d ¦'],
+    ['removes a row', at('d'), removeRow, '¦ a| ¦ b ¦\n¦ - ¦ - ¦'],
+    ['adds a column', at('c'), addColumn, '¦ a ¦ | ¦ b ¦\n¦ - ¦ --- ¦ - ¦\n¦ c ¦  ¦ d ¦'],
+    ['adds a column without outer bars', 'a ¦ b|\n--- ¦ -', addColumn, 'a ¦ b ¦ | ¦\n--- ¦ - ¦ --- ¦'],
+    ['removes the first column', at('c'), removeColumn, '¦ b ¦\n¦ - ¦\n¦ |d ¦'],
+    ['removes the last column', at('d'), removeColumn, '¦ a ¦\n¦ - ¦\n¦ c| ¦'],
+  ])('%s', (_name, text, command, expected) => {
+    expect(after(text, (view) => command(view, cellAt(view.state, view.state.selection.main.head)!))).toBe(expected);
+  });
+});
+
 describe('formatting', () => {
   it.each([
     ['marks the selection as bold', 'a |word| b', bold, 'a **word|** b'],
@@ -163,6 +179,10 @@ describe('formatting', () => {
     ['removes the marks around several words', '**one t|wo three**', bold, 'one t|wo three'],
     ['removes selected marks', 'a |**word** |b', bold, 'a word |b'],
     ['leaves spaces outside the marks', 'a| word |b', bold, 'a **word|** b'],
+    ['leaves the box of a task outside the marks', '|- [ ] tea|', bold, '- [ ] **tea|**'],
+    ['marks each selected line', '|# a\n\n> 1. b\n- **c**|', bold, '# **a**\n\n> 1. **b**\n- **c**|'],
+    ['removes the marks of several lines', '|- a\n- b|', all(italic, italic), '- a\n- b|'],
+    ['marks each selected cell', '¦|a¦b¦\n¦-¦-¦\n¦c|¦d¦', bold, '¦**a**¦**b**¦\n¦-¦-¦\n¦**c|**¦d¦'],
     ['keeps a rule away from the text above', 'a\n|', insertBlock('---\n', 4), 'a\n\n---\n|'],
     ['keeps a block away from the text below', '|\nb', insertBlock('block', 0), '|block\n\nb'],
     ['splits a line for a block', 'a|b', insertBlock('block', 0), 'a\n\n|block\n\nb'],
