@@ -45,7 +45,7 @@
             <h2>{words?.title}</h2>
             {#if tasks.length > 1}<small>{t.taskOf(current.task + 1, tasks.length)}</small>{/if}
           </header>
-          <p class="text">{taskWords?.text}</p>
+          <p class="text">{current.isWaiting ? taskWords?.waiting : taskWords?.text}</p>
           <p class="caption">{t.watch}</p>
           <ul>
             {#each task?.statements ?? [] as statement, number (statement.id)}
@@ -66,11 +66,15 @@
               onclick={isLast ? next : () => practice.nextTask()}
               >{isLast ? (position === lessons.length - 1 ? t.play : t.nextLesson) : t.next}</button
             >
+          {:else if !practice.isPlaying && practice.endMs === 0}
+            <button type="button" class="button primary" data-testid="lesson-start" onclick={() => practice.play()}
+              >{t.startLesson}</button
+            >
           {:else if current.isSolving}
             <p class="now-watch">{t.nowWatch}</p>
           {:else}
             <button type="button" class="button soft" data-testid="lesson-solve" onclick={() => practice.solve()}
-              >{taskWords?.solve}</button
+              >{current.isWaiting ? t.chooseForMe : taskWords?.solve}</button
             >
           {/if}
         </section>

@@ -65,7 +65,9 @@
   .menu {
     position: fixed;
     inset: auto;
-    width: 224px;
+    width: max-content;
+    min-width: 224px;
+    max-width: calc(100vw - 24px);
     max-height: calc(100vh - 24px);
     margin: 0;
     border: 0;

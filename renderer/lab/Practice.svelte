@@ -94,7 +94,8 @@
   <Course {practice} />
   {#if view !== null}
     <Stage
-      sentence={sentenceOf(view)}
+      sentence={practice.isWaiting ? t.timeWaits : sentenceOf(view)}
+      isMenuMarked={practice.isWaiting}
       event={view.event?.type}
       hint={practice.isStill ? i18n.messages.live.stillHint : t.hint}
     >

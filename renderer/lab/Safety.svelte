@@ -24,6 +24,7 @@
   type="button"
   class="button quiet"
   class:broken={broken !== null}
+  title={t.hint}
   popovertarget={id}
   data-testid="safety"
 >

@@ -9,12 +9,13 @@
     /** The type of the event that the sentence describes. */
     event: string | undefined;
     hint: string;
+    isMenuMarked?: boolean;
     menuItems: Snippet;
     ring: Snippet;
     logs: Snippet;
     time: Snippet;
   }
-  let { sentence, event, hint, menuItems, ring, logs, time }: Props = $props();
+  let { sentence, event, hint, isMenuMarked = false, menuItems, ring, logs, time }: Props = $props();
   const t = $derived(i18n.messages.lab);
 </script>
 
@@ -23,10 +24,11 @@
     {#key sentence}<span>{sentence}</span>{/key}
   </p>
   <section class="pane ring">
-    <header>
+    <header class:marked={isMenuMarked}>
       <p>
         <span class="legend change">{t.legend.change}</span>
         <span class="legend stored">{t.legend.stored}</span>
+        <span class="legend request">{t.legend.request}</span>
         <span class="legend vote">{t.legend.vote}</span>
         <span class="legend beat">{t.legend.beat}</span>
       </p>
@@ -79,6 +81,10 @@
     color: var(--ink-2);
     font-size: 12px;
   }
+  .marked > :global(.button) {
+    background: var(--accent);
+    color: var(--on-accent);
+  }
   header > p {
     display: flex;
     flex: 1;
@@ -99,6 +105,9 @@
   }
   .stored {
     --dot: var(--accent);
+  }
+  .request::before {
+    box-shadow: inset 0 0 0 1.5px var(--candidate);
   }
   .vote {
     --dot: var(--candidate);

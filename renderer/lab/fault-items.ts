@@ -134,6 +134,8 @@ export function faultPage(target: FaultTarget, practice: PracticeState, t: Messa
 
   function linkItems(a: number, b: number, { links, messages }: LabView): FaultItem[] {
     const isFaulty = links.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+    const isCut = (from: number, to: number): boolean =>
+      links.some((link) => link.from === from && link.to === to && link.fault === 'cut');
     const oneWay = (from: number, to: number): FaultItem => ({
       id: `cut-${from}-${to}`,
       icon: 'turn',
@@ -144,9 +146,8 @@ export function faultPage(target: FaultTarget, practice: PracticeState, t: Messa
     const onTheWay = messages.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
     return [
       ...(isFaulty ? [act('heal', 'link', { type: 'heal', from: a, to: b })] : []),
-      act('cut', 'cut', { type: 'cut', from: a, to: b }),
-      oneWay(a, b),
-      oneWay(b, a),
+      ...(isCut(a, b) && isCut(b, a) ? [] : [act('cut', 'cut', { type: 'cut', from: a, to: b })]),
+      ...(isCut(a, b) || isCut(b, a) ? [] : [oneWay(a, b), oneWay(b, a)]),
       act('slow-link', 'wait', { type: 'slow-link', from: a, to: b }),
       act('lossy-link', 'close', { type: 'lossy-link', from: a, to: b }),
       ...onTheWay.slice(0, 5).map(({ id, kind, from, to }): FaultItem => ({

@@ -80,12 +80,16 @@ export class PracticeState {
   get passed(): readonly string[] {
     return this.#passed;
   }
+  /** True while a task holds the time. The time goes on by itself after the person has acted. */
+  get isWaiting(): boolean {
+    return this.#task?.isWaiting === true;
+  }
   get isPlaying(): boolean {
-    return this.#isPlaying;
+    return this.#isPlaying && !this.isWaiting;
   }
   /** True if messages must be hidden, because they would move. */
   get isStill(): boolean {
-    return prefersReducedMotion.current && this.#isPlaying;
+    return prefersReducedMotion.current && this.isPlaying;
   }
   get speed(): number {
     return speeds[this.#speed] ?? 1;
@@ -124,7 +128,9 @@ export class PracticeState {
     // The logs of most lessons already contain the first three texts.
     this.#written = typeof from === 'string' ? 3 : 0;
     this.#request({ type: 'begin', from, shownMs });
-    this.play();
+    // The first election needs no action, so it would be over before a person has read the lesson.
+    if (from === lessons[0].id) this.pause();
+    else this.play();
   }
 
   beginFreely(members: number): void {
@@ -168,7 +174,7 @@ export class PracticeState {
   }
 
   toggle(): void {
-    if (this.#isPlaying) this.pause();
+    if (this.isPlaying) this.pause();
     else this.play();
   }
 

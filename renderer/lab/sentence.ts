@@ -10,6 +10,11 @@ export type Words = Messages['lab'];
 export function sentenceFor({ event, members, broken }: LabView, words: Words): string {
   if (broken !== null)
     return broken.property === null ? words.safety.broken : words.bugs.broke(words.safety[broken.property]);
+  if (event?.type === 'pre-vote-failed') {
+    // No event follows when a refused member hears the leader again.
+    const leader = members[event.member]?.leader ?? event.leader;
+    return eventSentence({ ...event, leader }, words);
+  }
   return event === null ? words.begin(members.length) : eventSentence(event, words);
 }
 

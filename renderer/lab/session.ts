@@ -54,6 +54,8 @@ export interface TaskState {
   readonly done: number;
   /** True after `solve`. */
   readonly isSolving: boolean;
+  /** True while the task holds the time until the person acts. */
+  readonly isWaiting: boolean;
 }
 
 /** The lab that one window shows. */
@@ -223,7 +225,9 @@ export class LabSession {
   private taskState(): TaskState | null {
     const { lesson, progress, isSolving } = this;
     const task = this.tasks.length - 1;
-    return lesson === null || progress === null ? null : { lesson: lesson.id, task, done: progress.done, isSolving };
+    if (lesson === null || progress === null) return null;
+    const isWaiting = progress.holdsTime && this.shownMs >= this.lab.nowMs;
+    return { lesson: lesson.id, task, done: progress.done, isSolving, isWaiting };
   }
 
   private changes(): Pick<LabFrame, 'view' | 'members'> {

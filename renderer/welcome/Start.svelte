@@ -55,9 +55,6 @@
   <Fold icon="more" title={words.ways} testId="other-ways" isOpen={!self.mdns}>
     <JoinByAddress {laptopName} />
     <RestoreBackup {laptopName} />
-    <button type="button" class="row-button" data-testid="practice-without-group" onclick={() => app.show('practice')}
-      ><Icon name="flask" />{i18n.messages.lab.practiceWithRaft}</button
-    >
     <button
       type="button"
       class="row-button"
@@ -65,6 +62,11 @@
       onclick={() => app.openedFiles.chooseRecording()}><Icon name="play" />{i18n.messages.live.file.open}</button
     >
   </Fold>
+  <div class="fold">
+    <button type="button" class="row-button" data-testid="practice-without-group" onclick={() => app.show('practice')}
+      ><Icon name="flask" />{i18n.messages.lab.practiceWithRaft}</button
+    >
+  </div>
   <FormerGroups />
 </div>
 

@@ -15,7 +15,6 @@ export async function practice(): Promise<Report> {
   const desktop = new Desktop();
   try {
     const app = await desktop.start('Ana', '--no-mdns');
-    await app.unfold('other-ways');
     await app.page.evaluate(recordWorkerMessages);
     const startMs = await measure(app, `${element('practice-without-group')}.click()`, element('lab-member'));
 

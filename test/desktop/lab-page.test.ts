@@ -33,6 +33,7 @@ describe('the web page of the lab, in a plain browser', () => {
 
   it('teaches a lesson from disk, and remembers language and words', async () => {
     const page = await open(pathToFileURL(join(folder, 'index.html')).href, { locale: 'en' });
+    await page.getByTestId('lesson-start').click();
     await page.getByTestId('lesson-solve').click();
     await page.getByTestId('lesson-next').waitFor();
     await page.getByTestId('lab-play').click();

@@ -99,7 +99,7 @@ describe('the live view', () => {
   it('goes back to the election by keyboard, and replays it slowly', async () => {
     await stepBackToElection(ana);
     atElection = await shown(ana);
-    expect(await ana.get('lab-sentence').innerText()).toMatch(/has 2 votes of 3, and leads/);
+    expect(await ana.get('lab-sentence').innerText()).toMatch(/A majority voted for .*, who now leads/);
     const electedAtMs = await timeOf(ana);
     for (let slower = 0; slower < 4; slower += 1) await ana.get('lab-slower').press('Enter');
     await ana.page.keyboard.press('.');

@@ -50,9 +50,15 @@ describe('the practice lab', () => {
   }
 
   it('works without a group, and ticks off a lesson while a person solves it', async () => {
-    await app.unfold('other-ways');
     await app.get('practice-without-group').click();
-    await app.get('lab-sentence').waitFor();
+    await app.get('lesson-start').waitFor();
+    await app.get('lesson-split-vote').click();
+    await choose(0, 'stop');
+    await app.get('lesson').filter({ hasText: 'Ana is off.' }).waitFor();
+    expect(await app.get('lab-play').getAttribute('data-playing')).toBe('false');
+    await app.screenshot('practice-waiting');
+    await press('a');
+    await app.page.locator('[data-testid=lab-play][data-playing=true]').waitFor();
     await app.get('lesson-leader-crash').click();
     for (let faster = 0; faster < 3; faster += 1) await app.get('lab-faster').click();
     await choose(0, 'stop');
@@ -124,6 +130,16 @@ describe('the practice lab', () => {
     await press('.');
     await app.page.locator('[data-testid=lab-message].held').waitFor();
     await app.page.emulateMedia({ reducedMotion: null });
+  });
+
+  it('offers to mend a cut line, but not to cut it again', async () => {
+    await choose(0, 'isolate');
+    await choose(0, 'lines');
+    await app.get('fault-line-1').click();
+    await app.get('fault-heal').waitFor();
+    expect(await app.get('fault-menu').innerText()).not.toContain('Cut');
+    await app.screenshot('practice-cut-line');
+    await press('Escape');
   });
 
   it('breaks a rule with each bug, and none without the bug', async () => {

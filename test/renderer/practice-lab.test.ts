@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { sentenceFor } from '../../renderer/lab/sentence.ts';
 import { LabSession, updatedView, type LabFrame, type LabRequest } from '../../renderer/lab/session.ts';
+import { labEn } from '../../renderer/lib/messages/lab-en.ts';
 import { Raft, limits, recoverFromLostMajority } from '../../src/raft/raft.ts';
 import type { LabAction } from '../../src/simulation/lab/actions.ts';
 import type { LabCores } from '../../src/simulation/lab/bugs.ts';
@@ -75,6 +77,16 @@ describe('the practice lab of a window', () => {
       expect(frame.task).toMatchObject({ task: 1, done: 1 });
     },
   );
+
+  it('stops saying that a member was refused once the member hears the leader again', () => {
+    const lab = new Lab(core, decodeMoment('5;2;300;time-out,0@0;cut,0,3@300')!);
+    while (lab.view().event?.type !== 'pre-vote-failed') lab.advance(lab.nowMs + 1);
+    const { event } = lab.view();
+    expect(sentenceFor(lab.view(), labEn)).toBe('Too few want Dee as leader.');
+    lab.act({ type: 'heal-all' });
+    lab.advance(lab.nowMs + 200);
+    expect(sentenceFor({ ...lab.view(), event }, labEn)).toBe('Dee hears Ana again, who leads.');
+  });
 
   it('brings back the run that an action at an earlier moment discarded', () => {
     const session = new LabSession(cores);

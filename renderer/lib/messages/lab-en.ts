@@ -52,13 +52,16 @@ export const labEn = {
   taskOf: (task: number, tasks: number): string => `${task} of ${tasks}`,
   watch: 'Watch',
   nowWatch: 'Now watch',
+  startLesson: 'Start the laptops',
+  timeWaits: 'Time stands still until you choose in “⋯”.',
+  chooseForMe: 'Choose it for me',
   next: 'Go on',
   nextLesson: 'Next lesson',
   play: 'Just play',
   playText: 'No task here. Break what you like, and see who goes on.',
   laptops: 'Laptops',
 
-  legend: { change: 'change', stored: '“I have it”', vote: 'vote', beat: '“I am here”' },
+  legend: { change: 'change', stored: '“I have it”', request: 'asks for a vote', vote: 'vote', beat: '“I am here”' },
   hint: 'Click a laptop, a line or a dot to break it',
   ring: 'Laptops and the lines between them',
   role: {
@@ -71,9 +74,9 @@ export const labEn = {
     paused: () => 'asleep',
     off: () => 'off',
   } as RoleWords,
-  dial: { votes: 'votes', stored: ((box) => `have #${box}`) as (box: string, isCommitted: boolean) => string },
+  dial: { votes: 'votes', stored: ((box) => `have box ${box}`) as (box: string, isCommitted: boolean) => string },
   link: (a: string, b: string): string => `${a} and ${b}`,
-  message: (kind: string, from: string, to: string): string => `${kind}: ${from} to ${to}`,
+  message: (kind: string, from: string, to: string): string => `Message from ${from} to ${to}: ${kind}`,
   kind: {
     heartbeat: '“I am here”',
     entries: 'Change',
@@ -88,7 +91,7 @@ export const labEn = {
     snapshot: 'All notes',
     command: 'New text',
     'campaign-now': '“Lead now”',
-    other: 'Message',
+    other: 'Other',
   },
 
   logs: 'Logs',
@@ -119,6 +122,7 @@ export const labEn = {
   safety: {
     title: 'Always true',
     holds: 'All rules hold',
+    hint: 'Raft has five rules that keep the notes safe, whatever fails. Click to read them.',
     broken: 'A rule is broken',
     'election-safety': 'Never two leaders in one election',
     'leader-append-only': 'A leader only adds to its own list',
@@ -138,7 +142,7 @@ export const labEn = {
     'slow-disk': 'Slow disk',
     'full-disk': 'Full disk',
     'normal-disk': 'Normal disk',
-    write: 'Write something here',
+    write: 'Write an example word',
     'time-out': 'End its patience',
     transfer: 'Let it lead',
     read: 'Ask for the latest text',
@@ -158,7 +162,7 @@ export const labEn = {
     duplicate: 'Send it twice',
     deliver: 'Deliver it now',
     newLaptop: 'Add a laptop',
-    writeAnywhere: 'Write something',
+    writeAnywhere: 'Write an example word',
     restartLeader: 'Restart the leader',
     'align-timers': 'Same patience for all',
     'spread-timers': 'Different patience',
@@ -189,7 +193,7 @@ export const labEn = {
     hearsLeader: (name, leader) => `${name} hears ${leader} again, who leads.`,
     notElected: (name) => `${name} did not get enough votes.`,
     splitVote: (names) => `${list(names)} asked at once, so nobody got enough votes.`,
-    elected: (name, votes, voters) => `${name} has ${votes} votes of ${voters}, and leads.`,
+    elected: (name) => `A majority voted for ${name}, who now leads.`,
     steppedDown: {
       'newer-term': (name) => `${name} hears of a newer election, and stops leading.`,
       'no-quorum': (name) => `${name} reaches too few laptops, and stops leading.`,
@@ -197,7 +201,7 @@ export const labEn = {
       removed: (name) => `${name} is no longer in the group, and stops leading.`,
     },
     appended: (name, text) => `${name} leads, and sends “${text}” to everyone.`,
-    committed: (stored, voters, text) => `${stored} of ${voters} have “${text}”. Now it counts.`,
+    committed: (_stored, _voters, text) => `A majority has “${text}”. Now it counts.`,
     answered: (name, text) =>
       text === '' ? `${name} answers that nobody has written yet.` : `${name} answers: the latest text is “${text}”.`,
     rolledBack: (name, texts) =>

@@ -7,6 +7,8 @@ export interface LessonWords<Tasks = Readonly<Record<string, TaskWords>>> {
 
 interface TaskWords<StatementName extends string = string> {
   readonly text: string;
+  /** Replaces `text` while the task holds the time. */
+  readonly waiting?: string;
   /** The button that solves the task. */
   readonly solve: string;
   readonly statements: Readonly<Record<StatementName, string>>;
@@ -39,7 +41,9 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     title: 'All ask at once',
     tasks: {
       'align-timeouts': {
-        text: 'Ana leads. Switch her off. Time then waits until you open “⋯” above the ring and choose “Same patience for all”. The others ask for votes at the same moment.',
+        text: 'Ana leads. Click her laptop, and switch it off. Time then stands still, so that you can give the others the same patience.',
+        waiting:
+          'Ana is off. Now open the marked “⋯” at the top right of the laptops, and choose “Same patience for all”. The others then ask for votes at the same moment.',
         solve: 'Switch Ana off, same patience',
         statements: {
           'votes-are-split': 'Several vote for themselves, so nobody gets three votes: a split vote',
@@ -47,7 +51,8 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         },
       },
       'spread-timeouts': {
-        text: 'Switch Ana on again, and the new leader off. This time, choose “Different patience” in “⋯” above the ring.',
+        text: 'Switch Ana on again, and the new leader off. This time, choose “Different patience” in “⋯”.',
+        waiting: 'The leader is off. Now open the marked “⋯”, and choose “Different patience”.',
         solve: 'Again, with different patience',
         statements: { 'only-one-asks': 'One asks before the others, and gets their votes' },
       },
@@ -57,7 +62,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     title: 'A change travels',
     tasks: {
       write: {
-        text: 'Ana leads. Click any laptop, write something there, and follow the yellow dots.',
+        text: 'Ana leads. Click another laptop, such as Chen’s, and choose “Write an example word”. Chen passes the word to the leader, who sends it to everyone. Follow the yellow dots.',
         solve: 'Write on Bo’s laptop',
         statements: {
           'leader-appends': 'Ana writes it down first',
@@ -66,12 +71,12 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         },
       },
       'write-without-one': {
-        text: 'Cut the line between Ana and Dee. Then write on Ana’s laptop.',
+        text: 'Cut the line between Ana and Dee. Then write on Ana’s laptop. Dee no longer hears Ana, and asks to lead. The others still hear Ana, so they say no.',
         solve: 'Cut it, and write',
         statements: { 'commits-without-one': 'It counts, although one laptop does not have it' },
       },
       'heal-link': {
-        text: 'Click the line again, and mend it.',
+        text: 'Dee keeps asking to lead until she hears Ana again. Click the line, and mend it.',
         solve: 'Mend the line',
         statements: { 'leader-retries': 'Ana sends what was missed' },
       },

@@ -22,7 +22,9 @@ export const lessonsTerms: { readonly [L in Language]: AllLessonWords } = {
       title: 'Split vote',
       tasks: {
         'align-timeouts': {
-          text: 'Ana leads. Crash it. Time then waits until you align the election timeouts in “⋯” above the ring. The other members then campaign at the same time.',
+          text: 'Ana leads. Crash it. Time then stands still, so that you can align the election timeouts.',
+          waiting:
+            'Ana has crashed. Now open the marked “⋯” at the top right of the members, and choose “Align election timeouts”. The others then campaign at the same time.',
           solve: 'Crash Ana, align timeouts',
           statements: {
             'votes-are-split': 'Several candidates vote for themselves, and none has a majority',
@@ -31,6 +33,7 @@ export const lessonsTerms: { readonly [L in Language]: AllLessonWords } = {
         },
         'spread-timeouts': {
           text: 'Restart Ana, and crash the new leader. This time, spread the election timeouts.',
+          waiting: 'The leader has crashed. Now open the marked “⋯”, and choose “Spread election timeouts”.',
           solve: 'Again, with spread timeouts',
           statements: { 'only-one-asks': 'The first candidate wins its term' },
         },
@@ -40,7 +43,7 @@ export const lessonsTerms: { readonly [L in Language]: AllLessonWords } = {
       title: 'Log replication',
       tasks: {
         write: {
-          text: 'Ana leads. Click any member, propose an entry there, and follow AppendEntries.',
+          text: 'Ana leads. Click a follower, such as Chen, and propose an example entry. Chen forwards the proposal to the leader. Follow AppendEntries.',
           solve: 'Propose on Bo',
           statements: {
             'leader-appends': 'The leader appends the entry to its log',
@@ -49,12 +52,12 @@ export const lessonsTerms: { readonly [L in Language]: AllLessonWords } = {
           },
         },
         'write-without-one': {
-          text: 'Cut the link between Ana and Dee. Then propose another entry at Ana.',
+          text: 'Cut the link between Ana and Dee. Then propose another entry at Ana. Dee times out and asks for pre-votes. The others still hear the leader, so they refuse.',
           solve: 'Cut it, and propose',
           statements: { 'commits-without-one': 'The entry is committed without Dee' },
         },
         'heal-link': {
-          text: 'Heal the link. Dee’s log is behind.',
+          text: 'Dee’s log is behind, and its pre-votes keep failing. Heal the link.',
           solve: 'Heal the link',
           statements: { 'leader-retries': 'The leader sends the missing entries' },
         },
@@ -257,7 +260,8 @@ export const lessonsTerms: { readonly [L in Language]: AllLessonWords } = {
       title: '选票瓜分',
       tasks: {
         'align-timeouts': {
-          text: '安娜是领导者。让它崩溃。时间会停住，直到你在圆环上方的“⋯”里对齐选举超时。这样其他成员会同时竞选。',
+          text: '安娜是领导者。让它崩溃。时间随后会停住，方便你对齐选举超时。',
+          waiting: '安娜已崩溃。现在点开成员右上方标出的“⋯”，选择“对齐选举超时”。这样其他成员会同时竞选。',
           solve: '让安娜崩溃，对齐超时',
           statements: {
             'votes-are-split': '几个候选者都投给自己，谁都没有法定多数',
@@ -266,6 +270,7 @@ export const lessonsTerms: { readonly [L in Language]: AllLessonWords } = {
         },
         'spread-timeouts': {
           text: '重启安娜，再让新的领导者崩溃。这次错开选举超时。',
+          waiting: '领导者已崩溃。现在点开标出的“⋯”，选择“错开选举超时”。',
           solve: '再来一次，错开超时',
           statements: { 'only-one-asks': '第一个候选者赢得它的任期' },
         },
@@ -275,7 +280,7 @@ export const lessonsTerms: { readonly [L in Language]: AllLessonWords } = {
       title: '日志复制',
       tasks: {
         write: {
-          text: '安娜是领导者。点击任意成员，在那里提案，跟着 AppendEntries 看。',
+          text: '安娜是领导者。点击一个跟随者，比如晨光，提出示例条目。晨光把提案转发给领导者。跟着 AppendEntries 看。',
           solve: '在博文上提案',
           statements: {
             'leader-appends': '领导者把条目追加到日志',
@@ -284,12 +289,12 @@ export const lessonsTerms: { readonly [L in Language]: AllLessonWords } = {
           },
         },
         'write-without-one': {
-          text: '切断安娜和迪娜之间的链路，然后在安娜那里提案。',
+          text: '切断安娜和迪娜之间的链路，然后在安娜那里提案。迪娜会超时并请求预投票。其他成员还听得到领导者，所以会拒绝。',
           solve: '切断并提案',
           statements: { 'commits-without-one': '没有迪娜，条目仍然提交' },
         },
         'heal-link': {
-          text: '修复链路。迪娜的日志落后了。',
+          text: '迪娜的日志落后了，预投票也一直失败。修复链路。',
           solve: '修复链路',
           statements: { 'leader-retries': '领导者补发缺少的条目' },
         },

@@ -19,7 +19,8 @@ export const lessonsZhCN: Readonly<Record<string, LessonWords>> = {
     title: '大家同时请求投票',
     tasks: {
       'align-timeouts': {
-        text: '安娜在领导。把她的电脑关掉。时间会停住，直到你点开圆环上方的“⋯”，选择“让等待同时结束”。这样其他电脑会在同一时刻请求投票。',
+        text: '安娜在领导。点击她的电脑，把它关掉。时间随后会停住，方便你让其他电脑同时结束等待。',
+        waiting: '安娜已关机。现在点开电脑右上方标出的“⋯”，选择“让等待同时结束”。这样其他电脑会在同一时刻请求投票。',
         solve: '关掉安娜的电脑，同时结束等待',
         statements: {
           'votes-are-split': '有几台都投给自己，没有谁得到三票：这叫选票瓜分（split vote）',
@@ -27,7 +28,8 @@ export const lessonsZhCN: Readonly<Record<string, LessonWords>> = {
         },
       },
       'spread-timeouts': {
-        text: '再打开安娜的电脑，关掉新的领导者。这次在圆环上方的“⋯”里选择“让等待先后结束”。',
+        text: '再打开安娜的电脑，关掉新的领导者。这次在“⋯”里选择“让等待先后结束”。',
+        waiting: '领导者已关机。现在点开标出的“⋯”，选择“让等待先后结束”。',
         solve: '再来一次，先后结束等待',
         statements: { 'only-one-asks': '有一台比其他电脑先请求，得到了它们的票' },
       },
@@ -37,7 +39,7 @@ export const lessonsZhCN: Readonly<Record<string, LessonWords>> = {
     title: '一处修改的旅程',
     tasks: {
       write: {
-        text: '安娜在领导。点击任意一台电脑，在那里写点东西，看黄点怎么走。',
+        text: '安娜在领导。点击另一台电脑，比如晨光的，选择“写一个示例词”。晨光把这个词交给领导者，再由领导者发给所有电脑。看黄点怎么走。',
         solve: '在博文的电脑上写',
         statements: {
           'leader-appends': '安娜先记下来',
@@ -46,12 +48,12 @@ export const lessonsZhCN: Readonly<Record<string, LessonWords>> = {
         },
       },
       'write-without-one': {
-        text: '切断安娜和迪娜之间的线，然后在安娜的电脑上写。',
+        text: '切断安娜和迪娜之间的线，然后在安娜的电脑上写。迪娜听不到安娜，会请求领导。其他电脑还听得到安娜，所以会拒绝。',
         solve: '切断，然后写',
         statements: { 'commits-without-one': '虽然有一台没收到，修改仍然算数' },
       },
       'heal-link': {
-        text: '再次点击这条线，把它修好。',
+        text: '迪娜会一直请求领导，直到再次听到安娜。点击这条线，把它修好。',
         solve: '修好这条线',
         statements: { 'leader-retries': '安娜补发错过的内容' },
       },
