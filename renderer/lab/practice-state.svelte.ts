@@ -129,7 +129,7 @@ export class PracticeState {
     this.#written = typeof from === 'string' ? 3 : 0;
     this.#request({ type: 'begin', from, shownMs });
     // The first election needs no action, so it would be over before a person has read the lesson.
-    if (from === lessons[0].id) this.pause();
+    if (from === lessons[0]?.id) this.pause();
     else this.play();
   }
 

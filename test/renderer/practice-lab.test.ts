@@ -141,6 +141,12 @@ describe('a lesson', () => {
     expect(play('leader-crash', solve, wait, next, show(460), solve, wait).task).toMatchObject({ task: 1, done: 2 });
   });
 
+  it('reports that it holds the time, until the button makes the missing choice', () => {
+    const steps = [act({ type: 'stop', member: 0 }), wait];
+    expect(play('split-vote', ...steps).task).toMatchObject({ isWaiting: true });
+    expect(play('split-vote', ...steps, solve, wait).task).toMatchObject({ isWaiting: false, done: 2 });
+  });
+
   it('offers the button again if a person disturbs the solution', () => {
     expect(play('leader-crash', solve, act({ type: 'start', member: 0 })).task).toMatchObject({ isSolving: false });
   });
