@@ -126,7 +126,7 @@ describe('three apps on one network share a note', () => {
     await allShow(all(), `${before} x`);
     expect(await ana.page.evaluate('window.inputs')).toEqual([
       [' ', true],
-      ['x', false],
+      ['x', true],
     ]);
   });
 

@@ -124,6 +124,8 @@ export class DesktopApp {
       () => this.page.evaluate<boolean>(`innerWidth === ${width}`),
       () => this.page.evaluate<string>('String(innerWidth)'),
     );
+    // Drawings learn their new size at the end of the next frame.
+    await this.page.evaluate('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))');
   }
 
   /** In a cluster, the app then asks once if it should keep running. */
