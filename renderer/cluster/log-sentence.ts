@@ -26,9 +26,9 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
     case 'edit-note':
       return t.log.editNote(what.title, oneLine(what.inserted), what.deletedLength);
     case 'set-register':
-      return t.log.setRegister(what.name, what.bytes);
+      return isOwnRegister(what.name) ? t.log.ownRegister : t.log.setRegister(what.name, what.bytes);
     case 'compare-and-set-register':
-      return t.log.compareAndSetRegister(what.name, what.bytes);
+      return isOwnRegister(what.name) ? t.log.ownRegister : t.log.compareAndSetRegister(what.name, what.bytes);
     case 'invites':
       return t.log.invites;
     case 'introduce-member':
@@ -48,13 +48,13 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
   }
 }
 
-/** The same in full, with what a term of the field in it means. */
+/** Returns the sentence, with an explanation if the entry is a joint configuration. */
 export function logTooltip(t: Messages, line: Pick<LogLine, 'what' | 'term'>): string {
   const isJoint = line.what.type === 'configuration' && line.what.joint !== null;
   return isJoint ? `${logSentence(t, line)}\n${t.log.jointHint}` : logSentence(t, line);
 }
 
-/** Several of one kind are named together; in a joint configuration, who loses its vote has it until that ends. */
+/** Groups changes of the same kind. A leaving voter keeps its vote until the joint configuration ends. */
 function configurationSentence(
   t: Messages,
   { changes, joint }: Extract<LogLine['what'], { type: 'configuration' }>,
@@ -72,11 +72,14 @@ function configurationSentence(
   return joint === 'begins' ? t.log.jointBegins(sentence) : t.log.jointEnds(sentence);
 }
 
+/** Only scripts write other registers. */
+const isOwnRegister = (name: string): boolean => name.startsWith('raftpad/');
+
 function isDeparture(change: ShownChange): change is ShownDeparture {
   return change === 'demote' || change === 'remove' || change === 'resting' || change === 'silent';
 }
 
-/** Line breaks as the sign for them: an entry is one row. */
+/** Shows line breaks as signs, because an entry has one row. */
 function oneLine(text: string): string {
   const shown = text.replace(/\n/g, '⏎');
   return shown.length > shownLength ? `${shown.slice(0, shownLength)}…` : shown;

@@ -22,6 +22,7 @@ function withoutMarks(line: string): string {
     .replace(/!?\[([^\]]*)\]\([^)\s]*(?:\)|$)/g, '$1') // the preview may end within a link
     .replace(/!\[[^\]]*\]?$/, '')
     .replace(/\*\*|~~|`+/g, '')
+    .replace(/(?<![\w*])([*_])(?=\S)([^*_]*\S)\1(?!\w)/g, '$2')
     .replace(/^\s*\|\s*|\s*\|\s*$/g, '')
     .replace(/\s*\|\s*/g, ' ')
     .trim();

@@ -9,6 +9,7 @@ it.each([
   ['For the weekend:\n- [ ] tents\n- [x] pegs\nWho drives?', 'For the weekend: tents, pegs Who drives?'],
   ['See\n![plan](attachments/0f3', 'See plan'],
   ['See\n![pl', 'See'],
+  ['Count the *pegs* and _ropes_ in a_b_c, 2*3*4', 'Count the pegs and ropes in a_b_c, 2*3*4'],
   ['1. milk\n2. bread', 'milk, bread'],
   ['| Who | What |\n| --- | ---: |\n| Ana | tents |', 'Who What Ana tents'],
   ['2 * 3 = 6, C# and issue #4, a - b', '2 * 3 = 6, C# and issue #4, a - b'],

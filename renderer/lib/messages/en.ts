@@ -235,6 +235,7 @@ export const en = {
       const removed = deleted === 0 ? '' : `${count(deleted, 'character', 'characters')} deleted`;
       return `${title}: ${[inserted === '' ? '' : `“${inserted}”`, removed].filter((part) => part !== '').join(', ')}`;
     },
+    ownRegister: 'Raftpad updated its records of the group',
     setRegister: (name: string, bytes: number): string => `Register ${name} set to ${count(bytes, 'byte', 'bytes')}`,
     compareAndSetRegister: (name: string, bytes: number): string =>
       `Register ${name} compared and set to ${count(bytes, 'byte', 'bytes')}`,

@@ -210,6 +210,7 @@ export const zhCN: Messages = {
       const removed = deleted === 0 ? '' : `删除 ${number(deleted)} 个字符`;
       return `${title}：${[inserted === '' ? '' : `“${inserted}”`, removed].filter((part) => part !== '').join('，')}`;
     },
+    ownRegister: 'Raftpad 更新了小组的内部记录',
     setRegister: (name, bytes) => `寄存器 ${name} 设为 ${number(bytes)} 字节的值`,
     compareAndSetRegister: (name, bytes) => `寄存器 ${name} 比较后设为 ${number(bytes)} 字节的值`,
     introduceMember: (name) => `一个成员自称${name}`,
