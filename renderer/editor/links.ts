@@ -26,7 +26,10 @@ export function decorateLink(node: SyntaxNode, preview: Preview): boolean | unde
 }
 
 const linkTo = (address: string): Decoration =>
-  Decoration.mark({ class: 'cm-link', attributes: { title: address, 'data-address': address } });
+  Decoration.mark({
+    class: 'cm-link',
+    attributes: { ...(address === '' ? {} : { title: address }), 'data-address': address },
+  });
 
 function isPartOfLink(node: SyntaxNode | null): boolean {
   return node !== null && ['Link', 'Image', 'Autolink', 'LinkReference'].includes(node.name);
@@ -78,10 +81,11 @@ export function openLinks(open: (address: string) => void): Extension {
     EditorView.domEventHandlers({
       mousedown: (event, view) =>
         event.button === 0 && (event.ctrlKey || event.metaKey) && openAt(view.state, view.posAtCoords(event)),
-      // The preview leaves out the address of a reference: see `definedAddress`.
+      // The preview leaves out the address of a reference: see `definedAddress`. CodeMirror undoes changes of the link's
+      // element, so the link inherits its tooltip.
       mouseover({ target }, view) {
         const link = target instanceof Element ? target.closest('[data-address=""]') : null;
-        link?.setAttribute('title', linkAt(view.state, view.posAtDOM(link)) ?? '');
+        view.scrollDOM.title = link === null ? '' : (linkAt(view.state, view.posAtDOM(link)) ?? '');
       },
     }),
   ];

@@ -327,7 +327,9 @@ describe('the editor', () => {
     await write('Reference', '[the map][Map]\n\n[map]: https://example.org/reference\n');
     const link = app.page.locator('.cm-link').first();
     await link.hover();
-    await expect.poll(() => link.getAttribute('title')).toBe('https://example.org/reference');
+    await app.page.keyboard.type('More');
+    const tooltip = `document.querySelector('.cm-link').closest('[title]')?.title`;
+    await expect.poll(() => app.page.evaluate(tooltip)).toBe('https://example.org/reference');
     await press('Control+Home', 'Alt+Enter');
     await expect.poll(() => app.electron.evaluate(() => process.env['OPENED'])).toBe('https://example.org/reference');
   });
