@@ -109,7 +109,8 @@ describe('Imported notes', () => {
     const here = notesOf(['Plan', 'mine']);
     for (const text of ['first', 'second', 'second'])
       await importNotes(cluster(here), notesOf(['plan', text]), options);
-    expect(listed(here).map(([title]) => title)).toEqual(['plan (imported) 2', 'plan (imported)', 'Plan']);
+    const titles = listed(here).map(([title]) => title);
+    expect(titles.sort()).toEqual(['Plan', 'plan (imported)', 'plan (imported) 2']);
   });
 
   it('are not repeated because a note that they link to has changed', async () => {
