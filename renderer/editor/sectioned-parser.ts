@@ -177,7 +177,9 @@ class SectionedParse implements PartialParse {
   /** The old blocks in a part of the text, as the Markdown parser can reuse them. */
   #fragmentsBetween(from: number, to: number): TreeFragment[] {
     const result: TreeFragment[] = [];
-    for (const { from: start, to: changeAt, tree, offset } of this.#fragments) {
+    for (const { from: unchanged, to: changeAt, tree, offset } of this.#fragments) {
+      // The Markdown parser would reuse the first block of the text even if its indentation was deleted.
+      const start = unchanged === 0 && offset !== 0 ? 1 : unchanged;
       const end = changeAt < this.#end ? this.#startOfLine(this.#startOfLine(changeAt) - 1) : changeAt;
       if (end <= from || start > to) continue;
       for (const [index, section] of tree.children.entries()) {

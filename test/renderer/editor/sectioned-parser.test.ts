@@ -64,6 +64,13 @@ it('the tree of a sectioned parse equals a parse of the whole text, after each o
   }
 });
 
+it('code at the start of a text becomes a paragraph when its indentation is deleted', () => {
+  const text = `    code\n\n${'A paragraph.\n\n'.repeat(30)}`;
+  const old = TreeFragment.addTree(sectioned.parse(text));
+  const fragments = TreeFragment.applyChanges(old, [{ fromA: 0, toA: 2, fromB: 0, toB: 0 }]);
+  expect(nodesOf(sectioned.parse(text.slice(2), fragments))).toEqual(nodesOf(whole.parse(text.slice(2))));
+});
+
 it('a change in a long text leaves the other sections as they are', () => {
   const text = 'A paragraph of a long note.\n\n'.repeat(1_000);
   const before = sectioned.parse(text);
