@@ -1,32 +1,36 @@
 /** The folders of each module, from top to bottom. A folder imports only folders below it, never its own level. */
 const layers = {
-  notes: [['local', 'search'], ['state'], ['history', 'revisions'], ['text'], ['encoding']],
-  storage: [['snapshot', 'log', 'identity'], ['files']],
-  network: [
+  'src/notes': [
+    ['laptop'],
+    ['local', 'search'],
+    ['drafts'],
+    ['merging'],
+    ['markdown'],
+    ['state'],
+    ['stamps'],
+    ['recent-edits', 'revisions'],
+    ['text'],
+    ['encoding'],
+  ],
+  'src/storage': [['snapshot', 'log', 'identity'], ['files']],
+  'src/network': [
     ['diagnosis', 'peers'],
     ['discovery', 'invite', 'join', 'snapshot', 'request'],
     ['transport'],
     ['codec'],
     ['shared'],
   ],
-  simulation: [['lab'], ['faults', 'mutations'], ['members'], ['invariants'], ['clients', 'hardware'], ['shared']],
-  member: [
-    ['archive'],
-    ['folders'],
-    ['lifecycle'],
-    ['repair'],
-    ['joining'],
-    ['cluster'],
-    ['search', 'images'],
-    ['editing', 'admission', 'divergence'],
-    ['recovery'],
-    ['peers'],
-    ['startup'],
-    ['snapshots'],
-    ['raft', 'server', 'diagnostics'],
-    ['trace', 'metrics', 'attachments'],
+  'src/simulation': [
+    ['lab'],
+    ['faults', 'mutations'],
+    ['members'],
+    ['invariants'],
+    ['clients', 'hardware'],
     ['shared'],
   ],
+  'src/member': [['server', 'files'], ['lifecycle'], ['cluster'], ['disk'], ['raft'], ['monitoring'], ['shared']],
+  'src/member/cluster': [['images'], ['editing', 'divergence'], ['drafts'], ['membership']],
+  renderer: [['lab-page'], ['screens'], ['state'], ['editor', 'lab'], ['ui'], ['i18n'], ['client']],
 };
 
 /**
@@ -44,11 +48,11 @@ module.exports = {
       to: { pathNot: '^src/raft/' },
     },
     onlyImports('wire', { own: '^src/wire/', packages: 'protons-runtime|uint8arraylist' }),
-    onlyImports('notes', { own: '^src/notes/', packages: '@codemirror/state|diff/' }),
+    onlyImports('notes', { own: '^src/notes/', packages: '@codemirror/state|diff/|@lezer/|yaml/|entities/' }),
     onlyImports('storage', { own: '^src/(storage|wire)/', types: '^src/raft/types\\.ts$', packages: '.*' }),
     onlyImports('network', { own: '^src/(network|wire)/', types: '^src/raft/types\\.ts$', packages: '.*' }),
     onlyImports('simulation', { own: '^src/(simulation|raft|notes)/', packages: '$' }),
-    onlyImports('api', { own: '^src/api/', packages: 'zod' }),
+    onlyImports('api', { own: '^src/api/', packages: 'zod|chardet|crc-32' }),
     {
       name: 'member-within-src',
       comment: 'A member is a plain Node program without Electron or the interface.',
@@ -58,10 +62,10 @@ module.exports = {
     },
     {
       name: 'electron-uses-only-the-api',
-      comment: 'The main process contains no Raft logic. It uses only the API, and renames files as the storage does.',
+      comment: 'The main process contains no Raft logic. It uses only the API, and replaces files as the storage does.',
       severity: 'error',
       from: { path: '^electron/' },
-      to: { path: '^(src|renderer|build|test)/', pathNot: '^src/(api/|storage/files/rename\\.ts$)' },
+      to: { path: '^(src|renderer|build|test)/', pathNot: '^src/(api/|storage/files/(rename|temporary-names)\\.ts$)' },
     },
     {
       name: 'renderer-uses-only-the-api',
@@ -72,7 +76,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot:
-          '^src/(api/|simulation/lab/|notes/text/(rebase|own-text|selections|text-diff|second-version|tags-and-links)\\.ts$)',
+          '^src/(api/|simulation/lab/|notes/markdown/|notes/text/(rebase|own-text|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads)\\.ts$)',
       },
     },
     {
@@ -125,7 +129,7 @@ module.exports = {
   },
 };
 
-/** Files at the root of a module are above its folders, except `types.ts` and `errors.ts`, which all folders may import. */
+/** Files at the root of a module are above its folders, except its types, errors, feature levels and styles. */
 function folderOrder(module, levels) {
   return levels.flatMap((level, depth) =>
     level.map((folder) => {
@@ -134,11 +138,14 @@ function folderOrder(module, levels) {
         .flat()
         .filter((other) => other !== folder);
       return {
-        name: `${module}-${folder}-imports-only-below`,
+        name: `${module.replaceAll('/', '-')}-${folder}-imports-only-below`,
         severity: 'error',
-        from: { path: `^src/${module}/${folder}/` },
+        from: { path: `^${module}/${folder}/` },
         to: {
-          path: [`^src/${module}/(?!types|errors)[^/]+$`, ...forbidden.map((other) => `^src/${module}/${other}/`)],
+          path: [
+            `^${module}/(?!types|errors|feature-levels|app\\.css)[^/]+$`,
+            ...forbidden.map((other) => `^${module}/${other}/`),
+          ],
         },
       };
     }),

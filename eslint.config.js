@@ -4,7 +4,7 @@ import svelte from 'eslint-plugin-svelte';
 import { defineConfig, globalIgnores } from 'eslint/config';
 import globals from 'globals';
 import ts from 'typescript-eslint';
-import { docCommentStart } from './build/doc-comment-rule.js';
+import { docCommentStart } from './build/checks/doc-comment-rule.js';
 
 const noPromises = 'No promises: a step ends when it returns.';
 const noEnums = { selector: 'TSEnumDeclaration', message: 'Use a union of literals instead of an enum.' };

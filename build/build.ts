@@ -1,21 +1,22 @@
 /**
  * `npm run build`: builds the bundles of the app in `out/`. `--lab` builds the web page of the practice lab in `out/lab/`
- * instead. `--if-needed` skips bundles that are newer than all sources.
+ * instead. `--command` adds the command `raftpad` of the npm package. `--if-needed` skips bundles that are newer than all sources.
  */
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readdir, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { writeLicences } from './licences.ts';
+import { writeLicences } from './bundles/licences.ts';
 import { outputDirectory, projectDirectory, runScript } from './project.ts';
-import type { Bundle } from './vite-config.ts';
+import type { Bundle } from './bundles/vite-config.ts';
 
 const allBundles: readonly Bundle[] = ['main', 'preload', 'member', 'renderer'];
 
-const inputs = ['src', 'electron', 'renderer', 'build', 'package.json', 'package-lock.json'];
+const guides = ['docs/guide.md', 'docs/guide.zh-CN.md'];
+const inputs = [...guides, 'src', 'electron', 'renderer', 'build', 'package.json', 'package-lock.json'];
 
 export async function buildBundles(names: readonly Bundle[] = allBundles): Promise<void> {
   // Import the bundler only when it is needed, so that the app starts faster.
-  const [{ build }, { bundleConfigs }] = await Promise.all([import('vite'), import('./vite-config.ts')]);
+  const [{ build }, { bundleConfigs }] = await Promise.all([import('vite'), import('./bundles/vite-config.ts')]);
   await mkdir(outputDirectory, { recursive: true });
   for (const name of names) {
     await rm(stampFile(name), { force: true });
@@ -80,7 +81,8 @@ async function newestChangeMs(file: string): Promise<number> {
 
 if (import.meta.main) {
   await runScript(async () => {
-    const names = process.argv.includes('--lab') ? (['lab'] as const) : allBundles;
+    const app: readonly Bundle[] = process.argv.includes('--command') ? [...allBundles, 'command'] : allBundles;
+    const names = process.argv.includes('--lab') ? (['lab'] as const) : app;
     if (process.argv.includes('--if-needed')) await buildIfNeeded(names);
     else await buildBundles(names);
     return 0;

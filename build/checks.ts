@@ -1,4 +1,8 @@
-/** `npm run lint` and `npm run typecheck`: run the static checks, two at a time, and stop at the first failure. */
+/**
+ * `npm run lint` and `npm run typecheck`: run the static checks, two at a time, and stop at the first failure. With
+ * `--low-priority`, other programs get the processor first.
+ */
+import os from 'node:os';
 import path from 'node:path';
 import { projectDirectory, runScript, ScriptError } from './project.ts';
 import { runSideBySide, type Job } from './side-by-side.ts';
@@ -25,10 +29,10 @@ const checks: readonly Check[] = [
     command: 'depcruise --config dependency-cruiser.config.cjs src electron renderer build test',
   },
   { title: 'Dead code', kind: 'lint', command: 'knip' },
-  { title: 'Names', kind: 'lint', command: 'node build/check-names.ts' },
+  { title: 'Names', kind: 'lint', command: 'node build/checks/check-names.ts' },
   { title: 'Generated files', kind: 'lint', command: 'node build/generate-wire.ts --check' },
-  { title: 'Known vulnerabilities', kind: 'lint', command: 'node build/check-vulnerabilities.ts' },
-  { title: 'Node.js for every platform', kind: 'lint', command: 'node build/check-platforms.ts' },
+  { title: 'Known vulnerabilities', kind: 'lint', command: 'node build/checks/check-vulnerabilities.ts' },
+  { title: 'Node.js for every platform', kind: 'lint', command: 'node build/checks/check-platforms.ts' },
 ];
 
 /** Each TypeScript check needs more than half a gigabyte of memory. */
@@ -44,5 +48,6 @@ function jobOf({ title, command }: Check): Job {
 await runScript(() => {
   const chosen = checks.filter(({ kind }) => process.argv.includes(kind));
   if (chosen.length === 0) throw new ScriptError('Usage: node build/checks.ts lint|typecheck …');
+  if (process.argv.includes('--low-priority')) os.setPriority(os.constants.priority.PRIORITY_LOW);
   return runSideBySide(chosen.map(jobOf), { atOnce, stopAtFirst: true });
 });

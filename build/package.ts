@@ -5,7 +5,7 @@
  * - `--release` fails if one installer for this platform is missing or contains another Electron version.
  */
 import { buildIfNeeded } from './build.ts';
-import { describeRuntime, findElectronRuntime } from './electron-runtime.ts';
+import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime.ts';
 import { buildInstallers, buildUnpacked } from './installers/installers.ts';
 import { runScript, ScriptError } from './project.ts';
 

@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import os from 'node:os';
 import { projectDirectory, ScriptError } from './project.ts';
+import { skippedStatus } from './skipped.ts';
 
 export interface Job {
   readonly title: string;
@@ -17,6 +18,7 @@ interface Outcome {
 
 /**
  * Runs jobs in parallel and prints the output of each job in one piece. Returns 0 or the status of the first failed job.
+ * A job that ends with `skippedStatus` has not failed, and reports the reason itself.
  * With `stopAtFirst`, a failure stops the other jobs without output. Forwards SIGINT and SIGTERM to the jobs.
  */
 export async function runSideBySide(
@@ -32,10 +34,9 @@ export async function runSideBySide(
       const startedMs = Date.now();
       const { status, output } = await runJob(job, stop.signal);
       if (stopped()) return;
-      const seconds = Math.round((Date.now() - startedMs) / 1000);
-      console.log(`--- ${job.title}: ${status === 0 ? 'passed' : `failed with status ${status}`} in ${seconds} s`);
+      console.log(`--- ${outcomeLine(job.title, status, startedMs)}`);
       if (output.trim() !== '') console.log(`${output.trim()}\n`);
-      if (status === 0) continue;
+      if (status === 0 || status === skippedStatus) continue;
       if (firstStatus === 0) firstStatus = status;
       if (stopAtFirst) stop.abort();
     }
@@ -47,13 +48,20 @@ export async function runSideBySide(
   return firstStatus;
 }
 
+export function outcomeLine(title: string, status: number, startedMs: number): string {
+  if (status === skippedStatus) return `${title}: skipped`;
+  const seconds = Math.round((Date.now() - startedMs) / 1000);
+  return `${title}: ${status === 0 ? 'passed' : `failed with status ${status}`} in ${seconds} s`;
+}
+
 function runJob({ title, program, args, environment = process.env }: Job, stop: AbortSignal): Promise<Outcome> {
   return new Promise((resolve, reject) => {
-    const child = spawn(program, args, {
+    // On Windows, the commands of npm packages are shell scripts. The path of the checkout can contain spaces.
+    const shell = process.platform === 'win32' && program.endsWith('.cmd');
+    const child = spawn(shell ? [`"${program}"`, ...args].join(' ') : program, shell ? [] : args, {
       cwd: projectDirectory,
       stdio: ['ignore', 'pipe', 'pipe'],
-      // On Windows, the commands of npm packages are shell scripts.
-      shell: process.platform === 'win32' && program.endsWith('.cmd'),
+      shell,
       env: process.stdout.isTTY ? { ...environment, FORCE_COLOR: '1' } : environment,
     });
     let output = '';

@@ -1,59 +1,100 @@
 /**
  * `npm run test:desktop [-- ARGUMENTS FOR VITEST]`: runs the desktop tests with real Electron. On Linux, each run has a
- * virtual display (Xvfb) and a network namespace with only a loopback interface. `--packaged` runs the tests in
- * `test/desktop/packaged/` with the app that `npm run package` created. Without arguments, two files run at a time.
+ * virtual display (Xvfb) and a network namespace with only a loopback interface.
+ *
+ * - `--packaged` runs the tests in `test/desktop/packaged/` with the app that `npm run package` created.
+ * - `--chromium` runs the tests of the editor in the browser of the system instead of Electron.
  *
  * The tests read these variables: RAFTPAD_EXECUTABLE is the app, RAFTPAD_ARGUMENTS contains its first arguments as a JSON
- * array, RAFTPAD_MEMBER is the bundle of the member, and RAFTPAD_PACKAGED is `true` for a packaged app.
+ * array, RAFTPAD_MEMBER is the bundle of the member, and RAFTPAD_BROWSER is the browser, if there is one. RAFTPAD_PACKAGED is
+ * `true` for a packaged app, and RAFTPAD_IN_BROWSER is `true` if the app is the browser.
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { findBrowser } from './runtime/browser.ts';
 import { buildIfNeeded } from './build.ts';
-import { describeRuntime, findElectronRuntime } from './electron-runtime.ts';
-import { prepareLaunch } from './launch.ts';
+import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime.ts';
+import { prepareLaunch } from './runtime/launch.ts';
 import { output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { runSideBySide, type Job } from './side-by-side.ts';
-import { ensureSystemPackages } from './system-packages.ts';
+import { reportSkipped, skippedStatus } from './skipped.ts';
+import { ensureSystemPackages } from './runtime/system-packages.ts';
 
 type Command = readonly [program: string, ...args: string[]];
 
-/** The tests wait most of the time, so two of them run well on two cores. */
-const filesAtOnce = 2;
+/** The tests wait most of the time, so three of them run well on two cores. Only Linux gives each its own focus and clipboard. */
+const filesAtOnce = process.platform === 'linux' ? 3 : 1;
+
+const editorFiles = [
+  'editor',
+  'history',
+  'hostile-markdown',
+  'images',
+  'organizing',
+  'presence',
+  'search',
+  'shared-editing',
+  'undisturbed-writing',
+].map((name) => `test/desktop/${name}.test.ts`);
 
 const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
 
 await runScript(async () => {
   const packaged = process.argv.includes('--packaged');
-  const passedOn = process.argv.slice(2).filter((argument) => argument !== '--packaged');
+  const inBrowser = process.argv.includes('--chromium');
+  const passedOn = process.argv.slice(2).filter((argument) => !['--packaged', '--chromium'].includes(argument));
+  const needsLab =
+    !packaged && !inBrowser && (passedOn.length === 0 || passedOn.some((each) => each.includes('lab-page')));
+  const browser = inBrowser || needsLab ? await findBrowser() : null;
+  const app = inBrowser ? await browserApp(browser) : await electronApp(packaged);
+  if (app === null) {
+    reportSkipped('The editor in a current Chromium', 'this machine has neither Chromium nor Chrome');
+    return skippedStatus;
+  }
+  await buildIfNeeded();
+  if (needsLab) await buildIfNeeded(['lab']);
+  const environment = {
+    ...process.env,
+    RAFTPAD_EXECUTABLE: app.executable,
+    RAFTPAD_ARGUMENTS: JSON.stringify(app.args),
+    RAFTPAD_MEMBER: path.join(outputDirectory, 'member.cjs'),
+    RAFTPAD_BROWSER: browser ?? undefined,
+    RAFTPAD_PACKAGED: String(packaged),
+    RAFTPAD_IN_BROWSER: String(inBrowser),
+  };
+  const config = packaged ? 'test/desktop/packaged/vitest.config.ts' : 'test/desktop/vitest.config.ts';
+  const options = ['--config', config, ...(inBrowser ? ['--tags-filter', '!electron'] : [])];
+  const jobOf = async (chosen: readonly string[]): Promise<Job> => {
+    const [program, ...args] = await isolated([process.execPath, vitest, 'run', ...options, ...chosen]);
+    return { title: chosen.join(' '), program, args, environment };
+  };
+  if (packaged || passedOn.length > 0) {
+    const { program, args } = await jobOf(passedOn);
+    return run(program, args, { env: environment });
+  }
+  const jobs = await Promise.all((inBrowser ? editorFiles : testFiles()).map((file) => jobOf([file])));
+  return runSideBySide(jobs, { atOnce: filesAtOnce, stopAtFirst: false });
+});
+
+interface App {
+  readonly executable: string;
+  readonly args: readonly string[];
+}
+
+async function browserApp(executable: string | null): Promise<App | null> {
+  await ensureSystemPackages(null, 'tests');
+  return executable === null ? null : { executable, args: [] };
+}
+
+async function electronApp(packaged: boolean): Promise<App> {
   const runtime = await findElectronRuntime();
   console.log(describeRuntime(runtime));
   await ensureSystemPackages(runtime.executable, 'tests');
-  await buildIfNeeded();
-  if (!packaged && (passedOn.length === 0 || passedOn.some((argument) => argument.includes('lab-page')))) {
-    await ensureSystemPackages(null, 'browser');
-    await buildIfNeeded(['lab']);
-  }
-  const launch = packaged ? { executable: packagedExecutable(), args: [] } : await prepareLaunch(runtime);
-  const environment = {
-    ...process.env,
-    RAFTPAD_EXECUTABLE: launch.executable,
-    RAFTPAD_ARGUMENTS: JSON.stringify(withoutSandboxIfRoot(launch.args)),
-    RAFTPAD_MEMBER: path.join(outputDirectory, 'member.cjs'),
-    RAFTPAD_PACKAGED: String(packaged),
-  };
-  if (!packaged && passedOn.length === 0) {
-    const jobs = await Promise.all(testFiles().map((file) => jobOf(file, environment)));
-    return runSideBySide(jobs, { atOnce: filesAtOnce, stopAtFirst: false });
-  }
-  const config = packaged ? 'vitest.packaged.config.ts' : 'vitest.desktop.config.ts';
-  const [program, ...args] = await isolated([process.execPath, vitest, 'run', '--config', config, ...passedOn]);
-  return run(program, args, { env: environment });
-});
-
-async function jobOf(file: string, environment: NodeJS.ProcessEnv): Promise<Job> {
-  const command = [process.execPath, vitest, 'run', '--config', 'vitest.desktop.config.ts', file] as const;
-  const [program, ...args] = await isolated(command);
-  return { title: file, program, args, environment };
+  const { executable, args } = packaged ? { executable: packagedExecutable(), args: [] } : await prepareLaunch(runtime);
+  // The tests are root in their namespace, and Chromium starts as root only without its sandbox. On a Wayland desktop, Electron
+  // would ignore the virtual display.
+  const forLinux = process.platform === 'linux' ? ['--no-sandbox', '--ozone-platform=x11'] : [];
+  return { executable, args: [...new Set([...forLinux, ...args])] };
 }
 
 /** Sorted by size, largest first, because large files take longest. */
@@ -66,10 +107,10 @@ function testFiles(): string[] {
     .map((name) => `test/desktop/${name}`);
 }
 
-/** On Linux, wraps the command so that it runs with its own display and network. */
+/** On Linux, wraps the command so that it runs with its own display, network and mounts. */
 async function isolated(command: Command): Promise<Command> {
   if (process.platform !== 'linux') return command;
-  const options = process.getuid?.() === 0 ? '-n' : '-rn';
+  const options = process.getuid?.() === 0 ? '-nm' : '-rnm';
   if ((await output('unshare', [options, 'true'])) === null) {
     throw new ScriptError(
       'The desktop tests need a network namespace, but this account may not create one.\n' +
@@ -78,11 +119,6 @@ async function isolated(command: Command): Promise<Command> {
   }
   const inside = 'PATH="$PATH:/usr/sbin:/sbin"; ip link set lo up && exec xvfb-run -a -s "-screen 0 1920x1100x24" "$@"';
   return ['unshare', options, 'sh', '-c', inside, 'sh', ...command];
-}
-
-/** The tests run as root in their namespace, and Chromium starts as root only without its sandbox. */
-function withoutSandboxIfRoot(args: readonly string[]): string[] {
-  return process.platform === 'linux' && !args.includes('--no-sandbox') ? ['--no-sandbox', ...args] : [...args];
 }
 
 function packagedExecutable(): string {

@@ -1,39 +1,35 @@
 /** The main process: reads the command line, opens the window and keeps the member process running. */
-import { readFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { app, clipboard, dialog, ipcMain, nativeTheme, session, shell } from 'electron';
+import { app, dialog, nativeTheme, session } from 'electron';
 import { z } from 'zod';
-import type { LicenceLine, ShellInfo } from '../src/api/shell.ts';
-import { registerAppScheme, serveApp } from './app-protocol.ts';
+import { registerAppScheme, serveApp } from './window/app-protocol.ts';
 import { Alerts } from './background/alerts.ts';
 import { hiddenOption, loginItem, startsHidden } from './background/login-item.ts';
-import { Notifications } from './background/notifications.ts';
+import { askToNotify, Notifications } from './background/notifications.ts';
 import { watchPower } from './background/power.ts';
 import { TrayIcon } from './background/tray-icon.ts';
-import { channels } from './channels.ts';
 import { logCrashes } from './diagnostics/crashes.ts';
 import { LogFile } from './diagnostics/log-file.ts';
 import { saveReport } from './diagnostics/report.ts';
-import { askForFile, askForPageFile, backupExtension } from './file-dialogs.ts';
-import { InviteLinks, registerInviteScheme } from './invite-links.ts';
-import { answerCall, type ShellHandlers } from './ipc.ts';
-import { MainWindow } from './main-window.ts';
-import { MemberProcess } from './member-process.ts';
-import { installMenu } from './menu.ts';
+import { backupExtension } from './files/file-dialogs.ts';
+import { InviteLinks, registerInviteScheme } from './files/invite-links.ts';
+import { MainWindow } from './window/main-window.ts';
+import { MemberProcess } from './member/member-process.ts';
+import { installMenu } from './window/menu.ts';
 import { messagesFor } from './messages.ts';
-import { NotePages } from './note-pages.ts';
-import { listenForFiles } from './opened-files.ts';
+import { listenForFiles } from './files/opened-files.ts';
 import { preparePlatform } from './platforms.ts';
 import { CommandLineError, defaultLaptopName, parseCommandLine, profileFolder, type CommandLine } from './profile.ts';
-import { recordingExtension, RecordingFiles } from './recording-files.ts';
-import { isOwn, restrictPages, restrictSession } from './restrictions.ts';
+import { recordingExtension, RecordingFiles } from './files/recording-files.ts';
+import { restrictPages, restrictSession } from './window/restrictions.ts';
 import { SettingsStore } from './settings.ts';
-import { ReleaseCheck, releasePage } from './updates/release-page.ts';
+import { answerWindow, type OpenedBackup } from './shell-handlers.ts';
+import { ReleaseCheck } from './updates/release-page.ts';
 import { Updates } from './updates/updates.ts';
 
-/** Electron supports its latest three major versions. */
-const supportedMajors = 3;
+/** Asks the running app of the profile to quit, and starts nothing. The installer for Windows uses this. */
+const quitOption = '--quit';
 
 const commandLine = readCommandLine();
 if (commandLine !== null) run(commandLine);
@@ -56,8 +52,10 @@ function run({ profile, memberArguments }: CommandLine): void {
     app.setPath('userData', path.join(app.getPath('appData'), profileFolder(profile)));
   }
   // Chromium reorders the arguments that it passes to the running app, so they are passed as data too.
-  if (!app.requestSingleInstanceLock({ args: process.argv.slice(1) })) {
-    console.log('Raftpad already runs with this profile; its window was brought forward.');
+  const isFirst = app.requestSingleInstanceLock({ args: process.argv.slice(1) });
+  const asksToQuit = process.argv.includes(quitOption);
+  if (!isFirst || asksToQuit) {
+    if (!asksToQuit) console.log('Raftpad already runs with this profile; its window was brought forward.');
     app.exit(0);
     return;
   }
@@ -78,11 +76,11 @@ function run({ profile, memberArguments }: CommandLine): void {
   const messages = () => messagesFor(settings.current.resolvedLanguage);
   const member = new MemberProcess({
     script: path.join(__dirname, 'member.cjs'),
-    args: ['--data-dir', dataFolder, '--name', defaultName, ...memberArguments],
+    args: ['--data-dir', dataFolder, '--name', defaultName, '--votes', 'keep', ...memberArguments],
     messages,
     log,
     onState: (state) => {
-      window.send(channels.memberState, state);
+      window.send('memberState', state);
       alerts.processChanged(state);
     },
     onSummary: (summary) => {
@@ -104,9 +102,8 @@ function run({ profile, memberArguments }: CommandLine): void {
   });
   const tray = new TrayIcon({ title, iconFile, window });
   const alerts = new Alerts(new Notifications(window), messages);
-  const login = loginItem({ profile, memberArguments });
   const updates = new Updates(path.join(folder, 'updates.json'), __APP_VERSION__, (update) => {
-    window.send(channels.update, update);
+    window.send('update', update);
     alerts.updateChanged(update);
   });
   const releaseCheck = new ReleaseCheck(updates);
@@ -117,20 +114,27 @@ function run({ profile, memberArguments }: CommandLine): void {
   const applySettings = (): void => {
     const { colorScheme, keepRunning, checkForUpdates } = settings.current;
     nativeTheme.themeSource = colorScheme;
-    installMenu(messages(), () => void report().catch(() => dialog.showErrorBox('Raftpad', messages().reportFailed)));
+    installMenu(settings.current.resolvedLanguage, {
+      run: (command) => {
+        window.show();
+        window.send('menuCommand', command);
+      },
+      saveReport: () => void report().catch(() => dialog.showErrorBox('Raftpad', messages().reportFailed)),
+    });
+    if (keepRunning === true) askToNotify();
     if (keepRunning === true) tray.show(messages());
     else tray.hide();
     releaseCheck.setEnabled(checkForUpdates);
   };
 
-  const links = new InviteLinks(() => window.send(channels.inviteLink));
+  const links = new InviteLinks(() => window.send('inviteLink', undefined));
   links.listen(app, process.argv.slice(1));
-  let openedBackup: string | null = null;
+  const backup: OpenedBackup = { file: null };
   const openBackup = (file: string): void => {
-    openedBackup = file;
-    window.send(channels.openedBackup);
+    backup.file = file;
+    window.send('openedBackup', undefined);
   };
-  const recordings = new RecordingFiles(() => window.send(channels.openedRecording));
+  const recordings = new RecordingFiles(() => window.send('openedRecording', undefined));
   listenForFiles(
     app,
     process.argv.slice(1),
@@ -143,89 +147,21 @@ function run({ profile, memberArguments }: CommandLine): void {
   // On Linux, only packages register the scheme, because an entry by the app would remain after its removal.
   if (app.isPackaged && profile === null && process.platform !== 'linux') registerInviteScheme(app);
 
-  const pages = new NotePages(dataFolder);
-  const handlers: ShellHandlers = {
-    info: () => shellInfo(profile, defaultName),
-    getSettings: () => settings.current,
-    setSettings: (changes) => {
-      const changed = settings.change(changes);
-      applySettings();
-      window.send(channels.settings, changed);
-      return changed;
-    },
-    memberState: () => member.state,
-    connectMember: () => {
-      window.connectMember();
-      return undefined;
-    },
-    restartMember: () => {
-      member.restart();
-      return undefined;
-    },
-    openLink: async (address) => {
-      await shell.openExternal(address);
-      return undefined;
-    },
-    copyText: async (text) => {
-      await clipboard.writeText(text);
-      return undefined;
-    },
-    chooseFile: async (choice) => {
-      if (window.current === null) return null;
-      const file = await askForFile(window.current, choice, messages());
-      if (file === null) return null;
-      const use = choice.purpose === 'open-backup' || choice.purpose === 'import-notes' ? 'read' : 'write';
-      return { ticket: await member.allow(file, use), name: path.basename(file) };
-    },
-    savePage: async (page) => {
-      const file = window.current === null ? null : await askForPageFile(window.current, page);
-      return file === null ? null : { name: path.basename(file), missingImages: await pages.save(page, file) };
-    },
-    printPage: async (html) => {
-      await pages.print(html);
-      return undefined;
-    },
-    showDataFolder: async () => {
-      const failure = await shell.openPath(dataFolder);
-      if (failure !== '') throw new Error(`${dataFolder}: ${failure}`);
-      return undefined;
-    },
-    takeInviteLink: () => links.take(),
-    takeOpenedBackup: async () => {
-      // The page asks again when the member runs.
-      if (openedBackup === null || member.state.type !== 'running') return null;
-      const file = openedBackup;
-      openedBackup = null;
-      return { ticket: await member.allow(file, 'read'), name: path.basename(file) };
-    },
-    saveRecording: (recording) => window.current !== null && recordings.save(window.current, recording, messages()),
-    chooseRecording: async () => {
-      if (window.current !== null) await recordings.choose(window.current, messages());
-      return undefined;
-    },
-    takeOpenedRecording: () => recordings.take(),
-    closing: (answer) => {
-      window.answerClosing(answer);
-      return undefined;
-    },
-    startsAtLogin: () => login.isOn(),
-    setStartAtLogin: (isOn) => {
-      login.set(isOn);
-      return undefined;
-    },
+  answerWindow({
+    profile,
+    defaultName,
+    dataFolder,
+    window,
+    member,
+    settings,
+    messages,
+    links,
+    backup,
+    recordings,
+    updates,
+    login: loginItem({ profile, memberArguments }),
+    applySettings,
     saveReport: report,
-    licences: async () => JSON.parse(await readFile(path.join(__dirname, 'licences.json'), 'utf8')) as LicenceLine[],
-    update: () => updates.current,
-    dismissUpdate: () => {
-      updates.dismiss();
-      return undefined;
-    },
-  };
-  ipcMain.handle(channels.call, (event, method: unknown, params: unknown) => {
-    const frame = event.senderFrame;
-    if (frame === null || frame.parent !== null || !isOwn(frame.url))
-      throw new Error('Only the window itself may call main.');
-    return answerCall(handlers, method, params);
   });
 
   followLifecycle(window, member);
@@ -245,6 +181,7 @@ function run({ profile, memberArguments }: CommandLine): void {
 /** Shows the window when a person opens the running app, and delays quitting until the page and the member are done. */
 function followLifecycle(window: MainWindow, member: MemberProcess): void {
   app.on('second-instance', (_event, argv, _directory, data) => {
+    if (argv.includes(quitOption)) return app.quit();
     if (argv.includes(hiddenOption)) return;
     // The user opened the app again while the member shuts down: start again right after the shutdown.
     if (member.isStopping) app.relaunch(z.object({ args: z.array(z.string()) }).safeParse(data).data);
@@ -275,16 +212,4 @@ function accountName(): string {
   } catch {
     return '';
   }
-}
-
-function shellInfo(profile: string | null, defaultName: string): ShellInfo {
-  const { electron, node, chrome } = process.versions;
-  const major = Number(electron.split('.')[0]);
-  return {
-    profile,
-    defaultName,
-    versions: { app: __APP_VERSION__, electron, node, chrome },
-    runtimeOutOfSupport: major <= __PINNED_ELECTRON_MAJOR__ - supportedMajors,
-    releasePage,
-  };
 }

@@ -1,4 +1,5 @@
-/** Texts of the menu, the file dialogs, the notifications and the member process. The texts of the page are in renderer/lib/messages. */
+/** Texts of the menu, the file dialogs, the notifications and the member process. The texts of the page are in renderer/i18n. */
+import { appCommands } from '../src/api/app-commands.ts';
 import type { Language } from '../src/api/languages.ts';
 
 const english = {
@@ -14,6 +15,7 @@ const english = {
   quit: 'Quit Raftpad',
   undo: 'Undo',
   redo: 'Redo',
+  addComment: appCommands.comment.name.en,
   cut: 'Cut',
   copy: 'Copy',
   paste: 'Paste',
@@ -28,6 +30,7 @@ const english = {
   saveBackup: 'Save a Backup',
   openBackup: 'Choose a Backup',
   importNotes: 'Choose a Folder with Markdown Files',
+  importArchive: 'Choose a ZIP File with Notes',
   exportNotes: 'Choose a Folder for the Text Files',
   backupFiles: 'Raftpad backups',
   recordingFiles: 'Raftpad recordings',
@@ -46,8 +49,8 @@ const english = {
   wantsToJoin: (name: string, others: number) =>
     others === 0 ? `${name} wants to join` : `${name} and ${others} more want to join`,
   wantsToJoinAdvice: 'Open Raftpad to compare the six digits.',
-  textWaits: 'Your changes are still only on this laptop',
-  textWaitsAdvice: 'They are kept here until enough laptops can save them. Open Raftpad to see what is missing.',
+  textWaits: 'Too few laptops have your changes',
+  textWaitsAdvice: 'They are saved here, and safe once enough laptops have them. Open Raftpad to see who is missing.',
   notSharing: 'Raftpad has stopped sharing notes',
   notSharingAdvice: 'Your saved notes are safe. Open Raftpad to see what to do.',
   windowCrashed: 'The window of Raftpad crashed',
@@ -73,6 +76,7 @@ const chinese: Messages = {
   quit: '退出 Raftpad',
   undo: '撤销',
   redo: '重做',
+  addComment: appCommands.comment.name['zh-CN'],
   cut: '剪切',
   copy: '复制',
   paste: '粘贴',
@@ -87,6 +91,7 @@ const chinese: Messages = {
   saveBackup: '保存备份',
   openBackup: '选择备份',
   importNotes: '选择包含 Markdown 文件的文件夹',
+  importArchive: '选择包含笔记的 ZIP 文件',
   exportNotes: '选择存放文本文件的文件夹',
   backupFiles: 'Raftpad 备份',
   recordingFiles: 'Raftpad 记录',
@@ -102,8 +107,8 @@ const chinese: Messages = {
   openWindow: '打开 Raftpad',
   wantsToJoin: (name, others) => (others === 0 ? `${name}请求加入` : `${name}和另外 ${others} 人请求加入`),
   wantsToJoinAdvice: '请打开 Raftpad 核对六位数字。',
-  textWaits: '你的修改仍然只在这台电脑上',
-  textWaitsAdvice: '修改会保留在这里，直到有足够的电脑可以保存。请打开 Raftpad 查看原因。',
+  textWaits: '保存了你的修改的电脑还太少',
+  textWaitsAdvice: '修改已保存在这里，等足够多的电脑保存之后才算安全。请打开 Raftpad 查看缺少哪些电脑。',
   notSharing: 'Raftpad 已停止共享笔记',
   notSharingAdvice: '已保存的笔记不受影响。请打开 Raftpad 查看如何处理。',
   windowCrashed: 'Raftpad 的窗口崩溃了',

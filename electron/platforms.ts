@@ -1,16 +1,28 @@
 /** Differences between the systems that need a call at the start. */
 import { createSocket } from 'node:dgram';
-import { app } from 'electron';
+import { app, systemPreferences } from 'electron';
 
 /** Must run before the app is ready. */
 export function preparePlatform(): void {
   // Older desktop portals ignore the suggested folder and file name. The file dialogs of GTK are used instead.
   if (process.platform === 'linux') app.commandLine.appendSwitch('xdg-portal-required-version', '4');
+  if (process.platform === 'win32') prepareWindows();
+  if (process.platform === 'darwin') prepareMac();
+}
+
+function prepareWindows(): void {
   // Electron handles Ctrl+C in a terminal itself, but not on Windows.
-  if (process.platform === 'win32') process.on('SIGINT', () => app.quit());
+  process.on('SIGINT', () => app.quit());
   // Windows shows notifications only with the `appId` of the installer (build/installers/configuration.ts).
-  if (process.platform === 'win32') app.setAppUserModelId(app.isPackaged ? 'app.raftpad.desktop' : process.execPath);
-  if (process.platform === 'darwin') void app.whenReady().then(requestLocalNetwork);
+  app.setAppUserModelId(app.isPackaged ? 'app.raftpad.desktop' : process.execPath);
+  // Electron would register a random ID, which the uninstaller could not remove (build/installers/windows/installer.nsh).
+  if (app.isPackaged) app.setToastActivatorCLSID('{7B0C4D52-9A1E-4F63-8C27-5E3D6A90B1F4}');
+}
+
+function prepareMac(): void {
+  // App Nap delays timers, also those of the heartbeats. `powerSaveBlocker` would also keep the laptop awake.
+  if (app.isPackaged) systemPreferences.setUserDefault('NSAppSleepDisabled', 'boolean', true);
+  void app.whenReady().then(requestLocalNetwork);
 }
 
 /**

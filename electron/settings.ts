@@ -1,6 +1,7 @@
-import { settingsSchema } from '../src/api/shell-schemas.ts';
+import { z } from 'zod';
 import type { Language } from '../src/api/languages.ts';
-import { defaultSettings, type Settings, type ShellSettings } from '../src/api/shell.ts';
+import { schemaBuilders } from '../src/api/schema-builders.ts';
+import { defaultSettings, settingsSchema, type Settings, type ShellSettings } from '../src/api/shell.ts';
 import { readJsonFile, writeJsonFile } from './json-file.ts';
 
 type Changes = { readonly [K in keyof Settings]?: Settings[K] | undefined };
@@ -14,9 +15,12 @@ export class SettingsStore {
   constructor(file: string, systemLanguages: () => readonly string[]) {
     this.#file = file;
     this.#systemLanguages = systemLanguages;
-    // The file of an earlier version lacks the settings that were added since.
-    const found = readJsonFile(file, settingsSchema.partial());
-    if (found.type === 'read') this.#settings = withChanges(defaultSettings, found.value);
+    const found = readJsonFile(file, z.record(z.string(), z.unknown()));
+    const schema = settingsSchema(schemaBuilders).partial();
+    // The file of another release may lack settings, or have settings and values that this one does not know.
+    for (const [name, value] of found.type === 'read' ? Object.entries(found.value) : []) {
+      this.#settings = withChanges(this.#settings, schema.safeParse({ [name]: value }).data ?? {});
+    }
     if (found.type === 'damaged') {
       const kept = found.keptAt === null ? 'The file could not be moved' : `The file was moved to ${found.keptAt}`;
       console.warn(`The settings could not be read, so the defaults apply. ${kept}. ${found.reason}`);

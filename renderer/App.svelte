@@ -1,36 +1,39 @@
 <script lang="ts">
-  import Bin from './bin/Bin.svelte';
-  import Copy from './copies/Copy.svelte';
-  import BackgroundQuestion from './closing/BackgroundQuestion.svelte';
-  import Closing from './closing/Closing.svelte';
-  import UnkeptDialog from './closing/UnkeptDialog.svelte';
-  import ConditionBanner from './components/ConditionBanner.svelte';
-  import Invitation from './components/Invitation.svelte';
-  import JoinRequests from './components/JoinRequests.svelte';
-  import Notices from './components/Notices.svelte';
-  import OpenedBackup from './components/OpenedBackup.svelte';
-  import Outdated from './components/Outdated.svelte';
-  import ProcessBanner from './components/ProcessBanner.svelte';
-  import Spinner from './components/Spinner.svelte';
-  import UpdateBanner from './components/UpdateBanner.svelte';
-  import Toast from './components/Toast.svelte';
-  import LabBar from './lab/LabBar.svelte';
+  import { untrack } from 'svelte';
+  import Bin from './screens/notes/Bin.svelte';
+  import Copy from './screens/group/copies/Copy.svelte';
+  import BackgroundQuestion from './screens/frame/closing/BackgroundQuestion.svelte';
+  import Closing from './screens/frame/closing/Closing.svelte';
+  import UnkeptDialog from './screens/frame/closing/UnkeptDialog.svelte';
+  import ConditionBanner from './screens/frame/ConditionBanner.svelte';
+  import Invitation from './screens/group/Invitation.svelte';
+  import JoinRequests from './screens/group/JoinRequests.svelte';
+  import Notices from './screens/frame/Notices.svelte';
+  import OpenedBackup from './screens/files/OpenedBackup.svelte';
+  import Outdated from './screens/frame/Outdated.svelte';
+  import ProcessBanner from './screens/frame/ProcessBanner.svelte';
+  import Spinner from './ui/Spinner.svelte';
+  import UpdateBanner from './screens/frame/UpdateBanner.svelte';
+  import Toast from './ui/Toast.svelte';
+  import LabBar from './screens/live/LabBar.svelte';
   import { practiceAddress } from './lab/practice-state.svelte.ts';
-  import type { AppState } from './lib/app-state.svelte.ts';
-  import { provideApp } from './lib/app-state.svelte.ts';
-  import { i18n } from './lib/i18n.svelte.ts';
-  import { isShortcut } from './lib/shortcuts.ts';
-  import Network from './network/Network.svelte';
-  import Notes from './notes/Notes.svelte';
-  import ReadOnly from './read-only/ReadOnly.svelte';
-  import Elsewhere from './recovery/Elsewhere.svelte';
-  import FoundTexts from './recovery/FoundTexts.svelte';
-  import MissingLaptops from './recovery/MissingLaptops.svelte';
-  import RecoveryBanners from './recovery/RecoveryBanners.svelte';
-  import SearchPalette from './search/SearchPalette.svelte';
-  import Settings from './settings/Settings.svelte';
-  import Sidebar from './sidebar/Sidebar.svelte';
-  import Welcome from './welcome/Welcome.svelte';
+  import type { AppState } from './state/app-state.svelte.ts';
+  import { provideApp } from './state/app-state.svelte.ts';
+  import { i18n } from './i18n/i18n.svelte.ts';
+  import { runKeyCommand, runMouseCommand } from './screens/frame/commands/commands.ts';
+  import People from './screens/group/People.svelte';
+  import { removeEmptyNotes } from './state/empty-notes.ts';
+  import Network from './screens/group/network/Network.svelte';
+  import Notes from './screens/notes/Notes.svelte';
+  import ReadOnly from './screens/group/read-only/ReadOnly.svelte';
+  import Elsewhere from './screens/group/recovery/Elsewhere.svelte';
+  import FoundTexts from './screens/group/recovery/FoundTexts.svelte';
+  import MissingLaptops from './screens/group/recovery/MissingLaptops.svelte';
+  import RecoveryBanners from './screens/group/recovery/RecoveryBanners.svelte';
+  import SearchPalette from './screens/frame/search/SearchPalette.svelte';
+  import Settings from './screens/settings/Settings.svelte';
+  import Sidebar from './screens/frame/sidebar/Sidebar.svelte';
+  import Welcome from './screens/group/welcome/Welcome.svelte';
 
   let { app }: { app: AppState } = $props();
   // `app` lives as long as the page.
@@ -44,14 +47,20 @@
   /** A recovery without this laptop, about which the user has not decided yet. */
   const undecided = $derived(cluster?.elsewhere.find(({ epoch }) => !app.putOff.includes(epoch)));
 
-  function keydown(event: KeyboardEvent): void {
-    if (cluster === null || !isShortcut(event, 'n')) return;
-    event.preventDefault();
-    void app.newNote();
-  }
+  $effect(() =>
+    i18n.nameMissing((cluster?.lostMajority?.missing ?? []).map(({ member }) => app.member.nameOf(member))),
+  );
+
+  $effect(() => {
+    void app.notes.selected;
+    untrack(() => void removeEmptyNotes(app, (note) => note === app.notes.selected));
+  });
 </script>
 
-<svelte:window onkeydown={keydown} />
+<svelte:window
+  onkeydown={(event: KeyboardEvent) => runKeyCommand(app, event)}
+  onmouseup={(event: MouseEvent) => runMouseCommand(app, event)}
+/>
 
 <svelte:head>
   <title>{cluster === null ? 'Raftpad' : `${cluster.name} · Raftpad`}</title>
@@ -76,7 +85,7 @@
       </main>
     {:else if app.openedFiles.recording !== null}
       {@const file = app.openedFiles.recording}
-      {#await import('./live/Recording.svelte') then { default: Recording }}
+      {#await import('./screens/live/Recording.svelte') then { default: Recording }}
         {#key file}<Recording {file} />{/key}
       {/await}
     {:else if status.phase.type === 'read-only'}
@@ -92,7 +101,7 @@
         <Practice
           practice={app.practice}
           toast={app.toast}
-          copyLink={(moment: string) => app.settings.copyText(`${practiceAddress}#${moment}`)}><LabBar /></Practice
+          copyLink={(moment: string) => app.shell.copyText(`${practiceAddress}#${moment}`)}><LabBar /></Practice
         >
       {/await}
     {:else if cluster === null}
@@ -105,8 +114,10 @@
       <Notes />
     {:else if app.screen === 'bin'}
       <Bin />
+    {:else if app.screen === 'people'}
+      <People {status} {cluster} />
     {:else if app.screen === 'cluster'}
-      {#await import('./live/Live.svelte') then { default: Live }}<Live {status} {cluster} />{/await}
+      {#await import('./screens/live/Live.svelte') then { default: Live }}<Live {status} {cluster} />{/await}
     {:else}
       <Settings {status} />
     {/if}
@@ -119,8 +130,11 @@
     {/if}
   </div>
   <SearchPalette />
+  {#if app.help !== null}
+    {#await import('./screens/frame/help/Help.svelte') then { default: Help }}<Help />{/await}
+  {/if}
   {#if app.files.task !== null}
-    {#await import('./files/RunningTask.svelte') then { default: RunningTask }}
+    {#await import('./screens/files/RunningTask.svelte') then { default: RunningTask }}
       {#key app.files.task}<RunningTask task={app.files.task} />{/key}
     {/await}
   {/if}

@@ -3,14 +3,18 @@ import '@fontsource-variable/inter/wght-italic.css';
 import { mount } from 'svelte';
 import App from './App.svelte';
 import './app.css';
-import { AppState } from './lib/app-state.svelte.ts';
-import { listenForMemberPort } from './lib/member-port.ts';
+import { AppState } from './state/app-state.svelte.ts';
+import { listenForMemberPort } from './client/member-port.ts';
+import { runMenuCommand } from './screens/frame/commands/commands.ts';
+import { guardDoubleClicks } from './ui/double-clicks.ts';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
 
+guardDoubleClicks();
 const app = new AppState(window.raftpad);
 mount(App, { target, props: { app } });
+window.raftpad.onMenuCommand((command) => runMenuCommand(app, command));
 
 // Listen first, then ask: the shell answers with a port, and with a fresh one after every restart of the member.
 listenForMemberPort((port) => app.connection.connect(port));

@@ -21,6 +21,9 @@ const payloads = [
   `$$\n\\def\\a#1{${'#1'.repeat(50)}}\\def\\c#1{\\a{${'#1'.repeat(50)}}}${`\\c{${'x'.repeat(30)}}`.repeat(40)}\n$$`,
   `$$\n\\def\\a{\\a\\a}\\a\n$$`,
   `$\\rule{99999em}{99999em}$`,
+  `<sub onclick="${run}">x</sub><br onload="${run}">`,
+  `![x|1" onload="${run}](attachments/${'0'.repeat(64)}.png "\\" onload=\\"${run}")`,
+  `[x](&#106;avascript:${run}) &lt;script&gt;${run}&lt;/script&gt;`,
   `\u202e${run}\u2066\u0000`,
 ];
 /** Ways to place a payload. */
@@ -37,6 +40,14 @@ const places: readonly ((payload: string) => string)[] = [
   (payload) => `1. ${payload}\n   ${payload}`,
   (payload) => `<div ${payload}>\n\n${payload}`,
 ];
+/** One text for each payload has it in all of these places. */
+const morePlaces: typeof places = [
+  (payload) => `> [!${payload}] ${payload}\n\n> [!"onclick=${run}] ${payload}`,
+  (payload) => `==${payload}== %%${payload}%% <sup>${payload}</sup> ^[${payload}]`,
+  (payload) => `x[^">1]\n\n[^">1]: ${payload}`,
+  (payload) => `[[#${payload}|${payload}]] [x](#${payload})\n\n# ${payload} ^a`,
+  (payload) => `\`\`\`${payload}\n\`\`\``,
+];
 const large = [
   '> '.repeat(3_000),
   Array.from({ length: 300 }, (_, depth) => `${'  '.repeat(depth)}- x`).join('\n'),
@@ -49,5 +60,38 @@ const large = [
   `![](attachments/${'0'.repeat(64)}.png)`.repeat(5_000),
   '<a '.repeat(10_000),
   '\n'.repeat(50_000),
+  ...[
+    '==a ',
+    'a== ',
+    '<sub>',
+    '%% ',
+    '[^',
+    '^[a]',
+    '![a](',
+    '[a](<',
+    '[[a]](',
+    '[a]: ',
+    '&a',
+    'a@',
+    '- ',
+    '[^a]: ',
+  ].map((piece) => piece.repeat(10_000)),
+  `${'*'.repeat(20_000)}a${'*'.repeat(20_000)}`,
+  `${'<sub>'.repeat(5_000)}a${'</sub>'.repeat(5_000)}`,
+  `${'['.repeat(5_000)}a${']'.repeat(5_000)}\n\n[a]: /a`,
+  '> [!tip] '.repeat(3_000),
+  '# a\n[[#b]]\n'.repeat(2_000),
+  '1. a\n'.repeat(3_000),
+  `| a |\n|-|\n${'| `b'.repeat(1_000)}`,
 ];
-export const hostileSamples = [...payloads.flatMap((payload) => places.map((place) => place(payload))), ...large];
+const frontMatters = [
+  `a: ${'['.repeat(9_000)}${']'.repeat(9_000)}`,
+  `a: &a [x]\n${Array.from({ length: 500 }, (_, n) => `k${n}: &a [*a, *a]`).join('\n')}\ntags: *a`,
+  `a: !!js/function "${run}"\nb: "[[${payloads[1]!.replaceAll('"', '')}]]"\n__proto__: x`,
+];
+export const hostileSamples = [
+  ...payloads.flatMap((payload) => places.map((place) => place(payload))),
+  ...payloads.map((payload) => morePlaces.map((place) => place(payload)).join('\n\n')),
+  ...large,
+  ...frontMatters.map((yaml) => `---\n${yaml}\n---`),
+];

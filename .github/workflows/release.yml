@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        machine: [ubuntu-22.04, ubuntu-22.04-arm, windows-2025, windows-11-arm, macos-15, macos-15-intel]
+        machine: [ubuntu-24.04, ubuntu-24.04-arm, windows-2025, windows-11-arm, macos-15, macos-15-intel]
     runs-on: ${{ matrix.machine }}
     env:
       # The app looks for newer versions on this page.
@@ -28,12 +28,16 @@ jobs:
       - if: runner.os == 'Linux'
         run: sudo apt-get update && sudo apt-get install --yes rpm
       - run: npm ci
-      - run: node build/check-vulnerabilities.ts --required
+      - run: node build/checks/check-vulnerabilities.ts --required
       - run: npm run package -- --release
         env:
           # Without a certificate, the installers are not signed by name.
           CSC_LINK: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE || '' }}
           CSC_KEY_PASSWORD: ${{ runner.os == 'macOS' && secrets.MAC_CERTIFICATE_PASSWORD || '' }}
+          # With a certificate and these three, Apple notarizes the app.
+          APPLE_ID: ${{ runner.os == 'macOS' && secrets.APPLE_ID || '' }}
+          APPLE_APP_SPECIFIC_PASSWORD: ${{ runner.os == 'macOS' && secrets.APPLE_APP_SPECIFIC_PASSWORD || '' }}
+          APPLE_TEAM_ID: ${{ runner.os == 'macOS' && secrets.APPLE_TEAM_ID || '' }}
           WIN_CSC_LINK: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE || '' }}
           WIN_CSC_KEY_PASSWORD: ${{ runner.os == 'Windows' && secrets.WINDOWS_CERTIFICATE_PASSWORD || '' }}
       # Checks the fuses. On macOS and Windows, this also checks that the app rejects a changed archive.
@@ -55,19 +59,24 @@ jobs:
             dist/*.dmg
 
   tests:
-    runs-on: ubuntu-22.04
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The tests build earlier releases.
+          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 22
       - run: npm ci
+      # debootstrap checks the packages of Debian with these keys.
+      - run: sudo apt-get update && sudo apt-get install --yes debian-archive-keyring
       - run: sudo env "PATH=$PATH" npm run test:release
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: [installers, tests]
-    runs-on: ubuntu-22.04
+    runs-on: ubuntu-24.04
     permissions:
       contents: write
     steps:
@@ -79,6 +88,8 @@ jobs:
           merge-multiple: true
       - run: sha256sum -- * > SHA256SUMS
         working-directory: installers
-      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes installers/*
+      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes --prerelease="$IS_PRERELEASE" installers/*
         env:
+          # A tag such as v1.2.0-beta.1 must not become the latest release, which the apps announce.
+          IS_PRERELEASE: ${{ contains(github.ref_name, '-') }}
           GH_TOKEN: ${{ github.token }}

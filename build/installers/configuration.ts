@@ -1,6 +1,11 @@
 /** The configuration of electron-builder for the unpacked app and the installers. */
-import type { Configuration } from 'electron-builder';
-import type { ElectronRuntime } from '../electron-runtime.ts';
+import { readFile, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import type { AfterPackContext, Configuration } from 'electron-builder';
+import type { ElectronRuntime } from '../runtime/electron-runtime.ts';
+import { replaceUuid } from './mach-o.ts';
+
+const appId = 'app.raftpad.desktop';
 
 /** The files that open with Raftpad. `electron/main.ts` handles the same extensions. */
 export const fileTypes = [
@@ -14,11 +19,11 @@ export const inviteScheme = 'raftpad';
 export function builderConfiguration(runtime: ElectronRuntime): Configuration {
   const isSigned = (process.env['CSC_LINK'] ?? '') !== '';
   return {
-    appId: 'app.raftpad.desktop',
+    appId,
     productName: 'Raftpad',
     copyright: 'MIT licence',
     // The bundles contain all code, so no node_modules and no sources.
-    files: ['out/**', '!out/lab', '!out/**/*.map', '!out/**/.*', 'package.json', 'LICENSE'],
+    files: ['out/**', '!out/lab', '!out/command.cjs', '!out/**/*.map', '!out/**/.*', 'package.json', 'LICENSE'],
     directories: { output: 'dist', buildResources: 'build/icons' },
     icon: 'build/icons/icon.png',
     electronVersion: runtime.version,
@@ -28,6 +33,7 @@ export function builderConfiguration(runtime: ElectronRuntime): Configuration {
     // The installer for Windows ignores this option (see windows/installer.nsh).
     protocols: { name: 'Raftpad invite', schemes: [inviteScheme], role: 'Viewer' },
     fileAssociations: fileTypes.map(({ extension, mimeType, name }) => ({ ext: extension, name, mimeType })),
+    afterPack: giveOwnUuid,
     electronFuses: fuses(runtime.version),
     // The older AppImage format needs libfuse2, and starts without Chromium's sandbox.
     toolsets: { appimage: '1.0.3' },
@@ -35,13 +41,14 @@ export function builderConfiguration(runtime: ElectronRuntime): Configuration {
     mac: {
       category: 'public.app-category.productivity',
       minimumSystemVersion: '13.0',
-      // Apple silicon runs only signed apps. Without a certificate, the app gets a signature without a name.
-      ...(isSigned ? {} : { identity: '-', hardenedRuntime: false }),
+      // Apple silicon runs only signed apps. Without a certificate, the app gets a signature without a name, which Apple
+      // does not notarize.
+      ...(isSigned ? {} : { identity: '-', hardenedRuntime: false, notarize: false }),
       extendInfo: {
         // macOS asks the user before an app may use the local network, and hides Bonjour services that are not listed.
         NSLocalNetworkUsageDescription: 'Raftpad finds the other laptops on this network and shares notes with them.',
         NSBonjourServices: ['_raftpad._udp'],
-        // App Nap delays timers, also those of the heartbeats.
+        // App Nap delays the heartbeats. Not every macOS follows this key, so electron/platforms.ts also sets a user default.
         LSAppNapIsDisabled: true,
       },
     },
@@ -52,6 +59,15 @@ export function builderConfiguration(runtime: ElectronRuntime): Configuration {
       include: 'build/installers/windows/installer.nsh',
     },
   };
+}
+
+/** electron-builder signs the app after this step. */
+async function giveOwnUuid({ electronPlatformName, appOutDir }: AfterPackContext): Promise<void> {
+  if (electronPlatformName !== 'darwin') return;
+  const file = path.join(appOutDir, 'Raftpad.app', 'Contents', 'MacOS', 'Raftpad');
+  const executable = await readFile(file);
+  replaceUuid(executable, appId);
+  await writeFile(file, executable);
 }
 
 /**

@@ -2,7 +2,7 @@
 import { copyFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { build, createTargets, DIR_TARGET, Platform } from 'electron-builder';
-import type { ElectronRuntime } from '../electron-runtime.ts';
+import type { ElectronRuntime } from '../runtime/electron-runtime.ts';
 import { appVersion, projectDirectory, ScriptError } from '../project.ts';
 import { builderConfiguration } from './configuration.ts';
 import { buildDeb, buildRpm, buildTarGz, type PackageSource } from './linux-packages.ts';

@@ -2,7 +2,7 @@
 import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { run, ScriptError } from '../project.ts';
-import { packagesOfLibrary } from '../system-packages.ts';
+import { packagesOfLibrary } from '../runtime/system-packages.ts';
 import { createLinuxTree, filled, sharedFiles } from './linux-tree.ts';
 
 export interface PackageSource {
@@ -29,6 +29,11 @@ export function debianDependencies(): string {
   return [...libraries, 'xdg-utils'].sort().join(', ');
 }
 
+/** dpkg and rpm sort `1.0.0~beta` before `1.0.0`. With a hyphen, the release would count as a downgrade. */
+export function packageVersion(version: string): string {
+  return version.replaceAll('-', '~');
+}
+
 /** Returns the path of the package, as do the functions below. */
 export async function buildDeb({ unpacked, version, arch, output, compression = 6 }: PackageSource): Promise<string> {
   const architecture = debianArchitectures[arch] ?? arch;
@@ -36,7 +41,7 @@ export async function buildDeb({ unpacked, version, arch, output, compression = 
     await createPackageTree(unpacked, root);
     const control = [
       'Package: raftpad',
-      `Version: ${version}`,
+      `Version: ${packageVersion(version)}`,
       `Architecture: ${architecture}`,
       'Maintainer: The Raftpad authors <raftpad@localhost>',
       'Section: editors',
@@ -72,7 +77,7 @@ export async function buildRpm({ unpacked, version, arch, output, compression = 
     const libraries = Object.keys(packagesOfLibrary).map((library) => `${library}()(64bit)`);
     const specification = [
       'Name: raftpad',
-      `Version: ${version.replaceAll('-', '~')}`,
+      `Version: ${packageVersion(version)}`,
       'Release: 1',
       `Summary: ${summary}`,
       'License: MIT',

@@ -27,7 +27,7 @@ export function loginItem({ profile, memberArguments }: CommandLine): LoginItem 
     const appImage = process.defaultApp ? undefined : process.env['APPIMAGE'];
     return new AutostartFile(file, appImage ?? process.execPath, args);
   }
-  const isOn = (): boolean => app.getLoginItemSettings({ args }).openAtLogin;
+  const isOn = (): boolean => app.getLoginItemSettings({ args }).openAtLogin && !isDisabledInTaskManager();
   return {
     isOn,
     set: (openAtLogin) => {
@@ -36,6 +36,14 @@ export function loginItem({ profile, memberArguments }: CommandLine): LoginItem 
       if (isOn() !== openAtLogin) throw new Error('The system did not change the programs that start at login.');
     },
   };
+}
+
+function isDisabledInTaskManager(): boolean {
+  // For this field, Electron reads the path as a command line, which would end at the first space.
+  return (
+    process.platform === 'win32' &&
+    !app.getLoginItemSettings({ path: `"${process.execPath}"` }).executableWillLaunchAtLogin
+  );
 }
 
 export function startsHidden(): boolean {

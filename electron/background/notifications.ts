@@ -1,9 +1,14 @@
-import { Notification } from 'electron';
+import { app, Notification } from 'electron';
 import type { AlertTopic, Notifier } from './alerts.ts';
 
 interface NotifiedWindow {
   readonly isFocused: boolean;
   show(): void;
+}
+
+/** macOS asks the person at the first use of notifications. Without this call, the first one would wait behind that question. */
+export function askToNotify(): void {
+  if (process.platform === 'darwin') Notification.isSupported();
 }
 
 /** The notifications of the system, at most one for each topic. A click opens the window. */
@@ -21,6 +26,11 @@ export class Notifications implements Notifier {
     this.withdraw(topic);
     const notification = new Notification({ title, body });
     notification.on('click', () => this.#window.show());
+    // macOS refuses the notifications of an app without a signature.
+    notification.on('failed', (_event, error) => {
+      console.warn(`The system did not show a notification: ${error}`);
+      app.dock?.bounce();
+    });
     this.#shown.set(topic, notification);
     notification.show();
   }

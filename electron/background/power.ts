@@ -1,6 +1,6 @@
 /** Gives up the vote of this laptop before the system sleeps or shuts down. */
 import { app, BaseWindow, powerMonitor, type Event } from 'electron';
-import type { MemberProcess } from '../member-process.ts';
+import type { MemberProcess } from '../member/member-process.ts';
 
 /** The member usually needs a few milliseconds. Windows waits for at most two seconds. */
 const handOverMs = 1_000;
@@ -31,7 +31,7 @@ export function watchPower(member: Pick<MemberProcess, 'sleep' | 'wake'>): void 
     // shutdown, the member soon asks for its vote again.
     const receiver = new BaseWindow({ show: false });
     receiver.on('query-session-end', giveUpVote);
-    // Installers close all windows of an app to end it.
+    // Tools such as taskkill close all windows of an app to end it.
     receiver.once('closed', () => setImmediate(() => app.quit()));
   }
 }

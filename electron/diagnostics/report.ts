@@ -2,7 +2,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { app, dialog, type BrowserWindow } from 'electron';
 import { writeJsonFile } from '../json-file.ts';
-import type { MemberProcess } from '../member-process.ts';
+import type { MemberProcess } from '../member/member-process.ts';
 import type { Messages } from '../messages.ts';
 import type { LogFile } from './log-file.ts';
 

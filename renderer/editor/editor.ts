@@ -1,28 +1,29 @@
 /** The Markdown editor of a note. */
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
+import { history } from '@codemirror/commands';
 import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
 import { Compartment, EditorState, Prec, Text, Transaction } from '@codemirror/state';
 import type { Extension, TransactionSpec } from '@codemirror/state';
 import { EditorView, keymap, placeholder } from '@codemirror/view';
-import type { FailureCode } from '../lib/rpc.ts';
+import type { FailureCode } from '../client/rpc.ts';
+import { comments } from './comments/comments.ts';
+import { commentLook } from './comments/look.ts';
 import { directTyping } from './direct-typing.ts';
-import { droppedFiles, type DroppedFileWords } from './dropped-files.ts';
+import { droppedFiles, type DroppedFileWords } from './paste/dropped-files.ts';
 import { foundText } from './found-text.ts';
-import { formattingKeys } from './formatting.ts';
-import { insertMenu, type InsertMenuWords } from './insert-menu.ts';
-import { openLinks } from './links.ts';
-import { listKeys } from './list-keys.ts';
-import { livePreview } from './live-preview.ts';
-import { noteLanguage } from './markdown-language.ts';
-import { tagCompletion, titleCompletion } from './note-completion.ts';
-import { openNoteLinks, type LinkTargets } from './note-links.ts';
-import { pastedContent } from './pasted-content.ts';
+import { editing } from './commands/editing.ts';
+import { insertMenu, type InsertMenuWords } from './commands/insert-menu.ts';
+import { openLinks } from './preview/links.ts';
+import { livePreview } from './preview/live-preview.ts';
+import { noteLanguage } from './syntax/markdown-language.ts';
+import { tagCompletion, titleCompletion } from './commands/note-completion.ts';
+import { openNoteLinks, type LinkTargets } from './preview/note-links.ts';
+import { pastedContent, type PasteWords } from './paste/pasted-content.ts';
 import { rememberedPlace, rememberPlace } from './reading-place.ts';
-import { hideToolbar, selectionToolbar, type ToolbarWords } from './selection-toolbar.ts';
+import { hideToolbar, selectionToolbar, type ToolbarCommand, type ToolbarWords } from './commands/selection-toolbar.ts';
 import { steadyText } from './steady-text.ts';
-import { tableClicks } from './table-clicks.ts';
-import { tableEditing } from './table-keys.ts';
-import { tableStyle } from './tables.ts';
+import { tableClicks } from './tables/table-clicks.ts';
+import { tableControls, type TableWords } from './tables/table-controls.ts';
+import { tableStyle } from './tables/tables.ts';
 import { textLimit } from './text-limit.ts';
 import { theme } from './theme.ts';
 
@@ -31,6 +32,8 @@ export interface EditorWords {
   readonly placeholder: string;
   readonly toolbar: ToolbarWords;
   readonly insertMenu: InsertMenuWords;
+  readonly table: TableWords;
+  readonly paste: PasteWords;
   readonly droppedFiles: DroppedFileWords;
   readonly failures: Readonly<Record<FailureCode, string>>;
   /** Translations of the find and replace panel, by the English text. */
@@ -43,6 +46,8 @@ export interface EditorVisit {
   readonly parent: HTMLElement;
   readonly words: EditorWords;
   readonly targets: LinkTargets;
+  /** The command that begins a comment. */
+  readonly comment: ToolbarCommand;
   onLocalChange(): void;
   /** An input method has finished a word. */
   onCompositionEnd(): void;
@@ -71,12 +76,13 @@ export function makeEditor(options: EditorOptions): EditorView {
       history({ minDepth: undoSteps }),
       writeProtection.of([]),
       openNoteLinks(options.targets),
-      tableEditing,
       tableClicks,
-      pastedContent,
       rememberPlace(options.note),
       steadyText,
-      keymap.of([...listKeys, ...formattingKeys, ...searchKeymap, ...defaultKeymap, ...historyKeymap]),
+      keymap.of(findKeys),
+      editing,
+      comments,
+      commentLook,
       formattedText((address) => options.openLink(address)),
       search({ top: true }),
       highlightSelectionMatches(),
@@ -87,6 +93,9 @@ export function makeEditor(options: EditorOptions): EditorView {
   });
   return new EditorView({ parent: options.parent, state, ...(scrollTo === undefined ? {} : { scrollTo }) });
 }
+
+/** The other keys of the search package add cursors and jump to line numbers. */
+const findKeys = searchKeymap.filter(({ scope }) => scope?.includes('search-panel'));
 
 /** CodeMirror copies the list of steps at each change, so the list needs a limit. */
 const undoSteps = 10_000;
@@ -100,8 +109,10 @@ function extensionsOf(visit: EditorVisit): Extension {
     // Filters with a higher precedence run later, so this one sees the final change.
     Prec.high(textLimit(() => visit.onTooLong())),
     droppedFiles({ ...words.droppedFiles, failures: words.failures, notify: (message) => visit.notify(message) }),
+    pastedContent(words.paste, (message) => visit.notify(message)),
     insertMenu({ ...words.toolbar, ...words.insertMenu }, [titleCompletion(targets), tagCompletion(targets)]),
-    selectionToolbar(words.toolbar),
+    selectionToolbar(words.toolbar, visit.comment),
+    tableControls(words.table),
     EditorState.phrases.of(words.search),
     placeholder(words.placeholder),
     // CodeMirror reads the composed word after this event.

@@ -2,17 +2,17 @@
 import type { Extension, Text } from '@codemirror/state';
 import { EditorView, ViewPlugin } from '@codemirror/view';
 import type { EditorViewConfig, ViewUpdate } from '@codemirror/view';
-import { remember, remembered } from '../lib/window-memory.ts';
+import { remember, remembered } from '../ui/window-memory.ts';
 
 /** A position that can be found again after others have changed the text. */
-interface Place {
+export interface Place {
   readonly line: number;
   /** The beginning of the line. */
   readonly text: string;
   readonly column: number;
 }
 
-interface ReadingPlace {
+export interface ReadingPlace {
   readonly cursor: Place;
   /** The first visible line. */
   readonly top: Place;
@@ -31,14 +31,12 @@ export function rememberPlace(note: string): Extension {
     let place: ReadingPlace | undefined;
     // Svelte removes the editor from the window before `destroy`, and a removed editor has no scroll position.
     const measure = (): void => {
-      if (view.dom.isConnected) place = placeOf(view);
+      if (view.dom.isConnected) place = readingPlaceOf(view);
     };
     const save = (): void => {
       timer = undefined;
       measure();
-      if (place === undefined) return;
-      const others = Object.entries(places()).filter(([other]) => other !== note);
-      remember(key, Object.fromEntries([...others.slice(1 - mostNotes), [note, place]]));
+      if (place !== undefined) savePlace(note, place);
     };
     const saveSoon = (): void => {
       timer ??= setTimeout(save, delayMs);
@@ -60,27 +58,42 @@ export function rememberPlace(note: string): Extension {
   });
 }
 
+export function savePlace(note: string, place: ReadingPlace): void {
+  const others = Object.entries(places()).filter(([other]) => other !== note);
+  remember(key, Object.fromEntries([...others.slice(1 - mostNotes), [note, place]]));
+}
+
+export function returnToPlace(view: EditorView, place: ReadingPlace): void {
+  const { selection, scrollTo } = showing(place, view.state.doc);
+  view.dispatch({ selection, effects: scrollTo });
+}
+
 /** The part of an editor's configuration that shows a note where it was left. */
 export function rememberedPlace(note: string, doc: Text): Pick<EditorViewConfig, 'selection' | 'scrollTo'> {
   const place = places()[note];
-  if (place === undefined) return {};
-  const { cursor, top, offset } = place;
+  return place === undefined ? {} : showing(place, doc);
+}
+
+function showing(
+  { cursor, top, offset }: ReadingPlace,
+  doc: Text,
+): Required<Pick<EditorViewConfig, 'selection' | 'scrollTo'>> {
   return {
     selection: { anchor: positionOf(doc, cursor) },
     scrollTo: EditorView.scrollIntoView(positionOf(doc, top), { y: 'start', yMargin: offset }),
   };
 }
 
-function placeOf(view: EditorView): ReadingPlace {
+export function readingPlaceOf(view: EditorView): ReadingPlace {
   const { doc, selection } = view.state;
   const { top } = view.scrollDOM.getBoundingClientRect();
   const { from } = view.lineBlockAtHeight(top - view.documentTop);
   // `scrollIntoView` also measures from the letters.
   const letters = view.coordsAtPos(from, 1)?.top ?? top;
-  return { cursor: describe(doc, selection.main.head), top: describe(doc, from), offset: letters - top };
+  return { cursor: describePlace(doc, selection.main.head), top: describePlace(doc, from), offset: letters - top };
 }
 
-function describe(doc: Text, position: number): Place {
+export function describePlace(doc: Text, position: number): Place {
   const line = doc.lineAt(position);
   return { line: line.number, text: line.text.slice(0, comparedLength), column: position - line.from };
 }

@@ -7,7 +7,8 @@ export const theme = EditorView.theme({
   // The text keeps its place when it becomes long enough to scroll. Lines have 27 pixels, because scroll positions are whole numbers.
   '.cm-scroller': { scrollbarGutter: 'stable', fontFamily: 'var(--sans)', fontSize: '16px', lineHeight: '1.6875' },
   // The browser draws cursor and selection. CodeMirror's `drawSelection` would add two style passes to each letter.
-  '.cm-content': { padding: '0 0 40vh', caretColor: 'var(--ink)' },
+  // Without `minWidth`, each letter makes the browser find the narrowest form of its paragraph.
+  '.cm-content': { minWidth: '0', padding: '0 0 40vh', caretColor: 'var(--ink)' },
   '.cm-line': { padding: '0' },
   // The invisible elements beside hidden marks must not make a line higher.
   '.cm-line .cm-widgetBuffer': { height: '.7em', verticalAlign: 'baseline' },
@@ -18,6 +19,7 @@ export const theme = EditorView.theme({
   '.cm-h1': { paddingBottom: '8px', fontSize: '24px', lineHeight: '1.3', letterSpacing: '-.02em' },
   '.cm-h2': { padding: '14px 0 4px', fontSize: '20px', lineHeight: '1.35' },
   '.cm-h3': { paddingTop: '8px', fontSize: '17px' },
+  '.cm-underline': { fontSize: '10px', lineHeight: '10px' },
   '.cm-link': {
     color: 'var(--accent)',
     textDecoration: 'underline',
@@ -32,23 +34,42 @@ export const theme = EditorView.theme({
     background: 'color-mix(in srgb, var(--accent) 10%, transparent)',
     color: 'var(--accent)',
   },
-  '.cm-quote': { paddingInlineStart: '14px', borderInlineStart: '3px solid var(--line)', color: 'var(--ink-2)' },
+  '.cm-highlight': { borderRadius: '3px', background: 'color-mix(in srgb, var(--gold) 30%, transparent)' },
+  '.cm-subscript, .cm-superscript, .cm-footnote': { fontSize: '.75em', lineHeight: '0', verticalAlign: 'super' },
+  '.cm-subscript': { verticalAlign: 'sub' },
+  '.cm-footnote': { paddingInline: '1px', color: 'var(--accent)' },
+  '.cm-aside': { color: 'var(--ink-3)', fontSize: '.85em' },
+  '.cm-comment': { color: 'var(--ink-3)', fontStyle: 'italic' },
+  '.cm-footnote-text': { color: 'var(--ink-2)', fontSize: '14px' },
+
+  '.cm-nested': { marginInlineStart: 'var(--indent)', textIndent: 'var(--hanging)' },
+  '.cm-nested > *': { textIndent: '0' },
+  '.cm-quote': { position: 'relative', color: 'var(--ink-2)' },
+  '.cm-quote::before': {
+    content: '""',
+    position: 'absolute',
+    zIndex: '-1',
+    insetBlock: '0',
+    insetInline: 'calc(-1 * var(--indent)) 0',
+    background: 'var(--bars)',
+  },
+  '.cm-callout': { paddingInlineEnd: '14px', color: 'var(--ink)' },
+  '.cm-callout-title': { paddingTop: '6px', color: 'var(--tone)', fontWeight: '650' },
+  '.cm-callout-type': { textTransform: 'capitalize' },
+  '.cm-callout-last': { paddingBottom: '6px' },
   '.cm-rule': {
     background: 'linear-gradient(var(--line), var(--line)) 0 50% / 100% 1px no-repeat',
   },
   '.cm-own-direction': { unicodeBidi: 'isolate' },
 
   // Bullets, numbers and boxes hang in front of the text.
-  '.cm-item': { paddingBlock: '2px', paddingInlineStart: 'calc(26px * (var(--depth) + 1))' },
+  '.cm-item': { paddingBlock: '2px' },
   '.cm-marker': {
     display: 'inline-block',
     boxSizing: 'border-box',
     minWidth: '26px',
-    marginInlineStart: '-26px',
     color: 'var(--ink-3)',
   },
-  // The cursor at the start of the line stands in front of the marker.
-  '.cm-item:not(.cm-item-more) > .cm-widgetBuffer:first-child': { position: 'relative', insetInlineStart: '-28px' },
   '.cm-marker input': {
     appearance: 'none',
     width: '17px',
@@ -73,12 +94,24 @@ export const theme = EditorView.theme({
   },
   '.cm-done': { color: 'var(--ink-3)', textDecoration: 'line-through', textDecorationColor: 'var(--line-strong)' },
 
-  '.cm-code': { padding: '0 14px', background: 'var(--paper-2)', fontFamily: 'var(--mono)', fontSize: '13.5px' },
+  '.cm-code': {
+    padding: '0 14px',
+    color: 'var(--ink)',
+    background: 'var(--paper-2)',
+    fontFamily: 'var(--mono)',
+    fontSize: '13.5px',
+  },
   '.cm-code-first': { borderRadius: '8px 8px 0 0' },
+  '.cm-code-label, .cm-code-label span': { color: 'var(--ink-3)', fontFamily: 'var(--sans)', fontSize: '11px' },
   '.cm-code-last': { borderRadius: '0 0 8px 8px' },
   '.cm-front-matter': { padding: '0 14px', background: 'var(--paper-2)', fontSize: '13px', lineHeight: '22px' },
-  '.cm-front-matter span': { color: 'inherit', font: 'inherit' },
-  '.cm-front-matter .cm-front-matter-key': { color: 'var(--ink-3)' },
+  '.cm-code-first.cm-code-last': { borderRadius: '8px' },
+  // The last line keeps the text below at a distance.
+  '.cm-front-matter.cm-code-last': {
+    borderBottom: '12px solid transparent',
+    borderRadius: '0 0 8px 8px / 0 0 20px 20px',
+    backgroundClip: 'padding-box',
+  },
   '.cm-front-matter-edge': { lineHeight: '10px' },
   '.tok-keyword, .tok-operatorKeyword': { color: 'var(--candidate)' },
   '.tok-string, .tok-string2': { color: 'var(--learner)' },
@@ -86,18 +119,20 @@ export const theme = EditorView.theme({
   '.tok-comment, .tok-meta': { color: 'var(--ink-3)' },
   '.tok-typeName, .tok-className, .tok-propertyName': { color: 'var(--follower)' },
 
-  '.cm-table': { display: 'grid', margin: '6px 0', fontSize: '14.5px', lineHeight: '1.5' },
-  // Every row has the same columns. Chromium before version 117 has no subgrid.
-  '.cm-row': { display: 'grid', gridTemplateColumns: 'repeat(var(--columns), minmax(0, 1fr))' },
+  '.cm-table': { overflow: 'auto hidden', fontSize: '14.5px', lineHeight: '1.5' },
+  // Every row states the same columns. Chromium before version 117 has no subgrid.
+  '.cm-row': { display: 'grid', gridTemplateColumns: 'var(--columns)', paddingBlock: '0', textIndent: '0' },
   // CodeMirror's invisible elements are grid items too.
   '.cm-row > *': { gridRow: '1', gridColumn: '1' },
   '.cm-row > :not(.cm-cell)': { width: '0', pointerEvents: 'none' },
   '.cm-cell': { minWidth: '0', padding: '7px 20px 7px 0', borderBottom: '1px solid var(--line)' },
   '.cm-row-head .cm-cell': { color: 'var(--ink-2)', fontSize: '13px', fontWeight: '600' },
-  '.cm-row-alignment': { height: '0', overflow: 'hidden', fontSize: '0', lineHeight: '0' },
+  '.cm-row-alignment': { height: '0', padding: '0', overflow: 'hidden', fontSize: '0', lineHeight: '0' },
 
-  '.cm-formula-block': { display: 'block', padding: '6px 0', overflowX: 'auto', textAlign: 'center' },
-  '.cm-collapsed': { height: '0', overflow: 'hidden', lineHeight: '0' },
+  '.cm-formula-block': { display: 'inline-block', width: '100%', overflow: 'auto hidden', verticalAlign: 'middle' },
+  // A long formula breaks at its operators, as in print.
+  '.cm-formula-block .katex-display > .katex': { whiteSpace: 'normal' },
+  '.cm-collapsed': { height: '0', padding: '0', overflow: 'hidden', lineHeight: '0' },
 
   '.cm-tooltip': {
     border: '1px solid var(--line)',
@@ -143,8 +178,6 @@ export const theme = EditorView.theme({
   '.cm-tooltip.cm-insert-menu > ul > li[aria-selected]': { background: 'var(--accent-soft)', color: 'var(--ink)' },
 
   '.cm-panels': { borderColor: 'var(--line)', background: 'var(--raised)', color: 'var(--ink)' },
-  '.cm-panel.cm-search': { padding: '8px 10px', fontSize: '13px' },
-  '.cm-panel.cm-search label': { fontSize: '13px' },
   '.cm-file-problem': { display: 'flex', alignItems: 'center', gap: '12px', padding: '8px 10px', fontSize: '13px' },
   '.cm-file-problem span': { flex: '1', paddingInlineStart: '14px', color: 'var(--warn)', whiteSpace: 'pre-line' },
   '.cm-textfield': {

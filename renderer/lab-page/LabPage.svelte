@@ -2,17 +2,17 @@
 <script lang="ts">
   import { languages, type Language } from '../../src/api/languages.ts';
   import type { Settings } from '../../src/api/shell.ts';
-  import Segments from '../components/Segments.svelte';
-  import Toast from '../components/Toast.svelte';
-  import { PracticeState } from '../lab/practice-state.svelte.ts';
+  import Segments from '../ui/Segments.svelte';
+  import Toast from '../ui/Toast.svelte';
+  import { practiceAddress, PracticeState } from '../lab/practice-state.svelte.ts';
   import Practice from '../lab/Practice.svelte';
   import WordsSwitch from '../lab/WordsSwitch.svelte';
   // Inline, because browsers start no worker from a file on disk.
   import LabThread from '../lab/worker.ts?worker&inline';
-  import { i18n } from '../lib/i18n.svelte.ts';
-  import { ToastState } from '../lib/toast-state.svelte.ts';
-  import { remember, remembered } from '../lib/window-memory.ts';
-  import { endonyms } from '../settings/languages.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import { ToastState } from '../ui/toast-state.svelte.ts';
+  import { remember, remembered } from '../ui/window-memory.ts';
+  import { endonyms } from '../i18n/languages.ts';
 
   const practice = new PracticeState(LabThread);
   const toast = new ToastState();
@@ -34,10 +34,15 @@
     if (location.hash !== '' && !practice.openMoment(location.hash)) toast.show(t.lab.openMoment.invalid);
   }
 
-  /** Sets the address too, because a page from a server without HTTPS has no clipboard. */
+  /**
+   * Sets the address too, because a page from a server without HTTPS has no clipboard. The address of a file works on no other
+   * computer, and names the user's folders. The app and "Open a moment" open the app's link instead.
+   */
   function copyLink(moment: string): Promise<void> {
     history.replaceState(null, '', `#${moment}`);
-    return navigator.clipboard.writeText(location.href);
+    return navigator.clipboard.writeText(
+      location.protocol === 'file:' ? `${practiceAddress}#${moment}` : location.href,
+    );
   }
 </script>
 
@@ -65,9 +70,7 @@
   div {
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    max-width: 1600px;
     height: 100%;
-    margin: auto;
   }
   header {
     display: flex;
@@ -83,5 +86,19 @@
     margin-inline-start: 6px;
     color: var(--ink-3);
     font-weight: 500;
+  }
+  @media (max-width: 700px) {
+    header {
+      justify-content: space-between;
+      gap: 6px;
+      padding: 6px 0;
+    }
+    h1 {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
   }
 </style>

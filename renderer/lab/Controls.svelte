@@ -1,8 +1,8 @@
 <!-- Time: play, step, speed, and back to an earlier moment. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Icon from '../components/Icon.svelte';
-  import { i18n } from '../lib/i18n.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { i18n } from '../i18n/i18n.svelte.ts';
   import type { Player } from './player.ts';
 
   interface Props {

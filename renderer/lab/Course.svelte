@@ -1,24 +1,18 @@
-<!-- The lessons. The current one shows its task, and ticks off each statement as soon as it is true. -->
+<!-- The lessons, the bugs and the free practice. The current one is a card. -->
 <script lang="ts">
   import { lessons } from '../../src/simulation/lab/lessons.ts';
-  import Icon from '../components/Icon.svelte';
-  import Segments from '../components/Segments.svelte';
-  import { i18n } from '../lib/i18n.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { i18n } from '../i18n/i18n.svelte.ts';
   import BugSwitch from './BugSwitch.svelte';
+  import FreePractice from './FreePractice.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
+  import Task from './Task.svelte';
 
-  let { practice }: { practice: PracticeState } = $props();
+  /** `oncopy` puts a link to the shown moment on the clipboard. */
+  let { practice, oncopy }: { practice: PracticeState; oncopy: () => void } = $props();
   const t = $derived(i18n.messages.lab);
   const current = $derived(practice.task);
-  const position = $derived(lessons.findIndex(({ id }) => id === current?.lesson));
-  const sizes = [3, 5, 7, 9] as const;
-  const size = $derived(practice.view?.members.length ?? 0);
-
-  function next(): void {
-    const following = lessons[position + 1];
-    if (following === undefined) practice.beginFreely(5);
-    else practice.begin(following.id);
-  }
+  const example = $derived(practice.example);
 
   /** Keeps the whole card in view, also when it grows. The card takes the focus of the button that it replaces. */
   function reveal(card: HTMLElement): () => void {
@@ -31,52 +25,14 @@
 </script>
 
 <ol aria-label={t.course} data-testid="lessons">
-  {#each lessons as { id, tasks } (id)}
+  {#each lessons as { id } (id)}
     {@const words = t.lessons[id]}
     {@const isPassed = practice.passed.includes(id)}
     {#if current?.lesson === id}
-      {@const task = tasks[current.task]}
-      {@const taskWords = words?.tasks[task?.id ?? '']}
-      {@const isDone = task?.statements.length === current.done}
-      {@const isLast = current.task === tasks.length - 1}
       <li aria-current="step">
-        <section class="pane" data-testid="lesson" data-done={current.done} {@attach reveal}>
-          <header>
-            <h2>{words?.title}</h2>
-            {#if tasks.length > 1}<small>{t.taskOf(current.task + 1, tasks.length)}</small>{/if}
-          </header>
-          <p class="text">{current.isWaiting ? taskWords?.waiting : taskWords?.text}</p>
-          <p class="caption">{t.watch}</p>
-          <ul>
-            {#each task?.statements ?? [] as statement, number (statement.id)}
-              <li class="statement" class:next={number === current.done}>
-                <span class="tick" class:yes={number < current.done}><Icon name="check" size={13} /></span>
-                <span
-                  >{taskWords?.statements[statement.id]}
-                  {#if number < current.done}<span class="visually-hidden">({t.passed})</span>{/if}</span
-                >
-              </li>
-            {/each}
-          </ul>
-          {#if isDone}
-            <button
-              type="button"
-              class="button primary"
-              data-testid="lesson-next"
-              onclick={isLast ? next : () => practice.nextTask()}
-              >{isLast ? (position === lessons.length - 1 ? t.play : t.nextLesson) : t.next}</button
-            >
-          {:else if !practice.isPlaying && practice.endMs === 0}
-            <button type="button" class="button primary" data-testid="lesson-start" onclick={() => practice.play()}
-              >{t.startLesson}</button
-            >
-          {:else if current.isSolving}
-            <p class="now-watch">{t.nowWatch}</p>
-          {:else}
-            <button type="button" class="button soft" data-testid="lesson-solve" onclick={() => practice.solve()}
-              >{current.isWaiting ? t.chooseForMe : taskWords?.solve}</button
-            >
-          {/if}
+        <section class="pane" data-testid="lesson" data-task={current.task} data-done={current.done} {@attach reveal}>
+          <h2>{words?.title}</h2>
+          <Task {practice} {current} />
         </section>
       </li>
     {:else}
@@ -88,37 +44,33 @@
       </li>
     {/if}
   {/each}
-  {#if practice.example !== null}
-    <li aria-current="step">
-      <section class="pane" data-testid="bug-example" {@attach reveal}>
-        <header><h2>{t.bugs.title}</h2></header>
-        <BugSwitch {practice} example={practice.example} />
-      </section>
-    </li>
-  {:else}
-    <li>
-      <button
-        type="button"
-        class="name"
-        data-testid="lesson-bugs"
-        onclick={() => practice.beginExample({ bug: 'half-quorum', isOn: true })}
-        ><Icon name="warning" />{t.bugs.title}</button
-      >
-    </li>
-  {/if}
-  {#if current === null && practice.example === null && practice.view !== null}
+  {#each [false, true] as isChallenge (isChallenge)}
+    {@const title = isChallenge ? t.bugs.challenge : t.bugs.title}
+    {#if example !== null && (example.mode === 'challenge') === isChallenge}
+      <li aria-current="step">
+        <section class="pane" data-testid={isChallenge ? 'challenge' : 'bug-example'} {@attach reveal}>
+          <h2>{title}</h2>
+          <BugSwitch {practice} {example} {oncopy} />
+        </section>
+      </li>
+    {:else}
+      <li>
+        <button
+          type="button"
+          class="name"
+          data-testid={isChallenge ? 'lesson-challenge' : 'lesson-bugs'}
+          onclick={() =>
+            practice.beginExample({ bug: example?.bug ?? 'half-quorum', mode: isChallenge ? 'challenge' : 'on' })}
+          ><Icon name={isChallenge ? 'cut' : 'warning'} />{title}</button
+        >
+      </li>
+    {/if}
+  {/each}
+  {#if current === null && example === null && practice.view !== null}
     <li aria-current="step">
       <section class="pane" data-testid="free-practice" {@attach reveal}>
-        <header><h2>{t.play}</h2></header>
-        <p class="text">{t.playText}</p>
-        <p class="caption">{t.laptops}</p>
-        <Segments
-          label={t.laptops}
-          choices={sizes.map((value) => ({ value, name: String(value) }))}
-          current={sizes.find((each) => each === size) ?? null}
-          testId="laptops"
-          onchoose={(value: number) => practice.beginFreely(value)}
-        />
+        <h2>{t.play}</h2>
+        <FreePractice {practice} />
       </section>
     </li>
   {:else}
@@ -160,47 +112,24 @@
     outline: 0;
     scroll-margin: 8px;
   }
-  header {
-    display: flex;
-    align-items: baseline;
-    gap: 8px;
-  }
   h2 {
-    flex: 1;
     font-size: 16px;
     font-weight: 650;
     line-height: 1.35;
     letter-spacing: -0.01em;
   }
-  small {
-    color: var(--ink-3);
-    font-size: 11.5px;
-    white-space: nowrap;
-  }
-  .text {
+  section :global(.text) {
     margin-top: 6px;
     color: var(--ink-2);
     font-size: 14px;
     line-height: 1.55;
     text-wrap: pretty;
   }
-  .caption {
+  section :global(.caption) {
     margin: 14px 0 6px;
     font-size: 11.5px;
   }
-  .statement {
-    display: grid;
-    grid-template-columns: 18px minmax(0, 1fr);
-    gap: 9px;
-    padding: 4px 0;
-    color: var(--ink-2);
-    line-height: 18px;
-  }
-  .statement.next {
-    color: var(--ink);
-    font-weight: 550;
-  }
-  .tick {
+  ol :global(.tick) {
     display: grid;
     place-items: center;
     flex: none;
@@ -210,10 +139,7 @@
     box-shadow: inset 0 0 0 1.5px var(--line-strong);
     color: transparent;
   }
-  .next > .tick {
-    box-shadow: inset 0 0 0 1.5px var(--gold);
-  }
-  .tick.yes {
+  ol :global(.tick.yes) {
     background: var(--accent);
     box-shadow: none;
     color: var(--on-accent);
@@ -222,7 +148,7 @@
   .name > .tick {
     opacity: 0.55;
   }
-  .name > .tick.yes {
+  ol .name > .tick.yes {
     background: var(--accent-soft);
     color: var(--accent);
     opacity: 1;
@@ -231,17 +157,5 @@
     from {
       scale: 0.4;
     }
-  }
-  section > .button,
-  .now-watch {
-    width: 100%;
-    height: 34px;
-    margin-top: 13px;
-  }
-  .now-watch {
-    display: grid;
-    place-items: center;
-    color: var(--ink-3);
-    font-size: 12.5px;
   }
 </style>

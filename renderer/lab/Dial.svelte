@@ -1,68 +1,77 @@
-<!-- Counts in the middle of the ring: the votes for a candidate, or the members that have the latest entry of the leader. -->
+<!-- Counts in the middle of the ring: the votes for a candidate, or the voters that have the latest entry of the leader. -->
 <script lang="ts">
-  import type { LabView, MemberView } from '../../src/simulation/lab/view.ts';
-  import { i18n } from '../lib/i18n.svelte.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import { fitted } from './names.ts';
+  import { nameOf, type Words } from './sentence.ts';
+  import type { Share, Tally } from './tally.ts';
 
-  let { view, leader }: { view: LabView; leader: number | null } = $props();
-  const t = $derived(i18n.messages.lab);
-  const members = $derived(view.members);
+  let { tally, t }: { tally: Tally; t: Words } = $props();
+  const words = $derived(i18n.messages.stage.dial);
+  const { share, old } = $derived(tally);
 
-  const radius = 38;
-  const gap = 0.19;
+  const label = $derived(
+    'index' in tally
+      ? words[tally.type](tally.index < 10_000 ? String(tally.index) : `…${String(tally.index).slice(-3)}`)
+      : words[tally.type](tally.candidate === null ? null : fitted(nameOf(tally.candidate, t), 52, 10.5)),
+  );
+  const hasMajority = ({ count, voters }: Share): boolean => 2 * count > voters;
 
-  const shown = $derived.by(() => {
-    const leading = members[leader ?? -1];
-    if (leading === undefined) {
-      const candidate = members.reduce<MemberView | null>(
-        (most, member) => (member.votes.length > (most?.votes.length ?? 0) ? member : most),
-        null,
-      );
-      const voters = (candidate ?? members[0])?.group.voters.length ?? 0;
-      return { count: candidate?.votes.length ?? 0, voters, state: 'votes', label: t.dial.votes } as const;
-    }
-    const last = leading.log.at(-1);
-    const index = last?.index ?? leading.snapshotIndex;
-    const { voters } = leading.group;
-    const holders = voters.filter((voter) => {
-      const member = members[voter];
-      if (member === undefined || member.durableIndex < index) return false;
-      const entry = member.log.find((each) => each.index === index);
-      return entry === undefined ? member.snapshotIndex >= index : entry.term === last?.term;
-    });
-    const state = leading.commitIndex >= index ? 'committed' : 'stored';
-    const label = t.dial.stored(String(index).slice(-3), state === 'committed');
-    return { count: holders.length, voters: voters.length, state, label } as const;
-  });
-
-  function arc(position: number, count: number): string {
+  function arc(position: number, count: number, radius: number): string {
     const at = (angle: number): string => `${radius * Math.cos(angle)} ${radius * Math.sin(angle)}`;
-    const start = (2 * Math.PI * position) / count - Math.PI / 2;
-    const end = start + (2 * Math.PI) / count;
-    return `M${at(start + gap)}A${radius} ${radius} 0 ${end - start - 2 * gap > Math.PI ? 1 : 0} 1 ${at(end - gap)}`;
+    const step = (2 * Math.PI) / count;
+    const gap = Math.min(5 / radius, step / 2 - 0.001);
+    const start = step * position - Math.PI / 2;
+    return `M${at(start + gap)}A${radius} ${radius} 0 ${count === 1 ? 1 : 0} 1 ${at(start + step - gap)}`;
   }
 </script>
 
-<g class={shown.state} aria-hidden="true">
-  {#each { length: shown.voters }, position}
-    <path class:counted={position < shown.count} d={arc(position, shown.voters)} />
+{#snippet arcs({ count, voters }: Share, radius: number)}
+  {#each { length: voters }, position}
+    <path class:counted={position < count} class:thin={old !== null || voters > 20} d={arc(position, voters, radius)} />
   {/each}
-  <text class="count" y="4" data-testid="lab-dial">{shown.count}/{shown.voters}</text>
-  <text y="18">{shown.label}</text>
+{/snippet}
+
+<g class={tally.type}>
+  <circle r={old === null ? 46 : 54} />
+  {#if old === null}
+    {@render arcs(share, 45)}
+    <text class="count" y="-1" data-testid="lab-dial">{share.count}/{share.voters}</text>
+    {#each label.split('\n') as line, row (row)}<text y={13 + 11.5 * row}>{line}</text>{/each}
+  {:else}
+    {@render arcs(share, 52)}
+    {@render arcs(old, 45)}
+    <text class="joint" class:short={!hasMajority(old)} y="-13" data-testid="lab-dial"
+      >{`${words.old} ${old.count}/${old.voters} `}</text
+    >
+    <text class="joint" class:short={!hasMajority(share)} y="2" data-testid="lab-dial"
+      >{`${words.new} ${share.count}/${share.voters} `}</text
+    >
+    {#each label.split('\n') as line, row (row)}<text y={15 + 11.5 * row}>{line}</text>{/each}
+  {/if}
 </g>
 
 <style>
   g {
     pointer-events: none;
   }
+  circle {
+    fill: var(--raised);
+  }
   path {
     fill: none;
     stroke: var(--paper-3);
-    stroke-width: 7;
+    stroke-width: 6;
     stroke-linecap: round;
     transition: stroke 0.2s;
   }
+  .thin {
+    stroke-width: 4.5;
+  }
   .votes > .counted {
     stroke: var(--candidate);
+  }
+  .pre-votes > .counted {
+    stroke: color-mix(in srgb, var(--candidate) 45%, var(--raised));
   }
   .stored > .counted {
     stroke: var(--gold);
@@ -72,13 +81,21 @@
   }
   text {
     fill: var(--ink-3);
-    font: 500 9.5px var(--sans);
+    font: 500 10.5px var(--sans);
     text-anchor: middle;
   }
   .count {
     fill: var(--ink);
-    font-size: 22px;
+    font-size: 21px;
     font-weight: 700;
     letter-spacing: -0.02em;
+  }
+  .joint {
+    fill: var(--ink);
+    font-size: 13px;
+    font-weight: 700;
+  }
+  .short {
+    fill: var(--warn);
   }
 </style>

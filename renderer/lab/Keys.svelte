@@ -1,19 +1,17 @@
 <!-- The keys of the lab. -->
 <script lang="ts">
-  import { i18n } from '../lib/i18n.svelte.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Dialog from '../ui/Dialog.svelte';
+  import { closeDialog } from '../ui/close-dialog.ts';
   import type { LabCommand } from './lab-commands.ts';
 
   let { commands, onclose }: { commands: readonly LabCommand[]; onclose: () => void } = $props();
   const t = $derived(i18n.messages);
-  const titleId = $props.id();
-  let dialog: HTMLDialogElement;
-  $effect(() => dialog.showModal());
 
   const names: Readonly<Record<string, string>> = { arrowleft: '←', arrowright: '→' };
 </script>
 
-<dialog bind:this={dialog} aria-labelledby={titleId} data-testid="keys" {onclose}>
-  <h2 id={titleId}>{t.lab.menu.keys}</h2>
+<Dialog title={t.lab.menu.keys} data-testid="keys" {onclose}>
   <dl>
     {#each commands.filter(({ keys }) => keys.length > 0) as { id, label, keys } (id)}
       <dt>
@@ -23,9 +21,9 @@
     {/each}
   </dl>
   <div class="actions">
-    <button type="button" class="button" onclick={() => dialog.close()}>{t.app.close}</button>
+    <button type="button" class="button" onclick={closeDialog}>{t.app.close}</button>
   </div>
-</dialog>
+</Dialog>
 
 <style>
   kbd + kbd {

@@ -1,200 +1,254 @@
-<!-- The logs of all members side by side, with the commit index as a line. -->
+<!-- The logs of all members below a ruler of indexes, and beside each log the value of its state machine. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { EntryView, LabView } from '../../src/simulation/lab/view.ts';
-  import { i18n } from '../lib/i18n.svelte.ts';
-  import { columnWidth, shortened } from './names.ts';
+  import { leaderIn, type MemberView } from '../../src/simulation/lab/view.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Log from './Log.svelte';
+  import { cellWidthFor, contradictions, logRows, type LogRow } from './log-rows.ts';
+  import LogsLegend from './LogsLegend.svelte';
+  import { columnWidth, fitted, shortened, sizeToFit } from './names.ts';
   import { nameOf, type Words } from './sentence.ts';
 
-  let { view, t, children }: { view: LabView; t: Words; children?: Snippet } = $props();
-  const members = $derived(view.members);
-
-  const cellWidth = 31;
-  const nameWidth = $derived(columnWidth(t.names, 13));
-  let boxWidth = $state(300);
-  let boxHeight = $state(400);
-
-  const lastIndex = $derived(
-    Math.max(1, ...members.map(({ log, snapshotIndex }) => log.at(-1)?.index ?? snapshotIndex)),
-  );
-  const shownCells = $derived(Math.max(3, Math.floor((boxWidth - nameWidth) / cellWidth)));
-  /** Entries up to this one are outside of the drawing. */
-  const hidden = $derived(Math.max(0, lastIndex - shownCells));
-  const rowHeight = $derived(Math.min(60, (boxHeight - 46) / members.length));
-  const cellHeight = $derived(Math.max(2, Math.min(30, rowHeight - 6)));
-  const top = $derived(22 + Math.max(0, (boxHeight - 46 - rowHeight * members.length) / 2));
-
-  /** The member with the most committed entries. Its log decides. */
-  const best = $derived(members.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a)));
-  const commitIndex = $derived(best.commitIndex);
-  const committed = $derived(new Map(best.log.map((entry) => [entry.index, entry.term])));
-  let before = { origin: 0, hidden: 0 };
-  /**
-   * Positions count from this entry. After a jump they begin again, so that the same boxes show the new entries at once, instead
-   * of gliding in from far away. Large coordinates would also be imprecise.
-   */
-  const origin = $derived.by(() => {
-    const isNear = Math.abs(hidden - before.hidden) <= 2 && hidden - before.origin < 10_000;
-    before = { origin: isNear ? before.origin : hidden, hidden };
-    return before.origin;
-  });
-  const isGliding = $derived(hidden === 0 || hidden !== origin);
-  const shift = $derived(nameWidth - (hidden - origin) * cellWidth);
-
-  function stateOf({ index, term }: EntryView): 'committed' | 'waiting' | 'lost' {
-    if (index > commitIndex) return 'waiting';
-    return (committed.get(index) ?? term) === term ? 'committed' : 'lost';
+  interface Props {
+    members: readonly MemberView[];
+    t: Words;
+    /** The member whose inspector is open. If it leads, the marks are its own. */
+    selected: number | null;
+    children?: Snippet | undefined;
   }
-  /** A box has room for three digits. */
-  const label = ({ index, term, kind }: EntryView): string =>
-    kind === 'no-op' && !i18n.isTechnical
-      ? `★${index < 100 ? index : ''}`
-      : String(i18n.isTechnical ? term : index).slice(-3);
-  const xOf = (index: number): number => (index - origin - 1) * cellWidth;
+  let { members, t, selected, children }: Props = $props();
+  const words = $derived(i18n.messages.stage.logs);
+
+  /** People can scroll back this many entries. */
+  const longestRuler = 60;
+  const rulerHeight = 22;
+  let width = $state(400);
+  let height = $state(300);
+  let scroller: HTMLElement;
+  /** The first visible index. Null: the logs follow their end. */
+  let chosenOrigin = $state<number | null>(null);
+
+  const rows = $derived(logRows(members));
+  const isGrouped = $derived(rows.length < members.length);
+  /** Only the practice knows the words and the state machines. */
+  const hasWords = $derived(members.some(({ applied }) => applied !== undefined));
+  const contradicted = $derived(contradictions(rows.map(({ shown }) => shown)));
+  const peers = $derived.by(() => {
+    const inspected = members[selected ?? -1];
+    return (inspected?.role === 'leader' ? inspected : members[leaderIn({ members }) ?? -1])?.peers ?? [];
+  });
+
+  const nameWidth = $derived(Math.min(width * 0.3, Math.max(isGrouped ? 88 : 0, columnWidth(t.names, 13))));
+  const valueWidth = $derived(hasWords ? (width < 420 ? 54 : 66) : 0);
+  const logsWidth = $derived(width - nameWidth - valueWidth);
+  const rowHeight = $derived(Math.max(isGrouped ? 36 : 24, Math.min(64, (height - rulerHeight - 1) / rows.length)));
+  const boxHeight = $derived(Math.round(Math.min(46, rowHeight - (rowHeight < 36 ? 8 : 11))));
+
+  const last = $derived(Math.max(1, ...members.map(({ lastIndex }) => lastIndex), ...peers.map((p) => p.nextIndex)));
+  const first = $derived(Math.max(1, last - longestRuler + 1));
+  const cellWidth = $derived(cellWidthFor(last - first + 1, logsWidth, hasWords));
+  const cells = $derived(Math.max(1, Math.floor(logsWidth / cellWidth)));
+  const latestOrigin = $derived(Math.max(first, last - cells + 1));
+  const origin = $derived(Math.max(first, Math.min(chosenOrigin ?? latestOrigin, latestOrigin)));
+  const end = $derived(origin + cells - 1);
+  /** Long indexes have no room above each box. */
+  const rulerStep = $derived(Math.ceil((String(end).length * 7.5 + 6) / cellWidth));
+
+  $effect(() => {
+    if (chosenOrigin === null) scroller.scrollLeft = (latestOrigin - first) * cellWidth;
+  });
+
+  function scrolled(): void {
+    const index = first + Math.round(scroller.scrollLeft / cellWidth);
+    chosenOrigin = index >= latestOrigin ? null : index;
+  }
+
+  const namesOf = (row: LogRow): string[] => row.members.map((member) => nameOf(member, t));
 </script>
 
-<section class="pane">
+<section class="pane" style:--rows={Math.min(rows.length, 9)}>
   <header>
-    <h2>{t.logs}</h2>
-    <span>{t.logsHint}</span>
+    <h2>{words.title}</h2>
+    <span>{words.hint}</span>
+    {#if origin > first}
+      <button
+        type="button"
+        class="link"
+        data-testid="lab-earlier"
+        onclick={() => scroller.scrollBy(-(cells - 1) * cellWidth, 0)}>{words.earlier}</button
+      >
+    {/if}
+    {#if origin < latestOrigin}
+      <button type="button" class="link" data-testid="lab-latest" onclick={() => (chosenOrigin = null)}
+        >{words.latest}</button
+      >
+    {/if}
   </header>
-  <div bind:clientWidth={boxWidth} bind:clientHeight={boxHeight}>
-    <svg width={boxWidth} height={boxHeight} role="group" aria-label={t.logs}>
-      <clipPath id="lab-logs"><rect x={nameWidth - 2} width={boxWidth} height={boxHeight} /></clipPath>
-      {#each members as { log, snapshotIndex, durableIndex, power }, member (member)}
-        {@const y = top + rowHeight * (member + 0.5)}
-        {@const counted = log.filter((entry) => stateOf(entry) === 'committed').length}
+  <!-- The logs scroll, so the keyboard must reach them. The drawing stays in place, and shows other entries. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
+  <div
+    class="scroller"
+    role="group"
+    aria-label={words.title}
+    tabindex="0"
+    data-testid="lab-logs"
+    style:--hidden="{(latestOrigin - first) * cellWidth}px"
+    bind:this={scroller}
+    bind:clientWidth={width}
+    bind:clientHeight={height}
+    onscroll={scrolled}
+    onkeydown={(event) => event.key.startsWith('Arrow') && event.stopPropagation()}
+  >
+    <svg {width} height={Math.floor(rulerHeight + rowHeight * rows.length)} role="group">
+      <g class="ruler" aria-hidden="true" data-testid="lab-ruler">
+        <text class="caption" y="14">{words.index}</text>
+        {#each { length: cells }, column}
+          {#if (origin + column) % rulerStep === 0}
+            <text x={nameWidth + (column + 0.5) * cellWidth - 2} y="14">{origin + column}</text>
+          {/if}
+        {/each}
+        {#if hasWords}<text class="caption end" x={width} y="14">{words.value}</text>{/if}
+      </g>
+      {#each rows as row, position (position)}
+        {@const { log, power, commitIndex, lastIndex, applied } = row.shown}
+        {@const names = namesOf(row)}
+        {@const middle = boxHeight / 2 + 4.5}
         <g
           class:off={power === 'off'}
+          transform="translate(0 {Math.round(rulerHeight + rowHeight * position)})"
           role="img"
-          aria-label={t.log(nameOf(member, t), log.length, counted)}
+          aria-label={words.summary(i18n.list(names), lastIndex, commitIndex, applied?.at(-1) ?? null)}
           data-testid="lab-log"
           data-last={log.at(-1)?.index}
+          data-commit={commitIndex}
           data-texts={log.flatMap(({ text }) => (text === '' ? [] : [text])).join(' · ')}
         >
-          <text class="name" y={y + 4.5}>{shortened(nameOf(member, t))}</text>
-          <g clip-path="url(#lab-logs)">
-            <g class:moving={isGliding} style:transform="translateX({shift}px)">
-              {#if snapshotIndex > hidden}
-                <rect
-                  class="committed"
-                  x={xOf(hidden + 1)}
-                  y={y - cellHeight / 2}
-                  width={(snapshotIndex - hidden) * cellWidth - 4}
-                  height={cellHeight}
-                  rx="7"
-                />
-              {/if}
-              {#each log.filter(({ index }) => index > Math.max(hidden - 2, snapshotIndex)) as entry (entry.index - origin)}
-                <g class={stateOf(entry)} class:unwritten={entry.index > durableIndex}>
-                  <title>{entry.text === '' && i18n.isTechnical ? entry.kind : entry.text}</title>
-                  <rect x={xOf(entry.index)} y={y - cellHeight / 2} width={cellWidth - 4} height={cellHeight} rx="7" />
-                  <text x={xOf(entry.index) + (cellWidth - 4) / 2} y={y + 3.8}>{label(entry)}</text>
-                </g>
-              {/each}
-              {#if snapshotIndex > hidden}
-                <text class="snapshot" x={xOf(snapshotIndex) + cellWidth - 12} y={y + 3.8}
-                  >{t.snapshot(snapshotIndex)}</text
-                >
-              {/if}
-            </g>
+          <text class="name" y={middle - (names.length > 1 ? 7 : 0)}
+            >{fitted(shortened(names[0] ?? ''), nameWidth - 4, 13)}</text
+          >
+          {#if names.length > 1}<text class="others" y={middle + 8}>{words.others(names.length - 1)}</text>{/if}
+          <g transform="translate({nameWidth})">
+            <Log
+              {t}
+              member={row.shown}
+              progress={peers.find(({ member }) => member === row.members[0])}
+              {contradicted}
+              {hasWords}
+              {origin}
+              {end}
+              {cellWidth}
+              height={boxHeight}
+            />
           </g>
+          {#if applied !== undefined}
+            {@const value = applied.at(-1)}
+            {@const size = sizeToFit(value ?? '–', valueWidth - 14, 9, 12.5)}
+            {@const pill = Math.min(24, boxHeight)}
+            <g class="value" class:empty={value === undefined} transform="translate({width - valueWidth + 6})">
+              {#key value}<rect y={(boxHeight - pill) / 2} width={valueWidth - 6} height={pill} rx={pill / 2} />{/key}
+              <text x={(valueWidth - 6) / 2} y={middle - 0.5} style:font-size="{size}px" data-testid="lab-value"
+                >{fitted(value ?? '–', valueWidth - 9, size)}</text
+              >
+            </g>
+          {/if}
         </g>
       {/each}
-      {#if commitIndex > 0 && commitIndex >= hidden}
-        <g
-          class:moving={isGliding}
-          style:transform="translateX({shift + xOf(commitIndex + 1) - 2}px)"
-          aria-hidden="true"
-        >
-          <path d="M0 {top - 3}V{top + rowHeight * members.length + 1}" />
-          <text
-            class="commit"
-            class:early={shift + xOf(commitIndex + 1) < 130}
-            x="1"
-            y={top + rowHeight * members.length + 16}>{t.committed(commitIndex)}</text
-          >
-        </g>
-      {/if}
     </svg>
   </div>
+  <LogsLegend hasProgress={hasWords} hasContradiction={contradicted.size > 0} />
   {@render children?.()}
 </section>
 
 <style>
   section {
     display: grid;
+    grid-area: logs;
     grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
-    padding: 12px 14px 10px;
+    gap: 4px;
+    padding: 6px 14px 10px;
     overflow: hidden;
   }
   header {
     display: flex;
-    align-items: baseline;
+    align-items: center;
     gap: 10px;
+    height: 32px;
     color: var(--ink-3);
     font-size: 12px;
+    white-space: nowrap;
   }
   h2 {
+    flex: none;
     color: var(--ink);
     font-size: 13.5px;
     font-weight: 650;
   }
-  div {
+  header > span {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .scroller {
+    display: grid;
+    grid-template-columns: calc(100% + var(--hidden));
+    overflow: auto;
     contain: strict;
   }
+  /* Takes the width of the whole log. */
+  .scroller::after {
+    content: '';
+    grid-area: 1 / 1;
+  }
+  @container (max-width: 719px) {
+    section {
+      grid-template-rows: auto calc(34px + var(--rows) * 35px);
+    }
+  }
   svg {
-    display: block;
+    position: sticky;
+    left: 0;
+    grid-area: 1 / 1;
   }
   .off {
-    opacity: 0.5;
-  }
-  .moving {
-    transition: transform 0.3s ease-out;
+    opacity: 0.55;
   }
   text {
-    fill: var(--ink-2);
-    font: 500 10.5px var(--mono);
+    fill: var(--ink-3);
+    font: 500 12px var(--sans);
+    font-variant-numeric: tabular-nums;
     text-anchor: middle;
   }
   .name {
     fill: var(--ink);
-    font: 600 13px var(--sans);
+    font-size: 13px;
+    font-weight: 600;
+  }
+  .name,
+  .others,
+  .caption {
     text-anchor: start;
   }
-  .committed,
-  .committed > rect {
-    fill: var(--accent-soft);
+  .caption {
+    font-size: 11px;
   }
-  .waiting > rect {
-    fill: var(--leader-soft);
-    stroke: var(--gold);
-  }
-  /* Not on the disk yet. */
-  .unwritten {
-    opacity: 0.45;
-  }
-  .lost > rect {
-    fill: none;
-    stroke: var(--danger);
-    stroke-dasharray: 3 3;
-  }
-  .lost > text {
-    fill: var(--danger);
-  }
-  .snapshot,
-  .commit {
-    fill: var(--accent);
-    font: 600 11px var(--sans);
+  .end {
     text-anchor: end;
   }
-  /* Has no space on its left. */
-  .early {
-    text-anchor: start;
+  .value > rect {
+    fill: var(--accent-soft);
+    animation: applied 0.7s ease-out;
   }
-  path {
-    stroke: var(--accent);
-    stroke-width: 2;
-    stroke-linecap: round;
+  .value > text {
+    fill: var(--ink);
+    font-weight: 600;
+  }
+  .empty > rect {
+    fill: var(--paper-2);
+    animation: none;
+  }
+  @keyframes applied {
+    from {
+      fill: color-mix(in srgb, var(--accent) 55%, var(--raised));
+    }
   }
 </style>

@@ -1,25 +1,24 @@
 <!-- Opens a moment that another person copied. -->
 <script lang="ts">
-  import { i18n } from '../lib/i18n.svelte.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Dialog from '../ui/Dialog.svelte';
+  import { closeDialog } from '../ui/close-dialog.ts';
   import type { PracticeState } from './practice-state.svelte.ts';
 
   let { practice, onclose }: { practice: PracticeState; onclose: () => void } = $props();
   const t = $derived(i18n.messages);
   const id = $props.id();
-  let dialog: HTMLDialogElement;
   let text = $state('');
   let isInvalid = $state(false);
-  $effect(() => dialog.showModal());
 
   function open(event: SubmitEvent): void {
     event.preventDefault();
     isInvalid = !practice.openMoment(text);
-    if (!isInvalid) dialog.close();
+    if (!isInvalid) closeDialog(event);
   }
 </script>
 
-<dialog bind:this={dialog} aria-labelledby="{id}-title" {onclose}>
-  <h2 id="{id}-title">{t.lab.openMoment.title}</h2>
+<Dialog title={t.lab.openMoment.title} {onclose}>
   <div class="words">{t.lab.openMoment.text}</div>
   <form onsubmit={open}>
     <input
@@ -34,20 +33,20 @@
     />
     <p class="error" id="{id}-error" role="alert">{isInvalid ? t.lab.openMoment.invalid : ''}</p>
     <div class="actions">
-      <button type="button" class="button" onclick={() => dialog.close()}>{t.app.cancel}</button>
+      <button type="button" class="button" onclick={closeDialog}>{t.app.cancel}</button>
       <button type="submit" class="button primary" disabled={text.trim() === ''} data-testid="moment-open"
         >{t.lab.openMoment.action}</button
       >
     </div>
   </form>
-</dialog>
+</Dialog>
 
 <style>
   .error {
     min-height: 20px;
     margin: 6px 0 10px;
   }
-  dialog > .words {
+  .words {
     margin-bottom: 10px;
   }
   .actions {

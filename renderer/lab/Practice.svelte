@@ -2,22 +2,20 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { lessons } from '../../src/simulation/lab/lessons.ts';
-  import { leaderIn, slowMotion, type LabView } from '../../src/simulation/lab/view.ts';
-  import Icon from '../components/Icon.svelte';
-  import { i18n } from '../lib/i18n.svelte.ts';
-  import type { ToastState } from '../lib/toast-state.svelte.ts';
+  import { slowMotion } from '../../src/simulation/lab/view.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import type { ToastState } from '../ui/toast-state.svelte.ts';
   import Controls from './Controls.svelte';
   import Course from './Course.svelte';
   import { faultPage, type FaultTarget } from './fault-items.ts';
-  import FaultMenu from './FaultMenu.svelte';
   import Keys from './Keys.svelte';
   import { labCommands, runKey } from './lab-commands.ts';
-  import Logs from './Logs.svelte';
   import OpenMoment from './OpenMoment.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
-  import Ring from './Ring.svelte';
   import Safety from './Safety.svelte';
-  import { nameOf, sentenceFor } from './sentence.ts';
+  import Scaled from './Scaled.svelte';
+  import { rolesOf } from './selection.ts';
   import Stage from './Stage.svelte';
   import Timeline from './Timeline.svelte';
 
@@ -32,12 +30,19 @@
   let { practice, toast, copyLink, children }: Props = $props();
   const t = $derived(i18n.messages.lab);
   const view = $derived(practice.view);
-  const memberCount = $derived(view?.members.length ?? 0);
+  const members = $derived(view?.members ?? []);
+  const roles = $derived(rolesOf(members, t));
+  const memberCount = $derived(members.length);
   const names = $derived(t.names.slice(0, memberCount));
+  /** The timeline arrives less often than the view, so its last periods go on. */
+  const periods = $derived.by(() => {
+    const { periods, endMs } = practice.timeline;
+    return periods.map((period) => (period.toMs < endMs ? period : { ...period, toMs: Infinity }));
+  });
   const seconds = (ms: number): string => i18n.number(Math.round((ms * slowMotion) / 1000));
 
-  let menu = $state.raw<{ target: FaultTarget; x: number; y: number } | null>(null);
-  const page = $derived(menu === null ? null : faultPage(menu.target, practice, t));
+  /** On a phone, the list of lessons is folded. */
+  let showsLessons = $state(false);
   let dialog = $state<'keys' | 'open-moment' | null>(null);
   const commands = $derived(labCommands(practice, t));
 
@@ -52,29 +57,14 @@
     return () => practice.leave();
   });
 
-  /** The last event before a lesson would confuse a person who has done nothing yet. */
-  function sentenceOf(shown: LabView): string {
-    const beginMs = lessons.find(({ id }) => id === practice.task?.lesson)?.begin.atMs ?? 0;
-    const leader = leaderIn(shown);
-    const isUntouched = shown.atMs >= beginMs && (shown.event?.atMs ?? 0) < beginMs;
-    return isUntouched && leader !== null ? t.yourTurn(nameOf(leader, t)) : sentenceFor(shown, t);
-  }
-
   /** Time stands still while a menu is open, so that messages do not arrive before the person chooses. */
   function menuToggled({ newState }: ToggleEvent): void {
     if (newState === 'open') practice.hold();
     else if (document.querySelector(':popover-open') === null) practice.release();
   }
 
-  function openMenu(target: FaultTarget, at: Element, event: MouseEvent | KeyboardEvent): void {
-    const { right, top } = at.getBoundingClientRect();
-    // Keys have no position. The box of a link or of the messages is much larger than the place that was clicked.
-    const isPointer = event instanceof MouseEvent && target.type !== 'member';
-    menu = { target, x: isPointer ? event.clientX + 8 : right + 8, y: isPointer ? event.clientY + 8 : top };
-  }
-
-  function turnMenu(target: FaultTarget): void {
-    if (menu !== null) menu = { ...menu, target };
+  function foldLessons({ target }: MouseEvent): void {
+    if (target instanceof Element && target.closest('li') !== null) showsLessons = false;
   }
 
   async function copyMoment(): Promise<void> {
@@ -90,71 +80,84 @@
 <svelte:window onkeydown={(event: KeyboardEvent) => runKey(event, commands, () => (dialog = 'keys'))} />
 
 <main data-testid="practice" ontogglecapture={menuToggled}>
-  {@render children()}
-  <Course {practice} />
-  {#if view !== null}
-    <Stage
-      sentence={practice.isWaiting ? t.timeWaits : sentenceOf(view)}
-      isMenuMarked={practice.isWaiting}
-      event={view.event?.type}
-      hint={practice.isStill ? i18n.messages.live.stillHint : t.hint}
-    >
-      {#snippet menuItems()}
-        {#each commands.filter(({ isInMenu }) => isInMenu) as { id, icon, label, keys, run } (id)}
-          <button type="button" role="menuitem" data-testid="lab-{id}" onclick={run}>
-            <Icon name={icon} />{label}
-            {#if keys[0] !== undefined}<kbd>{keys[0].toUpperCase()}</kbd>{/if}
-          </button>
-        {/each}
-        <hr />
-        <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}
-          ><Icon name="copy" />{t.menu.copyMoment}</button
+  <Scaled width={1200} height={memberCount <= 5 ? 720 : 770}
+    ><div class="page">
+      {@render children()}
+      <div class="course" class:open={showsLessons} onclickcapture={foldLessons}>
+        <button
+          type="button"
+          class="button unfold"
+          aria-expanded={showsLessons}
+          data-testid="lessons-button"
+          onclick={() => (showsLessons = !showsLessons)}
+          ><Icon name="list" size={16} />{i18n.messages.stage.lessons}</button
         >
-        <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open-moment')}
-          ><Icon name="link" />{t.menu.openMoment}</button
-        >
-        <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}
-          ><Icon name="info" />{t.menu.keys}<kbd>?</kbd></button
-        >
-      {/snippet}
-      {#snippet ring()}<Ring
-          view={practice.isStill ? { ...view, messages: [] } : view}
-          {t}
-          selectable="all"
-          selected={menu?.target ?? null}
-          onselect={openMenu}
-        />{/snippet}
-      {#snippet logs()}<Logs {view} {t} />{/snippet}
-      {#snippet time()}
-        <Controls
-          player={practice}
-          atMs={view.atMs}
-          time={practice.isPast ? t.back(seconds(practice.endMs - view.atMs)) : t.seconds(seconds(view.atMs))}
-        >
-          {#if practice.isPast}
-            <button
-              type="button"
-              class="button soft"
-              data-testid="lab-continue"
-              onclick={() => practice.continueFromHere()}>{t.continue}</button
-            >
-          {/if}
-          {#snippet end()}<Safety broken={view.broken} />{/snippet}
-        </Controls>
-        <Timeline
-          timeline={practice.timeline}
-          {names}
-          atMs={view.atMs}
-          endMs={practice.endMs}
-          time={t.seconds(seconds(view.atMs))}
-          onseek={(atMs: number) => practice.seek(atMs)}
-        />
-      {/snippet}
-    </Stage>
-  {/if}
-  {#if menu !== null && page !== null}
-    <FaultMenu {...menu} {page} onturn={turnMenu} onclose={() => (menu = null)} />
-  {/if}
+        <Course {practice} oncopy={() => void copyMoment()} />
+      </div>
+      {#if view !== null}
+        <div class="pictures">
+          <Stage
+            {view}
+            {t}
+            {roles}
+            isStill={practice.isStill}
+            history={practice.history}
+            {periods}
+            onhistory={(ms: number) => (practice.historyMs = ms)}
+            pageOf={(target: FaultTarget) => faultPage(target, practice, t)}
+            sentence={practice.sentence(t)}
+            isMenuMarked={practice.isWaiting}
+            event={view.event?.type}
+            hint={practice.isStill ? i18n.messages.live.stillHint : t.hint}
+          >
+            {#snippet menuItems()}
+              {#each commands.filter(({ isInMenu }) => isInMenu) as { id, icon, label, keys, run } (id)}
+                <button type="button" role="menuitem" data-testid="lab-{id}" onclick={run}>
+                  <Icon name={icon} />{label}
+                  {#if keys[0] !== undefined}<kbd>{keys[0].toUpperCase()}</kbd>{/if}
+                </button>
+              {/each}
+              <hr />
+              <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}
+                ><Icon name="copy" />{t.menu.copyMoment}</button
+              >
+              <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open-moment')}
+                ><Icon name="link" />{t.menu.openMoment}</button
+              >
+              <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}
+                ><Icon name="info" />{t.menu.keys}<kbd>?</kbd></button
+              >
+            {/snippet}
+            {#snippet time()}
+              <Controls
+                player={practice}
+                atMs={view.atMs}
+                time={practice.isPast ? t.back(seconds(practice.endMs - view.atMs)) : t.seconds(seconds(view.atMs))}
+              >
+                {#if practice.isPast}
+                  <button
+                    type="button"
+                    class="button soft"
+                    data-testid="lab-continue"
+                    onclick={() => practice.continueFromHere()}>{t.continue}</button
+                  >
+                {/if}
+                {#snippet end()}<Safety {view} />{/snippet}
+              </Controls>
+              <Timeline
+                timeline={practice.timeline}
+                {names}
+                atMs={view.atMs}
+                endMs={practice.endMs}
+                time={t.seconds(seconds(view.atMs))}
+                onseek={(atMs: number) => practice.seek(atMs)}
+              />
+            {/snippet}
+          </Stage>
+        </div>
+      {/if}
+    </div></Scaled
+  >
 </main>
 
 {#if dialog === 'keys'}
@@ -166,19 +169,93 @@
 <style>
   main {
     display: grid;
-    grid-template: 56px minmax(0, 1fr) / 272px minmax(0, 1fr);
-    gap: 0 20px;
-    padding: 0 24px 20px;
-    overflow-y: auto;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
-  main > :global(header) {
+  .page {
+    display: grid;
+    grid-template: 56px minmax(0, 1fr) / 264px minmax(0, 1fr);
+    gap: 0 16px;
+    padding: 0 18px 0 24px;
+  }
+  .page > :global(header) {
     grid-column: 1 / -1;
   }
+  .course,
+  .pictures {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    padding-bottom: 16px;
+  }
+  .pictures {
+    grid-template-rows: minmax(min-content, 1fr);
+    margin-inline: -2px -12px;
+    padding-inline: 2px 12px;
+    overflow-y: auto;
+  }
+  .unfold {
+    display: none;
+  }
   @media (max-width: 1080px) {
-    main {
-      grid-template: 56px auto / 228px minmax(0, 1fr);
+    .page {
+      grid-template-columns: 228px minmax(0, 1fr);
       gap: 0 14px;
-      padding: 0 16px 16px;
+      padding: 0 16px;
+    }
+  }
+  /* On a phone, the pictures scroll above the lesson. */
+  @media (max-width: 700px) {
+    .page {
+      grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+      padding: 0 10px;
+    }
+    .pictures {
+      grid-row: 2;
+      margin-inline: -10px;
+      padding: 0 10px 10px;
+    }
+    .course {
+      position: relative;
+      grid-row: 3;
+      max-height: 36dvh;
+      margin-inline: -10px;
+      padding: 0 10px;
+      background: var(--raised);
+      box-shadow: var(--float);
+    }
+    .course.open {
+      max-height: 70dvh;
+    }
+    .unfold {
+      position: absolute;
+      top: 6px;
+      right: 8px;
+      z-index: 1;
+      display: flex;
+      margin: 0;
+    }
+    .course:not(.open) > :global(ol > li:not([aria-current])) {
+      display: none;
+    }
+    .course > :global(ol > li > .name) {
+      min-height: 44px;
+    }
+    .course > :global(ol > li > .pane) {
+      margin: 0;
+      padding: 6px 4px 4px;
+      box-shadow: none;
+    }
+    .course > :global(ol > li > .pane h2) {
+      min-height: 30px;
+      padding-inline-end: 104px;
+    }
+    .course > :global(ol > li > .pane .text) {
+      font-size: 13.5px;
+      line-height: 1.4;
+    }
+    .course > :global(ol > li > .pane .button.go) {
+      position: sticky;
+      bottom: 0;
+      min-height: 42px;
     }
   }
 </style>

@@ -1,115 +1,112 @@
 <!-- The members in a ring, with the links and the messages between them. -->
 <script lang="ts">
-  import { leaderIn, type LabView, type MessageKind, type MessageView } from '../../src/simulation/lab/view.ts';
-  import type { FaultTarget } from './fault-items.ts';
+  import { leaderIn, type LabView, type MemberView, type MessageView } from '../../src/simulation/lab/view.ts';
   import Dial from './Dial.svelte';
   import Member from './Member.svelte';
-  import { along, circle, curve, ringOf, width, type Point } from './ring-layout.ts';
-  import { nameOf, shownRole, type Words } from './sentence.ts';
+  import { joined, lookOf, shapeOf } from './message-looks.ts';
+  import { clicked, placeIn } from './pointer.ts';
+  import { along, centreOf, curve, largestSmallGroup, ringOf, type Point } from './ring-layout.ts';
+  import type { Role, Select, Selection } from './selection.ts';
+  import { nameOf, type Words } from './sentence.ts';
+  import { isCampaigning, tallyOf } from './tally.ts';
 
   interface Props {
     view: LabView;
     t: Words;
-    /** The objects that have a menu. */
-    selectable: 'all' | 'members' | 'none';
-    /** The object whose menu is open. */
-    selected: FaultTarget | null;
-    onselect: (target: FaultTarget, at: Element, event: MouseEvent | KeyboardEvent) => void;
+    /** For each member. */
+    roles: readonly Role[];
+    /** True if links have a menu. */
+    hasFaults: boolean;
+    selected: Selection | null;
+    onselect: Select;
   }
-  let { view, t, selectable, selected, onselect }: Props = $props();
+  let { view, t, roles, hasFaults, selected, onselect }: Props = $props();
 
+  let width = $state(360);
+  let height = $state(380);
   const members = $derived(view.members);
   const count = $derived(members.length);
-  const ring = $derived(ringOf(count));
-  const viewBox = $derived(`${-width / 2} ${ring.top} ${width} ${ring.height}`);
+  const isCrowd = $derived(count > largestSmallGroup);
+  const ring = $derived(ringOf(count, width, height));
+  const centre = $derived({ x: width / 2, y: centreOf(ring, height) });
+  const viewBox = $derived(`${-centre.x} ${-centre.y} ${width} ${height}`);
   const leader = $derived(leaderIn(view));
-  /** The member with the current configuration. */
-  const reference = $derived(members[leader ?? 0]);
   const links = $derived(view.links);
-  const messages = $derived(view.messages);
-  const isPassive = $derived(selectable !== 'all');
+  const allRequests = $derived(view.requests ?? []);
+  /** Clients leave some time after their answer. */
+  const requests = $derived(
+    allRequests.filter((each) => each.state === 'waiting' || allRequests.slice(-2).includes(each)),
+  );
+  const tally = $derived(tallyOf(members));
+  const placeOf = (member: number): Point => ring.seats[member] ?? { x: 0, y: 0 };
 
+  /** A crowd has hundreds of pairs, so only the links of the leader and those with a fault are drawn. */
   const pairs = $derived(
     Array.from({ length: count }).flatMap((_, b) =>
-      Array.from({ length: b }, (_, a) => {
+      Array.from({ length: b }).flatMap((_, a) => {
         const faults = links.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+        const isUsed = a === leader || b === leader;
+        if (isCrowd && !isUsed && faults.length === 0) return [];
+        const cuts = faults.filter(({ fault }) => fault === 'cut');
         return {
           a,
           b,
-          path: curve(placeOf(a), placeOf(b)),
-          isUsed: a === leader || b === leader,
-          cuts: faults.filter(({ fault }) => fault === 'cut'),
-          isPoor: faults.some(({ fault }) => fault !== 'cut'),
+          path: curve(placeOf(a), placeOf(b), ring.bulge),
+          isUsed,
+          cuts,
+          isPoor: faults.length > cuts.length,
         };
       }),
     ),
   );
 
-  const placeOf = (member: number): Point => ring.places[member] ?? { x: 0, y: 0 };
-
-  const dots = $derived(messages.map((message) => dotOf(message, view.atMs)));
-  /** One path for all messages that look alike, because 200 moving elements take longer than a frame. */
-  const paths = $derived.by(() => {
-    const byClass: Record<string, string> = {};
-    for (const { message, x, y, radius } of dots) {
-      const name = look(message.kind) + (message.fate === 'held' ? ' held' : '');
-      byClass[name] = (byClass[name] ?? '') + circle({ x, y }, radius);
-    }
-    return Object.entries(byClass);
-  });
+  const dots = $derived(view.messages.map((message) => dotOf(message, view.atMs)));
+  const paths = $derived(
+    joined(dots, (dot) => {
+      const look = lookOf(dot.message.kind);
+      return [dot.message.fate === 'held' ? `${look} held` : look, shapeOf(look, dot, dot.scale)];
+    }),
+  );
 
   /** Messages move slowly at both ends, where they grow and shrink, and stay outside of the members. */
-  function dotOf(message: MessageView, atMs: number): Point & { message: MessageView; radius: number } {
+  function dotOf(message: MessageView, atMs: number): Point & { message: MessageView; scale: number } {
     const { from, to, sentAtMs, arrivesAtMs, fate } = message;
     const part = fate === 'held' ? 0.5 : Math.min(1, Math.max(0, (atMs - sentAtMs) / (arrivesAtMs - sentAtMs)));
     const eased = part < 0.5 ? 2 * part * part : 1 - 2 * (1 - part) * (1 - part);
     const isLost = fate === 'lost';
-    const scale = Math.min(1, isLost ? 2 * (1 - part) : Math.min(8 * part, 8 * (1 - part)));
-    const { x, y } = along(placeOf(from), placeOf(to), Math.min(0.17 + 0.66 * eased, isLost ? 0.45 : 1));
-    return { message, x, y, radius: scale * sizes[look(message.kind)] };
+    // A lesson pauses when a message leaves, so the message is visible from its start.
+    const scale = Math.min(1, isLost ? 2 * (1 - part) : 0.7 + 3 * Math.min(part, 1 - part)) * (isCrowd ? 0.75 : 1);
+    const [a, b] = [placeOf(from), placeOf(to)];
+    const end = Math.min(0.35, (ring.radius + 9) / Math.hypot(a.x - b.x, a.y - b.y));
+    return { message, scale, ...along(a, b, Math.min(end + (1 - 2 * end) * eased, isLost ? 0.45 : 1), ring.bulge) };
   }
 
-  function selectMessage(event: MouseEvent & { currentTarget: SVGGElement }): void {
-    const { clientX, clientY, currentTarget } = event;
-    const click = new DOMPoint(clientX, clientY).matrixTransform(currentTarget.getScreenCTM()?.inverse());
-    const distance = ({ x, y }: Point): number => Math.hypot(x - click.x, y - click.y);
-    const [nearest] = [...dots].sort((a, b) => distance(a) - distance(b));
-    if (nearest !== undefined) onselect({ type: 'message', message: nearest.message.id }, currentTarget, event);
+  /** A click near a message is not for the link below it. */
+  function selectMessage(event: MouseEvent & { currentTarget: HTMLElement }): void {
+    if (event.target instanceof Element && event.target.closest('[data-testid=lab-member]') !== null) return;
+    const click = placeIn(event.currentTarget, event);
+    const dot = clicked(dots, ({ x, y }) => Math.hypot(centre.x + x - click.x, centre.y + y - click.y));
+    if (dot === undefined) return;
+    event.stopPropagation();
+    onselect({ type: 'message', message: dot.message.id }, event);
   }
 
-  function look(kind: MessageKind): keyof typeof sizes {
-    switch (kind) {
-      case 'entries':
-      case 'command':
-        return 'change';
-      case 'snapshot':
-      case 'stored':
-        return kind;
-      case 'vote':
-      case 'pre-vote':
-        return 'vote';
-      case 'vote-request':
-      case 'pre-vote-request':
-      case 'campaign-now':
-        return 'request';
-      case 'no-vote':
-      case 'conflict':
-        return 'refusal';
-      case 'heartbeat':
-      case 'present':
-      case 'other':
-        return 'beat';
-    }
+  function voteOf({ votedFor, term }: MemberView): string | null {
+    const isOpen = members.some((other) => isCampaigning(other) && other.role === 'candidate' && other.term === term);
+    return isOpen && votedFor !== null ? nameOf(votedFor, t) : null;
   }
-  /** The radius of each kind of message. */
-  const sizes = { snapshot: 10, change: 6, stored: 5, vote: 5, request: 4.5, refusal: 4, beat: 2.4 } as const;
 </script>
 
-<div class:passive={isPassive}>
+<div
+  class:passive={!hasFaults}
+  class:crowd={isCrowd}
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+  onclickcapture={selectMessage}
+>
   <svg {viewBox} role="group" aria-label={t.ring}>
     {#each pairs as { a, b, path, isUsed, cuts, isPoor } (`${a} ${b}`)}
-      {@const target = { type: 'link', a, b } as const}
-      {@const select = (event: MouseEvent | KeyboardEvent) => onselect(target, event.currentTarget as Element, event)}
+      {@const select = (event: MouseEvent | KeyboardEvent) => onselect({ type: 'link', a, b }, event)}
       <g
         class="link"
         class:used={isUsed}
@@ -118,7 +115,7 @@
         class:selected={selected?.type === 'link' && selected.a === a && selected.b === b}
         role="button"
         tabindex="-1"
-        aria-hidden={isPassive}
+        aria-hidden={!hasFaults}
         aria-label={t.link(nameOf(a, t), nameOf(b, t))}
         data-testid="lab-link"
         data-link="{a}-{b}"
@@ -127,36 +124,39 @@
       >
         <path class="area" d={path} />
         <path class="wire" d={path} />
-        {#each cuts as { from, to } (from)}
+        {#each isCrowd ? [] : cuts as { from, to } (from)}
           <!-- A cut in one direction is next to the sender. -->
-          {@const { x, y } = along(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3)}
+          {@const { x, y } = along(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3, ring.bulge)}
           <path class="cross" d="M{x - 4.5} {y - 4.5}l9 9m0 -9l-9 9" />
         {/each}
       </g>
     {/each}
 
-    <Dial {view} {leader} />
+    {#if tally !== null}<Dial {tally} {t} />{/if}
 
-    {#each members as member, number (number)}
-      <Member
-        {t}
-        {number}
-        {member}
-        role={shownRole(number, member, reference ?? member)}
-        atMs={view.atMs}
-        place={placeOf(number)}
-        radius={ring.radius}
-        isAbove={number === 0}
-        isSelected={selected?.type === 'member' && selected.member === number}
-        onselect={selectable === 'none'
-          ? null
-          : (at: Element, event: MouseEvent | KeyboardEvent) => onselect({ type: 'member', member: number }, at, event)}
-      />
+    {#each ring.seats as seat, number (number)}
+      {@const member = members[number]}
+      {@const role = roles[number]}
+      {#if member !== undefined && role !== undefined}
+        <Member
+          name={nameOf(number, t)}
+          {member}
+          role={role.id}
+          roleName={role.name}
+          vote={voteOf(member)}
+          request={requests.filter((request) => request.member === number).at(-1)?.state}
+          atMs={view.atMs}
+          {seat}
+          radius={ring.radius}
+          isSelected={selected !== null && 'member' in selected && selected.member === number}
+          onselect={(event: MouseEvent | KeyboardEvent) => onselect({ type: 'member', member: number }, event)}
+        />
+      {/if}
     {/each}
   </svg>
-  <!-- A drawing of its own, because it changes in each frame. By keyboard, the menu of a link lists its messages. -->
+  <!-- A drawing of its own, because it changes in each frame. By keyboard, the diagram leads to the messages. -->
   <svg class="messages" {viewBox} aria-hidden="true">
-    <g aria-hidden="true" data-testid="lab-messages" data-count={messages.length} onclick={selectMessage}>
+    <g data-testid="lab-messages" data-count={view.messages.length}>
       {#each paths as [name, path] (name)}
         <path class="message {name}" d={path} data-testid="lab-message" />
       {/each}
@@ -166,7 +166,6 @@
 
 <style>
   div {
-    margin-inline: -16px -8px;
     contain: strict;
   }
   svg {
@@ -184,7 +183,7 @@
     outline: 0;
     cursor: pointer;
   }
-  .passive :is(.link > path, .message) {
+  .passive .link > path {
     pointer-events: none;
   }
   .area {
@@ -220,33 +219,11 @@
     stroke-linecap: round;
     stroke-width: 2.25;
   }
-  .message {
-    fill: var(--line-strong);
-    stroke: var(--raised);
-    stroke-width: 2;
+  .crowd .wire {
+    stroke-width: 1;
+    opacity: 0.45;
+  }
+  div:not(.crowd) .message {
     pointer-events: all;
-  }
-  /* The invisible stroke makes the small dot easier to hit. */
-  .beat {
-    stroke: transparent;
-    stroke-width: 12;
-  }
-  .change,
-  .snapshot {
-    fill: var(--gold);
-  }
-  .stored {
-    fill: var(--accent);
-  }
-  .vote {
-    fill: var(--candidate);
-  }
-  .request {
-    fill: var(--raised);
-    stroke: var(--candidate);
-  }
-  .held {
-    stroke: var(--danger);
-    stroke-width: 2;
   }
 </style>

@@ -1,10 +1,14 @@
-<!-- The live status of Raft's safety properties. The simulation checks them after each step. -->
+<!-- The live status of Raft's guarantees. The simulation checks them after each step. -->
 <script lang="ts">
-  import { safetyProperties, type BrokenRule } from '../../src/simulation/lab/view.ts';
-  import Icon from '../components/Icon.svelte';
-  import { i18n } from '../lib/i18n.svelte.ts';
+  import { brokenGuarantees, safetyProperties, type LabView } from '../../src/simulation/lab/view.ts';
+  import Icon from '../ui/Icon.svelte';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import { harmSentence } from './sentence.ts';
 
-  let { broken }: { broken: BrokenRule | null } = $props();
+  let { view }: { view: LabView } = $props();
+  const guarantees = [...new Set([...safetyProperties, ...Object.values(brokenGuarantees)])];
+  const harms = $derived(view.harms ?? []);
+  const isBroken = $derived(view.broken !== null || harms.length > 0);
   const t = $derived(i18n.messages.lab.safety);
   const id = $props.id();
   let button: HTMLButtonElement;
@@ -23,30 +27,34 @@
   bind:this={button}
   type="button"
   class="button quiet"
-  class:broken={broken !== null}
+  class:broken={isBroken}
   title={t.hint}
   popovertarget={id}
   data-testid="safety"
 >
-  <Icon name={broken === null ? 'check' : 'warning'} size={16} />{broken === null ? t.holds : t.broken}
+  <Icon name={isBroken ? 'warning' : 'check'} size={16} />{isBroken ? t.broken : t.holds}
 </button>
 <div bind:this={list} {id} class="menu" popover="auto" ontoggle={toggled}>
   <h3>{t.title}</h3>
   <ul>
-    {#each safetyProperties as property (property)}
-      <li class:broken={broken?.property === property}>
-        <Icon name={broken?.property === property ? 'close' : 'check'} size={16} />{t[property]}
+    {#each guarantees as guarantee (guarantee)}
+      {@const harm = harms.find(({ kind }) => brokenGuarantees[kind] === guarantee)}
+      <li class:broken={harm !== undefined}>
+        <Icon name={harm === undefined ? 'check' : 'close'} size={16} />
+        <span
+          >{t[guarantee]}{#if harm !== undefined}<br />{harmSentence(harm, i18n.messages.lab)}{/if}</span
+        >
       </li>
     {/each}
   </ul>
-  {#if broken !== null}<p lang="en">{broken.description}</p>{/if}
+  {#if view.broken?.harm === null}<p lang="en">{view.broken.description}</p>{/if}
 </div>
 
 <style>
   .menu {
     position: fixed;
     inset: auto;
-    width: 330px;
+    width: min(330px, 90vw);
     margin: 0;
     padding: 12px 14px;
     border: 0;

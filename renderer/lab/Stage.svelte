@@ -1,64 +1,236 @@
-<!-- The layout that the practice and the live view share: a sentence, the ring, the logs and the time. -->
+<!-- The pictures that the practice and the live view share: a sentence, the ring or the diagram, the logs and the time. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Menu from '../components/Menu.svelte';
-  import { i18n } from '../lib/i18n.svelte.ts';
+  import type { LabView, PastMessage, RolePeriod } from '../../src/simulation/lab/view.ts';
+  import Menu from '../ui/Menu.svelte';
+  import Segments from '../ui/Segments.svelte';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Clients from './Clients.svelte';
+  import Diagram from './Diagram.svelte';
+  import type { FaultPage } from './fault-items.ts';
+  import Inspected from './Inspected.svelte';
+  import Logs from './Logs.svelte';
+  import './marks.css';
+  import { shapeOf } from './message-looks.ts';
+  import Outcome from './Outcome.svelte';
+  import Ring from './Ring.svelte';
+  import type { Role, Selection } from './selection.ts';
+  import { nameOf, type Words } from './sentence.ts';
 
   interface Props {
+    view: LabView;
+    t: Words;
+    /** For each member. */
+    roles: readonly Role[];
     sentence: string;
     /** The type of the event that the sentence describes. */
     event: string | undefined;
     hint: string;
     isMenuMarked?: boolean;
+    /** True for real members, whose trace leaves out some facts, and whose links have no menu. */
+    isTraced?: boolean;
+    /** True if the ring must show no messages, because they would move. */
+    isStill: boolean;
+    /** The messages of the time that `onhistory` asked for. */
+    history: readonly PastMessage[];
+    /** With the times and members of `view`. */
+    periods: readonly RolePeriod[];
+    /** Called with the time before the shown moment of which the stage needs the messages. */
+    onhistory: (ms: number) => void;
+    pageOf: (target: Selection) => FaultPage | null;
     menuItems: Snippet;
-    ring: Snippet;
-    logs: Snippet;
+    belowLogs?: Snippet;
     time: Snippet;
   }
-  let { sentence, event, hint, isMenuMarked = false, menuItems, ring, logs, time }: Props = $props();
-  const t = $derived(i18n.messages.lab);
+  let {
+    view,
+    t,
+    roles,
+    sentence,
+    event,
+    hint,
+    isMenuMarked = false,
+    isTraced = false,
+    isStill,
+    ...rest
+  }: Props = $props();
+  const words = $derived(i18n.messages.stage);
+
+  /** A simulated message takes 15 ms, and a real one less than 1 ms. */
+  const spansMs = $derived(isTraced ? [5, 25, 100, 500, 2_500, 10_000] : [30, 60, 125, 250, 500, 1_000]);
+  /** The rule for an inspected message stays this long after its arrival. */
+  const outcomeMs = 150;
+  const legend = ['change', 'stored', 'request', 'vote', 'pre-request', 'refusal', 'beat'] as const;
+
+  let picture = $state<'ring' | 'diagram'>('ring');
+  let zoom = $state(3);
+  let selected = $state.raw<{ target: Selection; x: number; y: number } | null>(null);
+  /** The message that was inspected last, as it was then. */
+  let inspected = $state.raw<PastMessage | null>(null);
+
+  const spanMs = $derived(spansMs[zoom] ?? 0);
+  const members = $derived(view.members);
+  const target = $derived(selected?.target ?? null);
+  const followed = $derived(rest.history.find((message) => isSame(message, inspected)));
+  const requests = $derived(view.requests ?? []);
+
+  $effect(() => rest.onhistory(picture === 'diagram' ? spanMs : inspected !== null && !isTraced ? outcomeMs : 0));
+  $effect(() => {
+    if (selected === null && followed === undefined) inspected = null;
+  });
+
+  /** Another run uses the same numbers again. */
+  const isSame = (a: PastMessage, b: PastMessage | null): boolean => a.id === b?.id && a.sentAtMs === b.sentAtMs;
+
+  function select(object: Selection, event: MouseEvent | KeyboardEvent): void {
+    const { right, top } = (event.currentTarget as Element).getBoundingClientRect();
+    // Keys have no position. The box of a link or of the messages is much larger than the place that was clicked.
+    const isPointer = event instanceof MouseEvent && object.type !== 'member';
+    turn(object, isPointer ? { x: event.clientX + 12, y: event.clientY + 12 } : { x: right + 8, y: top });
+  }
+
+  function turn(object: Selection, { x, y }: { x: number; y: number }): void {
+    selected = { target: object, x, y };
+    if (object.type !== 'message') return;
+    const underWay = view.messages.map((message) => ({ ...message, end: null }));
+    inspected = [...rest.history, ...underWay].find(({ id }) => id === object.message) ?? null;
+  }
 </script>
 
 <div class="stage">
-  <p class="sentence" role="status" data-testid="lab-sentence" data-event={event}>
-    {#key sentence}<span>{sentence}</span>{/key}
-  </p>
-  <section class="pane ring">
-    <header class:marked={isMenuMarked}>
-      <p>
-        <span class="legend change">{t.legend.change}</span>
-        <span class="legend stored">{t.legend.stored}</span>
-        <span class="legend request">{t.legend.request}</span>
-        <span class="legend vote">{t.legend.vote}</span>
-        <span class="legend beat">{t.legend.beat}</span>
+  <div class="grid" style:--height="{members.length <= 5 ? 385 : 455}px" class:wide={picture === 'diagram'}>
+    <div class="top" class:marked={isMenuMarked}>
+      <p class="sentence" role="status" data-testid="lab-sentence" data-event={event}>
+        {#key sentence}<span>{sentence}</span>{/key}
       </p>
-      <Menu label={t.more}>{@render menuItems()}</Menu>
-    </header>
-    {@render ring()}
-    <p class="hint">{hint}</p>
-  </section>
-  {@render logs()}
-  <section class="pane time">{@render time()}</section>
+      <Segments
+        label={words.picture}
+        choices={[
+          { value: 'ring', name: words.ring },
+          { value: 'diagram', name: words.diagram },
+        ]}
+        current={picture}
+        testId="lab-picture"
+        onchoose={(value: typeof picture) => (picture = value)}
+      />
+      <Menu label={t.more}>{@render rest.menuItems()}</Menu>
+    </div>
+    <section class="pane picture">
+      <ul class="legend">
+        {#each legend as look (look)}
+          <li>
+            <svg aria-hidden="true"><path class="message {look}" d={shapeOf(look, { x: 7, y: 6 }, 0.9)} /></svg>
+            {words.legend[look]}
+          </li>
+        {/each}
+      </ul>
+      {#if picture === 'ring'}
+        <Ring
+          view={isStill ? { ...view, messages: [] } : view}
+          {t}
+          {roles}
+          hasFaults={!isTraced}
+          selected={target}
+          onselect={select}
+        />
+      {:else}
+        <Diagram
+          {view}
+          {t}
+          {roles}
+          history={rest.history}
+          periods={rest.periods}
+          {spanMs}
+          selected={target}
+          onselect={select}
+        />
+      {/if}
+      <footer class:short={isTraced}>
+        <div>
+          {#if selected === null && followed?.end && view.atMs - followed.end.atMs < outcomeMs && !inspected?.end}
+            <div class="outcome" role="status">
+              <Outcome caption={words.facts.at(nameOf(followed.to, t))} outcome={followed.end.outcome} />
+            </div>
+          {/if}
+          {#if requests.length > 0 && !isStill}
+            <Clients {requests} {t} />
+          {:else}
+            <p class="hint">{picture === 'ring' ? hint : words.diagramHint}</p>
+          {/if}
+        </div>
+        {#if picture === 'diagram'}
+          {#each [1, -1] as step (step)}
+            <button
+              type="button"
+              class="button quiet square"
+              aria-label={step > 0 ? words.zoomOut : words.zoomIn}
+              title={step > 0 ? words.zoomOut : words.zoomIn}
+              disabled={spansMs[zoom + step] === undefined}
+              data-testid={step > 0 ? 'lab-zoom-out' : 'lab-zoom-in'}
+              onclick={() => (zoom += step)}>{step > 0 ? '−' : '+'}</button
+            >
+          {/each}
+        {/if}
+      </footer>
+    </section>
+    <Logs {members} {t} selected={target?.type === 'member' ? target.member : null} children={rest.belowLogs} />
+    <section class="pane time">{@render rest.time()}</section>
+  </div>
+  {#if selected !== null}
+    {@const place = selected}
+    <Inspected
+      {view}
+      {t}
+      {roles}
+      {isTraced}
+      {...selected}
+      message={selected.target.type === 'message' ? (followed ?? inspected) : null}
+      page={rest.pageOf(selected.target)}
+      onturn={(next: Selection) => turn(next, place)}
+      onclose={() => (selected = null)}
+    />
+  {/if}
 </div>
 
 <style>
   .stage {
     display: grid;
-    grid-template: auto minmax(0, 1fr) auto / minmax(0, 11fr) minmax(0, 10fr);
-    gap: 0 14px;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     min-width: 0;
     min-height: 0;
+    container-type: inline-size;
+  }
+  .grid {
+    display: grid;
+    grid-template: 'top top' auto 'picture logs' minmax(var(--height), 1fr) 'time time' auto / minmax(0, 5fr) minmax(
+        0,
+        6.5fr
+      );
+    gap: 0 12px;
+  }
+  .wide {
+    grid-template-columns: minmax(0, 7fr) minmax(0, 5fr);
+  }
+  .top {
+    display: flex;
+    grid-area: top;
+    align-items: center;
+    gap: 6px;
+    min-height: 56px;
+    padding-bottom: 8px;
+  }
+  .marked > :global(.button) {
+    background: var(--accent);
+    color: var(--on-accent);
   }
   .sentence {
-    grid-column: 1 / -1;
-    min-height: 44px;
-    padding: 4px 0 12px;
-    font-size: 19px;
+    flex: 1;
+    padding-inline-end: 8px;
+    font-size: 18px;
     font-weight: 600;
-    line-height: 1.35;
+    line-height: 24px;
     letter-spacing: -0.016em;
     overflow-wrap: anywhere;
-    text-wrap: balance;
   }
   .sentence > span {
     display: block;
@@ -69,73 +241,76 @@
       translate: 0 5px;
     }
   }
-  .ring {
+  .picture {
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr) auto;
+    grid-area: picture;
+    grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    gap: 6px;
+    padding: 10px 10px 8px 12px;
+  }
+  footer {
+    position: relative;
+    display: flex;
+    align-items: end;
+    min-height: 34px;
+  }
+  footer.short {
     min-height: 0;
-    padding: 6px 8px 10px 16px;
   }
-  .ring > header {
-    display: flex;
-    align-items: center;
-    color: var(--ink-2);
-    font-size: 12px;
-  }
-  .marked > :global(.button) {
-    background: var(--accent);
-    color: var(--on-accent);
-  }
-  header > p {
-    display: flex;
+  footer > div {
     flex: 1;
-    flex-wrap: wrap;
-    gap: 0 10px;
+    min-width: 0;
   }
-  .legend::before {
-    content: '';
-    display: inline-block;
-    width: 8px;
-    height: 8px;
-    margin-inline-end: 4px;
-    border-radius: 50%;
-    background: var(--dot);
+  footer > .button {
+    font-size: 18px;
   }
-  .change {
-    --dot: var(--gold);
-  }
-  .stored {
-    --dot: var(--accent);
-  }
-  .request::before {
-    box-shadow: inset 0 0 0 1.5px var(--candidate);
-  }
-  .vote {
-    --dot: var(--candidate);
-  }
-  .beat {
-    --dot: var(--line-strong);
+  .outcome {
+    position: absolute;
+    inset: auto 0 0;
+    display: grid;
+    min-height: 100%;
   }
   .hint {
     font-size: 12px;
   }
   .time {
-    grid-column: 1 / -1;
+    grid-area: time;
     min-width: 0;
-    margin-top: 14px;
-    padding: 9px 14px 10px;
+    margin-top: 12px;
+    padding: 8px 14px 8px;
   }
-  @media (max-width: 1080px) {
-    .stage {
-      grid-template: auto 330px auto 260px / minmax(0, 1fr);
+  @container (max-width: 719px) {
+    .grid {
+      grid-template: 'top' auto 'picture' var(--height) 'logs' auto 'time' auto / minmax(0, 1fr);
       align-content: start;
     }
     .sentence {
-      min-height: 56px;
-      font-size: 16.5px;
+      font-size: 16px;
+      line-height: 21px;
     }
-    .time {
-      grid-row: 3;
-      margin-bottom: 14px;
+    .picture {
+      margin-bottom: 12px;
+    }
+  }
+  @container (max-width: 479px) {
+    .top {
+      position: sticky;
+      top: 0;
+      z-index: 1;
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) auto;
+      margin-inline: -2px;
+      padding-inline: 2px;
+      background: var(--paper);
+      gap: 4px;
+      padding-bottom: 6px;
+    }
+    .sentence {
+      grid-column: 1 / -1;
+      min-height: 40px;
+      padding: 0;
+      font-size: 15px;
+      line-height: 20px;
     }
   }
 </style>

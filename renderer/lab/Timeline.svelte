@@ -1,9 +1,10 @@
 <!-- The roles of all members over time. The slider shows any recorded moment. -->
 <script lang="ts">
   import type { LabTimeline } from '../../src/simulation/lab/view.ts';
-  import { i18n } from '../lib/i18n.svelte.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import { namedMembers } from './lanes.ts';
   import { columnWidth, shortened } from './names.ts';
-  import { termStarts } from './terms.ts';
+  import { termColor, termStarts } from './terms.ts';
 
   interface Props {
     timeline: LabTimeline;
@@ -19,11 +20,18 @@
   let { timeline, names, atMs, endMs, time, isFull = false, onseek }: Props = $props();
   const t = $derived(i18n.messages.lab);
 
-  const members = $derived(names.length);
-  const left = $derived(columnWidth(names, 11));
-  const rowHeight = $derived(members <= 5 ? Math.min(24, 70 / members) : 11);
+  const named = $derived(namedMembers(names.length, timeline.periods));
+  /** In a crowd, the members without a lane share the last one. */
+  const labels = $derived([
+    ...named.map((member) => names[member] ?? ''),
+    ...(named.length < names.length ? [i18n.messages.stage.others(names.length - named.length)] : []),
+  ]);
+  const laneOf = (member: number): number => (named.includes(member) ? named.indexOf(member) : named.length);
+  const members = $derived(labels.length);
+  const left = $derived(columnWidth(labels, 11));
+  const rowHeight = $derived(members <= 6 ? Math.min(16, Math.max(13, 60 / members)) : 10.5);
   /** The line with the changes, below the members. */
-  const trackY = $derived(35.5 + rowHeight * members);
+  const trackY = $derived(29.5 + rowHeight * members);
   const height = $derived(trackY + 6.5);
   let boxWidth = $state(600);
 
@@ -38,7 +46,7 @@
   const xOf = (ms: number): number => left + Math.round(2 * (ms / spanMs) * (boxWidth - left - 7)) / 2;
   const endX = $derived(xOf(endMs));
   const barHeight = $derived(Math.min(8, rowHeight - 2));
-  const yOf = (member: number): number => 20 + rowHeight * (member + 0.5);
+  const yOf = (member: number): number => 17 + rowHeight * (member + 0.5);
 
   const terms = $derived(
     termStarts(timeline.periods).map(({ term, fromMs }, position, all) => ({
@@ -47,6 +55,8 @@
       to: xOf(all[position + 1]?.fromMs ?? endMs),
     })),
   );
+  /** In a shared lane, an absence must not hide a leader. */
+  const bars = $derived([...timeline.periods].sort((a, b) => Number(b.state === 'off') - Number(a.state === 'off')));
   const commits = $derived(timeline.commitsMs.map((commitMs) => `M${xOf(commitMs)} ${trackY}h0`).join(''));
   /** Periods at the end of the recording go on. */
   const endOf = (toMs: number): number => (toMs >= timeline.endMs ? endX : xOf(toMs));
@@ -58,25 +68,25 @@
       {#if to - from > 2}
         <rect
           class="term"
-          class:odd={term % 2 === 1}
+          style:fill={termColor(term)}
           x={from}
           y="2"
           width={to - from - 2}
-          height={trackY - 13.5}
+          height={trackY - 11.5}
           rx="6"
         />
-        {#if to - from > 52}<text class="label" x={from + 7} y="14">{t.term(term)}</text>{/if}
+        {#if to - from > 52}<text class="label" x={from + 7} y="14">{i18n.messages.stage.term(term)}</text>{/if}
       {/if}
     {/each}
-    {#each names as name, member (member)}
-      <text y={yOf(member) + 4} class:small={members > 5}>{shortened(name)}</text>
+    {#each labels as name, member (member)}
+      <text y={yOf(member) + 4} class:small={members > 6}>{shortened(name)}</text>
       <path class="follower" d="M{left + 2} {yOf(member)}H{Math.max(left + 2, endX - 2)}" />
     {/each}
-    {#each timeline.periods as { member, state, fromMs, toMs }, position (position)}
+    {#each bars as { member, state, fromMs, toMs }, position (position)}
       <rect
         class={state}
         x={xOf(fromMs)}
-        y={yOf(member) - barHeight / 2}
+        y={yOf(laneOf(member)) - barHeight / 2}
         width={Math.max(4, endOf(toMs) - xOf(fromMs) - 1)}
         height={barHeight}
         rx={barHeight / 2}
@@ -106,7 +116,7 @@
 <style>
   div {
     position: relative;
-    margin-top: 6px;
+    margin-top: 4px;
     isolation: isolate;
   }
   svg {
@@ -122,6 +132,7 @@
     cursor: ew-resize;
     opacity: 0;
     contain: strict;
+    touch-action: pan-y;
   }
   div:has(input:focus-visible) {
     border-radius: var(--radius-small);
@@ -136,13 +147,10 @@
     font-size: 10px;
   }
   .label {
-    fill: var(--ink-3);
+    fill: var(--ink-2);
   }
   .term {
-    fill: var(--paper-2);
-  }
-  .odd {
-    opacity: 0.5;
+    opacity: 0.1;
   }
   .leader {
     fill: var(--gold);

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Settings } from '../../src/api/shell.ts';
-  import Segments from '../components/Segments.svelte';
-  import { i18n } from '../lib/i18n.svelte.ts';
+  import Segments from '../ui/Segments.svelte';
+  import { i18n } from '../i18n/i18n.svelte.ts';
 
   let { onchoose }: { onchoose: (words: Settings['words']) => void } = $props();
   const t = $derived(i18n.messages.lab);

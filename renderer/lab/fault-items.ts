@@ -1,6 +1,6 @@
 import type { LabAction } from '../../src/simulation/lab/actions.ts';
-import type { LabView } from '../../src/simulation/lab/view.ts';
-import type { Messages } from '../lib/messages/en.ts';
+import { leaderIn, votersIn, type LabView } from '../../src/simulation/lab/view.ts';
+import type { Messages } from '../i18n/en/index.ts';
 import type { PracticeState } from './practice-state.svelte.ts';
 import { nameOf } from './sentence.ts';
 
@@ -107,7 +107,7 @@ export function faultPage(target: FaultTarget, practice: PracticeState, t: Messa
             shown.disk === 'normal'
               ? act('slow-disk', 'wait', { type: 'slow-disk', member })
               : act('normal-disk', 'wait', { type: 'normal-disk', member }),
-            { id: 'write', icon: 'pen', label: t.menu.write, leadsTo: () => practice.write(t.texts, member) } as const,
+            { id: 'write', icon: 'pen', label: t.menu.write, leadsTo: () => practice.write(member) } as const,
           ]),
       { id: 'lines', icon: 'network', label: t.menu.lines, leadsTo: { type: 'lines', member } },
       { id: 'more', icon: 'more', label: t.menu.more, leadsTo: { type: 'more', member } },
@@ -117,7 +117,8 @@ export function faultPage(target: FaultTarget, practice: PracticeState, t: Messa
   function moreItems(member: number, { members }: LabView): FaultItem[] {
     const shown = members[member];
     if (shown === undefined) return [];
-    const isMember = members.some(({ role, group }) => role === 'leader' && group.voters.includes(member));
+    const { group } = members[leaderIn({ members }) ?? member] ?? shown;
+    const isMember = [...votersIn(group), ...group.learners].includes(member);
     return [
       shown.power === 'paused'
         ? act('resume', 'play', { type: 'resume', member })

@@ -1,4 +1,4 @@
-import type { Messages } from '../lib/messages/en.ts';
+import type { Messages } from '../i18n/en/index.ts';
 import type { LabIcon } from './fault-items.ts';
 import type { Player } from './player.ts';
 import type { PracticeState } from './practice-state.svelte.ts';
@@ -21,7 +21,7 @@ export function labCommands(practice: PracticeState, t: Messages['lab']): readon
   return [
     ...playerCommands(practice, t),
     command('continue', 'turn', t.continue, ['f'], () => practice.continueFromHere()),
-    command('write', 'pen', menu.writeAnywhere, ['c'], () => practice.write(t.texts), inMenu),
+    command('write', 'pen', menu.writeAnywhere, ['c'], () => practice.write(), inMenu),
     command('restart', 'power', menu.restartLeader, ['r'], () => practice.restartLeader(), inMenu),
     command('align', 'wait', menu['align-timers'], ['a'], () => practice.act({ type: 'align-timers' }), inMenu),
     command('spread', 'wait', menu['spread-timers'], ['t'], () => practice.act({ type: 'spread-timers' }), inMenu),

@@ -1,21 +1,36 @@
-/** Real laptops have longer names than the drawings have room for. In narrow characters. */
-const longestName = 16;
-const widthOf = (character: string): number =>
-  /[\u1100-\u115f\u2e80-\uffdc\u{1f300}-\u{1faff}]/u.test(character) ? 2 : 1;
+/** Real laptops have longer names than the drawings have room for. In font sizes. */
+const longestName = 8.5;
 
-export function shortened(name: string): string {
-  let used = 0;
+/** Estimates the width in pixels, because measuring would force a layout in each frame. */
+export function textWidth(text: string, fontSize: number): number {
+  return fontSize * Array.from(text, widthOf).reduce((sum, width) => sum + width, 0);
+}
+
+function widthOf(character: string): number {
+  if (/[\u1100-\u115f\u2e80-\uffdc\u{1f300}-\u{1faff}mwMW★]/u.test(character)) return 1;
+  return /[ .·fijlrtI]/.test(character) ? 0.33 : /\p{Lu}/u.test(character) ? 0.7 : 0.6;
+}
+
+/** Shortens a text to a width in pixels. */
+export function fitted(text: string, width: number, fontSize: number): string {
+  if (textWidth(text, fontSize) <= width) return text;
   let kept = '';
-  for (const character of name) {
-    used += widthOf(character);
-    if (used > longestName) return `${kept.trimEnd()}…`;
+  for (const character of text) {
+    if (kept !== '' && textWidth(`${kept}${character}…`, fontSize) > width) break;
     kept += character;
   }
-  return name;
+  return `${kept.trimEnd()}…`;
 }
+
+/** Returns the largest font size between the limits at which a text fits. */
+export const sizeToFit = (text: string, width: number, smallest: number, largest: number): number =>
+  Math.max(smallest, Math.min(largest, width / textWidth(text, 1)));
+
+export const shortened = (name: string): string => fitted(name, longestName, 1);
 
 /** Returns the width of a column with the shortened names, in pixels. */
 export function columnWidth(names: readonly string[], fontSize: number): number {
-  const widths = names.map((name) => Array.from(shortened(name), widthOf).reduce((sum, width) => sum + width, 0));
-  return Math.max(50, Math.round(Math.max(...widths) * fontSize * 0.56) + 12);
+  return Math.round(Math.max(32, ...names.map((name) => textWidth(shortened(name), fontSize)))) + 12;
 }
+
+export const initialOf = (name: string): string => Array.from(name)[0] ?? '';

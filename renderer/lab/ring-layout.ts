@@ -1,37 +1,92 @@
-/** Positions in the drawing of the ring, in its own units. */
+/** Positions in the drawing of the ring, in pixels from its centre. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-export interface Ring {
-  readonly places: readonly Point[];
-  /** The radius of a member. */
-  readonly radius: number;
-  /** The smallest y coordinate, with the name of the first member. */
-  readonly top: number;
-  readonly height: number;
+/** The label of a member, relative to the member. */
+export type Label =
+  /** Two centred lines, for the name and the role. `y` is their top. */
+  | (Point & { readonly type: 'lines'; readonly width: number })
+  /** Only the name, which points away from the centre. `turn` is in degrees. */
+  | { readonly type: 'spoke'; readonly turn: number; readonly isLeft: boolean; readonly width: number };
+
+export interface Seat extends Point {
+  readonly label: Label;
 }
 
-export const width = 360;
-/** The distance of all curves from the centre, where the votes are counted. */
-const freeRadius = 60;
+export interface RingLayout {
+  readonly seats: readonly Seat[];
+  /** The radius of a member. */
+  readonly radius: number;
+  /** The distance by which a link curves away from the centre. In a crowd it is negative, so that links pass no members. */
+  readonly bulge: number;
+}
 
-/** Larger clusters have smaller members on a higher ellipse, so that their names fit between them. */
-export function ringOf(members: number): Ring {
-  const radius = members <= 5 ? 27 : members <= 7 ? 23 : Math.min(20, 240 / members);
-  const high = members <= 5 ? 126 : members <= 7 ? 150 : 176;
-  const wide = members <= 5 ? 126 : 132;
-  const places = Array.from({ length: members }, (_, member) => {
-    const angle = (2 * Math.PI * member) / members - Math.PI / 2;
-    return { x: wide * Math.cos(angle), y: high * Math.sin(angle) };
+/** More members are a crowd, for which the drawings leave out details. */
+export const largestSmallGroup = 9;
+export const labelHeight = 30;
+const labelWidth = 104;
+/** The room around a member for its timer and badges. */
+const margin = 8;
+/** The distance of all curves from the centre, where the votes are counted. */
+const freeRadius = 58;
+
+export function ringOf(members: number, width: number, height: number): RingLayout {
+  return members > largestSmallGroup ? crowdOf(members, width, height) : groupOf(members, width, height);
+}
+
+/** Labels are above the upper members and below the lower ones, so that no line crosses them. */
+function groupOf(members: number, width: number, height: number): RingLayout {
+  const radius = Math.min(members <= 5 ? 28 : members <= 7 ? 24 : 21, Math.max(19, height / 13));
+  const directions = directionsOf(members);
+  const lowest = Math.max(0.5, ...directions.map(({ y }) => y));
+  const high = Math.min((height - 2 * (radius + margin + labelHeight)) / (1 + lowest), width * 0.55);
+  const wide = Math.min(width / 2 - radius - 2 * margin, high * (members <= 5 ? 1.5 : 2.2));
+  const seats = directions.map((direction): Seat => {
+    const x = wide * direction.x;
+    const y = high * direction.y;
+    // A label leans outwards, away from the label or the circle of its neighbour.
+    const leaning = Math.abs(direction.x) < 0.01 ? 0 : Math.max(Math.abs(x) + (members > 5 ? 18 : 0), labelWidth / 2);
+    const middle = Math.sign(x) * Math.min(leaning, width / 2 - 44);
+    const room = Math.min(labelWidth, width - 2 * Math.abs(middle));
+    const top = direction.y < -0.2 ? -radius - margin - labelHeight : radius + margin;
+    return { x, y, label: { type: 'lines', x: middle - x, y: top, width: room } };
   });
-  const top = -high - radius - 43;
-  return { places, radius, top, height: Math.max(high / 2, ...places.map(({ y }) => y)) + radius + 40 - top };
+  return { seats, radius, bulge: 4 };
+}
+
+function crowdOf(members: number, width: number, height: number): RingLayout {
+  const outer = Math.min(width, height) / 2;
+  const spoke = Math.min(78, outer * 0.3);
+  const radius = Math.min(16, (0.42 * 2 * Math.PI * (outer - spoke - 14)) / members);
+  const distance = outer - spoke - radius - 5;
+  const seats = directionsOf(members).map(({ x, y }): Seat => {
+    const isLeft = x < -0.01;
+    const turn = (Math.atan2(y, x) * 180) / Math.PI + (isLeft ? 180 : 0);
+    const room = Math.min(width / 2 / Math.abs(x), height / 2 / Math.abs(y)) - (outer - spoke);
+    const label = { type: 'spoke', turn, isLeft, width: Math.min(labelWidth, room) } as const;
+    return { x: distance * x, y: distance * y, label };
+  });
+  return { seats, radius, bulge: -20 };
+}
+
+function directionsOf(members: number): Point[] {
+  return Array.from({ length: members }, (_, member) => {
+    const angle = (2 * Math.PI * member) / members - Math.PI / 2;
+    return { x: Math.cos(angle), y: Math.sin(angle) };
+  });
+}
+
+/** The distance of the centre from the top of a drawing. A ring without a member at its bottom sits lower. */
+export function centreOf({ seats }: RingLayout, height: number): number {
+  const ys = seats.map(({ y }) => y);
+  const top = Math.min(0, ...ys);
+  return (height - top - Math.max(-top / 2, ...ys)) / 2;
 }
 
 /** The control point of the curve between two places. */
-export function bend(a: Point, b: Point): Point {
+function bend(a: Point, b: Point, bulge: number): Point {
   const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 };
   const distance = Math.hypot(middle.x, middle.y);
   // Opposite members: the curve passes the centre on one side.
@@ -40,27 +95,20 @@ export function bend(a: Point, b: Point): Point {
     const length = side * Math.hypot(b.x - a.x, b.y - a.y);
     return { x: ((b.y - a.y) / length) * 2 * freeRadius, y: ((a.x - b.x) / length) * 2 * freeRadius };
   }
-  const push = 1 + Math.max(8, 2 * (freeRadius - distance)) / distance;
+  const push = 1 + (2 * Math.max(bulge, freeRadius - distance)) / distance;
   return { x: middle.x * push, y: middle.y * push };
 }
 
 /** The point after a part of the way from `a` to `b`. Both directions use the same curve. */
-export function along(a: Point, b: Point, part: number): Point {
-  const control = bend(a, b);
+export function along(a: Point, b: Point, part: number, bulge: number): Point {
+  const control = bend(a, b, bulge);
   const rest = 1 - part;
   const at = (from: number, by: number, to: number): number =>
     rest * rest * from + 2 * rest * part * by + part * part * to;
   return { x: at(a.x, control.x, b.x), y: at(a.y, control.y, b.y) };
 }
 
-export function curve(a: Point, b: Point): string {
-  const { x, y } = bend(a, b);
+export function curve(a: Point, b: Point, bulge: number): string {
+  const { x, y } = bend(a, b, bulge);
   return `M${a.x} ${a.y}Q${x} ${y} ${b.x} ${b.y}`;
-}
-
-/** A circle as a part of an SVG path. Short numbers are faster to write and to read. */
-export function circle({ x, y }: Point, radius: number): string {
-  const short = (value: number): number => Math.round(value * 10) / 10;
-  const r = short(radius);
-  return `M${short(x - r)} ${short(y)}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0`;
 }

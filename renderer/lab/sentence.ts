@@ -1,21 +1,40 @@
+import { leaderIn, votersIn } from '../../src/simulation/lab/view.ts';
 import type { LabAction } from '../../src/simulation/lab/actions.ts';
-import type { LabEvent, LabView, MemberView } from '../../src/simulation/lab/view.ts';
-import type { Messages } from '../lib/messages/en.ts';
-import type { ShownRole } from '../lib/messages/lab-en.ts';
+import type { ClientRequest, Harm, LabEvent, LabView, MemberView } from '../../src/simulation/lab/view.ts';
+import type { Messages } from '../i18n/en/index.ts';
 
 /** The live view replaces `names` with those of the real laptops. */
 export type Words = Messages['lab'];
+export type ShownRole = keyof Words['role'];
 
 /** Returns one sentence about the latest event. */
 export function sentenceFor({ event, members, broken }: LabView, words: Words): string {
-  if (broken !== null)
-    return broken.property === null ? words.safety.broken : words.bugs.broke(words.safety[broken.property]);
+  if (broken !== null) return broken.harm === null ? words.safety.stopped : harmSentence(broken.harm, words);
   if (event?.type === 'pre-vote-failed') {
     // No event follows when a refused member hears the leader again.
     const leader = members[event.member]?.leader ?? event.leader;
     return eventSentence({ ...event, leader }, words);
   }
-  return event === null ? words.begin(members.length) : eventSentence(event, words);
+  return event === null ? words.begin(members.length, members[0]?.term ?? 0) : eventSentence(event, words);
+}
+
+/** Describes the start of a task, at which the last event before would confuse a person. */
+export function openingSentence(view: LabView, words: Words): string {
+  const leader = leaderIn(view);
+  if (leader === null) return view.event === null ? sentenceFor(view, words) : words.nobodyLeads;
+  const deposed = view.members.findIndex(({ role }, member) => role === 'leader' && member !== leader);
+  return deposed === -1
+    ? words.yourTurn(nameOf(leader, words))
+    : words.twoLead(nameOf(leader, words), nameOf(deposed, words));
+}
+
+export function harmSentence(harm: Harm, words: Words): string {
+  const names = [...harm.members].sort((a, b) => a - b).map((member) => nameOf(member, words));
+  return words.harm[harm.kind](names, harm);
+}
+
+export function requestSentence({ kind, state, text }: ClientRequest, words: Words): string {
+  return words.request[kind][state](text);
 }
 
 export function eventSentence(event: LabEvent, words: Words): string {
@@ -34,24 +53,22 @@ export function eventSentence(event: LabEvent, words: Words): string {
       return candidates.length > 1 ? say.splitVote(candidates, event.term) : say.notElected(name, event.term);
     }
     case 'elected':
-      return say.elected(name, event.votes, event.voters, event.term);
+      return say.elected(name, event.term, event.votes, event.voters);
     case 'stepped-down':
       return say.steppedDown[event.reason](name, event.term);
     case 'appended':
       return say.appended(name, event.text, event.index);
     case 'committed':
-      return say.committed(event.stored, event.voters, event.text, event.index);
+      return say.committed(name, event.text, event.index, event.stored, event.voters);
     case 'answered':
       return say.answered(name, event.text);
+    case 'unanswered':
+      return say.unanswered(name);
     case 'rolled-back':
-      return say.rolledBack(
-        name,
-        event.texts.filter((text) => text !== ''),
-        event.fromIndex,
-      );
+      return say.rolledBack(name, event.texts, event.fromIndex);
     case 'group-changed': {
-      const { voters, votersOutgoing } = event.group;
-      return votersOutgoing.length > 0 ? say.groupChanges : say.groupChanged(voters.length);
+      const { voters, votersOutgoing, learners } = event.group;
+      return votersOutgoing.length > 0 ? say.groupChanges : say.groupChanged(voters.length, learners.length);
     }
     case 'transfer':
       return say.transfer(name, nameOf(event.to, words));
@@ -76,10 +93,9 @@ export function nameOf(member: number, { names }: Words): string {
   return names[member] ?? String(member + 1);
 }
 
-/** Returns the role that a person sees, which depends on the configuration of the newest leader. */
-export function shownRole(member: number, { power, role }: MemberView, { group }: MemberView): ShownRole {
-  if (power !== 'on') return power;
-  if (group.learners.includes(member)) return 'learner';
-  if (![...group.voters, ...group.votersOutgoing].includes(member)) return 'outside';
-  return role;
+/** Returns the role that a person sees. A member acts on its own configuration, even if the leader has a newer one. */
+export function shownRole(member: number, { power, role, group, absence }: MemberView): ShownRole {
+  if (power !== 'on') return absence ?? power;
+  if (role !== 'follower' || votersIn(group).includes(member)) return role;
+  return group.learners.includes(member) ? 'learner' : 'outside';
 }

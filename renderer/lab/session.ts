@@ -1,19 +1,22 @@
 import { Lab } from '../../src/simulation/lab/lab.ts';
-import { TaskProgress } from '../../src/simulation/lab/lesson.ts';
+import { hasSameFaults, labForTask, patienceMs, TaskProgress } from '../../src/simulation/lab/lesson.ts';
 import { lessons } from '../../src/simulation/lab/lessons.ts';
 import { encodeMoment } from '../../src/simulation/lab/moment.ts';
 import type { LabAction } from '../../src/simulation/lab/actions.ts';
 import type { LabCores } from '../../src/simulation/lab/bugs.ts';
 import type { Lesson } from '../../src/simulation/lab/lesson.ts';
-import type { LabMoment } from '../../src/simulation/lab/moment.ts';
-import type { LabTimeline, LabView, MemberView } from '../../src/simulation/lab/view.ts';
+import type { LinkedTask } from '../../src/simulation/lab/link.ts';
+import type { LabMoment, LabSetUp } from '../../src/simulation/lab/moment.ts';
+import type { LabTimeline, LabView, MemberView, PastMessage } from '../../src/simulation/lab/view.ts';
 
 /** Each request gets one `LabFrame`, in the same order. */
 export type LabRequest = Readonly<
-  /** Starts from the beginning of a lesson, or from any moment. `shownMs` shows an earlier time first. */
-  | { type: 'begin'; from: string | LabMoment; shownMs?: number }
-  /** Shows a recorded moment, or runs until this time. The timeline is slow: request it a few times a second. */
+  /** Starts from the beginning of a lesson, or from any moment, which may be in a task. `shownMs` shows an earlier time first. */
+  | { type: 'begin'; from: string | LabMoment; shownMs?: number; task?: LinkedTask | undefined }
+  /** Shows a recorded moment, or runs until this time or the next statement. The timeline is slow: request it a few times a second. */
   | { type: 'show'; atMs: number; withTimeline: boolean }
+  /** Frames contain the messages of this time before the shown moment. */
+  | { type: 'keep-history'; ms: number }
   /** Only returns a complete frame. */
   | { type: 'stay' }
   /** To the next change, or to the event before. */
@@ -33,9 +36,12 @@ export type LabRequest = Readonly<
 export interface LabFrame {
   readonly view: Partial<Omit<LabView, 'members'>>;
   readonly members: readonly Partial<MemberView>[];
+  /** Null: unchanged. */
+  readonly history: readonly PastMessage[] | null;
   /** The end of the recording. */
   readonly endMs: number;
   readonly timeline: LabTimeline | null;
+  readonly setUp: LabSetUp;
   /** Null outside of lessons. */
   readonly task: TaskState | null;
   /** The shown moment as a short text. Null without a timeline. */
@@ -46,16 +52,17 @@ export interface LabFrame {
   readonly hasForked: boolean;
 }
 
-export interface TaskState {
-  readonly lesson: string;
-  /** The position of the task in its lesson. */
-  readonly task: number;
+export interface TaskState extends LinkedTask {
   /** The number of statements that are true. */
   readonly done: number;
   /** True after `solve`. */
   readonly isSolving: boolean;
   /** True while the task holds the time until the person acts. */
   readonly isWaiting: boolean;
+  /** True if the shown moment is in the task, but before its first event. */
+  readonly isUntouched: boolean;
+  /** True if the person's run did not fit the task, and was replaced. */
+  readonly wasReset: boolean;
 }
 
 /** The lab that one window shows. */
@@ -64,11 +71,13 @@ export class LabSession {
   private lab: Lab;
   private shownMs = 0;
   private discarded: Readonly<{ lab: Lab; shownMs: number; tasks: readonly TaskProgress[] }> | null = null;
-  private lesson: Lesson | null = null;
-  /** The tasks that have begun. The last one is current. */
+  /** The tasks that have begun in this run. The last one is current. */
   private tasks: readonly TaskProgress[] = [];
   private isSolving = false;
+  private wasReset = false;
   private sent: LabView | null = null;
+  private historyMs = 0;
+  private sentHistory: readonly PastMessage[] = [];
 
   constructor(cores: LabCores) {
     this.cores = cores;
@@ -82,8 +91,10 @@ export class LabSession {
     const isRunning = request.type === 'show' && !request.withTimeline;
     return {
       ...this.changes(),
+      history: this.changedHistory(),
       endMs: this.lab.nowMs,
       timeline: isRunning ? null : this.lab.timeline(),
+      setUp: this.lab.setUp,
       task: this.taskState(),
       moment: isRunning ? null : encodeMoment(this.lab.moment(this.shownMs)),
       isRefused: !isPossible,
@@ -99,11 +110,14 @@ export class LabSession {
   private perform(request: LabRequest): boolean {
     switch (request.type) {
       case 'begin':
-        this.begin(request.from);
+        this.begin(request.from, request.task);
         this.shownMs = Math.min(this.lab.nowMs, request.shownMs ?? Infinity);
         return true;
       case 'show':
         this.advance(request.atMs);
+        return true;
+      case 'keep-history':
+        this.historyMs = request.ms;
         return true;
       case 'stay':
         return true;
@@ -116,7 +130,7 @@ export class LabSession {
       case 'solve': {
         this.reachSolvableMoment();
         this.isSolving = true;
-        return this.act(this.progress?.task.solution(this.lab.view()) ?? []);
+        return this.act(this.progress?.task.solution?.(this.lab.view()) ?? []);
       }
       case 'continue':
         this.fork();
@@ -133,22 +147,65 @@ export class LabSession {
     }
   }
 
-  private begin(from: string | LabMoment): void {
-    this.lesson = lessons.find(({ id }) => id === from) ?? null;
-    const moment = typeof from === 'string' ? this.lesson?.begin : from;
-    if (moment === undefined) throw new Error('There is no such lesson.');
-    this.lab = new Lab(this.cores[moment.bug ?? 'correct'], moment);
+  private begin(from: string | LabMoment, task?: LinkedTask): void {
+    const lesson = lessons.find(({ id }) => id === (task?.lesson ?? from));
     this.discarded = null;
     this.tasks = [];
-    this.startNextTask();
+    this.isSolving = this.wasReset = false;
+    if (typeof from !== 'string') {
+      if (lesson === undefined || task === undefined) this.lab = this.labAt(from);
+      else this.replayTask(from, lesson, task);
+    } else if (lesson === undefined) throw new Error('There is no such lesson.');
+    else this.restartAt(lesson, 0);
   }
 
+  private labAt(moment: LabMoment): Lab {
+    return new Lab(this.cores[moment.bug ?? 'correct'], moment);
+  }
+
+  /** Ticks the statements again that were true in the moment of a link. */
+  private replayTask(moment: LabMoment, lesson: Lesson, { task, atMs, earlierActions }: LinkedTask): void {
+    const lab = this.labAt({ ...moment, atMs, actions: moment.actions.slice(0, earlierActions) });
+    const progress = new TaskProgress(lesson, task, lab);
+    const runTo = (toMs: number): void => {
+      // A link may be hours long, and checking is slow.
+      progress.run(lab, Math.min(toMs, lab.nowMs + patienceMs));
+      lab.advance(toMs);
+    };
+    for (const timed of moment.actions.slice(earlierActions)) {
+      runTo(timed.atMs);
+      lab.act(timed.action);
+      progress.update(lab);
+    }
+    runTo(moment.atMs);
+    this.lab = lab;
+    this.tasks = [progress];
+  }
+
+  /** Replaces the run by one in which the task has just begun. */
+  private restartAt(lesson: Lesson, position: number): void {
+    this.lab = labForTask(this.cores, lesson, position);
+    this.shownMs = this.lab.nowMs;
+    this.tasks = [new TaskProgress(lesson, position, this.lab)];
+  }
+
+  /** The person's run goes on only if the text of the next task is true of that run, and the task can be solved there. */
   private startNextTask(): void {
-    const task = this.lesson?.tasks[this.tasks.length];
-    this.isSolving = false;
-    if (task === undefined) return;
+    const { progress } = this;
+    const task = progress?.lesson.tasks[progress.position + 1];
+    if (progress === null || task === undefined) return;
     this.finishMillisecond();
-    this.tasks = [...this.tasks, new TaskProgress(task, this.lab)];
+    const { lab, tasks } = this;
+    const next = new TaskProgress(progress.lesson, progress.position + 1, lab);
+    this.restartAt(next.lesson, next.position);
+    this.discarded = null;
+    this.isSolving = this.wasReset = false;
+    if (task.begin !== undefined) return;
+    this.wasReset = !hasSameFaults(this.lab.view(), lab.view()) || !next.isSolvable(lab);
+    if (this.wasReset) return;
+    this.lab = lab;
+    this.shownMs = lab.nowMs;
+    this.tasks = [...tasks, next];
   }
 
   /** A lab can be rewound only to a full millisecond. */
@@ -157,32 +214,21 @@ export class LabSession {
     this.shownMs = this.lab.nowMs;
   }
 
-  /**
-   * Tries the solution of the current task in a copy of the lab. If that fails, the lesson begins again with the solutions of
-   * the earlier tasks. The start of the task is not enough, because a person may have done the harm before.
-   */
+  /** Begins the current task again if its solution no longer works. */
   private reachSolvableMoment(): void {
-    const { lab, shownMs, tasks, lesson } = this;
-    if (lesson === null) return;
+    const { lab, shownMs, tasks, progress } = this;
+    if (progress === null) return;
     this.fork();
     this.finishMillisecond();
-    const copy = this.lab.rewound(this.lab.nowMs);
-    if (this.tasks.length === tasks.length && this.progress?.rewound(copy)?.solve(copy) === true) return;
-    this.begin(lesson.id);
+    if (this.tasks.length === tasks.length && this.progress?.isSolvable(this.lab) === true) return;
+    this.restartAt(progress.lesson, progress.position);
     this.discarded = { lab, shownMs, tasks };
-    while (this.tasks.length < tasks.length) {
-      this.progress?.solve(this.lab);
-      this.startNextTask();
-    }
   }
 
-  /** Checks the statements of a task after each millisecond, because some are true only for a moment. */
   private advance(toMs: number): void {
     const { lab, progress } = this;
-    while (lab.nowMs < toMs && !lab.hasEnded && progress?.holdsTime !== true) {
-      lab.advance(progress === null || progress.isComplete ? toMs : Math.min(toMs, lab.nowMs + 1));
-      progress?.update(lab);
-    }
+    if (progress === null) lab.advance(toMs);
+    else progress.advance(lab, toMs);
     this.shownMs = Math.min(toMs, lab.nowMs);
   }
 
@@ -214,28 +260,34 @@ export class LabSession {
   private fork(): void {
     if (this.shownMs >= this.lab.nowMs) return;
     this.discarded = { lab: this.lab, shownMs: this.shownMs, tasks: this.tasks };
-    const begin = this.lesson?.begin;
-    const isInSetUp = begin !== undefined && this.shownMs < begin.atMs;
-    this.lab = isInSetUp ? new Lab(this.cores.correct, begin) : this.lab.rewound(this.shownMs);
+    const [first] = this.tasks;
+    this.lab = this.lab.rewound(Math.max(this.shownMs, first?.start.atMs ?? 0));
     this.shownMs = this.lab.nowMs;
     this.isSolving = false;
     this.tasks = this.tasks.flatMap((task) => task.rewound(this.lab) ?? []);
   }
 
   private taskState(): TaskState | null {
-    const { lesson, progress, isSolving } = this;
-    const task = this.tasks.length - 1;
-    if (lesson === null || progress === null) return null;
-    const isWaiting = progress.holdsTime && this.shownMs >= this.lab.nowMs;
-    return { lesson: lesson.id, task, done: progress.done, isSolving, isWaiting };
+    const { progress, shownMs, isSolving, wasReset } = this;
+    if (progress === null) return null;
+    const { lesson, position, start, done } = progress;
+    const isWaiting = progress.holdsTime && shownMs >= this.lab.nowMs;
+    const isUntouched = shownMs >= start.atMs && shownMs < progress.firstEventMs;
+    return { lesson: lesson.id, task: position, ...start, done, isSolving, isWaiting, isUntouched, wasReset };
+  }
+
+  private changedHistory(): readonly PastMessage[] | null {
+    const { lab, shownMs, historyMs } = this;
+    const history = historyMs === 0 ? [] : lab.messagesBetween(shownMs - historyMs, shownMs);
+    if (haveSameItems(history, this.sentHistory)) return null;
+    this.sentHistory = history;
+    return history;
   }
 
   private changes(): Pick<LabFrame, 'view' | 'members'> {
     const previous = this.sent;
     const next = this.lab.view(this.shownMs);
-    const isSameTraffic =
-      previous?.messages.length === next.messages.length &&
-      next.messages.every((message, position) => message === previous.messages[position]);
+    const isSameTraffic = previous !== null && haveSameItems(previous.messages, next.messages);
     this.sent = isSameTraffic ? { ...next, messages: previous.messages } : next;
     const { members, ...view } = this.sent;
     return {
@@ -251,6 +303,10 @@ export function updatedView(previous: LabView | null, { view, members }: LabFram
   const isSame = members.length === before.length && members.every((member) => Object.keys(member).length === 0);
   const next = isSame ? before : members.map((member, number) => ({ ...before[number], ...member }) as MemberView);
   return { ...previous, ...view, members: next } as LabView;
+}
+
+function haveSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.length === b.length && a.every((item, position) => item === b[position]);
 }
 
 function changed<Of extends object>(next: Of, previous: Of | null | undefined): Partial<Of> {

@@ -7,3 +7,9 @@ export function termStarts(periods: readonly RolePeriod[]): { term: number; from
     if (state !== 'off') starts.set(term, Math.min(fromMs, starts.get(term) ?? Infinity));
   return [...starts].map(([term, fromMs]) => ({ term, fromMs })).sort((a, b) => a.term - b.term);
 }
+
+/** Colours of people, in an order in which neighbours differ most. Teal comes last, because it also means committed. */
+const palette = [9, 8, 4, 3, 7, 5, 2, 6, 1];
+
+/** A term has the same colour in logs, messages and the timeline. */
+export const termColor = (term: number): string => `var(--p${palette[(term + palette.length - 1) % palette.length]})`;

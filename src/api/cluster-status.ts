@@ -28,6 +28,23 @@ export interface ClusterStatus {
   readonly recovery: RecoveryLine | null;
   /** Other epochs of this cluster, to which laptops nearby belong. Only laptops that this one knows count. */
   readonly elsewhere: readonly RecoveredElsewhere[];
+  readonly featureLevel: FeatureLevelStatus;
+  /**
+   * The rule for the votes of absent members.
+   * - `keep`: any majority of all members can commit.
+   * - `shrink`: members give up their votes when they close. The last one can still commit, but no others without it.
+   * - null: nobody has chosen a rule, and `shrink` applies.
+   */
+  readonly votes: 'keep' | 'shrink' | null;
+}
+
+/** The rules that the cluster uses. The level rises by itself as soon as all members support a higher one. */
+export interface FeatureLevelStatus {
+  readonly current: number;
+  /** The highest level that this laptop supports. */
+  readonly supported: number;
+  /** The members that need an update of Raftpad before the level can rise to `supported`, including those that are away. */
+  readonly heldBackBy: readonly { readonly member: string; readonly name: string }[];
 }
 
 /** A cluster without a majority. People can read and type, but nothing can be committed. */

@@ -10,11 +10,10 @@ import type { ErrorCode } from './errors.ts';
 import type { EventTopic } from './events.ts';
 
 export * from './methods.ts';
-export * from './results.ts';
 export * from './member-status.ts';
 export * from './phase.ts';
 export * from './cluster-status.ts';
-export * from './notes.ts';
+export type * from './notes.ts';
 export type * from './history.ts';
 export type * from './presence.ts';
 export * from './log.ts';

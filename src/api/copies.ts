@@ -4,19 +4,20 @@
  */
 import { z } from 'zod';
 import type { NoteLine } from './notes.ts';
+import { none, noteId } from './parameters.ts';
 
 export const copyId = z.string().regex(/^[0-9A-Za-z-]{1,120}$/, 'the id of a copy');
 
 export const copyMethods = {
   /** Lists the copies, newest first. */
-  'copies.list': z.object({}).strict(),
+  'copies.list': none,
   /**
    * Reads a copy from disk. This takes a moment for a large one. Damaged files are not an error: the result contains the
    * readable notes and describes the `missing` parts. Fails with `copy-unreadable` if the files are gone.
    */
   'copies.open': z.object({ copy: copyId }).strict(),
   /** Reads a note. The text includes edits of this laptop that no majority had. */
-  'copies.read': z.object({ copy: copyId, note: z.string().regex(/^[0-9a-f]{32}$/, '32 hex digits') }).strict(),
+  'copies.read': z.object({ copy: copyId, note: noteId }).strict(),
   /**
    * Deletes a copy permanently. Fails with `copy-not-deleted` or `copy-in-use`; then all of the copy still exists. A copy
    * whose files are gone disappears from the list.

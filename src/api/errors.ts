@@ -40,9 +40,11 @@ export const errorCodes = [
   'too-many-waiting',
   'too-large',
   'not-an-image', // only PNG, JPEG, GIF and WebP are accepted
-  'image-too-large', // more than 20 MB or 50 megapixels
-  'images-full', // the images of the cluster would exceed 2 GB
-  'images-unsent', // this laptop has the only copy of some images, and has not left the cluster
+  'image-too-large', // see `attachmentLimits`
+  'file-too-large', // more than 100 MB
+  'laptops-outdated', // the cluster has feature level 1, because a member has an older version; nothing was changed
+  'images-full', // the images and files of the cluster would exceed 2 GB
+  'images-unsent', // this laptop has the only copy of some images or files, and has not left the cluster
   'unknown-copy',
   'copy-unreadable', // the files are gone or completely unreadable; the message names their folder
   'copy-in-use', // this laptop still moves or needs the files; nothing was deleted

@@ -1,18 +1,19 @@
+import type { FileChanges } from './files.ts';
 import type { ImageChanges } from './images.ts';
 import type { LogLine } from './log.ts';
 import type { MemberStatus, NearbyStatus } from './member-status.ts';
-import type { Change } from './methods.ts';
 import type { PeerTestLine } from './network.ts';
-import type { DocumentState, NoteLine } from './notes.ts';
+import type { Change, DocumentState, NoteLine } from './notes.ts';
 import type { PersonLine } from './presence.ts';
 import type { TraceBatch } from './trace.ts';
+import { typed, type TypesOf } from './typed.ts';
 
 /** The events that a client receives after `subscribe`, by topic. */
-export interface Events {
-  status: MemberStatus;
-  nearby: NearbyStatus;
+const events = {
+  status: typed<MemberStatus>(),
+  nearby: typed<NearbyStatus>(),
   /** Changes to the result of `notes.list`. */
-  notes:
+  notes: typed<
     | {
         readonly type: 'changed';
         /** New and changed notes, at most 500. Further events contain the others. */
@@ -20,11 +21,12 @@ export interface Events {
         readonly deleted: readonly string[];
       }
     /** All notes may have changed. Call `notes.list` again. */
-    | { readonly type: 'replaced' };
+    | { readonly type: 'replaced' }
+  >(),
   /** The result of `bin.list` may have changed. */
-  bin: Record<string, never>;
+  bin: typed<Record<string, never>>(),
   /** Changes to a note that this client has open. */
-  document:
+  document: typed<
     | {
         readonly type: 'updates';
         readonly note: string;
@@ -48,21 +50,26 @@ export interface Events {
         readonly version: number;
         readonly pending: DocumentState['pending'];
       }
-    | { readonly type: 'deleted'; readonly note: string };
+    | { readonly type: 'deleted'; readonly note: string }
+  >(),
   /** All other people who look at a note. A `document` event comes first if it belongs to the same edit. */
-  presence: { readonly people: readonly PersonLine[] };
+  presence: typed<{ readonly people: readonly PersonLine[] }>(),
   /** Call `images.list` again when the notes are `replaced`. */
-  images: ImageChanges;
+  images: typed<ImageChanges>(),
+  /** Call `files.list` again when the notes are `replaced`. */
+  files: typed<FileChanges>(),
   /** The newest log entries, after entries were appended, committed or truncated. */
-  log: { readonly entries: readonly LogLine[] };
-  notice: Notice;
+  log: typed<{ readonly entries: readonly LogLine[] }>(),
+  notice: typed<Notice>(),
   /** The complete state of a running test, after each step. */
-  peerTest: PeerTestLine;
+  peerTest: typed<PeerTestLine>(),
   /** Events of all members, every 50 to 100 ms if there are any. Subscribe only while a person watches. */
-  trace: TraceBatch;
-}
+  trace: typed<TraceBatch>(),
+};
 
+export type Events = TypesOf<typeof events>;
 export type EventTopic = keyof Events;
+export const eventTopics = Object.keys(events) as readonly EventTopic[];
 
 /** A message that a person should see once. */
 export type Notice =
@@ -94,6 +101,8 @@ export type Notice =
   | { readonly type: 'note-rescued'; readonly note: string; readonly title: string; readonly former: string }
   /** This laptop and others changed the same lines while they were apart. The note now contains both versions. */
   | { readonly type: 'two-versions'; readonly note: string; readonly title: string }
+  /** Changes that were made apart are merged, and may now mean something else. `at`: the start of the first such line. */
+  | { readonly type: 'check-merge'; readonly note: string; readonly title: string; readonly at: number }
   | { readonly type: 'peer-misbehaves'; readonly peer: string; readonly detail: string }
   /** A request to join was decided on another laptop, or its laptop took it back. */
   | {

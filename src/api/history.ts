@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { noteId as note, offset, wait } from './parameters.ts';
 
-const note = z.string().regex(/^[0-9a-f]{32}$/, '32 hex digits');
 /** `VersionLine.index`. */
 const index = z.number().int().min(0);
 
@@ -11,9 +11,11 @@ export const historyMethods = {
   'history.read': z.object({ note, index }).strict(),
   /**
    * Sets the local text to a version, by an edit that merges with those of others. The replaced text stays in the history.
-   * Changes nothing if that text is `too-large` for the history, or has changes that `no-majority` has stored yet.
+   * Changes nothing if that text is `too-large` for the history of feature level 1, or has changes that `no-majority` has stored yet.
    */
-  'history.restore': z.object({ note, index, timeoutMs: z.number().int().min(1).max(600_000).optional() }).strict(),
+  'history.restore': z.object({ note, index, ...wait }).strict(),
+  /** Returns who last changed the lines of the local text, including drafts. `from` and `to` select the lines that touch this range. */
+  'history.authors': z.object({ note, from: offset.optional(), to: offset.optional() }).strict(),
 } as const;
 
 export interface HistoryResults {
@@ -21,9 +23,25 @@ export interface HistoryResults {
   'history.read': { text: string };
   /** `index`: the log entry of the edit. Null: the edit waits for a majority, or the text was the same already. */
   'history.restore': { index: number | null };
+  'history.authors': LineAuthors;
 }
 
-/** The text of a note after a revision: writing without a pause of five minutes, for at most an hour. */
+export interface LineAuthors {
+  /** The local text that the ranges refer to, see `DocumentState`. The epoch is '' if nobody has the note open. */
+  readonly epoch: string;
+  readonly version: number;
+  /** False at feature level 1, which keeps no authors of lines. */
+  readonly isRecorded: boolean;
+  /** Whole lines in ascending order, without the last line break. */
+  readonly ranges: readonly {
+    readonly from: number;
+    readonly to: number;
+    /** Null: nobody has changed the lines since feature level 2. `color`: as in `MemberLine`, and null for a former member. */
+    readonly by: { readonly member: string; readonly name: string; readonly color: number | null } | null;
+  }[];
+}
+
+/** The text of a note after a revision: writing without a pause of five minutes, for at most an hour, up to a large deletion. */
 export interface VersionLine {
   /** Identifies the version: the log entry that began the revision. */
   readonly index: number;

@@ -12,7 +12,14 @@ export interface LogLine {
         readonly joint: 'begins' | 'ends' | null;
       }
     | {
-        readonly type: 'create-note' | 'rename-note' | 'delete-note' | 'restore-note' | 'begin-revision';
+        readonly type:
+          | 'create-note'
+          | 'rename-note'
+          | 'delete-note'
+          | 'restore-note'
+          | 'begin-revision'
+          | 'merge-note'
+          | 'update-links';
         readonly note: string;
         readonly title: string;
       }
@@ -36,6 +43,8 @@ export interface LogLine {
     | { readonly type: 'digest-mark' }
     /** The digest of one member at the entry `mark`: 32 hexadecimal digits. */
     | { readonly type: 'digest-report'; readonly mark: number; readonly digest: string }
+    /** The member took its command back, because the change became part of a draft. */
+    | { readonly type: 'withdrawn' }
     | { readonly type: 'unknown'; readonly bytes: number };
   /** The member that proposed the entry. */
   readonly by: { readonly member: string; readonly name: string } | null;
@@ -43,7 +52,9 @@ export interface LogLine {
 }
 
 export interface ConfigurationLine {
-  readonly change: 'create' | 'recover' | 'add-learner' | 'promote' | 'demote' | 'remove';
+  /** `keep-votes`, `shrink-votes`: the member chose this rule for the votes of absent members. */
+  readonly change:
+    'create' | 'recover' | 'add-learner' | 'promote' | 'demote' | 'remove' | 'keep-votes' | 'shrink-votes';
   /** The reason of an automatic demotion: the member was shut down (`resting`) or did not answer (`silent`). */
   readonly because: 'resting' | 'silent' | null;
   readonly member: string;

@@ -16,6 +16,8 @@ export interface MemberStatus {
   };
   readonly phase: Phase;
   readonly cluster: ClusterStatus | null;
+  /** The absent members that were not seen for two weeks, neither by a connection nor by a new entry in the log. */
+  readonly unseen: readonly { readonly member: string; readonly sinceMs: number }[];
   readonly joinRequests: readonly JoinRequestLine[];
   /** The open invites of the cluster and those that ended recently, newest first. */
   readonly invites: readonly InviteLine[];
@@ -44,7 +46,9 @@ export interface InviteLine {
   readonly invite: string;
   readonly inviter: string;
   readonly inviterName: string;
-  /** Null: the invite has ended. */
+  /** When this member received the invite, or started again. Null: the invite had ended by then. */
+  readonly createdAtMs: number | null;
+  /** Null: the log says that the invite is expired or revoked, or `createdAtMs` is null. */
   readonly expiresAtMs: number | null;
   /** `claimed`: a laptop is joining with this invite now. */
   readonly state: 'open' | 'expired' | 'claimed' | 'used' | 'revoked';
@@ -58,6 +62,10 @@ export interface InvitationLine {
   readonly clusterName: string;
   readonly inviter: string;
   readonly inviterFingerprint: string;
+  /** Null: the link has no time. Only the links of the first release have one. */
+  readonly expiresAtMs: number | null;
+  /** True if `expiresAtMs` is over on this laptop's clock. */
+  readonly expired: boolean;
   /** The cluster of this laptop: `none`, the `same` as in the link, or an `other` one. */
   readonly standing: 'none' | 'same' | 'other';
 }
@@ -96,6 +104,8 @@ export interface BackupLine {
   readonly savedAtMs: number;
   readonly notes: number;
   readonly images: number;
+  /** The number of attachments that are no images. */
+  readonly files: number;
   /** The last log entry that the backup contains. */
   readonly index: number;
   readonly bytes: number;

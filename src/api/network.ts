@@ -1,3 +1,34 @@
+import { z } from 'zod';
+import type { NearbyStatus } from './member-status.ts';
+import { memberId, none } from './parameters.ts';
+
+export const networkMethods = {
+  /** Returns the clusters and laptops on this network. */
+  nearby: none,
+  /**
+   * Diagnoses the network of this laptop. The diagnosis runs until 12 s after the last call, so call this every few seconds
+   * while a person looks at the result.
+   */
+  network: none,
+  /**
+   * Tests the connection to a laptop. Sends a `peerTest` event after each step, and resolves within about 20 s. Simultaneous
+   * calls for the same laptop share one test.
+   */
+  testPeer: z.union([
+    z.object({ member: memberId }).strict(),
+    z.object({ address: z.string().min(1).max(300) }).strict(),
+  ]),
+  /** Cancels a running test. `target` is the parameter of `testPeer`. */
+  cancelTest: z.object({ target: z.string().min(1).max(300) }).strict(),
+} as const;
+
+export interface NetworkResults {
+  nearby: NearbyStatus;
+  network: NetworkReport;
+  testPeer: PeerTestLine;
+  cancelTest: Record<string, never>;
+}
+
 /** A diagnosis of this laptop's network. Names that end in `AgoMs` are ages in milliseconds. */
 export interface NetworkReport {
   /** The duration of the diagnosis so far. After a short time, other laptops may still be missing. */

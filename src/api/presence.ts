@@ -1,7 +1,5 @@
 import { z } from 'zod';
-
-const noteId = z.string().regex(/^[0-9a-f]{32}$/, '32 hex digits');
-const position = z.number().int().min(0).max(10_000_000);
+import { noteId, offset } from './parameters.ts';
 
 /** A selection in the local text of an open note, at `version` of `epoch` as in `notes.push`. */
 const noteSelection = z
@@ -9,8 +7,8 @@ const noteSelection = z
     note: noteId,
     epoch: z.string().max(64),
     version: z.number().int().min(0),
-    anchor: position,
-    head: position,
+    anchor: offset,
+    head: offset,
   })
   .strict();
 
@@ -26,6 +24,12 @@ export const presenceMethods = {
    */
   'notes.insertedSince': z.object({ note: noteId, version: z.number().int().min(0) }).strict(),
 } as const;
+
+export interface PresenceResults {
+  /** `version`: the committed version of the note. Null: no note is shown, or it is not committed yet. */
+  'presence.show': { version: number | null };
+  'notes.insertedSince': InsertedText;
+}
 
 export type NoteSelection = z.output<typeof noteSelection>;
 

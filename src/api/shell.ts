@@ -19,17 +19,182 @@
  *   Svelte's `style:x={…}` work. The CSP blocks `style="…"` attributes in markup and inline scripts.
  */
 import type { z } from 'zod';
-import type { Language } from './languages.ts';
+import type { MenuCommand } from './app-commands.ts';
+import { isAttachmentName } from './attachments.ts';
+import { languages, type Language } from './languages.ts';
 import type { NewerVersion } from './newer-version.ts';
-import type {
-  closingAnswerSchema,
-  fileChoiceSchema,
-  pageExportSchema,
-  settingsSchema,
-  shellMethods,
-} from './shell-schemas.ts';
+import type { schemaBuilders } from './schema-builders.ts';
+import { maxRecordingBytes } from './trace.ts';
+import { typed, type Typed, type TypesOf } from './typed.ts';
 
-export type Settings = z.output<typeof settingsSchema>;
+/** The schemas take Zod as a parameter, so that the window and the preload script can import this file without loading it. */
+type Zod = typeof schemaBuilders;
+
+export const settingsSchema = (z: Zod) =>
+  z.strictObject({
+    language: z.enum(['system', ...languages]),
+    colorScheme: z.enum(['system', 'light', 'dark']),
+    /** The vocabulary of the window: everyday words, or the terms of Raft. */
+    words: z.enum(['plain', 'raft']),
+    /** True: the member continues in the tray when the window is closed. Null: the person was not asked yet. */
+    keepRunning: z.boolean().nullable(),
+    /** True: the app asks the release page for the newest version once a day. */
+    checkForUpdates: z.boolean(),
+  });
+
+/** HTML without its document type. Attachments have the addresses that notes use. */
+const notePage = (z: Zod) => z.string().max(250_000_000);
+
+/** `label`: the text of the chip, from which the file gets its name. */
+const attachedFile = (z: Zod) =>
+  z.strictObject({ name: z.string().refine(isAttachmentName), label: z.string().max(1_000_000) });
+
+export interface ShellCall {
+  readonly params?: (z: Zod) => z.ZodType;
+  readonly result?: Typed<unknown>;
+}
+
+/** The calls that the main process accepts from the window. The main process validates the parameters. */
+export const shellMethods = {
+  info: { result: typed<ShellInfo>() },
+  getSettings: { result: typed<ShellSettings>() },
+  /** Changes some of the settings, and returns all of them. */
+  setSettings: { params: (z) => settingsSchema(z).partial(), result: typed<ShellSettings>() },
+  memberState: { result: typed<MemberProcessState>() },
+  /** Requests a port to the member, now and after each restart of the member. */
+  connectMember: {},
+  /** Starts the member again after the state `failed`. */
+  restartMember: {},
+  /** Opens an address in the browser or the mail program. Other protocols are refused. */
+  openLink: {
+    params: (z) =>
+      z
+        .string()
+        .max(4_000)
+        .regex(/^(?:https?:\/\/|mailto:)/i),
+  },
+  /**
+   * Shows the context menu of a text with further items. Returns the index of the chosen item. Without a choice, returns null when
+   * the next such menu opens.
+   */
+  showEditMenu: { params: (z) => z.array(z.string().max(100)).max(20), result: typed<number | null>() },
+  /** Copies text to the clipboard. */
+  copyText: { params: (z) => z.string().max(1_000_000) },
+  /**
+   * Opens a file dialog that suggests `name`. The member may then read or write the chosen file or folder. Returns null if
+   * none was chosen.
+   */
+  chooseFile: {
+    params: (z) =>
+      z.strictObject({
+        purpose: z.enum([
+          'save-backup',
+          'open-backup',
+          'export-notes',
+          'import-notes',
+          'import-archive',
+          'mirror-notes',
+        ]),
+        name: z.string().max(120),
+      }),
+    result: typed<ChosenFile | null>(),
+  },
+  /**
+   * Asks for a file, and saves a page of notes with its attachments there. `name`: the suggested file name, without an ending.
+   * Returns null if no file was chosen.
+   */
+  savePage: {
+    params: (z) => z.strictObject({ format: z.enum(['html', 'pdf']), name: z.string().max(200), html: notePage(z) }),
+    result: typed<{ readonly name: string; readonly missingImages: number } | null>(),
+  },
+  /** Opens the print dialog of the system for a page of notes. */
+  printPage: { params: notePage },
+  /** Asks for a file, and saves an attachment there. Returns the name of the file, or null if none was chosen. */
+  saveAttachment: { params: attachedFile, result: typed<string | null>() },
+  /** Shows a copy of an attachment in the file manager. */
+  showAttachment: { params: attachedFile },
+  /** Shows the member's data folder in the file manager. */
+  showDataFolder: {},
+  /** Returns the invite link with which the app was opened, only once because the link is secret. Null: there is none. */
+  takeInviteLink: { result: typed<string | null>() },
+  /**
+   * Returns the backup that the person opened with the app, only once. The member may then read the file. Null: there is
+   * none, or the member does not run.
+   */
+  takeOpenedBackup: { result: typed<ChosenFile | null>() },
+  /** Saves a recording of the live view. `name` is a suggestion. Returns false if the person chose no file. */
+  saveRecording: {
+    params: (z) =>
+      z.strictObject({
+        name: z.string().max(120),
+        bytes: z.instanceof(ArrayBuffer).refine(({ byteLength }) => byteLength <= maxRecordingBytes),
+      }),
+    result: typed<boolean>(),
+  },
+  /** Lets the person choose a recording, which then counts as opened. */
+  chooseRecording: {},
+  /** Returns the recording that the person opened, only once. */
+  takeOpenedRecording: { result: typed<RecordingFile | null>() },
+  /**
+   * Answers the event `closing`.
+   *
+   * - `heard`: the window checks for unsaved text. Wait for another answer.
+   * - `stay`: a person wants to keep the window open.
+   * - `go`: close the window. The member stops gracefully first, unless it continues in the tray.
+   * - `now`: close the window immediately. The other members will notice the absence.
+   */
+  closing: { params: (z) => z.enum(['heard', 'stay', 'go', 'now']) },
+  /** Asks the system, because people can also change this in its settings. */
+  startsAtLogin: { result: typed<boolean>() },
+  setStartAtLogin: { params: (z) => z.boolean() },
+  /** Saves a report for developers in a file that the person chooses. Returns its name, or null if none was chosen. */
+  saveReport: { result: typed<string | null>() },
+  licences: { result: typed<readonly LicenceLine[]>() },
+  /** Returns null if no newer version is known. */
+  update: { result: typed<AvailableUpdate | null>() },
+  dismissUpdate: {},
+} satisfies Record<string, ShellCall>;
+
+/** The events that the main process sends to the window. The window listens to `update` with `onUpdate`, and so on. */
+export const shellEvents = {
+  memberState: typed<MemberProcessState>(),
+  settings: typed<ShellSettings>(),
+  /** `takeInviteLink` has a link. The link is a secret, so the event does not contain it. */
+  inviteLink: typed<undefined>(),
+  /** `takeOpenedBackup` has a backup. */
+  openedBackup: typed<undefined>(),
+  /** `takeOpenedRecording` has a recording. */
+  openedRecording: typed<undefined>(),
+  /** The window is about to close. The main process waits for the call `closing`. */
+  closing: typed<ClosingScope>(),
+  update: typed<AvailableUpdate>(),
+  /** The person chose a command in the application menu. */
+  menuCommand: typed<MenuCommand>(),
+};
+
+type Calls = typeof shellMethods;
+export type ShellMethod = keyof Calls;
+export type ShellEvents = TypesOf<typeof shellEvents>;
+export type ShellParams<M extends ShellMethod> = Calls[M] extends { params: (z: Zod) => infer Schema }
+  ? z.output<Schema>
+  : undefined;
+export type ShellAnswer<M extends ShellMethod> = Calls[M] extends { result: Typed<infer Result> }
+  ? Promise<Result>
+  : Promise<void>;
+
+/**
+ * The type of `window.raftpad`. Calls reject with an `Error` whose message is for people. `on…` methods return a function
+ * that removes the listener.
+ */
+export type Shell = {
+  [M in keyof Calls]: ShellParams<M> extends undefined
+    ? () => ShellAnswer<M>
+    : (params: ShellParams<M>) => ShellAnswer<M>;
+} & {
+  [E in keyof ShellEvents as `on${Capitalize<E>}`]: (listener: (value: ShellEvents[E]) => void) => () => void;
+};
+
+export type Settings = z.output<ReturnType<typeof settingsSchema>>;
 export const defaultSettings: Settings = {
   language: 'system',
   colorScheme: 'system',
@@ -38,36 +203,6 @@ export const defaultSettings: Settings = {
   checkForUpdates: true,
 };
 
-export type ShellMethod = keyof typeof shellMethods;
-export type ShellParams<M extends ShellMethod> = z.input<(typeof shellMethods)[M]>;
-
-export interface ShellResults {
-  info: ShellInfo;
-  getSettings: ShellSettings;
-  setSettings: ShellSettings;
-  memberState: MemberProcessState;
-  connectMember: undefined;
-  restartMember: undefined;
-  openLink: undefined;
-  copyText: undefined;
-  chooseFile: ChosenFile | null;
-  savePage: { readonly name: string; readonly missingImages: number } | null;
-  printPage: undefined;
-  showDataFolder: undefined;
-  takeInviteLink: string | null;
-  takeOpenedBackup: ChosenFile | null;
-  saveRecording: boolean;
-  chooseRecording: undefined;
-  takeOpenedRecording: RecordingFile | null;
-  closing: undefined;
-  startsAtLogin: boolean;
-  setStartAtLogin: undefined;
-  saveReport: string | null;
-  licences: readonly LicenceLine[];
-  update: AvailableUpdate | null;
-  dismissUpdate: undefined;
-}
-
 export interface ShellSettings extends Settings {
   /** The language of the window. Differs from `language` if that is `system`. */
   readonly resolvedLanguage: Language;
@@ -75,9 +210,10 @@ export interface ShellSettings extends Settings {
 
 /** `window`: a person closes the window, and the member may continue. `app`: the whole app quits. */
 export type ClosingScope = 'window' | 'app';
-export type ClosingAnswer = z.output<typeof closingAnswerSchema>;
-export type FileChoice = z.output<typeof fileChoiceSchema>;
-export type PageExport = z.output<typeof pageExportSchema>;
+export type ClosingAnswer = ShellParams<'closing'>;
+export type FileChoice = ShellParams<'chooseFile'>;
+export type PageExport = ShellParams<'savePage'>;
+export type AttachedFile = ShellParams<'saveAttachment'>;
 export interface ChosenFile {
   /** The `path` parameter for calls of the member. Valid until the member restarts. */
   readonly ticket: string;
@@ -136,55 +272,6 @@ export type MemberProcessState =
   | { readonly type: 'outdated'; readonly newer: NewerVersion }
   /** The process ended too often. `restartMember` starts it again. */
   | { readonly type: 'failed'; readonly detail: string };
-
-/**
- * The type of `window.raftpad`. Calls reject with an `Error` whose message is for people. `on…` methods return a function
- * that removes the listener.
- */
-export interface Shell {
-  info(): Promise<ShellInfo>;
-  getSettings(): Promise<ShellSettings>;
-  setSettings(changes: Partial<Settings>): Promise<ShellSettings>;
-  memberState(): Promise<MemberProcessState>;
-  connectMember(): Promise<void>;
-  restartMember(): Promise<void>;
-  openLink(address: string): Promise<void>;
-  copyText(text: string): Promise<void>;
-  chooseFile(choice: FileChoice): Promise<ChosenFile | null>;
-  savePage(page: PageExport): Promise<ShellResults['savePage']>;
-  printPage(html: string): Promise<void>;
-  showDataFolder(): Promise<void>;
-  /** Returns the invite link with which the app was opened, only once because the link is secret. Null: there is none. */
-  takeInviteLink(): Promise<string | null>;
-  /** Reports that `takeInviteLink` has a link. */
-  onInviteLink(listener: () => void): () => void;
-  /** Returns the backup that the person opened with the app, only once. Null: there is none, or the member does not run. */
-  takeOpenedBackup(): Promise<ChosenFile | null>;
-  /** Reports that `takeOpenedBackup` has a backup. */
-  onOpenedBackup(listener: () => void): () => void;
-  /** Returns false if the person chose no file. */
-  saveRecording(recording: ShellParams<'saveRecording'>): Promise<boolean>;
-  chooseRecording(): Promise<void>;
-  takeOpenedRecording(): Promise<RecordingFile | null>;
-  /** Reports that `takeOpenedRecording` has a recording. */
-  onOpenedRecording(listener: () => void): () => void;
-  /** Answers `onClosing`. */
-  closing(answer: ClosingAnswer): Promise<void>;
-  /** Reports that the window is about to close. Answer with `closing`. */
-  onClosing(listener: (scope: ClosingScope) => void): () => void;
-  /** Asks the system, because people can also change this in its settings. */
-  startsAtLogin(): Promise<boolean>;
-  setStartAtLogin(isOn: boolean): Promise<void>;
-  /** Saves a report for developers in a file that the person chooses. Returns its name, or null if none was chosen. */
-  saveReport(): Promise<string | null>;
-  licences(): Promise<readonly LicenceLine[]>;
-  /** Returns null if no newer version is known. */
-  update(): Promise<AvailableUpdate | null>;
-  dismissUpdate(): Promise<void>;
-  onUpdate(listener: (update: AvailableUpdate) => void): () => void;
-  onMemberState(listener: (state: MemberProcessState) => void): () => void;
-  onSettings(listener: (settings: ShellSettings) => void): () => void;
-}
 
 /** `event.data` of the window message that carries the member's port in `event.ports[0]`. */
 export const memberPortMessage = 'raftpad-member-port';

@@ -2,7 +2,10 @@ import { randomBytes } from 'node:crypto';
 import type { Events, EventTopic } from '../api/contract.ts';
 import { asMemberId } from '../raft/types.ts';
 import type { Cluster } from './cluster/cluster.ts';
+import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { ApiError } from './errors.ts';
+import { emptyBootstrap } from './lifecycle/cluster-bootstrap.ts';
+import { setVotes } from './lifecycle/vote-choice.ts';
 import type { Member } from './member.ts';
 import { committedIndex, noEffectError } from './raft/proposals.ts';
 import type { Client, Handlers } from './server/rpc.ts';
@@ -15,10 +18,14 @@ const defaultInviteMs = 3_600_000;
 /** Implements the methods of `src/api/methods.ts`. */
 export function handlersFor(member: Member): Handlers {
   const { lifecycle } = member;
-  const closeNote = (note: string): void => lifecycle.cluster?.documents.close(note);
+  const soundParts = (): ClusterParts => lifecycle.requireNotes().parts;
+  const closeNote = (note: string): void => lifecycle.cluster?.parts.documents.close(note);
   const readIfLinearizable = async (linearizable: boolean | undefined, timeoutMs = defaultTimeoutMs): Promise<void> => {
-    if (linearizable === true) await lifecycle.requireNotes().consensus.read(timeoutMs);
+    if (linearizable === true) await soundParts().consensus.read(timeoutMs);
   };
+  const checkAttachment: Handlers['files.check'] = async ({ name }) => ({
+    intact: await lifecycle.requireCluster().parts.attachments.check(name),
+  });
   return {
     status: () => member.status(),
     subscribe: ({ topics }, client) => {
@@ -35,8 +42,12 @@ export function handlersFor(member: Member): Handlers {
       await member.setName(name);
       return {};
     },
-    create: async ({ clusterName, name }) => {
-      await lifecycle.create(clusterName, name);
+    create: async ({ clusterName, name, votes = 'shrink' }) => {
+      await lifecycle.create(clusterName, name, emptyBootstrap(votes));
+      return {};
+    },
+    setVotes: async ({ votes, timeoutMs = defaultTimeoutMs }) => {
+      await setVotes(lifecycle.requireCluster().parts, votes, timeoutMs);
       return {};
     },
     nearby: () => member.nearby(),
@@ -65,9 +76,9 @@ export function handlersFor(member: Member): Handlers {
       return {};
     },
     createInvite: ({ expiresInMs = defaultInviteMs, timeoutMs = defaultTimeoutMs }) =>
-      lifecycle.requireNotes().invitations.create(expiresInMs, timeoutMs),
+      soundParts().invitations.create(expiresInMs, timeoutMs),
     revokeInvite: async ({ invite, timeoutMs = defaultTimeoutMs }) => {
-      await lifecycle.requireNotes().invitations.revoke(invite, timeoutMs);
+      await soundParts().invitations.revoke(invite, timeoutMs);
       return {};
     },
     readInvite: ({ link }) => lifecycle.joining.readInvite(link),
@@ -77,11 +88,13 @@ export function handlersFor(member: Member): Handlers {
     },
     approve: async ({ members, codes = {}, timeoutMs = defaultTimeoutMs }) => ({
       approved: [
-        ...(await lifecycle.requireCluster().admissions.approvals.approve(members.map(asMemberId), timeoutMs, codes)),
+        ...(await lifecycle
+          .requireCluster()
+          .parts.admissions.approvals.approve(members.map(asMemberId), timeoutMs, codes)),
       ],
     }),
     refuse: async ({ member: peer, timeoutMs = defaultTimeoutMs }) => {
-      await lifecycle.requireCluster().admissions.approvals.refuse(asMemberId(peer), timeoutMs);
+      await lifecycle.requireCluster().parts.admissions.approvals.refuse(asMemberId(peer), timeoutMs);
       return {};
     },
     leave: async ({ force = false, timeoutMs = defaultTimeoutMs }) => ({
@@ -100,7 +113,7 @@ export function handlersFor(member: Member): Handlers {
       const cluster = lifecycle.requireCluster();
       if (to !== undefined) requireMember(cluster, to);
       return {
-        leader: await cluster.consensus.transferLeadership(to === undefined ? null : asMemberId(to), timeoutMs),
+        leader: await cluster.parts.consensus.transferLeadership(to === undefined ? null : asMemberId(to), timeoutMs),
       };
     },
     recover: async ({ clusterName }) => {
@@ -147,21 +160,21 @@ export function handlersFor(member: Member): Handlers {
     },
     'notes.create': async ({ title, note = randomBytes(16).toString('hex'), timeoutMs = defaultTimeoutMs }) => ({
       note,
-      index: await lifecycle.requireNotes().documents.create(note, title, timeoutMs),
+      index: await soundParts().documents.create(note, title, timeoutMs),
     }),
     'notes.rename': async ({ note, title, timeoutMs = defaultTimeoutMs }) => ({
-      index: await lifecycle.requireNotes().noteIndex.rename(note, title, timeoutMs),
+      index: await soundParts().noteLinks.rename(note, title, timeoutMs),
     }),
     'notes.pin': async ({ note, pinned, timeoutMs = defaultTimeoutMs }) => ({
-      index: await lifecycle.requireNotes().documents.pin(note, pinned, timeoutMs),
+      index: await soundParts().documents.pin(note, pinned, timeoutMs),
     }),
     'notes.delete': async ({ note, timeoutMs = defaultTimeoutMs }) => ({
-      index: await lifecycle.requireNotes().documents.delete(note, timeoutMs),
+      index: await soundParts().documents.delete(note, timeoutMs),
     }),
     'notes.read': async ({ note, linearizable, local = false, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);
       const confirmed = member.notes().note(note);
-      const documents = local ? (lifecycle.readyCluster?.documents ?? null) : null;
+      const documents = local ? (lifecycle.readyCluster?.parts.documents ?? null) : null;
       const own = documents?.local(note) ?? null;
       const found =
         confirmed ??
@@ -172,56 +185,62 @@ export function handlersFor(member: Member): Handlers {
       return own === null ? found : { ...found, title: own.title ?? found.title, text: own.text.toString() };
     },
     'notes.edit': async ({ note, splices, committed = false, timeoutMs = defaultTimeoutMs }) => {
-      const { documents } = lifecycle.requireNotes();
+      const { documents } = soundParts();
       const index = await documents.edit(note, splices, committed ? timeoutMs : null);
       return { index };
     },
     'notes.open': ({ note }, client) => {
-      const state = lifecycle.requireNotes().documents.open(note);
+      const state = soundParts().documents.open(note);
       if (client.openNotes.has(note)) closeNote(note); // a client holds each note only once
       client.openNotes.add(note);
       return state;
     },
-    'notes.push': ({ note, epoch, version, updates }) =>
-      lifecycle.requireNotes().documents.push(note, epoch, version, updates),
+    'notes.push': ({ note, epoch, version, updates }) => soundParts().documents.push(note, epoch, version, updates),
     'notes.close': ({ note }, client) => {
       if (client.openNotes.delete(note)) closeNote(note);
       return {};
     },
     search: async ({ text, limit = defaultHits }, client) => {
       const cluster = lifecycle.requireNotes();
-      const hits = await cluster.search.find(client, text, limit);
+      const hits = await cluster.parts.search.find(client, text, limit);
       cluster.requireSound(); // the notes may have turned out to be wrong during the search
       return { hits };
     },
-    'notes.backlinks': async ({ note }) => ({ links: await lifecycle.requireNotes().noteIndex.backlinks(note) }),
-    'tags.list': async () => ({ tags: await lifecycle.requireNotes().noteIndex.tags() }),
-    'tags.notes': async ({ tag }) => ({ notes: await lifecycle.requireNotes().noteIndex.tagged(tag) }),
-    'notes.insertedSince': ({ note, version }) => lifecycle.requireNotes().presence.insertedSince(note, version),
+    'notes.backlinks': async ({ note }) => ({ links: await soundParts().noteLinks.backlinks(note) }),
+    'links.targets': ({ title }) => ({ targets: soundParts().noteLinks.targets(title) }),
+    'tags.list': async () => ({ tags: await soundParts().noteIndex.tags() }),
+    'tags.notes': async ({ tag }) => ({ notes: await soundParts().noteIndex.tagged(tag) }),
+    'notes.insertedSince': ({ note, version }) => soundParts().presence.insertedSince(note, version),
     'presence.show': ({ selection }, client) => {
-      const { notes, presence } = lifecycle.requireNotes();
+      const { notes, presence } = soundParts();
       presence.show(client, selection);
       return { version: selection === null ? null : (notes.document(selection.note)?.version ?? null) };
     },
 
-    'history.list': async ({ note }) => ({ versions: await lifecycle.requireNotes().versions.list(note) }),
-    'history.read': async ({ note, index }) => ({ text: await lifecycle.requireNotes().versions.read(note, index) }),
+    'history.list': async ({ note }) => ({ versions: await soundParts().versions.list(note) }),
+    'history.read': async ({ note, index }) => ({ text: await soundParts().versions.read(note, index) }),
+    'history.authors': ({ note, from = 0, to = Infinity }) => soundParts().versions.authors(note, from, to),
     'history.restore': async ({ note, index, timeoutMs = defaultTimeoutMs }) => ({
-      index: await lifecycle.requireNotes().versions.restore(note, index, timeoutMs),
+      index: await soundParts().versions.restore(note, index, timeoutMs),
     }),
 
     'bin.list': () => ({ notes: lifecycle.requireNotes().binLines() }),
     'bin.restore': async ({ note, timeoutMs = defaultTimeoutMs }) => ({
-      index: await lifecycle.requireNotes().documents.undelete(note, timeoutMs),
+      index: await soundParts().documents.undelete(note, timeoutMs),
     }),
     'bin.empty': async ({ timeoutMs = defaultTimeoutMs }) => {
       const cluster = lifecycle.requireNotes();
-      const upTo = cluster.consensus.status().appliedIndex;
+      const upTo = cluster.parts.consensus.status().appliedIndex;
       return { index: committedIndex(await cluster.run({ type: 'empty-bin', upTo }, 'Emptying the bin', timeoutMs)) };
     },
-    'notes.export': ({ path, ...options }, client) => member.backups.exportNotes(client.pathOf(path, 'write'), options),
-    'notes.import': ({ path, mark = '', timeoutMs = defaultTimeoutMs }, client) =>
-      member.backups.importFolder(client.pathOf(path, 'read'), mark, timeoutMs),
+    'notes.export': ({ path, ...options }, client) => member.folders.export(client.pathOf(path, 'write'), options),
+    'notes.previewImport': ({ path }, client) => member.folders.preview(client.pathOf(path, 'read')),
+    'notes.import': ({ path, mark = '', folderTags = false, timeoutMs = defaultTimeoutMs }, client) =>
+      member.folders.import(client.pathOf(path, 'read'), { mark, folderTags, timeoutMs }),
+    'notes.cancelImport': () => {
+      member.folders.cancelImports();
+      return {};
+    },
     'mirror.start': async ({ path, untitled = '' }, client) => {
       await member.mirror.start(client.pathOf(path, 'write'), untitled);
       return {};
@@ -242,13 +261,19 @@ export function handlersFor(member: Member): Handlers {
       member.backups.import(client.pathOf(path, 'read'), mark, timeoutMs),
 
     'images.add': (params, client) => {
-      const { images } = lifecycle.requireCluster();
-      return 'path' in params ? images.addFile(client.pathOf(params.path, 'read')) : images.add(params.content);
+      const { images } = lifecycle.requireCluster().parts;
+      return images.addImage('path' in params ? client.pathOf(params.path, 'read') : params.content);
     },
-    'images.list': async () => ({ images: await lifecycle.requireCluster().images.lines() }),
-    'images.check': async ({ name }) => ({
-      intact: (await lifecycle.requireCluster().attachments.read(name)) !== null,
-    }),
+    'images.list': async () => ({ images: (await lifecycle.requireCluster().parts.images.lines()).images }),
+    'images.check': checkAttachment,
+    'files.add': (params, client) => {
+      const { images } = lifecycle.requireCluster().parts;
+      if ('content' in params) return images.addFile(params.content, params.fileName);
+      const path = client.pathOf(params.path, 'read');
+      return images.addFile(path, params.fileName ?? path);
+    },
+    'files.list': async () => ({ files: (await lifecycle.requireCluster().parts.images.lines()).files }),
+    'files.check': checkAttachment,
 
     'registers.set': async ({ name, value, timeoutMs = defaultTimeoutMs }) => ({
       index: committedIndex(
@@ -259,7 +284,7 @@ export function handlersFor(member: Member): Handlers {
     }),
     'registers.get': async ({ name, linearizable, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);
-      return { value: base64(lifecycle.requireNotes().notes.register(name)) };
+      return { value: base64(soundParts().notes.register(name)) };
     },
     'registers.compareAndSet': async ({ name, expected, value, timeoutMs = defaultTimeoutMs }) => {
       const command = {
@@ -284,25 +309,28 @@ export function eventsTo(member: Member, client: Client): () => void {
   const stops = [
     member.events.statusChanged.listen(() => on('status') && client.notify('status', member.status())),
     member.nearbyChanged.listen(() => on('nearby') && client.notify('nearby', member.nearby())),
-    member.noteListChanged.listen((change) => {
+    member.events.noteListChanged.listen((change) => {
       const cluster = lifecycle.readyCluster;
-      if (!on('notes') || cluster?.divergence.hasDiverged === true) return;
+      if (!on('notes') || cluster?.parts.divergence.hasDiverged === true) return;
       if (change.type === 'replaced' || cluster === null) return client.notify('notes', { type: 'replaced' });
-      const lines = new Map(change.notes.map((note) => [note, cluster.noteList.line(note)]));
+      const lines = new Map(change.notes.map((note) => [note, cluster.parts.noteList.line(note)]));
       const notes = [...lines.values()].filter((line) => line !== null);
       const deleted = change.notes.filter((note) => lines.get(note) === null);
       client.notify('notes', { type: 'changed', notes, deleted });
     }),
-    member.binChanged.listen(() => on('bin') && client.notify('bin', {})),
-    member.logChanged.listen(
+    member.events.binChanged.listen(() => on('bin') && client.notify('bin', {})),
+    member.events.logChanged.listen(
       () => on('log') && client.notify('log', { entries: lifecycle.readyCluster?.log(logLinesInEvents) ?? [] }),
     ),
-    member.documentChanged.listen((event) => {
-      if (lifecycle.readyCluster?.divergence.hasDiverged === true) return;
+    member.events.documentChanged.listen((event) => {
+      if (lifecycle.readyCluster?.parts.divergence.hasDiverged === true) return;
       if (on('document') && client.openNotes.has(event.note)) client.notify('document', event);
     }),
-    member.imagesChanged.listen((changes) => on('images') && client.notify('images', changes)),
-    member.presenceChanged.listen(() => on('presence') && client.notify('presence', presenceFor(member, client))),
+    member.events.imagesChanged.listen((changes) => on('images') && client.notify('images', changes)),
+    member.events.filesChanged.listen((changes) => on('files') && client.notify('files', changes)),
+    member.events.presenceChanged.listen(
+      () => on('presence') && client.notify('presence', presenceFor(member, client)),
+    ),
     member.events.noticed.listen((notice) => on('notice') && client.notify('notice', notice)),
     member.networkReports.tested.listen((test) => on('peerTest') && client.notify('peerTest', test)),
   ];
@@ -310,14 +338,16 @@ export function eventsTo(member: Member, client: Client): () => void {
     for (const stop of stops) stop();
     member.events.removeNoticeReader(client);
     member.traceWatches.setWatching(client, false);
-    for (const note of client.openNotes) lifecycle.cluster?.documents.close(note);
-    lifecycle.cluster?.presence.show(client, null);
+    for (const note of client.openNotes) lifecycle.cluster?.parts.documents.close(note);
+    lifecycle.cluster?.parts.presence.show(client, null);
   };
 }
 
 function presenceFor({ lifecycle }: Member, client: Client): Events['presence'] {
   const cluster = lifecycle.readyCluster;
-  return { people: cluster?.divergence.hasDiverged === false ? cluster.presence.people(client.openNotes) : [] };
+  return {
+    people: cluster?.parts.divergence.hasDiverged === false ? cluster.parts.presence.people(client.openNotes) : [],
+  };
 }
 
 function requireMember(cluster: Cluster, peer: string): void {

@@ -1,36 +1,16 @@
 import '../network/transport/polyfills.ts';
-import { hostname } from 'node:os';
-import { resolve } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseMemberCommand, usage, type MemberCommand } from './command-line.ts';
+import { ApiError, messageOf } from './errors.ts';
+import { applyGroupOption, GroupOptionError } from './group-option.ts';
 import { eventsTo, handlersFor } from './handlers.ts';
+import { Member } from './member.ts';
 import { ChosenFiles } from './server/chosen-files.ts';
+import { printInvite, printStatus } from './server/control-commands.ts';
 import { ControlSocketError, serveControlSocket, type ControlSocket } from './server/control-socket.ts';
-import { defaultDigestPolicy, type DigestPolicy } from './divergence/divergence.ts';
-import { lanTiming } from '../raft/types.ts';
-import { messageOf } from './errors.ts';
-import { defaultStateDirectory } from '../storage/restore-detector.ts';
-import { Member, type MemberOptions } from './member.ts';
 import { parentPort, servePort } from './server/message-port.ts';
 import { serveMetrics } from './server/metrics-server.ts';
-import { defaultSnapshotPolicy } from './snapshots/snapshots.ts';
 import { UpdateNeededError } from './shared/update-needed.ts';
 import { diagnosticsOf, reportChanges } from './shell-reports.ts';
-
-const usage = `Usage: member --data-dir DIR [--name N] [--listen ADDR] [--no-mdns] [--snapshot-entries N] [--trailing-entries N]
-              [--segment-bytes N] [--digest-commands N] [--away-seconds N] [--metrics-port N]
-
-Runs one member without a window. It serves the API of docs/api.md on DIR/control.sock.
-
-  --data-dir DIR  the folder for the identity, the log and waiting edits (created if missing)
-  --name N        the name of this laptop until a person changes it (default: host name)
-  --listen ADDR   host:port or multiaddr to listen on (default: all interfaces, first free port from 47101)
-  --no-mdns       neither announce this member on the network nor look for others
-  --snapshot-entries N  take a snapshot after N log entries (default: 50000, or 8 MiB)
-  --trailing-entries N  keep N log entries before a snapshot (default: 1000)
-  --segment-bytes N     the size of a log file (default: 8 MiB)
-  --digest-commands N   compare the notes of all members after N commands (default: 1000, or 5 minutes)
-  --away-seconds N      a voter that is silent for N seconds loses its vote until it is back (default: 60)
-  --metrics-port N      serve metrics for Prometheus at http://127.0.0.1:N/metrics (default: not)`;
 
 /** The exit code for invalid options. A supervisor should not restart the process. */
 const exitUsage = 64;
@@ -40,7 +20,28 @@ const exitUpdate = 65;
 const stopLimitMs = 5_000;
 
 async function main(): Promise<void> {
-  const { metricsPort, ...options } = readArguments();
+  const command = readCommand();
+  if (command.type === 'help') return console.log(usage);
+  if (command.type === 'run') return await runMember(command);
+  try {
+    await (command.type === 'invite' ? printInvite : printStatus)(command.dataDirectory);
+  } catch (error) {
+    console.error(`raftpad: ${messageOf(error)}`);
+    process.exitCode = 1;
+  }
+}
+
+function readCommand(): MemberCommand {
+  try {
+    return parseMemberCommand(process.argv.slice(2));
+  } catch (error) {
+    // The list of options does not help with a wrong link or name.
+    console.error(error instanceof ApiError ? `raftpad: ${error.message}` : `${messageOf(error)}\n\n${usage}`);
+    process.exit(exitUsage);
+  }
+}
+
+async function runMember({ options, metricsPort, group }: Extract<MemberCommand, { type: 'run' }>): Promise<void> {
   const parent = parentPort();
   const chosen = new ChosenFiles();
   let member: Member | undefined;
@@ -61,7 +62,7 @@ async function main(): Promise<void> {
     console.error(`raftpad: ${messageOf(error)}`);
     const newer = error instanceof UpdateNeededError ? error.newer : undefined;
     parent?.postMessage({ type: 'fatal', message: messageOf(error), newer });
-    await stop(newer === undefined ? 1 : exitUpdate);
+    await stop(newer !== undefined ? exitUpdate : error instanceof GroupOptionError ? exitUsage : 1);
   };
   // After an unexpected error the state may be inconsistent, so the process ends. The supervisor restarts it.
   const crash = (error: unknown): void => {
@@ -101,89 +102,11 @@ async function main(): Promise<void> {
     process.on('SIGINT', () => void stop(0));
     parent?.postMessage({ type: 'ready' });
     console.log(`raftpad: member ${member.self} is running; control socket: ${socket?.path ?? 'none'}`);
+    if (group !== null) console.log(`raftpad: ${await applyGroupOption(member, group)}`);
   } catch (error) {
-    await fail(error);
+    // A shutdown cancels an attempt to join, which is no failure.
+    if (stopping === undefined) await fail(error);
   }
-}
-
-function readArguments(): MemberOptions & { readonly metricsPort: number | null } {
-  try {
-    const { values } = parseArgs({
-      options: {
-        'data-dir': { type: 'string' },
-        name: { type: 'string' },
-        listen: { type: 'string' },
-        'no-mdns': { type: 'boolean' },
-        'snapshot-entries': { type: 'string' },
-        'trailing-entries': { type: 'string' },
-        'segment-bytes': { type: 'string' },
-        'digest-commands': { type: 'string' },
-        'away-seconds': { type: 'string' },
-        'metrics-port': { type: 'string' },
-        help: { type: 'boolean' },
-      },
-    });
-    if (values.help === true) {
-      console.log(usage);
-      process.exit(0);
-    }
-    if (values['data-dir'] === undefined) throw new Error('--data-dir is missing');
-    return {
-      dataDirectory: resolve(values['data-dir']),
-      stateDirectory: defaultStateDirectory(),
-      defaultName: (values.name ?? hostname()).trim().slice(0, 80) || 'Laptop',
-      listen: values.listen ?? null,
-      mdns: values['no-mdns'] !== true,
-      snapshots: {
-        ...defaultSnapshotPolicy,
-        ...numberOption('everyEntries', values['snapshot-entries'], 1),
-        ...numberOption('trailingEntries', values['trailing-entries'], 0),
-      },
-      logSizes: numberOption('segmentBytes', values['segment-bytes'], 1),
-      digests: digestPolicy(values['digest-commands']),
-      awayMs: awayMs(values['away-seconds']),
-      metricsPort: portNumber(values['metrics-port']),
-    };
-  } catch (error) {
-    console.error(`${messageOf(error)}\n\n${usage}`);
-    process.exit(exitUsage);
-  }
-}
-
-/** Returns `{ [name]: value }`, or `{}` without the option. */
-function numberOption<Name extends string>(
-  name: Name,
-  text: string | undefined,
-  least: number,
-): { readonly [name in Name]?: number } {
-  if (text === undefined) return {};
-  return { [name]: wholeNumber(name, text, least) } as { readonly [name in Name]?: number };
-}
-
-/** With the option, the number of commands is the only limit. */
-function digestPolicy(everyCommands: string | undefined): DigestPolicy {
-  if (everyCommands === undefined) return defaultDigestPolicy;
-  const every = wholeNumber('digestCommands', everyCommands, 1);
-  return { ...defaultDigestPolicy, everyCommands: every, atMostEveryMs: 0 };
-}
-
-function awayMs(seconds: string | undefined): number {
-  return seconds === undefined ? lanTiming.awayMs : 1_000 * wholeNumber('awaySeconds', seconds, 1);
-}
-
-/** 0: any free port. */
-function portNumber(text: string | undefined): number | null {
-  if (text === undefined) return null;
-  const port = wholeNumber('metricsPort', text, 0);
-  if (port > 65_535) throw new Error(`metricsPort must be at most 65535, not ${text}`);
-  return port;
-}
-
-function wholeNumber(name: string, text: string, least: number): number {
-  const value = Number(text);
-  if (!Number.isSafeInteger(value) || value < least)
-    throw new Error(`${name} must be a whole number of at least ${least}, not ${text}`);
-  return value;
 }
 
 void main();

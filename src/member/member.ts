@@ -1,37 +1,37 @@
 import type { JoinRequestLine, MemberStatus, MetricsReport, NearbyStatus, NoteLine } from '../api/contract.ts';
-import type { ImageChanges } from '../api/images.ts';
 import { createNetwork } from '../network/libp2p-network.ts';
 import type { NotesState } from '../notes/state/state-machine.ts';
-import { asMemberId, type MemberId } from '../raft/types.ts';
+import { asMemberId, type MemberId, type VoteRule } from '../raft/types.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
 import { UnmergedTextStore } from '../storage/unmerged-text-store.ts';
-import { finishDeletions } from './archive/archive-deletion.ts';
-import { ArchivedClusters } from './archive/archived-clusters.ts';
-import { Backups } from './archive/backups.ts';
-import { UnmergedNotes } from './archive/unmerged-notes.ts';
-import type { Cluster } from './cluster/cluster.ts';
+import { finishDeletions } from './lifecycle/copies/archive-deletion.ts';
+import { ArchivedClusters } from './lifecycle/copies/archived-clusters.ts';
+import { Backups } from './files/backups.ts';
+import { UnmergedNotes } from './lifecycle/copies/unmerged-notes.ts';
 import { shutdownLimitMs, type ShutdownResult } from './cluster/graceful-shutdown.ts';
 import { nearbyStatus } from './cluster/nearby-status.ts';
-import { NetworkReports } from './diagnostics/network-reports.ts';
-import type { DocumentEvent } from './editing/documents.ts';
-import type { NoteListChange } from './editing/note-list-changes.ts';
-import { noteLine } from './editing/note-list.ts';
+import { NetworkReports } from './monitoring/network/network-reports.ts';
+import { noteLine } from './cluster/editing/note-list.ts';
 import { ApiError, messageOf } from './errors.ts';
-import { Mirror } from './folders/mirror.ts';
+import { FileWork } from './files/file-work.ts';
+import { MarkdownFolders } from './files/markdown-folders.ts';
+import { Mirror } from './files/mirror.ts';
 import type { ClusterPolicies, MemberParts } from './lifecycle/current-cluster.ts';
+import { LastSeen } from './lifecycle/last-seen.ts';
 import { Lifecycle } from './lifecycle/lifecycle.ts';
-import { MemberMetrics } from './metrics/member-metrics.ts';
+import { chooseVotesOnce } from './lifecycle/vote-choice.ts';
+import { MemberMetrics } from './monitoring/metrics/member-metrics.ts';
 import { PeerHandler } from './peer-handler.ts';
-import { Unplugging } from './peers/unplugging.ts';
-import { Emitter } from './shared/emitter.ts';
+import { Unplugging } from './cluster/membership/unplugging.ts';
+import type { Emitter } from './shared/emitter.ts';
 import { MemberEvents } from './shared/member-events.ts';
 import { fingerprint, requireName } from './shared/names.ts';
 import { newerFile } from './shared/update-needed.ts';
 import { appVersion } from './shared/version.ts';
-import { diskAdvice, DiskNotWritableError } from './startup/disk.ts';
-import { openMember, type OpenedMember } from './startup/open-member.ts';
-import { StartCounters } from './startup/start-counters.ts';
-import { TraceWatches } from './trace/trace-watches.ts';
+import { diskAdvice, DiskNotWritableError } from './disk/disk.ts';
+import { openMember, type OpenedMember } from './lifecycle/open-member.ts';
+import { StartCounters } from './disk/start-counters.ts';
+import { TraceWatches } from './monitoring/trace/trace-watches.ts';
 
 export interface MemberOptions extends ClusterPolicies {
   readonly dataDirectory: string;
@@ -42,6 +42,8 @@ export interface MemberOptions extends ClusterPolicies {
   readonly listen: string | null;
   readonly mdns: boolean;
   readonly logSizes: DataDirectory['logSizes'];
+  /** The rule for a cluster in which nobody has chosen one. */
+  readonly votes?: VoteRule;
 }
 
 /** A laptop that is still awake this long after `sleep` asks for its vote again. */
@@ -51,16 +53,11 @@ const stillAwakeMs = 30_000;
 export class Member {
   readonly events: MemberEvents;
   readonly nearbyChanged: Emitter<void>;
-  readonly noteListChanged = new Emitter<NoteListChange>();
-  readonly binChanged = new Emitter<void>();
-  readonly logChanged = new Emitter<void>();
-  readonly documentChanged = new Emitter<DocumentEvent>();
-  readonly imagesChanged = new Emitter<ImageChanges>();
-  readonly presenceChanged = new Emitter<void>();
 
   readonly lifecycle: Lifecycle;
   readonly archive: ArchivedClusters;
   readonly backups: Backups;
+  readonly folders: MarkdownFolders;
   readonly mirror: Mirror;
   readonly unmergedNotes: UnmergedNotes;
   readonly networkReports: NetworkReports;
@@ -68,6 +65,8 @@ export class Member {
   /** The clients that watch the events of all members. */
   readonly traceWatches: TraceWatches;
   readonly #parts: MemberParts;
+  readonly #fileWork: FileWork;
+  readonly #lastSeen: LastSeen;
   readonly #mdns: boolean;
 
   /** Throws errors whose message is for people. */
@@ -109,6 +108,7 @@ export class Member {
     const failures: ApiError[] = [];
     const stopListening = events.halted.listen((error) => failures.push(error));
     try {
+      await member.#lastSeen.start(member.lifecycle.current, events);
       await member.lifecycle.resume();
     } catch (error) {
       await network.stop();
@@ -130,40 +130,31 @@ export class Member {
     const { snapshots, digests, awayMs } = options;
     const lifecycle = new Lifecycle(parts, { snapshots, digests, awayMs });
     peers.connect(lifecycle);
+    if (options.votes !== undefined) chooseVotesOnce(lifecycle.current, events, options.votes);
     this.lifecycle = lifecycle;
     this.mirror = new Mirror(directory.path, lifecycle);
-    this.archive = new ArchivedClusters({ directory, record, events });
-    this.backups = new Backups({ directory, record, events, lifecycle, archive: this.archive });
+    this.archive = new ArchivedClusters({ directory, record, events, transitions: lifecycle.current.transitions });
+    this.#fileWork = new FileWork(events);
+    this.#lastSeen = new LastSeen(directory);
+    const files = { directory, record, lifecycle, archive: this.archive, work: this.#fileWork };
+    this.backups = new Backups(files);
+    this.folders = new MarkdownFolders(files);
     this.unmergedNotes = new UnmergedNotes({ texts: unmergedTexts, directory, events, lifecycle });
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
     this.unplugging = new Unplugging(network, events);
     this.traceWatches = new TraceWatches({ network, cluster: () => lifecycle.cluster });
-    lifecycle.current.entered.listen((cluster) => this.#forwardEvents(cluster));
     lifecycle.current.left.listen(() => {
-      this.noteListChanged.emit({ type: 'replaced' });
-      this.binChanged.emit();
-      this.presenceChanged.emit();
+      events.noteListChanged.emit({ type: 'replaced' });
+      events.binChanged.emit();
+      events.presenceChanged.emit();
       events.updateStatus();
     });
     lifecycle.current.reopened.listen((stopped) => {
       // The empty epoch matches no open document, so editors open their notes again.
-      for (const note of stopped.documents.openNotes()) {
-        this.documentChanged.emit({ type: 'pending', note, epoch: '', version: 0, pending: [] });
+      for (const note of stopped.parts.documents.openNotes()) {
+        events.documentChanged.emit({ type: 'pending', note, epoch: '', version: 0, pending: [] });
       }
     });
-  }
-
-  #forwardEvents(cluster: Cluster): void {
-    const { events } = this;
-    cluster.events.statusChanged.listen(() => events.updateStatus());
-    cluster.events.noticed.listen((notice) => events.notice(notice));
-    cluster.events.halted.listen((error) => events.halt(error));
-    cluster.noteListChanged.listen((change) => this.noteListChanged.emit(change));
-    cluster.binChanged.listen(() => this.binChanged.emit());
-    cluster.logChanged.listen(() => this.logChanged.emit());
-    cluster.documents.changed.listen((event) => this.documentChanged.emit(event));
-    cluster.images.changed.listen((changes) => this.imagesChanged.emit(changes));
-    cluster.presence.changed.listen(() => this.presenceChanged.emit());
   }
 
   get self(): MemberId {
@@ -172,11 +163,11 @@ export class Member {
 
   /** Gives up the vote of this laptop before the system sleeps. */
   async sleep(limitMs = shutdownLimitMs): Promise<ShutdownResult> {
-    return (await this.lifecycle.cluster?.shutdown.sleep(limitMs, stillAwakeMs)) ?? 'alone';
+    return (await this.lifecycle.cluster?.parts.shutdown.sleep(limitMs, stillAwakeMs)) ?? 'alone';
   }
 
   wake(): void {
-    this.lifecycle.cluster?.shutdown.wake();
+    this.lifecycle.cluster?.parts.shutdown.wake();
   }
 
   /** Gives up leadership and the vote first, so that the other members can continue immediately. */
@@ -187,6 +178,7 @@ export class Member {
     this.archive.stop();
     await this.mirror.close();
     await this.lifecycle.stop();
+    await this.#lastSeen.stop();
     await this.#parts.network.stop();
     this.events.stop();
     await this.#parts.directory.release();
@@ -194,13 +186,13 @@ export class Member {
 
   /** Returns the committed notes, or the readable ones of a damaged cluster. Throws ApiError. */
   notes(): NotesState {
-    return this.lifecycle.readOnly?.source().notes ?? this.lifecycle.requireNotes().notes;
+    return this.lifecycle.readOnly?.source().notes ?? this.lifecycle.requireNotes().parts.notes;
   }
 
   /** Lists the same notes as `notes()`, with the pending changes of this laptop. Throws ApiError. */
   noteLines(): NoteLine[] {
     const { readOnly } = this.lifecycle;
-    if (readOnly === null) return this.lifecycle.requireNotes().noteList.lines();
+    if (readOnly === null) return this.lifecycle.requireNotes().parts.noteList.lines();
     const { notes } = readOnly.source();
     const nameOf = (member: string): string => notes.member(member)?.name ?? fingerprint(asMemberId(member));
     return notes.notes().map((summary) => noteLine(summary, nameOf, false));
@@ -210,6 +202,7 @@ export class Member {
     const { lifecycle } = this;
     const { network, record, directory } = this.#parts;
     const { cluster } = lifecycle;
+    const clusterStatus = lifecycle.clusterStatus();
     return {
       self: {
         member: this.self,
@@ -221,17 +214,18 @@ export class Member {
         mdns: this.#mdns,
       },
       phase: lifecycle.phase(),
-      cluster: cluster?.status() ?? null,
-      joinRequests: (cluster?.admissions.approvals.requests.list() ?? []).flatMap(
+      cluster: clusterStatus,
+      unseen: this.#lastSeen.unseen(clusterStatus?.members ?? []),
+      joinRequests: (cluster?.parts.admissions.approvals.requests.list() ?? []).flatMap(
         ({ request, sinceMs }): JoinRequestLine[] => {
           const { peer: member, name, code } = request;
           return code === null ? [] : [{ member, fingerprint: fingerprint(member), name, code, sinceMs }];
         },
       ),
-      invites: cluster?.invitations.lines() ?? [],
-      waitingEdits: cluster?.documents.waitingCount() ?? 0,
+      invites: cluster?.parts.invitations.lines() ?? [],
+      waitingEdits: cluster?.parts.documents.waitingCount() ?? 0,
       foundTexts: this.unmergedNotes.size,
-      backup: this.backups.work,
+      backup: this.#fileWork.current,
       unpluggedUntilMs: this.unplugging.untilMs,
     };
   }
@@ -247,7 +241,7 @@ export class Member {
   async setName(name: string): Promise<void> {
     requireName(name);
     await this.#parts.record.save({ name });
-    this.lifecycle.cluster?.directory.introduceSelf();
+    this.lifecycle.cluster?.parts.directory.introduceSelf();
     this.#parts.network.announce();
     this.events.updateStatus();
   }

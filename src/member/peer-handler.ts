@@ -17,13 +17,13 @@ import type {
 import { networkLimits } from '../network/types.ts';
 import type { MemberId } from '../raft/types.ts';
 import type { Cluster } from './cluster/cluster.ts';
-import { ImageSender } from './images/image-transfer.ts';
+import { ImageSender } from './cluster/images/image-transfer.ts';
 import type { Lifecycle } from './lifecycle/lifecycle.ts';
 import { Emitter } from './shared/emitter.ts';
 import type { MemberEvents } from './shared/member-events.ts';
 import type { MemberRecord } from './shared/member-record.ts';
 import { appVersion } from './shared/version.ts';
-import { TraceSender } from './trace/trace-sender.ts';
+import { TraceSender } from './monitoring/trace/trace-sender.ts';
 
 /** Answers other laptops, and passes their messages to the cluster of this laptop. */
 export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler, PeerListener, NetworkObserver {
@@ -55,8 +55,8 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
         id: cluster.id,
         name: cluster.name,
         memberCount: Math.max(1, cluster.members().length),
-        featureLevel: cluster.notes.featureLevel,
-        ...cluster.recovery.claim(),
+        featureLevel: cluster.parts.notes.featureLevel,
+        ...cluster.parts.recovery.claim(),
         people: cluster.people().slice(0, networkLimits.shownPeople),
       },
     };
@@ -64,20 +64,22 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
 
   membershipOf(peer: MemberId, claimed: HelloInfo['cluster'] | undefined): MembershipStatus {
     const cluster = this.#cluster;
-    if (cluster === null || cluster.recovery.isOtherEpoch(claimed)) return { type: 'stranger' };
-    return cluster.admissions.membershipOf(peer, claimed);
+    if (cluster === null || cluster.parts.recovery.isOtherEpoch(claimed)) return { type: 'stranger' };
+    return cluster.parts.admissions.membershipOf(peer, claimed);
   }
 
-  admissionsFor(peer: MemberId): ReturnType<Cluster['admissions']['proofFor']> {
-    return this.#cluster?.admissions.proofFor(peer) ?? [];
+  admissionsFor(peer: MemberId): ReturnType<Cluster['parts']['admissions']['proofFor']> {
+    return this.#cluster?.parts.admissions.proofFor(peer) ?? [];
   }
 
   find(inviteId: Uint8Array): ReturnType<InviteRegistry['find']> {
-    return this.#lifecycle?.readyCluster?.invitations.find(inviteId) ?? null;
+    return this.#lifecycle?.readyCluster?.parts.invitations.find(inviteId) ?? null;
   }
 
   async admit(...request: Parameters<InviteRegistry['admit']>): ReturnType<InviteRegistry['admit']> {
-    return (await this.#lifecycle?.readyCluster?.invitations.admit(...request)) ?? { type: 'refused', reason: 'busy' };
+    return (
+      (await this.#lifecycle?.readyCluster?.parts.invitations.admit(...request)) ?? { type: 'refused', reason: 'busy' }
+    );
   }
 
   onNearby(): void {
@@ -100,7 +102,10 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
   async onJoinRequest(request: Omit<JoinRequest, 'via'>, clusterId: string, signal: AbortSignal): Promise<JoinAnswer> {
     const cluster = this.#lifecycle?.readyCluster;
     return (
-      (await cluster?.admissions.requested(request, clusterId, signal)) ?? { type: 'unavailable', reason: 'no-cluster' }
+      (await cluster?.parts.admissions.requested(request, clusterId, signal)) ?? {
+        type: 'unavailable',
+        reason: 'no-cluster',
+      }
     );
   }
 
@@ -110,24 +115,24 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
 
   onWatched(): RequestResponder | null {
     const cluster = this.#cluster;
-    return cluster === null ? null : new TraceSender(cluster.consensus.recorder);
+    return cluster === null ? null : new TraceSender(cluster.parts.consensus.recorder);
   }
 
   onImagesWanted(): RequestResponder | null {
     const cluster = this.#cluster;
-    return cluster === null ? null : new ImageSender(cluster.attachments);
+    return cluster === null ? null : new ImageSender(cluster.parts.attachments);
   }
 
   onRemoved(peer: MemberId, removal: Removed): void {
-    this.#cluster?.admissions.removalReported(peer, removal);
+    this.#cluster?.parts.admissions.removalReported(peer, removal);
   }
 
   onAdmissions(...[peer, admissions]: Parameters<PeerListener['onAdmissions']>): void {
-    this.#cluster?.admissions.proofReceived(peer, admissions);
+    this.#cluster?.parts.admissions.proofReceived(peer, admissions);
   }
 
   onAddresses(): void {
-    this.#cluster?.directory.introduceSelf();
+    this.#cluster?.parts.directory.introduceSelf();
     this.#events.updateStatus();
   }
 

@@ -36,7 +36,7 @@ export function diagnosticsOf(member: Member): unknown {
   return {
     status: JSON.parse(status) as unknown,
     metrics: member.metrics(),
-    trace: member.lifecycle.cluster?.consensus.recorder.kept(0, 0, Infinity) ?? [],
+    trace: member.lifecycle.cluster?.parts.consensus.recorder.kept(0, 0, Infinity) ?? [],
   };
 }
 

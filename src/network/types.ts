@@ -34,6 +34,12 @@ export const networkLimits = {
   requestFrameBytes: 128 * 1024,
   /** Most added, and most removed images in one frame. */
   imagesPerFrame: 128,
+  /** Largest part of a message about drafts. */
+  draftPartBytes: 64 * 1024,
+  /** Most bytes of such parts that are sent and not yet read. They can be in front of a heartbeat. */
+  draftWindowBytes: 256 * 1024,
+  /** Largest message about drafts. A note of a million empty lines fits, with a stamp for each. */
+  draftMessageBytes: 32 * 1024 * 1024,
   /** Members that a hello names. */
   shownPeople: 5,
 } as const;
@@ -143,8 +149,15 @@ export type PeerFrame =
   | { readonly type: 'start-known'; readonly latest: Start | null; readonly isPair: boolean }
   /** Answers `start-known` with the sender's own latest start. */
   | { readonly type: 'started'; readonly start: Start }
-  /** Sent when a raft stream opens and when the value changes. */
-  | { readonly type: 'condition'; readonly disk: DiskState }
+  /**
+   * Sent when a raft stream opens and when the disk changes. `takesDrafts` holds until the stream ends. It is part of this frame
+   * because earlier releases skip an unknown field, but reset the stream at an unknown frame.
+   */
+  | { readonly type: 'condition'; readonly disk: DiskState; readonly takesDrafts?: true }
+  /** The next bytes of a message about drafts. */
+  | { readonly type: 'draft-part'; readonly data: Uint8Array; readonly isLast: boolean }
+  /** The sender has read so many more bytes of such parts. */
+  | { readonly type: 'draft-receipt'; readonly size: number }
   /** Changes of the images that the sender has. Each new raft stream begins with none. */
   | { readonly type: 'images'; readonly added: readonly ImageOffer[]; readonly removed: readonly string[] }
   /** The note that the sender's window shows, or null. Sent when a raft stream opens and when the selection moves. */
@@ -158,11 +171,13 @@ export interface ImageOffer {
   readonly height: number;
 }
 
-/** A selection in the committed text of a note. The text may be shorter, and the version may not exist. */
+/** A selection in the committed text of a note, or in a draft. The text may be shorter, and the version may not exist. */
 export interface NotePlace {
   /** 32 hexadecimal digits. */
   readonly note: string;
   readonly version: number;
+  /** The state of the draft that the positions refer to. Absent: they refer to `version`. */
+  readonly draft?: string;
   readonly anchor: number;
   readonly head: number;
 }
@@ -226,6 +241,8 @@ export interface Invitation {
   readonly inviter: KnownMember;
   /** Other members, to ask while the inviter is away. */
   readonly others: readonly KnownMember[];
+  /** Only in links of the first release. */
+  readonly expiresAtMs?: number;
 }
 
 /** Reasons of a member that knows the invite. A newcomer may retry after the first three. */

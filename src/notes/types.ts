@@ -12,17 +12,13 @@ export type EditorId = string;
  */
 export type ChangeJson = readonly (number | readonly [number, ...string[]])[];
 
-/**
- * The highest feature level that this version supports. A cluster begins at level 1, and its leader raises the level
- * once every member supports a higher one. A command of a higher level has no effect on any member.
- *
- * The level stays 1 until the first release: until then, formats change in place.
- */
-export const supportedFeatureLevel = 1;
-
-/** Limits that every member checks in `apply`. Text lengths are in UTF-16 code units. */
+/** Limits that every member checks in `apply`, at every feature level. Text lengths are in UTF-16 code units. */
 export const limits = {
   titleLength: 200,
+  /** The present and the former titles that a note remembers for its links. */
+  titles: 8,
+  /** The places of one `update-links`. */
+  updatedLinks: 500,
   noteLength: 1_000_000,
   notes: 10_000,
   registerNameLength: 200,
@@ -53,9 +49,12 @@ export const limits = {
   /** A revision ends after this pause, or this duration. */
   revisionPauseMs: 5 * 60_000,
   revisionMs: 60 * 60_000,
-  /** The size of the revisions of one note, and of all notes including the bin. The oldest revisions leave first. */
-  noteRevisionBytes: 256 * 1024,
+  /** The size of the revisions of all notes including the bin. The oldest revisions leave first. */
   revisionBytes: 64 * 1024 * 1024,
+  /** The parts of merges that wait for their last part. The oldest merges leave first. */
+  stagedBytes: 64 * 1024 * 1024,
+  stagedMerges: 64,
+  mergeParts: 256,
   idLength: 120,
   /** Editors of one note. They are never forgotten, because a repeated edit could then duplicate text. */
   editors: 1_000,
@@ -82,7 +81,8 @@ interface Timed {
 }
 
 export type Command =
-  | ({ readonly type: 'create-note'; readonly note: NoteId; readonly title: string } & Timed)
+  /** `dated`, from feature level 2 on: `atMs` is the date of an imported text. The note is dated until a change has another time. */
+  | ({ readonly type: 'create-note'; readonly note: NoteId; readonly title: string; readonly dated?: true } & Timed)
   /** `sequence` counts together with edits. A rename repeated after a restart must not replace a later title. */
   | ({
       readonly type: 'rename-note';
@@ -120,6 +120,37 @@ export type Command =
       readonly changes: ChangeJson;
       readonly continues?: boolean; // absent: false
     } & Timed)
+  /**
+   * Brings a draft to the log, from feature level 2 on. Uses no sequence number, because any member may bring a draft, any number of
+   * times. merge-commands.ts makes these commands.
+   */
+  | ({
+      readonly type: 'merge-note';
+      readonly note: NoteId;
+      /** A hash of the whole delta, so that the parts of two deltas are never joined. */
+      readonly delta: number;
+      /** Counts from 0. The last part has the effect. */
+      readonly part: number;
+      readonly parts: number;
+      readonly data: Uint8Array;
+      /** Rejects the draft if the note has steps that the draft lacks, so that the sender can merge them more finely. */
+      readonly onlyIfCovers: boolean;
+    } & Timed)
+  /**
+   * Writes the new title of the note `target` into links of `note`. This is no person's edit, see link-update.ts. `places`: the
+   * ascending positions of `oldTitle` at version `base`. Has no effect if `target` got another title after the log index `titledIndex`.
+   */
+  | {
+      readonly type: 'update-links';
+      readonly note: NoteId;
+      readonly sequence: 0;
+      readonly base: number;
+      readonly places: readonly number[];
+      readonly oldTitle: string;
+      readonly newTitle: string;
+      readonly target: NoteId;
+      readonly titledIndex: number;
+    }
   /** `value` must not be changed afterwards, because the state may keep a reference. */
   | { readonly type: 'set-register'; readonly name: string; readonly value: Uint8Array }
   /** `expected` is null if the register must not exist. */
@@ -153,7 +184,7 @@ export type NoEffectReason =
   | 'unknown-note'
   | 'note-exists'
   | 'note-deleted'
-  | 'note-changed' // by another member, before its deletion
+  | 'note-changed' // by another member, before its deletion or before a merge
   | 'bad-command' // damaged, or above the feature level of the cluster
   | 'bad-title'
   | 'bad-name'
@@ -165,8 +196,9 @@ export type NoEffectReason =
   | 'bad-change' // wrong length, not a change set
   | 'bad-base' // an unknown version, or one before the last edit of this editor
   | 'base-too-old' // older than the kept history, or too much work to rebase
-  | 'duplicate-edit' // this (editor, sequence) was already processed: not an error
+  | 'duplicate-edit' // this (editor, sequence) or this draft was already processed: not an error
   | 'edit-out-of-order'
+  | 'false-clock' // a draft claims steps of the log that do not exist
   | 'too-large'
   | 'too-many'
   | 'not-equal' // compare-and-set
@@ -219,7 +251,7 @@ export type NotesEvent =
   | { readonly type: 'feature-level-raised' }
   | { readonly type: 'invites-changed' };
 
-/** One edit of a note's history: `changes` takes the note from `version - 1` to `version`. */
+/** One edit of a note's history: `changes` takes the note from `version - 1` to `version`. A merge has the sequence 0. */
 export interface AcceptedEdit {
   readonly version: number;
   readonly editor: EditorId;
@@ -240,8 +272,16 @@ export interface NoteSummary {
   readonly changedBy: string;
   /** The time of the last change on the clock of that member, in milliseconds since 1970. */
   readonly changedAtMs: number;
+  /** Present if `changedAtMs` is the date of an imported text, so that `changedIndex` says nothing about its age. */
+  readonly dated?: true;
   /** The first characters of the text, on one line. */
   readonly preview: string;
+}
+
+/** A title that a note got with the log entry `index`. */
+export interface HeldTitle {
+  readonly title: string;
+  readonly index: number;
 }
 
 /** A note in the bin. */

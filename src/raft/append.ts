@@ -11,7 +11,8 @@ import type { LogEntry, LogIndex, MemberId, MessageBody, MessageOf } from './typ
 
 /** @returns the reason why no correct leader sends this request, or null */
 export function receiveAppendRequest(core: Core, from: MemberId, message: MessageOf<'append-request'>): string | null {
-  const request = withoutCommandsIfDiskFull(core, withoutCompacted(core, message));
+  const uncompacted = withoutCompacted(core, message);
+  const request = withoutCommandsIfDiskFull(core, uncompacted);
   const conflict = firstConflict(core, request.entries);
   const contradictsCommitted =
     (conflict !== null && conflict <= core.commitIndex) ||
@@ -21,8 +22,11 @@ export function receiveAppendRequest(core: Core, from: MemberId, message: Messag
   const otherLeader = followLeader(core, from, message.nextMs ?? 0);
   if (otherLeader !== null) return otherLeader;
   if (core.log.termAt(request.previousIndex) === request.previousTerm) {
+    core.verdict = message.entries.length === 0 ? 'heartbeat-accepted' : 'entries-accepted';
+    if (request.entries.length < uncompacted.entries.length) core.verdict = 'disk-full';
     accept(core, from, request, conflict);
   } else {
+    core.verdict = request.previousIndex > core.log.lastIndex ? 'entry-missing' : 'term-differs';
     reject(core, from, request);
   }
   return null;

@@ -1,6 +1,6 @@
 import { invariant, unreachable } from './invariant.ts';
 import { joint, majority, type Quorum } from './quorum.ts';
-import type { Configuration, ConfigurationChange, MemberId } from './types.ts';
+import type { Configuration, ConfigurationChange, MemberId, VoteRule } from './types.ts';
 
 /** The configuration of a new member without a log. */
 export const emptyConfiguration: Configuration = {
@@ -9,6 +9,11 @@ export const emptyConfiguration: Configuration = {
   votersOutgoing: [],
   demoted: [],
 };
+
+/** Returns the first configuration of a cluster or an epoch. */
+export function configurationOfOne(member: MemberId, votes?: VoteRule): Configuration {
+  return { ...emptyConfiguration, voters: [member], ...(votes === undefined ? {} : { votes }) };
+}
 
 /** Returns the quorum rule. While the configuration is joint, the old and the new voters each need a majority (§6). */
 export function quorumOf({ voters, votersOutgoing }: Configuration): Quorum {
@@ -37,9 +42,20 @@ export function membersOf(configuration: Configuration): readonly MemberId[] {
   return [...new Set([...votersOf(configuration), ...configuration.learners])];
 }
 
+/**
+ * Returns how many voters the rule `keep` can do without; negative: how many it lacks. Every majority of the members
+ * contains a majority of the voters if all of an odd number vote, or all but one of an even number. Members that a person
+ * demoted do not count.
+ */
+export function spareVotes({ voters, learners, demoted }: Configuration): number {
+  const members = voters.length + learners.length - demoted.length;
+  return voters.length - (members % 2 === 0 ? members - 1 : members);
+}
+
 /** True if this change would have an effect on the configuration. */
-export function hasEffect(configuration: Configuration, { type, member }: ConfigurationChange): boolean {
-  switch (type) {
+export function hasEffect(configuration: Configuration, change: ConfigurationChange): boolean {
+  const { member } = change;
+  switch (change.type) {
     case 'create':
     case 'recover':
       return true;
@@ -51,8 +67,10 @@ export function hasEffect(configuration: Configuration, { type, member }: Config
       return !configuration.demoted.includes(member);
     case 'remove':
       return isMember(configuration, member);
+    case 'set-votes':
+      return configuration.votes !== change.votes;
     default:
-      return unreachable(type);
+      return unreachable(change);
   }
 }
 
@@ -103,7 +121,7 @@ function applyChange(configuration: Configuration, change: ConfigurationChange):
   switch (change.type) {
     case 'create':
     case 'recover':
-      return { ...emptyConfiguration, voters: [member] };
+      return configurationOfOne(member, configuration.votes);
     case 'add-learner':
       return { ...configuration, learners: [...without(learners), member] };
     case 'promote':
@@ -123,6 +141,8 @@ function applyChange(configuration: Configuration, change: ConfigurationChange):
         learners: without(learners),
         demoted: without(demoted),
       };
+    case 'set-votes':
+      return { ...configuration, votes: change.votes };
     default:
       return unreachable(change);
   }

@@ -2,6 +2,7 @@ import { isVoter } from './configuration.ts';
 import { invariant } from './invariant.ts';
 import { asLogIndex, asRequestId, asTerm } from './types.ts';
 import type { EffectBuffer } from './effects.ts';
+import type { Extensions } from './extensions.ts';
 import type { Log } from './log.ts';
 import type { Progress } from './progress.ts';
 import type { SessionTable } from './sessions.ts';
@@ -20,6 +21,7 @@ import type {
   Term,
   Timing,
 } from './types.ts';
+import type { Verdict } from './verdict.ts';
 
 /** Follows a leader or waits for one (§5.2). A member without a vote is always a follower. */
 export interface Follower {
@@ -165,6 +167,9 @@ export interface Core {
   readonly self: MemberId;
   readonly random: () => number;
   readonly timing: Timing;
+  readonly extensions: Extensions;
+  /** See `RaftOptions`. */
+  readonly entriesPerMessage: number;
   nowMs: number;
 
   /** See `RaftOptions`. */
@@ -216,6 +221,8 @@ export interface Core {
   /** The leadership to which waiting commands and requests were last sent. `leaderState` is not null if this member led. */
   knownLeadership: { readonly leader: MemberId | null; readonly term: Term; readonly leaderState: Leader | null };
 
+  /** The rule that decided about the latest message. */
+  verdict: Verdict;
   readonly effects: EffectBuffer;
 }
 
@@ -232,6 +239,8 @@ export function leaderOf(core: Core): MemberId | null {
 export function mayCampaign(core: Core): boolean {
   if (!hasReachedJoinPosition(core)) return false;
   const { configuration, configurationIndex, previousConfiguration } = core.log;
+  // An empty majority would elect every candidate. Only a log that was converted from an earlier release has no voters.
+  if (configuration.voters.length === 0) return false;
   if (isVoter(configuration, core.self)) return true;
   return configurationIndex > core.commitIndex && isVoter(previousConfiguration, core.self);
 }
@@ -276,6 +285,7 @@ export function truncateLog(core: Core, from: LogIndex): void {
   invariant(from > core.commitIndex, 'committed entries are never truncated');
   const configurationIndex = core.log.configurationIndex;
   core.log.truncate(from);
+  core.verdict = 'log-truncated';
   core.effects.trace({ type: 'truncate', from });
   if (core.log.configurationIndex !== configurationIndex) traceConfiguration(core);
 }

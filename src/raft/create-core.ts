@@ -1,6 +1,7 @@
 import { isVoter } from './configuration.ts';
 import { firstWireRequest, newElectionDeadlineMs, type Core } from './core.ts';
 import { EffectBuffer } from './effects.ts';
+import { allExtensions, type Extensions } from './extensions.ts';
 import { limits } from './limits.ts';
 import { Log } from './log.ts';
 import { newFollower } from './roles.ts';
@@ -25,6 +26,10 @@ export interface RaftOptions {
   readonly now: number;
   /** The number of entries before the latest snapshot that the log keeps. Default: `limits.trailingEntries`. */
   readonly trailingEntries?: number;
+  /** Default: all. */
+  readonly extensions?: Extensions | undefined;
+  /** Lowers `limits.messageEntries`. Figure 8 of the paper needs messages with one entry. */
+  readonly entriesPerMessage?: number | undefined;
   /** Traces the start of each step and each message too, which are most of all events. Default: false. */
   readonly traceSteps?: boolean;
 }
@@ -43,6 +48,8 @@ export function createCore(options: RaftOptions): Core {
     self,
     random,
     timing,
+    extensions: options.extensions ?? allExtensions,
+    entriesPerMessage: options.entriesPerMessage ?? Infinity,
     nowMs: now,
     // A new member belongs to the epoch in which it joined, even before its first hard state is written.
     epoch: Math.max(hardState.epoch, joinedAt?.epoch ?? 0),
@@ -76,6 +83,7 @@ export function createCore(options: RaftOptions): Core {
     forwardedTransfers: new Map(),
     nextWireRequest: asRequestId(firstWireRequest(random)),
     knownLeadership: { leader: null, term, leaderState: null },
+    verdict: 'handled',
     effects: new EffectBuffer(hardState, options.traceSteps ?? false),
   };
   // A single voter campaigns immediately.

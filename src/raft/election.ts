@@ -1,17 +1,18 @@
 import { isVoter, quorumOf, votersOf } from './configuration.ts';
-import { hasReachedJoinPosition, logPosition, mayCampaign, newElectionDeadlineMs, nextTerm } from './core.ts';
+import { hasReachedJoinPosition, leaderOf, logPosition, mayCampaign, newElectionDeadlineMs, nextTerm } from './core.ts';
 import { silentSinceMs } from './peer-contact.ts';
 import { becomeCandidate, becomeFollower, becomeLeader, becomePreCandidate } from './roles.ts';
 import { isDiskStalled } from './stalled-disk.ts';
 import type { Core } from './core.ts';
 import type { MemberId, Message, MessageOf } from './types.ts';
+import type { Verdict } from './verdict.ts';
 
 /** Leader election (§5.2, §5.4.1) with PreVote and leader stickiness (dissertation §9.6, §4.2.3). */
 
 /** After the connection to the leader closed, a follower campaigns within this random time. */
 const leaderLostDelayMs = 60;
 
-/** Starts a pre-vote when the election timeout has passed without a leader. */
+/** Starts a pre-vote or a campaign when the election timeout has passed without a leader. */
 export function campaignIfDue(core: Core): void {
   if (core.role.type === 'leader' || core.nowMs < core.role.electionDeadlineMs) return;
   if (!mayCampaign(core)) {
@@ -24,7 +25,8 @@ export function campaignIfDue(core: Core): void {
     return;
   }
   rememberLostLeader(core);
-  becomePreCandidate(core);
+  if (core.extensions.preVote) becomePreCandidate(core);
+  else becomeCandidate(core, false);
   requestVotes(core);
   countVotes(core);
 }
@@ -85,7 +87,7 @@ function retryCampaignSoon(core: Core): void {
 }
 
 function campaignWithin(core: Core, withinMs: number): void {
-  if (core.role.type === 'leader') return;
+  if (core.role.type === 'leader' || !core.extensions.earlyRetries) return;
   core.role.electionDeadlineMs = Math.min(core.role.electionDeadlineMs, core.nowMs + core.random() * withinMs);
 }
 
@@ -105,13 +107,18 @@ export function hasLiveLeader(core: Core, candidate: MemberId): boolean {
 
 /** Answers whether this member would vote for the sender in that term. The answer changes and promises nothing. */
 export function receivePreVoteRequest(core: Core, from: MemberId, message: MessageOf<'pre-vote-request'>): void {
-  const granted =
-    message.term > core.term &&
-    !hasLiveLeader(core, from) &&
-    hasReachedJoinPosition(core) &&
-    core.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);
+  const refusal = preVoteRefusal(core, from, message);
+  const granted = refusal === null;
+  core.verdict = refusal ?? 'pre-vote-granted';
   core.effects.trace({ type: 'vote', term: message.term, candidate: from, granted, preVote: true });
   core.effects.send(from, { type: 'pre-vote-response', term: core.term, granted, askedTerm: message.term });
+}
+
+function preVoteRefusal(core: Core, from: MemberId, message: MessageOf<'pre-vote-request'>): Verdict | null {
+  if (message.term <= core.term) return 'term-not-newer';
+  if (hasLiveLeader(core, from)) return 'has-leader';
+  if (!hasReachedJoinPosition(core)) return 'not-caught-up';
+  return core.log.isUpToDate(message.lastLogIndex, message.lastLogTerm) ? null : 'log-behind';
 }
 
 /**
@@ -119,12 +126,9 @@ export function receivePreVoteRequest(core: Core, from: MemberId, message: Messa
  * Does not check whether this member is a voter, because the candidate may have a newer configuration.
  */
 export function receiveVoteRequest(core: Core, from: MemberId, message: MessageOf<'vote-request'>): void {
-  const leader = core.role.type === 'follower' ? core.role.leader : null;
-  const granted =
-    message.term === core.term &&
-    (core.votedFor === from || (core.votedFor === null && leader === null)) &&
-    hasReachedJoinPosition(core) &&
-    core.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);
+  const refusal = voteRefusal(core, from, message);
+  const granted = refusal === null;
+  core.verdict = refusal ?? 'vote-granted';
   core.effects.trace({ type: 'vote', term: message.term, candidate: from, granted, preVote: false });
   if (granted) {
     core.votedFor = from;
@@ -136,8 +140,18 @@ export function receiveVoteRequest(core: Core, from: MemberId, message: MessageO
   else core.effects.send(from, response);
 }
 
+function voteRefusal(core: Core, from: MemberId, message: MessageOf<'vote-request'>): Verdict | null {
+  if (message.term !== core.term) return 'stale-term';
+  if (core.votedFor !== null && core.votedFor !== from) return 'already-voted';
+  if (core.votedFor === null && leaderOf(core) !== null) return 'has-leader';
+  if (!hasReachedJoinPosition(core)) return 'not-caught-up';
+  if (!core.log.isUpToDate(message.lastLogIndex, message.lastLogTerm)) return 'log-behind';
+  return null;
+}
+
 /** Ignores the request and its term, which would depose the live leader (dissertation §4.2.3). */
 export function ignoreVoteRequest(core: Core, from: MemberId, message: Message): void {
+  core.verdict = 'newer-term-ignored';
   if (message.type !== 'vote-request') return;
   if (core.role.type === 'follower') core.role.ignoredVoteRequest = { from, message };
   core.effects.trace({ type: 'vote', term: message.term, candidate: from, granted: false, preVote: false });
@@ -145,6 +159,7 @@ export function ignoreVoteRequest(core: Core, from: MemberId, message: Message):
 
 export function receivePreVoteResponse(core: Core, from: MemberId, message: MessageOf<'pre-vote-response'>): void {
   if (core.role.type !== 'pre-candidate' || message.askedTerm !== nextTerm(core.term)) return;
+  core.verdict = 'answer-counted';
   core.role.votes.set(from, message.granted);
   if (!message.granted) retryCampaignSoon(core);
   countVotes(core);
@@ -152,6 +167,7 @@ export function receivePreVoteResponse(core: Core, from: MemberId, message: Mess
 
 export function receiveVoteResponse(core: Core, from: MemberId, message: MessageOf<'vote-response'>): void {
   if (core.role.type !== 'candidate') return;
+  core.verdict = 'answer-counted';
   core.role.votes.set(from, message.granted);
   countVotes(core);
 }
@@ -175,7 +191,8 @@ function countVotes(core: Core): void {
   if (cannotWin) retryCampaignSoon(core);
   if (outcome === 'pending') return;
   if (outcome === 'lost') {
-    becomeFollower(core, core.term, null);
+    // In the paper, a candidate waits for its timeout.
+    if (core.extensions.earlyRetries) becomeFollower(core, core.term, null);
   } else if (role.type === 'candidate') {
     becomeLeader(core);
   } else {
@@ -209,7 +226,7 @@ function requestVote(core: Core, voter: MemberId): void {
 /** CheckQuorum: returns when a quorum will have been silent for an election timeout. */
 export function checkQuorumDueMs(core: Core): number {
   const { role } = core;
-  if (role.type !== 'leader') return Infinity;
+  if (role.type !== 'leader' || !core.extensions.checkQuorum) return Infinity;
   const heardByQuorumAtMs = quorumOf(core.log.configuration).agreed((voter) =>
     voter === core.self ? Infinity : silentSinceMs(role, voter),
   );

@@ -67,6 +67,7 @@ export function isWork(input: Input): boolean {
       return true;
     case 'tick':
     case 'message':
+    case 'withdraw':
     case 'persist-commit-index':
     case 'disk-space':
     case 'snapshot-taken':

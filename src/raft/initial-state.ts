@@ -1,11 +1,14 @@
-import { applyChanges, emptyConfiguration } from './configuration.ts';
+import { configurationOfOne } from './configuration.ts';
 import { limits } from './limits.ts';
 import { Log } from './log.ts';
 import { asLogIndex, asPersistId, asTerm } from './types.ts';
-import type { ConfigurationEntry, HardState, LogPosition, MemberId, Restored } from './types.ts';
+import type { ConfigurationEntry, HardState, LogPosition, MemberId, Restored, VoteRule } from './types.ts';
 
 /** Returns the initial state of a new cluster: a committed configuration with this member alone. */
-export function createCluster(self: MemberId): Restored & { readonly entries: readonly ConfigurationEntry[] } {
+export function createCluster(
+  self: MemberId,
+  votes?: VoteRule,
+): Restored & { readonly entries: readonly ConfigurationEntry[] } {
   const index = asLogIndex(1);
   const term = asTerm(1);
   return {
@@ -16,7 +19,7 @@ export function createCluster(self: MemberId): Restored & { readonly entries: re
         kind: 'configuration',
         index,
         term,
-        configuration: { ...emptyConfiguration, voters: [self] },
+        configuration: configurationOfOne(self, votes),
         changes: [{ type: 'create', member: self }],
         requestedBy: self,
       },
@@ -63,7 +66,7 @@ export function recoverFromLostMajority(
   const index = asLogIndex(log.lastIndex + 1);
   const term = asTerm(Math.max(hardState.term, log.lastTerm) + 1);
   const change = { type: 'recover', member: self } as const;
-  const configuration = applyChanges(emptyConfiguration, [change]);
+  const configuration = configurationOfOne(self, log.configuration.votes);
   return {
     hardState: {
       epoch: hardState.epoch + 1 + Math.floor(random() * epochSpread),

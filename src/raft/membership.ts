@@ -6,12 +6,13 @@ import {
   isMember,
   isVoter,
   membersOf,
+  spareVotes,
   withoutOldVoters,
 } from './configuration.ts';
 import { appendToLog, leaderOf, newWireRequest } from './core.ts';
 import { invariant } from './invariant.ts';
 import { limits } from './limits.ts';
-import { silentForMs } from './peer-contact.ts';
+import { isPresent, silentForMs } from './peer-contact.ts';
 import { Progress } from './progress.ts';
 import { becomeFollower } from './roles.ts';
 import { nameSuccessor } from './transfer.ts';
@@ -196,12 +197,32 @@ function proposeChanges(
   if (reason !== null) return { type: 'refused', reason };
   const effective = changes.filter((change) => hasEffect(configuration, change));
   if (effective.length === 0) return { type: 'already' };
+  effective.push(...demotionsAfterRemoval(core, leader, effective));
   const after = applyChanges(configuration, effective);
   if (after.voters.length === 0) return { type: 'refused', reason: 'last-voter' };
   if (membersOf(after).length > limits.members) return { type: 'refused', reason: 'too-many-members' };
   appendConfiguration(core, leader, after, effective, requester.from);
   leader.changes.set(core.log.configurationIndex, requester);
   return null;
+}
+
+/**
+ * Under the rule `keep`, absent members have votes. If one of three present members leaves a cluster of five, the other two
+ * are no majority of the four voters, and could not even commit the removal. The rule needs only three of these four votes.
+ */
+function demotionsAfterRemoval(
+  core: Core,
+  leader: Leader,
+  changes: readonly ConfigurationChange[],
+): ConfigurationChange[] {
+  const after = applyChanges(core.log.configuration, changes);
+  if (after.votes !== 'keep' || spareVotes(after) <= 0 || !changes.some(({ type }) => type === 'remove')) return [];
+  const absent = after.voters.filter(
+    (voter) => voter !== core.self && (leader.peers.get(voter)?.isResting === true || !isPresent(core, leader, voter)),
+  );
+  const [member] = absent;
+  if (member === undefined || 2 * absent.length !== after.voters.length) return [];
+  return [{ type: 'demote', member, because: 'silent' }];
 }
 
 /**

@@ -60,6 +60,7 @@ export function raiseTermForFollower(core: Core, from: MemberId, message: Messag
  */
 export function mayInterrupt(core: Core, from: MemberId, message: MessageBody): boolean {
   const { role } = core;
+  if (!core.extensions.checkQuorum) return true;
   switch (message.type) {
     case 'append-request':
     case 'snapshot-offer':
@@ -119,5 +120,6 @@ function isSuccessor({ role }: Core, member: MemberId): boolean {
 export function adoptTerm(core: Core, term: Term): void {
   const isDeposed = core.role.type === 'leader' && core.role.transfer === null;
   becomeFollower(core, term, null);
-  if (isDeposed && core.role.type === 'follower') core.role.electionDeadlineMs = core.nowMs;
+  if (isDeposed && core.extensions.earlyRetries && core.role.type === 'follower')
+    core.role.electionDeadlineMs = core.nowMs;
 }

@@ -30,3 +30,9 @@ export function silentSinceMs({ broadcast, sinceMs, peers }: Leader, member: Mem
   if (progress.ackedRound >= broadcast.round) return Infinity;
   return Math.max(progress.heardAtMs, progress.askedAtMs);
 }
+
+/** True if this member answered within the last election timeout. */
+export function isPresent(core: Core, leader: Leader, member: MemberId): boolean {
+  if ((leader.peers.get(member)?.heardAtMs ?? null) === null) return false;
+  return silentForMs(core, leader, member) < core.timing.electionTimeoutMs;
+}

@@ -5,7 +5,7 @@ import { limits } from './limits.ts';
 import { numberInSession, sessionOf } from './sessions.ts';
 import { asLogIndex } from './types.ts';
 import type { Core, Leader } from './core.ts';
-import type { CommittedEntry, HoldReason, MemberId, MessageOf, ProposedCommand } from './types.ts';
+import type { CommittedEntry, HoldReason, MemberId, MessageOf, ProposedCommand, Sequence } from './types.ts';
 
 /**
  * Commands of this member on their way into the log of the leader. They wait here, in order, until they are applied. If
@@ -40,6 +40,13 @@ export function propose(core: Core, commands: readonly ProposedCommand[]): void 
   // After a crash, the client table of a snapshot may already contain these commands. No leader would accept them
   // again.
   dropAppliedCommands(core);
+}
+
+export function withdraw({ outstanding }: Core, sequence: Sequence): void {
+  outstanding.commands = outstanding.commands.map((command) =>
+    command.sequence === sequence ? { sequence, payload: new Uint8Array(0) } : command,
+  );
+  outstanding.bytes = payloadBytes(outstanding.commands);
 }
 
 /** Removes applied commands. A gap before an own command means that a command was lost, so all are sent again. */
@@ -85,6 +92,20 @@ export function resendIfDue(core: Core): void {
 
 /** Appends the waiting commands on the leader, or sends them to the leader, within limits. */
 export function forwardProposals(core: Core): void {
+  do forwardFirstSession(core);
+  while (!core.extensions.resending && forgetSentCommands(core));
+}
+
+/** Returns false if no command was sent. */
+function forgetSentCommands({ outstanding }: Core): boolean {
+  const sent = outstanding.commands.splice(0, outstanding.sentCount);
+  outstanding.bytes -= payloadBytes(sent);
+  outstanding.sentCount = 0;
+  outstanding.retryAtMs = null;
+  return sent.length > 0;
+}
+
+function forwardFirstSession(core: Core): void {
   const { outstanding } = core;
   if (outstanding.commands.length === 0) return;
   const leader = leaderOf(core);

@@ -24,6 +24,7 @@ import type {
   SnapshotMetadata,
   StepResult,
 } from './types.ts';
+import type { Verdict } from './verdict.ts';
 
 export { createCluster, emptyRestored, recoverFromLostMajority } from './initial-state.ts';
 export { limits } from './limits.ts';
@@ -67,6 +68,11 @@ export class Raft {
     return electionStatusOf(this.core);
   }
 
+  /** Returns the rule by which this member accepted or refused the latest message. */
+  verdict(): Verdict {
+    return this.core.verdict;
+  }
+
   /** Checks before a `propose` input whether one more command with a payload of this size can wait here. */
   checkProposal(payloadBytes: number): proposals.ProposalCheck {
     return proposals.checkProposal(this.core, payloadBytes);
@@ -96,6 +102,8 @@ export class Raft {
         return receive(core, input.from, input.message);
       case 'propose':
         return proposals.propose(core, input.commands);
+      case 'withdraw':
+        return proposals.withdraw(core, input.sequence);
       case 'change':
         return membership.requestChange(core, input.request, input.changes);
       case 'transfer':
@@ -168,7 +176,7 @@ export class Raft {
     membership.settleCommittedChanges(core);
     membership.promoteCaughtUpLearners(core);
     voterPresence.transferBeforeResting(core);
-    voterPresence.demoteLeavingVoters(core);
+    voterPresence.moveVotes(core);
     transfer.advanceTransfer(core);
     proposals.forwardProposals(core);
     reads.settleReads(core);

@@ -15,8 +15,17 @@ import { defectOf } from './validate.ts';
 import type { Core } from './core.ts';
 import type { MemberId, Message, MessageBody } from './types.ts';
 
+const responses: ReadonlySet<Message['type']> = new Set([
+  'pre-vote-response',
+  'vote-response',
+  'append-accepted',
+  'append-rejected',
+]);
+
 /** Applies the rules for every message (§5.1; figure 2, "Rules for Servers"), then the rules for its type. */
 export function receive(core: Core, from: MemberId, message: Message): void {
+  const isResponse = responses.has(message.type);
+  core.verdict = isResponse ? 'not-needed' : 'handled';
   const defect = from === core.self ? 'the sender has the ID of this member' : defectOf(message);
   if (defect !== null) return ignore(core, from, message, defect);
   if (!hasSameEpoch(core, from, message)) return;
@@ -30,6 +39,7 @@ export function receive(core: Core, from: MemberId, message: Message): void {
     }
     if (!newerTerms.mayInterrupt(core, from, message)) return election.ignoreVoteRequest(core, from, message);
     newerTerms.adoptTerm(core, message.term);
+    if (isResponse) core.verdict = 'newer-term';
   }
   if (message.term < core.term && message.type !== 'pre-vote-response') return receiveOldTerm(core, from, message);
   const defectInContext = dispatch(core, from, message);
@@ -57,6 +67,7 @@ function hasSameEpoch(core: Core, from: MemberId, { epoch, type }: Message): boo
 
 /** Answers requests, so that the sender learns the newer term. Ignores responses, which are outdated. */
 function receiveOldTerm(core: Core, from: MemberId, message: MessageBody): void {
+  core.verdict = 'stale-term';
   if (message.type === 'append-request') rejectOldTerm(core, from, message.previousIndex);
   else if (message.type === 'snapshot-offer') rejectOldTerm(core, from, message.snapshot.index);
   else if (message.type === 'vote-request') election.receiveVoteRequest(core, from, message);
@@ -82,6 +93,7 @@ function dispatch(
     case 'timeout-now': {
       const voteRequest = election.receiveTimeoutNow(core, from, message.successor);
       if (voteRequest !== null) receive(core, message.successor, voteRequest);
+      core.verdict = 'handled';
       return null;
     }
     case 'pre-vote-response':
@@ -123,5 +135,6 @@ function dispatch(
 }
 
 function ignore(core: Core, from: MemberId, message: Message, reason: string): void {
+  core.verdict = 'impossible';
   core.effects.trace({ type: 'rejected-message', from, reason: `${message.type}: ${reason}` });
 }

@@ -63,7 +63,9 @@ export function receiveAppendAccepted(
   if (message.round > role.round) return 'an answer to a round that never started';
   const progress = recordAnswer(core, role, from, message.round);
   if (progress === null) return null;
+  const { matchIndex } = progress;
   progress.accepted(message.matchIndex, message.full === true);
+  core.verdict = progress.matchIndex > matchIndex ? 'match-raised' : 'still-follows';
   // The answer to an earlier round may be outdated.
   if (message.round === progress.ackedRound && progress.isResting !== (message.resting === true)) {
     progress.isResting = message.resting === true;
@@ -82,8 +84,11 @@ export function receiveAppendRejected(
   if (role.type !== 'leader') return null;
   if (message.round > role.round) return 'an answer to a round that never started';
   const progress = recordAnswer(core, role, from, message.round);
+  if (progress === null) return null;
+  const { nextIndex } = progress;
   // The follower suggests its last entry that may match. The leader skips all of its own entries of later terms (§5.3).
-  progress?.rejected(message.rejectedIndex, core.log.lastAtOrBefore(message.conflictIndex, message.conflictTerm));
+  progress.rejected(message.rejectedIndex, core.log.lastAtOrBefore(message.conflictIndex, message.conflictTerm));
+  if (progress.nextIndex < nextIndex) core.verdict = 'next-lowered';
   return null;
 }
 
@@ -118,7 +123,7 @@ function sendEntries(core: Core, leader: Leader, peer: MemberId, progress: Progr
     if (progress.isFull && core.log.slice(progress.nextIndex, progress.nextIndex)[0]?.kind === 'command') break;
     const entries = core.log.batch(
       progress.nextIndex,
-      Math.min(limits.messageEntries, end - progress.nextIndex + 1),
+      Math.min(limits.messageEntries, core.entriesPerMessage, end - progress.nextIndex + 1),
       limits.messageBytes,
     );
     const lastIndex = asLogIndex(progress.nextIndex + entries.length - 1);

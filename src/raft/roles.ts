@@ -55,7 +55,8 @@ export function becomePreCandidate(core: Core): void {
  */
 export function becomeCandidate(core: Core, isTransfer: boolean): void {
   invariant(mayCampaign(core), 'only a voter campaigns');
-  invariant(core.role.type === (isTransfer ? 'follower' : 'pre-candidate'), 'a pre-vote comes before a campaign');
+  const hasAsked = core.role.type === (isTransfer ? 'follower' : 'pre-candidate');
+  invariant(hasAsked || !core.extensions.preVote, 'a pre-vote comes before a campaign');
   core.term = nextTerm(core.term);
   core.votedFor = core.self;
   // The own vote counts once it is durable. Otherwise, a single voter could lead in a term that it forgets in a crash.

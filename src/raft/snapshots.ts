@@ -119,6 +119,7 @@ export function receiveSnapshotOffer(core: Core, from: MemberId, message: Messag
   if (snapshot.index > core.commitIndex && core.log.termAt(snapshot.index) === snapshot.term) {
     commitTo(core, snapshot.index);
   }
+  core.verdict = snapshot.index <= core.commitIndex ? 'snapshot-known' : 'snapshot-needed';
   if (snapshot.index <= core.commitIndex) {
     const matchIndex = asLogIndex(Math.min(core.commitIndex, core.log.durableIndex));
     core.effects.sendOnceDurable(from, appendAccepted(core, { matchIndex, round }));

@@ -1,6 +1,6 @@
 import { isMember } from './configuration.ts';
 import { leaderOf, newWireRequest } from './core.ts';
-import { silentForMs } from './peer-contact.ts';
+import { isPresent, silentForMs } from './peer-contact.ts';
 import { asLogIndex } from './types.ts';
 import type { Core, Leader, Requester, Transfer } from './core.ts';
 import type { MemberId, MessageOf, RequestId, TransferOutcome } from './types.ts';
@@ -159,12 +159,6 @@ export function mostUpToDateVoter(core: Core, leader: Leader): MemberId | null {
     ({ matchIndex } = progress);
   }
   return furthest;
-}
-
-/** True if this member answered within the last election timeout. */
-function isPresent(core: Core, leader: Leader, member: MemberId): boolean {
-  if ((leader.peers.get(member)?.heardAtMs ?? null) === null) return false;
-  return silentForMs(core, leader, member) < core.timing.electionTimeoutMs;
 }
 
 function abortTransfer(

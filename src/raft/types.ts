@@ -61,7 +61,16 @@ export interface Configuration {
   readonly votersOutgoing: readonly MemberId[];
   /** The learners that a person demoted. The leader does not promote them again by itself. */
   readonly demoted: readonly MemberId[];
+  /** Absent: nobody has chosen a rule, and `shrink` applies. */
+  readonly votes?: VoteRule;
 }
+
+/**
+ * The rule for the votes of absent members (`voter-presence.ts`).
+ * - `keep`: every majority of all members contains a majority of the voters, so any majority of the members commits.
+ * - `shrink`: absent members give up their votes, so the last member that stays still commits, but no group without it.
+ */
+export type VoteRule = 'keep' | 'shrink';
 
 /**
  * One part of a membership change (dissertation §4.1). A new member starts as a learner, and the leader promotes it once
@@ -73,7 +82,8 @@ export type ConfigurationChange =
   | { readonly type: 'add-learner'; readonly member: MemberId }
   | { readonly type: 'promote'; readonly member: MemberId }
   | { readonly type: 'demote'; readonly member: MemberId; readonly because?: DemotionCause }
-  | { readonly type: 'remove'; readonly member: MemberId };
+  | { readonly type: 'remove'; readonly member: MemberId }
+  | { readonly type: 'set-votes'; readonly member: MemberId; readonly votes: VoteRule }; // `member` chose the rule
 
 /**
  * The reason why the leader itself demoted a voter: the voter rests, or was silent for a long time. The leader promotes
@@ -326,6 +336,11 @@ export type Input =
    * they are applied. Commands that the restored snapshot already contains are skipped without an effect.
    */
   | { readonly type: 'propose'; readonly commands: readonly ProposedCommand[] }
+  /**
+   * Empties the payload of a proposed command that is not applied yet. The number is still sent, because a session has no gaps. A
+   * copy that a leader already has can still be committed.
+   */
+  | { readonly type: 'withdraw'; readonly sequence: Sequence }
   /** Changes the membership in one step. The response is the effect `change-settled`. */
   | { readonly type: 'change'; readonly request: RequestId; readonly changes: readonly ConfigurationChange[] }
   /** Transfers leadership to a voter; null: the most up-to-date one. The response is the effect `transfer-settled`. */
@@ -545,11 +560,12 @@ export interface PeerStatus {
 
 /**
  * The progress of a member that gives up its vote (input `rest`).
- * - `waiting`: the member still has its vote.
+ * - `waiting`: the member still has its vote, or still leads.
  * - `resting`: the vote is gone, and that is committed. The laptop may close.
  * - `last`: no other voter would continue, so the vote stays. The laptop may close.
+ * - `keeping`: the vote stays because of the rule `keep`. The laptop may close.
  */
-export type RestState = 'awake' | 'waiting' | 'resting' | 'last';
+export type RestState = 'awake' | 'waiting' | 'resting' | 'last' | 'keeping';
 
 /** The part of one member in elections. */
 export interface ElectionStatus {

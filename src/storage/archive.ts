@@ -108,14 +108,15 @@ async function moveIfPresent(from: string, to: string, files: FileLayer): Promis
   if (await exists(from, files)) await files.rename(from, to);
 }
 
-async function unusedPath(wanted: string, files: FileLayer): Promise<string> {
+/** Returns `wanted`, with a number at its end if the name is taken. */
+export async function unusedPath(wanted: string, files: FileLayer): Promise<string> {
   for (let count = 1; ; count += 1) {
     const path = count === 1 ? wanted : `${wanted}-${count}`;
     if (!(await exists(path, files))) return path;
   }
 }
 
-async function exists(path: string, files: FileLayer): Promise<boolean> {
+export async function exists(path: string, files: FileLayer): Promise<boolean> {
   return (await listIfPresent(dirname(path), files)).includes(basename(path));
 }
 
@@ -160,6 +161,11 @@ export async function unfinishedDeletions({ leftPath, files }: Omit<ArchivePaths
   return renamed.map((name) => name.slice(deletionPrefix.length)).filter(isFolderName);
 }
 
+/** Returns the paths of all folders in `left/` that are not being deleted. */
+export async function leftFolders({ leftPath, files }: Omit<ArchivePaths, 'damagedPath'>): Promise<string[]> {
+  return (await listIfPresent(leftPath, files)).filter(isFolderName).map((name) => join(leftPath, name));
+}
+
 export function deletionPath({ leftPath }: Pick<DataDirectory, 'leftPath'>, folder: string): string {
   if (!isFolderName(folder)) throw new Error(`${JSON.stringify(folder)} is not a folder of ${leftPath}`);
   return join(leftPath, `${deletionPrefix}${folder}`);
@@ -176,7 +182,7 @@ export async function listIfPresent(path: string, files: FileLayer): Promise<str
   try {
     return await files.list(path);
   } catch (error) {
-    if (errorCode(error) === 'ENOENT') return [];
+    if (errorCode(error) === 'ENOENT' || errorCode(error) === 'ENOTDIR') return [];
     throw error;
   }
 }

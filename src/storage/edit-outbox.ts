@@ -71,6 +71,17 @@ export async function salvageOutbox(
   return live.values;
 }
 
+/** Returns false if `openOutbox` would report damage. Changes nothing. */
+export async function isOutboxWhole(directory: string, files: FileLayer): Promise<boolean> {
+  try {
+    const { tail } = await readJournal(join(directory, 'journal'), new LiveEntries(), files);
+    return tail?.couldBeUnfinishedWrite ?? true;
+  } catch (error) {
+    if (error instanceof OutboxDamagedError) return false;
+    throw error;
+  }
+}
+
 function readJournal(path: string, live: LiveEntries, files: FileLayer): Promise<ScannedJournal> {
   return scanJournal(path, files, (record, offset) => {
     const change = decode(record);

@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
-import type { ControlClient } from '../member/support/harness.ts';
-import { compared, median, quantile } from './figures.ts';
+import { everyoneVotes, type ControlClient } from '../member/support/harness.ts';
+import { catchUpMs } from './catch-up.ts';
+import { compared, median, quantile, type Figures } from './figures.ts';
 import { memberOf } from './member-of.ts';
 import { environmentFor } from './on-display.ts';
 import { recordSpans, type Span } from './spans.ts';
@@ -26,23 +27,14 @@ export async function keystroke({ against, rounds }: BenchOptions): Promise<Repo
   const desktops = [new Desktop()];
   if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
   const pairs: Pair[] = [];
-  /** Returns the samples of each version. The first round only warms up. */
-  const inTurns = async <Sample>(measure: (pair: Pair) => Promise<Sample[]>): Promise<Sample[][]> => {
-    const sides = pairs.map((pair) => ({ pair, samples: new Array<Sample>() }));
-    for (let round = 0; round <= (rounds ?? 10); round += 1) {
-      for (const { pair, samples } of round % 2 === 0 ? sides : [...sides].reverse()) {
-        const measured = await measure(pair);
-        if (round > 0) samples.push(...measured);
-      }
-    }
-    return sides.map(({ samples }) => samples);
-  };
+  const turns = rounds ?? 10;
   try {
+    const withoutMajority = await measureWithoutMajority(turns);
     for (const desktop of desktops) pairs.push(await startPair(desktop));
-    const shownAfterMs = await inTurns(measureOtherWindow);
-    const startsMs = await inTurns(async ({ ana }) => [await measureStart(ana)]);
+    const shownAfterMs = await inTurns(pairs, turns, measureOtherWindow);
+    const startsMs = await inTurns(pairs, turns, async ({ ana }) => [await measureStart(ana)]);
     for (const pair of pairs) await lengthenNote(pair);
-    const spans = await inTurns(measureLongNote);
+    const spans = await inTurns(pairs, turns, measureLongNote);
     const megabytes = await Promise.all(pairs.map(({ ana }) => memoryMb(ana)));
     const [ours = {}, theirs] = pairs.map((_, side) => {
       const [elapsedMs, cpuMs] = (['elapsedMs', 'cpuMs'] as const).map((clock) =>
@@ -59,11 +51,58 @@ export async function keystroke({ against, rounds }: BenchOptions): Promise<Repo
         'keystroke.memoryMb': megabytes[side] ?? NaN,
       };
     });
-    return { figures: compared(ours, theirs ?? {}) };
+    return { figures: { ...compared(ours, theirs ?? {}), ...withoutMajority } };
   } finally {
     for (const { bosMember } of pairs) bosMember.close();
     for (const desktop of desktops) await desktop.close();
   }
+}
+
+/** Returns the samples of each pair. The first round only warms up. */
+async function inTurns<Sample>(
+  pairs: readonly Pair[],
+  rounds: number,
+  measure: (pair: Pair) => Promise<Sample[]>,
+): Promise<Sample[][]> {
+  const sides = pairs.map((pair) => ({ pair, samples: new Array<Sample>() }));
+  for (let round = 0; round <= rounds; round += 1) {
+    for (const { pair, samples } of round % 2 === 0 ? sides : [...sides].reverse()) {
+      const measured = await measure(pair);
+      if (round > 0) samples.push(...measured);
+    }
+  }
+  return sides.map(({ samples }) => samples);
+}
+
+/** Compares two laptops of five, which share a draft, with two that have a majority. Measures only this version. */
+async function measureWithoutMajority(rounds: number): Promise<Figures> {
+  const catchUp = { 'keystroke.catchUpMs': await catchUpMs() };
+  const desktops = [new Desktop(), new Desktop()] as const;
+  const pairs: Pair[] = [];
+  try {
+    const twoOfFive = await startPair(desktops[0]);
+    pairs.push(twoOfFive, await startPair(desktops[1]));
+    await loseThreeOthers(desktops[0], twoOfFive);
+    const [draftMs = [], majorityMs = []] = await inTurns(pairs, rounds, measureOtherWindow);
+    return {
+      'keystroke.twoOfFive.p50Ms': median(draftMs),
+      'keystroke.twoOfFive.p99Ms': quantile(draftMs, 0.99),
+      'keystroke.twoOfFive.timesMajority': median(draftMs) / median(majorityMs),
+      ...catchUp,
+    };
+  } finally {
+    for (const { bosMember } of pairs) bosMember.close();
+    for (const desktop of desktops) await desktop.close();
+  }
+}
+
+async function loseThreeOthers({ members }: Desktop, { bosMember }: Pair): Promise<void> {
+  const others = await Promise.all(['Chen', 'Dee', 'Eli'].map((name) => members.start({ name })));
+  for (const other of others)
+    await other.call('joinByInvite', { link: (await bosMember.call('createInvite', {})).link });
+  await everyoneVotes(others, 5);
+  await Promise.all(others.map((other) => other.end('SIGKILL')));
+  while ((await bosMember.call('status', {})).cluster?.lostMajority === null) await wait(100);
 }
 
 async function startPair(desktop: Desktop): Promise<Pair> {

@@ -20,6 +20,7 @@ import { recording } from './recording.ts';
 import { reopen } from './reopen.ts';
 import { search } from './search.ts';
 import { checkoutKey, sideBySide } from './side-by-side.ts';
+import { snapshot } from './snapshot.ts';
 import { trace } from './trace.ts';
 import type { BenchOptions, Report } from './types.ts';
 
@@ -34,12 +35,13 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   recording,
   search,
   notes,
+  snapshot,
   trace,
 };
 
 const withApps = ['keystroke', 'idle', 'practice', 'recording'];
 /** These benchmarks run both versions themselves, in short turns. */
-const takingTurns = ['commit', 'keystroke'];
+const takingTurns = ['commit', 'keystroke', 'snapshot'];
 
 const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|CHECKOUT] [--rounds N] [--seconds S]
 

@@ -6,7 +6,7 @@ import { medians, rounded, type Figures } from './figures.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, pidOf, rssMb, sleep, time } from './usage.ts';
 
-const noteCount = 5_000;
+export const noteCount = 5_000;
 const linesPerNote = 125;
 /** With its line break. */
 const lineLength = 80;
@@ -25,7 +25,7 @@ export async function notes({ rounds }: BenchOptions): Promise<Report> {
     const ana = await laptops.start({ name: 'Ana', snapshotEntries });
     await ana.call('create', { clusterName: 'Field team' });
     await ana.end('SIGTERM');
-    await fill(ana, yearOfWriting());
+    await fill(ana, writtenNotes(revisionsPerNote));
     const first = await laptops.startIn(ana.dataDirectory, ana.options);
     await first.until('the snapshot is written', () => snapshotIndexOf(first) > noteCount, timeoutMs);
     // The log stays until a second snapshot exists.
@@ -82,9 +82,10 @@ async function longestDelayOfSnapshot(member: MemberProcess): Promise<number> {
 }
 
 const snapshotIndexOf = ({ status }: MemberProcess): number => status.cluster?.snapshotIndex ?? 0;
-const idOf = (number: number): string => number.toString(16).padStart(32, '0');
+export const idOf = (number: number): string => number.toString(16).padStart(32, '0');
 
-function* yearOfWriting(): Generator<Command> {
+/** Yields the commands that write all notes, and then change each of them so many times within a year. */
+export function* writtenNotes(revisions = 0): Generator<Command> {
   const random = new Random(1);
   const words = 'The tents boats and a rope for everyone in the harbour at nine we check Große Zelte'.split(' ');
   const line = (): string =>
@@ -99,8 +100,8 @@ function* yearOfWriting(): Generator<Command> {
     yield { type: 'create-note', note, title: `Note ${number}` };
     yield { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, ...lines(linesPerNote)]], atMs: startMs };
   }
-  for (let base = 1; base <= revisionsPerNote; base += 1) {
-    const atMs = startMs + (base * yearMs) / revisionsPerNote;
+  for (let base = 1; base <= revisions; base += 1) {
+    const atMs = startMs + (base * yearMs) / revisions;
     for (let number = 0; number < noteCount; number += 1) {
       const above = 1 + random.below(linesPerNote - linesPerRevision - 1);
       const below = linesPerNote - linesPerRevision - above;

@@ -1,6 +1,6 @@
-import { findElectronRuntime } from '../../build/electron-runtime.ts';
-import { prepareLaunch } from '../../build/launch.ts';
-import { ensureSystemPackages } from '../../build/system-packages.ts';
+import { findElectronRuntime } from '../../build/runtime/electron-runtime.ts';
+import { prepareLaunch } from '../../build/runtime/launch.ts';
+import { ensureSystemPackages } from '../../build/runtime/system-packages.ts';
 
 /** Returns `command` with its own display. Call this outside the network namespace, because it may download Electron. */
 export async function onDisplay(command: readonly string[]): Promise<string[]> {

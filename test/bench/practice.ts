@@ -15,6 +15,7 @@ export async function practice(): Promise<Report> {
   const desktop = new Desktop();
   try {
     const app = await desktop.start('Ana', '--no-mdns');
+    await app.get('practice-without-group').waitFor();
     await app.page.evaluate(recordWorkerMessages);
     const startMs = await measure(app, `${element('practice-without-group')}.click()`, element('lab-member'));
 

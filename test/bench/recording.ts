@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
-import { encodeRecording } from '../../renderer/live/replay/recording-file.ts';
-import { Recording } from '../../renderer/live/replay/recording.ts';
+import { encodeRecording } from '../../renderer/screens/live/replay/recording-file.ts';
+import { Recording } from '../../renderer/screens/live/replay/recording.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
-import { exampleTrace, laptops } from '../renderer/live/example-trace.ts';
+import { exampleTrace, laptops } from '../renderer/screens/live/example-trace.ts';
 import { quantile, rounded } from './figures.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, rssMb } from './usage.ts';

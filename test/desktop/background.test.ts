@@ -51,7 +51,7 @@ describe('the app', () => {
     const program = await readFile(process.env['RAFTPAD_MEMBER']!, 'utf8');
     await writeFile(bundle, program.replace(`version: "${appVersion}"`, 'version: "7.1.0"'));
     [app, boris, chenxi] = await Promise.all([
-      desktop.start('Anneke'),
+      desktop.start('Anneke', '--no-mdns'),
       desktop.members.start({ name: 'Boris' }),
       desktop.members.start({ name: 'Chenxi', bundle }),
     ]);
@@ -101,7 +101,8 @@ describe('the app', () => {
     latestRelease = '7.2.0';
     await app.get('nav-settings').click();
     await app.get('check-for-updates').uncheck();
-    await app.get('start-at-login').check();
+    // The other systems would change the account of the person who runs the tests.
+    if (process.platform === 'linux') await app.get('start-at-login').check();
     await app.get('check-for-updates').check();
     await app.get('update').filter({ hasText: '7.2.0' }).waitFor();
     await app.page.evaluate(`document.querySelector('section:has([data-testid=keep-running])').scrollIntoView()`);
@@ -117,7 +118,7 @@ describe('the app', () => {
     await app.page.keyboard.press('Escape');
   });
 
-  it('gives up its vote while the laptop sleeps', async () => {
+  it('gives up its vote while the laptop sleeps', { tags: 'posix' }, async () => {
     await everyoneVotes([boris], 3);
     const pid = app.memberPid()!;
     // The system freezes all processes as soon as the listeners return.
@@ -166,7 +167,7 @@ describe('the app', () => {
     await untilResting();
   });
 
-  it('starts at login without a window, which a second start opens', async () => {
+  it('starts at login without a window, which a second start opens', { tags: 'linux' }, async () => {
     const home = path.dirname(app.dataFolder);
     const entry = await readFile(path.join(home, 'autostart', 'Raftpad-Anneke.desktop'), 'utf8');
     const [executablePath = '', ...args] = /^Exec="(.*)"$/m.exec(entry)![1]!.split('" "');

@@ -1,7 +1,7 @@
-import { writeFile } from 'node:fs/promises';
+import { mkdir, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
-import type { DesktopApp } from './support/desktop.ts';
+import { wordKey, type DesktopApp } from './support/desktop.ts';
 import { dropFiles } from './support/drop-files.ts';
 import { firstVisibleLine } from './support/first-visible-line.ts';
 import { setUpDesktop } from './support/set-up.ts';
@@ -30,6 +30,7 @@ describe('the editor', () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;
   let member: ControlClient;
+  let openedLink: () => Promise<string | undefined>;
   const problems: string[] = [];
 
   beforeAll(async () => {
@@ -38,6 +39,7 @@ describe('the editor', () => {
     app.page.on('pageerror', (error) => problems.push(String(error)));
     await app.createCluster('Team', 'Ana');
     member = await app.connectToMember();
+    openedLink = await app.catchLinks();
   });
   afterAll(() => member.close());
 
@@ -62,14 +64,14 @@ describe('the editor', () => {
       event.preventDefault();
       event.stopImmediatePropagation();
     }, { capture: true, once: true })`);
-    await press('Control+c');
+    await press('ControlOrMeta+c');
   }
   const press = (...keys: readonly string[]): Promise<void> =>
     keys.reduce<Promise<void>>((before, key) => before.then(() => app.page.keyboard.press(key)), Promise.resolve());
 
   it('shows formatted text, and marks only at the cursor', async () => {
     await write('Camp', sample);
-    await press('Control+Home');
+    await press('ControlOrMeta+Home');
     await app.page.locator('.cm-formula .katex').waitFor();
     await app.page.locator('.tok-keyword').waitFor();
     const shown = await app.shownText();
@@ -86,17 +88,11 @@ describe('the editor', () => {
     await box.click();
     await expect.poll(() => markdownOf('Camp')).toContain('- [x] buy food');
     expect(await box.isChecked()).toBe(true);
-    await app.electron.evaluate(({ shell }) => {
-      shell.openExternal = (address) => {
-        process.env['OPENED'] = address;
-        return Promise.resolve();
-      };
-    });
     await app.page
       .locator('.cm-link')
       .first()
-      .click({ modifiers: ['Control'] });
-    await expect.poll(() => app.electron.evaluate(() => process.env['OPENED'])).toBe('https://example.org/map');
+      .click({ modifiers: ['ControlOrMeta'] });
+    await expect.poll(openedLink).toBe('https://example.org/map');
   });
 
   it('edits a table by keyboard', async () => {
@@ -123,8 +119,8 @@ describe('the editor', () => {
     }
   });
 
-  it('keeps a cell whole while its text is marked, and adds a column with the menu', async () => {
-    await press('Control+f');
+  it('keeps a cell whole while its text is marked, and changes rows and columns with the menu and the buttons', async () => {
+    await press('ControlOrMeta+f');
     await app.page.keyboard.type('y');
     await app.page.locator('.cm-row > .cm-cell > .cm-searchMatch').waitFor();
     await press('Enter', 'Escape');
@@ -132,7 +128,11 @@ describe('the editor', () => {
     await app.screenshot('editor-table-menu');
     await app.page.getByRole('menuitem', { name: 'Add a column' }).click();
     await app.page.keyboard.type('New');
-    await app.untilText('| A | B | New | C |\n| - | - | --- | - |\n|x|y | |z|\n\nEnd');
+    await app.untilText('| A | B | New | C |\n| - | - | --- | - |\n|x|y|  |z|\n\nEnd');
+    await app.page.getByRole('button', { name: 'Add a row below' }).click();
+    await app.page.keyboard.type('w');
+    await app.page.getByRole('button', { name: 'Remove this column' }).click();
+    await app.untilText('| B | New | C |\n| - | --- | - |\n|  |  |  |\n|y|  |z|\n\nEnd');
   });
 
   it('begins a paragraph at a click below a table, and at text directly behind one', async () => {
@@ -168,7 +168,7 @@ describe('the editor', () => {
 
   it('inserts one line at Enter in a list with empty lines', async () => {
     await write('Loose list', '- one\n\n- two');
-    await press('Control+Home', 'End', 'Enter');
+    await press('ControlOrMeta+Home', 'End', 'Enter');
     expect(await app.text()).toBe('- one\n- \n\n- two');
   });
 
@@ -184,38 +184,49 @@ describe('the editor', () => {
       document.querySelector('[data-testid=editor]').dispatchEvent(event);
     })()`);
     await app.get('unkept').filter({ hasText: 'million' }).waitFor();
-    await press('Control+z');
+    await press('ControlOrMeta+z');
     await app.page.keyboard.type('After.');
     await app.get('unkept').waitFor({ state: 'detached' });
     await expect.poll(() => markdownOf('Long')).toBe('Before. After.');
     await app.openNote('List');
     await app.openNote('Long');
     await app.get('editor').click();
-    await press('Control+z', 'Control+z', 'Control+z');
+    await press('ControlOrMeta+z', 'ControlOrMeta+z', 'ControlOrMeta+z');
     await expect.poll(() => markdownOf('Long')).toBe('');
     expect(await markdownOf('List')).toBe('- one\n  - two three');
   });
 
-  it('finds text in the note, and offers a menu at the right mouse button', async () => {
+  it('finds text in the note', async () => {
     await app.openNote('Camp');
     await app.get('editor').click();
-    await press('Control+f');
+    await press('ControlOrMeta+f');
     await app.page.keyboard.type('hut');
     await press('Enter');
     await app.page.locator('.cm-searchMatch-selected').waitFor();
     await press('Escape');
+  });
+
+  it('offers a menu at the right mouse button', { tags: 'electron' }, async () => {
     await app.electron.evaluate(({ Menu }) => {
       Menu.prototype.popup = () => void (process.env['POPUP'] = 'shown');
     });
-    await app.get('editor').click({ button: 'right' });
+    await app.page.locator('.cm-heading').click({ button: 'right' });
     await expect.poll(() => app.electron.evaluate(() => process.env['POPUP'])).toBe('shown');
+
+    await app.electron.evaluate(({ Menu }) => {
+      Menu.prototype.popup = function (this: Electron.Menu) {
+        this.items.find(({ label }) => label === 'Remove this column')?.click();
+      };
+    });
+    await app.page.getByRole('cell', { name: '35' }).click({ button: 'right' });
+    await expect.poll(() => markdownOf('Camp')).toContain('| Costs |\n| ---: |\n| 1200 |\n');
   });
 
   it('makes a link with the toolbar, whose field asks for the address', async () => {
     await write('Links', 'the shop');
     const button = app.page.getByRole('button', { name: 'Link', exact: true });
     const field = app.page.getByRole('textbox', { name: 'Paste or type an address' });
-    await press('Control+Shift+ArrowLeft');
+    await press(`${wordKey}+Shift+ArrowLeft`);
     await button.click();
     await app.page.keyboard.type('example.com');
     expect(await app.page.locator('.cm-link-target').textContent()).toBe('shop');
@@ -223,23 +234,23 @@ describe('the editor', () => {
     await press('Escape');
     await field.waitFor({ state: 'detached' });
     expect(await app.text()).toBe('the shop');
-    await press('Control+Shift+k');
+    await press('ControlOrMeta+Shift+k');
     await app.page.keyboard.type('example.com');
     await press('Enter');
     await expect.poll(() => markdownOf('Links')).toBe('the [shop](https://example.com)');
     // The marks would move the text under the mouse.
     expect(await app.shownText()).toBe('the shop');
-    await press('ArrowRight', 'Control+End', 'Enter');
+    await press('ArrowRight', 'ControlOrMeta+End', 'Enter');
     await expect.poll(() => markdownOf('Links')).toBe('the [shop](https://example.com)\n');
   });
 
   it('opens a link without a protocol, and makes a link of the selection if an address is pasted', async () => {
     await write('Addresses', '[map](example.net)\nshop');
-    await app.page.locator('.cm-link').click({ modifiers: ['Control'] });
-    await expect.poll(() => app.electron.evaluate(() => process.env['OPENED'])).toBe('https://example.net');
-    await press('Control+End', 'Shift+Home');
+    await app.page.locator('.cm-link').click({ modifiers: ['ControlOrMeta'] });
+    await expect.poll(openedLink).toBe('https://example.net');
+    await press('ControlOrMeta+End', 'Shift+Home');
     await copyFromWebPage('https://example.org/', '<a href="https://example.org/">Example</a>');
-    await press('Control+v');
+    await press('ControlOrMeta+v');
     await app.page.keyboard.type('!');
     await expect.poll(() => markdownOf('Addresses')).toBe('[map](example.net)\n[shop](https://example.org/)!');
   });
@@ -264,7 +275,7 @@ describe('the editor', () => {
     expect(await toolbar.count()).toBe(0);
   });
 
-  it('makes the text larger with Ctrl and the key with + on it', async () => {
+  it('makes the text larger with Ctrl and the key with + on it', { tags: ['electron', 'no-mac'] }, async () => {
     const level = await app.electron.evaluate(async ({ BrowserWindow }) => {
       const { webContents } = BrowserWindow.getAllWindows()[0]!;
       for (const type of ['keyDown', 'keyUp'] as const) {
@@ -286,25 +297,28 @@ describe('the editor', () => {
     expect(directions).toEqual(['rtl', 'ltr', 'rtl', 'rtl']);
   });
 
-  it('pastes web content as Markdown, and as plain text with Shift', async () => {
+  it('pastes web content as Markdown, and as plain text with Shift', { tags: 'no-mac' }, async () => {
     await write('Pasted', '');
     const html = '<h2>Camp</h2><p><b>warm</b> <img src="https://example.org/a.png" alt="map" onerror="alert(1)"></p>';
     await copyFromWebPage('Camp warm', html);
-    await press('Control+v', 'Enter', 'Control+Shift+v');
+    await press('ControlOrMeta+v', 'Enter', 'ControlOrMeta+Shift+v');
     await expect
       .poll(() => markdownOf('Pasted'))
       .toBe('## Camp\n\n**warm** ![map](https://example.org/a.png)\nCamp warm');
+    await copyFromWebPage('Route', '<b>Route</b><img src="file:///C:/clip_image001.png">');
+    await press('ControlOrMeta+v');
+    await app.page.getByRole('alert').filter({ hasText: 'Some pictures could not be pasted' }).waitFor();
   });
 
-  it('inserts dropped text files where they are dropped, and explains why it cannot read other files', async () => {
+  it('inserts dropped text files where they are dropped, and explains why it cannot read a folder', async () => {
     await write('Dropped', 'one\n');
-    const files = ['gb.txt', 'latin.txt', 'data.bin'].map((name) => desktop.file(name));
+    const files = ['gb.txt', 'latin.txt', 'Trip'].map((name) => desktop.file(name));
     await writeFile(files[0]!, Buffer.from('bbe1d2e9bcc7c2bc', 'hex'));
     await writeFile(files[1]!, Buffer.from('Käse', 'latin1'));
-    await writeFile(files[2]!, Buffer.from('89504e470d0a1a0a0000000d49484452', 'hex'));
+    await mkdir(files[2]!);
     await dropFiles(app, '.cm-line:last-child', files);
     await expect.poll(() => markdownOf('Dropped')).toBe('one\n会议记录\nKäse');
-    await app.page.getByRole('alert').filter({ hasText: '“data.bin” is neither an image nor a text file' }).waitFor();
+    await app.page.getByRole('alert').filter({ hasText: '“Trip” could not be read' }).waitFor();
     // Outside the text, nothing happens.
     await dropFiles(app, '[data-testid=note-title]', files);
     expect(await app.text()).toBe('one\n会议记录\nKäse');
@@ -330,8 +344,8 @@ describe('the editor', () => {
     await app.page.keyboard.type('More');
     const tooltip = `document.querySelector('.cm-link').closest('[title]')?.title`;
     await expect.poll(() => app.page.evaluate(tooltip)).toBe('https://example.org/reference');
-    await press('Control+Home', 'Alt+Enter');
-    await expect.poll(() => app.electron.evaluate(() => process.env['OPENED'])).toBe('https://example.org/reference');
+    await press('ControlOrMeta+Home', 'Alt+Enter');
+    await expect.poll(openedLink).toBe('https://example.org/reference');
   });
 
   it('offers bold text and a link in the menu of the slash', async () => {
@@ -344,9 +358,25 @@ describe('the editor', () => {
     await app.untilText('https://example.com **now**');
   });
 
+  it('begins a line at Enter behind a complete word, and completes it at Tab', async () => {
+    await write('Complete', '#workshop #work\n');
+    await expect.poll(() => markdownOf('Complete')).toBe('#workshop #work\n');
+    for (const [typed, option, key] of [
+      ['#work', '#workshop', 'Enter'],
+      ['cd /', 'Table', 'Enter'],
+      ['#works', '#works', 'Tab'],
+    ] as const) {
+      await app.page.keyboard.type(typed);
+      await app.page.getByRole('option', { name: option, exact: true }).waitFor();
+      await press(key);
+    }
+    await app.untilText('#workshop #work\n#work\ncd /\n#workshop');
+  });
+
   it('undoes more steps than CodeMirror keeps by default', async () => {
     await write('Steps', '');
-    await app.page.evaluate(`for (const key of [{ key: 'Enter' }, { key: 'z', ctrlKey: true }]) {
+    await app.page
+      .evaluate(`for (const key of [{ key: 'Enter' }, { key: 'z', ${process.platform === 'darwin' ? 'metaKey' : 'ctrlKey'}: true }]) {
       for (let step = 0; step < 130; step += 1) document.activeElement.dispatchEvent(new KeyboardEvent('keydown', key));
     }`);
     await app.page.keyboard.type('empty');
@@ -370,6 +400,9 @@ describe('the editor', () => {
     await write('Middle', Array.from({ length: 400 }, (_, line) => `line ${line}`).join('\n'));
     await app.createNote('Newest');
     await app.openNote('Middle');
+    // The editor scrolls to its earlier place in the frame after it appears.
+    await app.page.locator('.cm-line', { hasText: 'line 399' }).waitFor();
+    await app.page.evaluate('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))');
     await app.page.evaluate(`document.querySelector('.cm-scroller').scrollTop = 5_000`);
     await app.page.locator('.cm-line', { hasText: 'line 190' }).click();
     const before = await firstVisibleLine(app);
@@ -379,7 +412,9 @@ describe('the editor', () => {
     await app.get('nav-cluster').click();
     await app.openNote('Middle');
     await expect.poll(() => firstVisibleLine(app)).toEqual(before);
-    await expect.poll(() => app.page.evaluate<string>(`localStorage.getItem('places')`)).toContain('line 190');
+    await expect
+      .poll(() => app.page.evaluate<string>(`localStorage.getItem('places')`))
+      .toMatch(/line 190.*line 1\d\d/);
     await app.close();
     await app.start();
     await app.get('editor').waitFor();

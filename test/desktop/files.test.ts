@@ -58,7 +58,7 @@ describe('notes as files', () => {
   });
 
   async function runCommand(label: string): Promise<void> {
-    await ana.page.keyboard.press('Control+k');
+    await ana.page.keyboard.press('ControlOrMeta+k');
     await ana.page.getByRole('option', { name: label }).click();
   }
 
@@ -78,6 +78,11 @@ describe('notes as files', () => {
     };
     await ana.chooseInDialogs(await writeFolder(desktop.file('Vault'), { ...sameBytes, ...others }));
     await runCommand('Import a Markdown folder');
+    await ana.get('import-preview').getByText('Import 5 notes from Vault?').waitFor();
+    await checkScreen(ana, 'import-preview');
+    expect((await bo.call('notes.list', {})).notes).toEqual([]);
+    await ana.get('import-folder-tags').press('Space');
+    await ana.get('confirm-button').press('Enter');
     const report = ana.get('import-report');
     await report.getByText('Imported 5 notes and 1 image').waitFor();
     await report.locator('summary', { hasText: 'Links to files' }).press('Enter');
@@ -87,6 +92,7 @@ describe('notes as files', () => {
 
     await ana.get('nav-settings').click();
     await ana.get('import-folder').press('Enter');
+    await ana.get('confirm-button').press('Enter');
     await report.getByText('5 notes were here already.').waitFor();
     await ana.page.keyboard.press('Escape');
   });
@@ -202,7 +208,7 @@ describe('notes as files', () => {
       }),
     }));
     await ana.openNote('Offsite');
-    await ana.get('editor').press('Control+p');
+    await ana.get('editor').press('ControlOrMeta+p');
     expect(await printer.evaluate(({ title }) => title)).toBe('Offsite in Lisbon');
     await ana.page.getByText('Nothing was printed').waitFor();
   });

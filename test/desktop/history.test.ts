@@ -90,7 +90,7 @@ describe('the history', () => {
     await ana.type(' Done.');
     await eventually(() => readText(bo, note)).toContain('Done.');
     await appendText(bo, note, ' Thanks!');
-    await press('Control+Shift+H');
+    await press('ControlOrMeta+Shift+H');
     await eventually(() => ana.get('version').locator('b').allTextContents()).toEqual([
       'You and Bo',
       'Bo',
@@ -129,8 +129,9 @@ describe('the history', () => {
     await ana.untilText(textAfter(2).replace('Stove', 'Stove, pots'));
 
     await ana.get('version').filter({ hasText: 'Brought an earlier version back' }).waitFor();
-    expect(await ana.get('version').count()).toBe(6);
-    await ana.get('version').nth(1).click();
+    await ana.get('version').filter({ hasText: ', pots' }).waitFor();
+    expect(await ana.get('version').count()).toBe(7);
+    await ana.get('version').nth(2).click();
     await ana.get('version-text').filter({ hasText: 'Done. Thanks!' }).waitFor();
     await ana.get('restore-version').click();
     await ana.untilText(text);
@@ -138,4 +139,23 @@ describe('the history', () => {
     await press('Escape');
     await ana.page.locator('[data-testid=editor]:focus').waitFor();
   });
+
+  it.each(['the history', 'the editor', 'a button'])(
+    'undoes a restoration from %s, and keeps what Bo wrote since',
+    async (where) => {
+      const before = await readText(bo, note);
+      if (!(await ana.get('history').isVisible())) await ana.get('history-button').click();
+      await ana.get('version').filter({ hasText: 'Began the note' }).click();
+      await ana.get('restore-version').click();
+      await eventually(() => readText(bo, note)).toBe(firstText);
+      await bo.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Hi! ' }] });
+      await ana.untilText(`Hi! ${firstText}`);
+      if (where === 'the editor') await ana.get('editor').focus();
+      await (where === 'a button' ? ana.get('toast-action').click() : press('ControlOrMeta+z'));
+      await eventually(() => readText(bo, note)).toBe(`Hi! ${before}`);
+      await ana.get('toast').waitFor({ state: 'detached' });
+      await bo.call('notes.edit', { note, splices: [{ from: 0, to: 4, insert: '' }], committed: true });
+      await ana.untilText(before);
+    },
+  );
 });

@@ -1,8 +1,11 @@
-import { writeFile } from 'node:fs/promises';
+import { randomBytes } from 'node:crypto';
+import { readFile, truncate, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { attachmentMarkdown } from '../../src/api/attachments.ts';
+import { attachmentMarkdown, attachmentsIn } from '../../src/api/attachments.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 import { png } from '../member/support/images.ts';
+import { latitude, withExif } from '../member/support/photos.ts';
 import { checkScreen } from './support/appearance.ts';
 import { patienceMs, type DesktopApp } from './support/desktop.ts';
 import { dropFiles } from './support/drop-files.ts';
@@ -11,6 +14,7 @@ import { setUpDesktop } from './support/set-up.ts';
 const desktop = setUpDesktop();
 const patience = { timeout: patienceMs };
 const errors: string[] = [];
+const offer = Buffer.concat([Buffer.from('%PDF-1.7\n'), randomBytes(2_400_000)]);
 let ana: DesktopApp;
 let bo: DesktopApp;
 let member: ControlClient;
@@ -46,10 +50,16 @@ async function openNote(title: string, insert: string): Promise<void> {
   await ana.untilText(insert);
 }
 
+async function markdownOf(title: string): Promise<string> {
+  await ana.untilSaved();
+  const { note } = (await member.call('notes.list', {})).notes.find((line) => line.title === title)!;
+  return (await member.call('notes.read', { note, local: true })).text;
+}
+
 const topOf = async (text: string): Promise<number> =>
   (await ana.get('editor').getByText(text, { exact: true }).boundingBox())!.y;
 
-it('chosen, pasted and dropped images appear, and reach a laptop that joins later', async () => {
+it('chosen, pasted and dropped images and files appear, and reach a laptop that joins later', async () => {
   await ana.createNote('Offsite in Lisbon');
   const harbour = png(1360, 300);
   const choosing = ana.page.waitForEvent('filechooser');
@@ -59,23 +69,20 @@ it('chosen, pasted and dropped images appear, and reach a laptop that joins late
   await ana.untilText(`We meet at the harbour.\n${attachmentMarkdown(harbour.name, 'harbour')}\n`);
 
   await untilShown(ana, 1360);
-  const { x, y } = (await ana.get('picture').boundingBox())!;
-  await ana.electron.evaluate(
-    ({ BrowserWindow }, point) => BrowserWindow.getAllWindows()[0]?.webContents.copyImageAt(...point),
-    [Math.round(x + 50), Math.round(y + 50)] as const,
-  );
-  await ana.page.evaluate('new Promise(requestAnimationFrame)');
-  await press('Control+v');
+  await ana.copyImage(ana.get('picture').locator('img'));
+  await press('ControlOrMeta+v');
   await untilShown(ana, 1360, 1360);
 
+  await truncate(await file('film.mp4', ''), 105_000_000);
   await dropFiles(ana, '.cm-line:last-child', [
     await file('map.txt', png(200, 60, 5_000_000).content),
     await file('logo.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="4" height="3"/>'),
-    await file('poster.png', png(4, 3, 21_000_000).content),
+    await file('Offer [v2] #final.pdf', offer),
+    desktop.file('film.mp4'),
   ]);
   await ana.page
     .getByRole('alert')
-    .filter({ hasText: /logo.svg.*Only PNG.*poster.png.*20 MB/s })
+    .filter({ hasText: /film.mp4.*100 MB/ })
     .waitFor();
   await untilShown(ana, 1360, 1360, 200);
 
@@ -84,12 +91,101 @@ it('chosen, pasted and dropped images appear, and reach a laptop that joins late
   await bo.openNote('Offsite in Lisbon');
   await untilShown(bo, 1360, 1360, 200);
   await ana.get('picture-state').filter({ hasText: 'on both laptops' }).nth(2).waitFor();
+  await ana
+    .get('file-chip')
+    .filter({ hasText: /Offer \[v2\] #final.pdf.*2.4 MB · on both laptops/s })
+    .waitFor();
   await checkScreen(ana, 'images');
 
   await bo.get('history-button').click();
   await bo.get('version').first().click();
   await bo.get('version-text').locator('[data-testid=picture] img').first().waitFor();
   await bo.screenshot('images-history');
+});
+
+it(
+  'the laptop that joined later saves the PDF with the same bytes, and shows a copy',
+  { tags: 'electron' },
+  async () => {
+    await bo.get('back-to-note').click();
+    const chip = bo.get('editor').getByTestId('file-chip').filter({ hasText: 'Offer' });
+    await bo.chooseInDialogs(desktop.file('saved.pdf'));
+    await chip.getByTestId('save-file').click();
+    await bo.page.getByText('Saved as saved.pdf').waitFor();
+    expect(offer.equals(await readFile(desktop.file('saved.pdf')))).toBe(true);
+
+    await bo.electron.evaluate(({ app, shell }, downloads) => {
+      app.setPath('downloads', downloads);
+      shell.showItemInFolder = (shown) => void Object.assign(globalThis, { shown });
+    }, desktop.file(''));
+    const untilCopy = (name: string) =>
+      expect.poll(() => bo.electron.evaluate('globalThis.shown'), patience).toBe(desktop.file(`Raftpad/${name}`));
+    await chip.getByTestId('show-file').click();
+    await untilCopy('Offer [v2] #final.pdf');
+    await file('Raftpad/Offer [v2] #final.pdf', 'signed by Bo');
+    await bo.get('editor').focus();
+    for (const key of ['ControlOrMeta+End', 'ArrowLeft', 'Shift+Alt+Enter']) await bo.page.keyboard.press(key);
+    await untilCopy('Offer [v2] #final (2).pdf');
+    expect(offer.equals(await readFile(desktop.file('Raftpad/Offer [v2] #final (2).pdf')))).toBe(true);
+  },
+);
+
+/** Returns a grainy picture whose top left corner is black. */
+async function photo(type: string, width: number, height: number): Promise<Buffer> {
+  const address = await ana.page.evaluate<string>(`{
+    const canvas = Object.assign(document.createElement('canvas'), { width: ${width}, height: ${height} });
+    const context = canvas.getContext('2d');
+    const pixels = context.createImageData(${width}, ${height});
+    pixels.data.forEach((_, at) => (pixels.data[at] = at % 4 === 3 ? 255 : 180 + 30 * Math.random()));
+    context.putImageData(pixels, 0, 0);
+    context.fillRect(0, 0, 40, 40);
+    canvas.toDataURL('${type}', 0.85);
+  }`);
+  return Buffer.from(address.split(',')[1]!, 'base64');
+}
+
+async function exported(format: 'html' | 'pdf'): Promise<Buffer> {
+  await ana.chooseInDialogs(desktop.file(`photos.${format}`));
+  await ana.get('menu-button').click();
+  await ana.get('export-note').click();
+  await ana.get(`format-${format}`).press('Space');
+  await ana.get('confirm-button').press('Enter');
+  await ana.get('confirm-dialog').waitFor({ state: 'detached' });
+  return await readFile(desktop.file(`photos.${format}`));
+}
+
+it('photos stand upright, lose their location, and keep their size in a PDF', { tags: 'electron' }, async () => {
+  const [jpeg, webp] = [
+    withExif(await photo('image/jpeg', 900, 600), 6),
+    withExif(await photo('image/webp', 800, 500), 6),
+  ];
+  const earlier = await member.call('images.add', { path: await file('earlier.jpg', jpeg) });
+  await openNote('Photos', `${attachmentMarkdown(earlier.name, 'earlier')}\n`);
+  await ana.get('editor').focus();
+  await press('ControlOrMeta+End');
+  await dropFiles(ana, '.cm-line:last-child', [await file('new.webp', webp), await file('list.csv', 'tent,2')]);
+  await untilShown(ana, 600, 500);
+  const topRightCorners = `[...document.querySelectorAll('[data-testid=picture] img')].map((image) => {
+    const context = new OffscreenCanvas(20, 20).getContext('2d');
+    context.drawImage(image, 20 - image.naturalWidth, 0);
+    return context.getImageData(10, 10, 1, 1).data[0] < 50 ? 'black' : 'grey';
+  })`;
+  expect(await ana.page.evaluate(topRightCorners)).toEqual(['black', 'black']);
+  const stored = attachmentsIn(await markdownOf('Photos')).map((name) =>
+    readFile(join(ana.dataFolder, 'member', 'attachments', name)),
+  );
+  expect((await Promise.all(stored)).map((bytes) => bytes.includes(latitude))).toEqual([true, false, false]);
+
+  const page = (await exported('html')).toString();
+  const embedded = Buffer.from(/<img src="data:image\/jpeg;base64,([^"]+)/.exec(page)![1]!, 'base64');
+  expect([embedded.length, embedded.includes(latitude)]).toEqual([jpeg.length, false]);
+  expect(page).toContain(
+    `href="data:application/octet-stream;base64,${btoa('tent,2')}" class="file" download="list.csv"`,
+  );
+  const pdf = await exported('pdf');
+  expect(pdf.includes(latitude)).toBe(false);
+  expect(pdf.toString('latin1').match(/DCTDecode/g)).toHaveLength(2);
+  expect(pdf.length).toBeLessThan(1.5 * (jpeg.length + webp.length));
 });
 
 it('the keyboard edits the caption and deletes the image, and the cursor does not move the text', async () => {
@@ -100,16 +196,16 @@ it('the keyboard edits the caption and deletes the image, and the cursor does no
   const top = await topOf('below');
   await untilShown(ana, 640);
   await ana.get('editor').focus();
-  await press('Control+End', 'Home', 'ArrowLeft', 'ArrowLeft', 's');
+  await press('ControlOrMeta+End', 'Home', 'ArrowLeft', 'ArrowLeft', 's');
   expect(await topOf('below')).toBe(top);
   await press('Enter');
   await ana.untilText(`above\n${attachmentMarkdown(name, 'plans')}\n\nbelow`);
   await press('Backspace', 'Backspace');
   await ana.untilText('above\n\nbelow');
-  await press('Control+z');
+  await press('ControlOrMeta+z');
   await ana.get('picture').click();
   await ana.screenshot('images-selected');
-  await press('Control+x', 'Control+End', 'Enter', 'Control+v');
+  await press('ControlOrMeta+x', 'ControlOrMeta+End', 'Enter', 'ControlOrMeta+v');
   await expect.poll(() => ana.text()).toContain(`below\n${attachmentMarkdown(name, 'plans')}`);
 });
 

@@ -51,7 +51,7 @@ describe('an invite', () => {
     expect((await ana.call('status', {})).invites.map(({ state }) => state)).toEqual(['open']);
   });
 
-  it('can be cancelled while the laptop looks for a member', async () => {
+  it('can be cancelled while the laptop looks for a member', { tags: 'posix' }, async () => {
     ana.child.kill('SIGSTOP');
     await open(link);
     await app.get('invited-laptop-name').fill('Bo’s ThinkPad');
@@ -103,9 +103,9 @@ describe('an invite', () => {
     await app.get('dismiss').click();
   });
 
-  it('adds this laptop to the cluster', async () => {
+  it('adds this laptop to the cluster, with Enter in the field of its name', async () => {
     await open(link);
-    await app.get('confirm-button').click();
+    await app.get('invited-laptop-name').press('Enter');
     await app.get('sidebar').waitFor();
     await everyoneVotes([ana], 2);
     expect(ana.status.cluster?.members.map(({ name }) => name)).toContain('Bo’s ThinkPad');

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
@@ -7,18 +6,16 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { outputDirectory } from '../../build/project.ts';
 import { expectAccessible } from './support/appearance.ts';
 import { patienceMs } from './support/desktop.ts';
+import { lessonButtons, lessonPassed } from './support/lesson.ts';
 
 const folder = join(outputDirectory, 'lab');
+const onDisk = pathToFileURL(join(folder, 'index.html')).href;
 
-describe('the web page of the lab, in a plain browser', () => {
+describe('the web page of the lab, in a plain browser', { tags: 'browser' }, () => {
   let browser: Browser;
 
   beforeAll(async () => {
-    browser = await chromium.launch(
-      process.platform === 'linux'
-        ? { executablePath: execFileSync('which', ['chromium'], { encoding: 'utf8' }).trim() }
-        : { channel: process.platform === 'win32' ? 'msedge' : 'chrome' },
-    );
+    browser = await chromium.launch({ executablePath: process.env['RAFTPAD_BROWSER']! });
   });
   afterAll(() => browser.close());
 
@@ -31,16 +28,65 @@ describe('the web page of the lab, in a plain browser', () => {
     return page;
   }
 
-  it('teaches a lesson from disk, and remembers language and words', async () => {
-    const page = await open(pathToFileURL(join(folder, 'index.html')).href, { locale: 'en' });
-    await page.getByTestId('lesson-start').click();
-    await page.getByTestId('lesson-solve').click();
-    await page.getByTestId('lesson-next').waitFor();
-    await page.getByTestId('lab-play').click();
-    await page.getByTestId('language-zh-CN').click();
-    await page.getByTestId('lab-words-raft').click();
+  it('teaches a lesson from disk on a phone, and remembers language and words', async () => {
+    const page = await open(onDisk, {
+      viewport: { width: 390, height: 844 },
+      isMobile: true,
+      hasTouch: true,
+      locale: 'en',
+    });
+    expect(await page.evaluate('[innerWidth, document.documentElement.scrollWidth]')).toEqual([390, 390]);
+    await page.getByTestId('lab-faster').tap();
+    while ((await page.locator(lessonPassed).count()) === 0) await page.locator(lessonButtons).tap();
+    await page.getByTestId('lessons-button').tap();
+    await page.getByTestId('lesson-free').tap();
+    await page.getByTestId('lab-member').first().locator('.disc').tap();
+    await page.getByTestId('lab-facts').filter({ hasText: 'currentTerm' }).waitFor();
+    await page.screenshot({ path: 'test-results/screenshots/lab-page-phone.png' });
+    await expectAccessible({ page }, 'lab-page-phone');
+    await page.getByTestId('fault-stop').tap();
+    await page.locator('[data-testid=lab-member][data-role=off]').waitFor();
+    await page.getByTestId('language-zh-CN').tap();
+    await page.getByTestId('lab-words-raft').tap();
     await page.reload();
-    await page.getByTestId('lab-member').filter({ hasText: '任期' }).first().waitFor();
+    await page.getByTestId('logs-legend').filter({ hasText: '集群配置' }).waitFor();
+    await page.close();
+  });
+
+  it('shows figure 2 in a lecture hall: the state of a leader, and the fields and the rule of a message', async () => {
+    const page = await open(`${onDisk}#5;2;300;time-out,0@0;cut,0,3@200;write,0,rope@208`, {
+      viewport: { width: 1920, height: 1080 },
+      permissions: ['clipboard-read', 'clipboard-write'],
+    });
+    const get = (id: string) => page.getByTestId(id);
+    const ofEach = (id: string, name: string) =>
+      get(id).evaluateAll((all, key) => all.map((each) => each.getAttribute(key)), name);
+    expect(await ofEach('lab-log', 'data-commit')).toEqual(['3', '3', '3', '2', '3']);
+    expect(await get('lab-value').allTextContents()).toEqual(['rope', 'rope', 'rope', '–', 'rope']);
+    expect(await get('lab-request').getAttribute('data-state')).toBe('answered');
+    expect((await get('lab-log').locator('.term').first().boundingBox())!.height).toBeGreaterThan(20);
+
+    await get('lab-member').first().press('Enter');
+    expect(await get('lab-facts').innerText()).toMatch(/votedFor\s+Ana\s+commitIndex\s+3\s+lastApplied\s+3/);
+    expect(await get('lab-progress').innerText()).toMatch(/Bo\s+4\s+3\s[^]*Dee\s+\d\s+2/);
+    await page.keyboard.press('Escape');
+
+    await get('lab-picture-diagram').click();
+    await page.locator('[data-testid=lab-arrows] .head.change').waitFor();
+    do await get('lab-arrows').press('ArrowUp');
+    while ((await get('lab-arrows').getAttribute('aria-label')) !== 'Message from Ana to Bo: Change');
+    await page.keyboard.press('Enter');
+    expect(await get('lab-facts').innerText()).toMatch(
+      /prevLogIndex\s+2\s+prevLogTerm\s+2\s+entries\s+3 · term 2 · rope/,
+    );
+    expect(await get('lab-outcome').innerText()).toContain('At Bo:');
+    await expectAccessible({ page }, 'lab-page-diagram');
+    await page.keyboard.press('Escape');
+
+    await get('menu-button').click();
+    await get('copy-moment').click();
+    await get('toast').waitFor();
+    expect(await page.evaluate('navigator.clipboard.readText()')).toMatch(/^raftpad:\/\/practice#5;2;300;/);
     await page.close();
   });
 

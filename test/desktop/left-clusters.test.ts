@@ -35,7 +35,7 @@ describe('a laptop that was removed from its cluster', () => {
     await expect.poll(() => notesOf(ana), { timeout: 20_000 }).toContainEqual(['Field trip', shared]);
     await Promise.all([ana.end('SIGKILL'), bo.end('SIGKILL')]);
     await app.type('\nTyped while nobody was there.');
-    await app.get('saved').filter({ hasText: 'kept here' }).waitFor();
+    await app.get('saved').filter({ hasText: 'Saved here' }).waitFor();
     await app.untilPersisted('Typed while nobody was there.');
     const away = ana.status.cluster?.members.find(({ name }) => name === 'This laptop');
     await app.kill();

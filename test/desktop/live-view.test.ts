@@ -7,7 +7,7 @@ import { patienceMs, type DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 /** Ana watches. Each test continues where the last one ended. */
-describe('the live view', () => {
+describe('the live view', { tags: 'linux' }, () => {
   const desktop = setUpDesktop();
   const file = desktop.file('Leader crash.raftrec');
   const errors: string[] = [];
@@ -51,7 +51,7 @@ describe('the live view', () => {
     // A transfer fails after an election timeout, which is too short on a busy machine.
     await eventually(async () => {
       if ((await statusOf(bo)).cluster?.role === 'leader') return;
-      await ana.page.keyboard.press('Escape');
+      if (await ana.get('fault-menu').isVisible()) await ana.page.keyboard.press('Escape');
       await inRing('Bo').press('Enter');
       await ana.get('fault-transfer').press('Enter', { timeout: 5_000 });
       await ana.get('hand-over-outcome').filter({ hasText: 'Bo leads now' }).waitFor({ timeout: 6_000 });
@@ -96,10 +96,28 @@ describe('the live view', () => {
     await expectStateOf(ana, bo, chen);
   });
 
-  it('goes back to the election by keyboard, and replays it slowly', async () => {
+  it('shows the state of a member, and real messages over time', async () => {
+    await inRing('Bo').press('Enter');
+    await eventually(async () => {
+      const { term } = (await statusOf(bo)).cluster!;
+      expect(await ana.page.locator('[data-fact=currentTerm]').innerText()).toBe(String(term));
+    });
+    await ana.page.keyboard.press('Escape');
+    await ana.get('lab-picture-diagram').click();
+    await ana.page.locator('[data-testid=lab-arrows]:not([data-count="0"])').waitFor();
+    await ana.screenshot('live-diagram');
+  });
+
+  it('keeps its recording during a look at the practice, goes back to the election, and replays it slowly', async () => {
+    await ana.get('view-practice').click();
+    await ana.get('practice').waitFor();
+    await ana.get('view-cluster').click();
+    await ana.get('live').waitFor();
+    await expectStateOf(ana, bo, chen);
     await stepBackToElection(ana);
     atElection = await shown(ana);
-    expect(await ana.get('lab-sentence').innerText()).toMatch(/A majority voted for .*, who now leads/);
+    expect(atElection['Bo']?.lastIndex).toBeGreaterThan(0);
+    expect(await ana.get('lab-sentence').innerText()).toMatch(/has won the election/);
     const electedAtMs = await timeOf(ana);
     for (let slower = 0; slower < 4; slower += 1) await ana.get('lab-slower').press('Enter');
     await ana.page.keyboard.press('.');

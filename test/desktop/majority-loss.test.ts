@@ -33,6 +33,9 @@ describe('after the loss of a majority', () => {
     await ana.end('SIGKILL');
     await banner('lost').waitFor();
     await app.type(' Typed without a majority.');
+    await app.get('pending-mark').waitFor();
+    expect((await app.get('saved').innerText()).trim()).toBe('Saved here');
+    expect(await app.page.locator('.warn, .banner:not(.news)').count(), 'warnings').toBe(0);
     await checkScreen(app, 'recovery-1-lost');
     await banner('lost').getByTestId('recovery-banner-button').click();
     await app.get('missing-member').filter({ hasText: 'Ana’s laptop' }).waitFor();
@@ -74,7 +77,7 @@ describe('after the loss of a majority', () => {
     await ana.end('SIGKILL');
     await banner('lost').waitFor();
     await app.type(' Only here.');
-    await app.get('saved').filter({ hasText: 'kept here' }).waitFor();
+    await app.get('saved').filter({ hasText: 'Saved here' }).waitFor();
     await app.untilPersisted(' Only here.');
     await app.kill();
     ana = await desktop.members.restart(ana);

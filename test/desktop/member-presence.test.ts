@@ -36,6 +36,21 @@ describe('the window', () => {
     await check('silent');
   });
 
+  it('does not count the absent member for typed text, and does not flicker', async () => {
+    await app.createNote('Written by two');
+    const saved = app.get('saved');
+    await saved.filter({ hasText: 'Saved on 2 of 3' }).waitFor();
+    await app.page.evaluate(`{
+      const saved = document.querySelector('[data-testid=saved]');
+      window.said = new Set([saved.innerText.trim()]);
+      new MutationObserver(() => said.add(saved.innerText.trim())).observe(saved, { characterData: true, subtree: true });
+    }`);
+    await app.get('editor').pressSequentially('Typed without a pause.', { delay: 120 });
+    await app.untilSaved();
+    expect(await app.page.evaluate('[...said]')).toEqual(['Saved on 2 of 3']);
+    await app.get('nav-cluster').click();
+  });
+
   it('says that new text is only on this laptop after all others have closed', async () => {
     await ana.end('SIGTERM');
     await app.get('cluster-standing').filter({ hasText: 'This laptop decides alone' }).waitFor();
@@ -58,7 +73,7 @@ describe('the window', () => {
     await captureScreen(app, 'roles-back');
   });
 
-  it('can be closed at once if the transfer of leadership takes long', async () => {
+  it('can be closed at once if the transfer of leadership takes long', { tags: 'posix' }, async () => {
     // Shows the closing screen without closing the app, for the screenshots.
     await app.electron.evaluate(({ BrowserWindow }) => {
       BrowserWindow.getAllWindows()[0]?.webContents.send('raftpad:closing');

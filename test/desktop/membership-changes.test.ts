@@ -13,7 +13,7 @@ const betweenWordsMs = 40;
  * Four apps change the membership and the leader while a client writes at each. Each test continues where the last one
  * ended.
  */
-describe('while all members write', () => {
+describe('while all members write', { tags: 'linux' }, () => {
   const desktop = setUpDesktop();
   let ana: DesktopApp;
   let bo: DesktopApp;
@@ -135,7 +135,7 @@ describe('while all members write', () => {
       expect(text.trimEnd().endsWith(typed)).toBe(true);
       await app.openNote('Field trip');
       await app.get('editor').click();
-      await app.page.keyboard.press('Control+End');
+      await app.page.keyboard.press('ControlOrMeta+End');
       await app.page.getByText(typed).waitFor();
     }
     const gaps = all.map(({ longestGapMs }) => Math.round(longestGapMs));

@@ -12,7 +12,7 @@ import { captureScreen, checkScreen } from './support/appearance.ts';
 import { ScriptedLaptop } from './support/scripted-laptop.ts';
 
 /** The screen names each reason why laptops do not find each other. Each test continues where the last one ended. */
-describe('“Find the others”', () => {
+describe('“Find the others”', { tags: 'linux' }, () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;
   let ana: MemberProcess;

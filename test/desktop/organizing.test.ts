@@ -1,8 +1,6 @@
-import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openOutbox } from '../../src/storage/edit-outbox.ts';
 import type { MemberProcess } from '../member/support/harness.ts';
-import { appendText } from '../member/support/notes.ts';
+import { appendText, writeNote } from '../member/support/notes.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
@@ -84,6 +82,19 @@ describe('two people who organize their notes', () => {
     await bo.untilText('Check [[Lisbon#Budget|the costs]] and [[Packing]]');
   });
 
+  it('are warned about a title that exists, and keep their links', async () => {
+    await ana.get('note-title').fill('packing');
+    await ana.get('title-taken').waitFor();
+    await checkScreen(ana, 'title-taken');
+    await press('Enter');
+    await bo
+      .get('note-item')
+      .filter({ hasText: /packing/ })
+      .waitFor();
+    await bo.page.locator('.cm-note-link', { hasText: /^Packing$/ }).click();
+    await expect.poll(() => bo.get('note-title').inputValue()).toBe('Packing');
+  });
+
   it('create the note that a link misses', async () => {
     await ana.type(' [[Menu]]');
     await press('Alt+Enter');
@@ -93,6 +104,7 @@ describe('two people who organize their notes', () => {
 
   it('get both versions of a line that they changed while apart, and choose one', async () => {
     const base = 'Bring tents.\n\nWe meet at ';
+    const hotel = await writeNote(chen, 'Hotel', 'Prices\nThe Lisbon hotel costs 80');
     await write('Camp', base);
     for (const app of [ana, bo]) {
       await app.openNote('Camp');
@@ -100,13 +112,14 @@ describe('two people who organize their notes', () => {
     }
     const member = await ana.connectToMember();
     await member.call('unplug', {});
+    await member.call('notes.edit', { note: hotel, splices: [{ from: 11, to: 17, insert: 'Porto' }] });
     member.close();
     await ana.type('six');
     await ana.untilPersisted('six');
     await ana.kill();
     await bo.type('ten');
     await bo.untilCommitted('We meet at ten');
-    await ageWaitingEdits(ana, 61_000);
+    await chen.call('notes.edit', { note: hotel, splices: [{ from: 30, to: 32, insert: '95' }], committed: true });
     await ana.start();
 
     await expect
@@ -115,11 +128,14 @@ describe('two people who organize their notes', () => {
     await ana.openNote('Camp');
     await ana.untilText(await bo.text());
     await ana.page.locator('[data-type=two-versions]').waitFor();
+    await ana.get('notice-show-place').waitFor();
     await checkScreen(ana, 'two-versions');
     await ana.get('keep-both').click();
     await bo.untilText(`${base}ten\nWe meet at six`);
-    await press('Control+z', 'Control+End', 'Tab', 'Tab', 'Enter');
+    await press('ControlOrMeta+z', 'ControlOrMeta+End', 'Tab', 'Tab', 'Enter');
     await bo.untilText(`${base}six`);
+    await ana.get('notice-show-place').click();
+    await ana.page.locator('.cm-found-text', { hasText: 'The Porto hotel costs 95' }).waitFor();
   });
 
   it('reach the end of a long list', async () => {
@@ -129,15 +145,3 @@ describe('two people who organize their notes', () => {
     await bo.openNote('读书笔记');
   });
 });
-
-/** Changes the outbox of a stopped app as if time had passed. */
-async function ageWaitingEdits(app: DesktopApp, ageMs: number): Promise<void> {
-  const outbox = await openOutbox(join(app.dataFolder, 'member', 'outbox'));
-  for (const [key, bytes] of [...outbox.entries()]) {
-    const aged = Buffer.from(bytes)
-      .toString()
-      .replace(/(?<="sinceMs":)\d+/g, (sinceMs) => String(Number(sinceMs) - ageMs));
-    await outbox.put(key, Buffer.from(aged));
-  }
-  await outbox.close();
-}

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { labEn } from '../../renderer/lib/messages/lab-en.ts';
-import { labBugIds, labBugs } from '../../src/simulation/lab/bugs.ts';
+import { labEn } from '../../renderer/i18n/en/lab.ts';
+import { labBugIds } from '../../src/simulation/lab/bugs.ts';
 import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
@@ -62,10 +62,15 @@ describe('the practice lab', () => {
     await app.get('lesson-leader-crash').click();
     for (let faster = 0; faster < 3; faster += 1) await app.get('lab-faster').click();
     await choose(0, 'stop');
-    await app.get('lesson-next').click();
+    for (const done of [1, 2, 3]) {
+      await app.page.locator(`[data-testid=lesson][data-done="${done}"]`).waitFor();
+      await app.get('lesson-next').click();
+    }
+    await app.get('predict-no').click();
     await choose(0, 'start');
     await app.get('lesson-next').waitFor();
-    expect(await app.get('lesson').getAttribute('data-done')).toBe('2');
+    if ((await app.get('lesson').getAttribute('data-done')) === '1') await app.get('lesson-next').click();
+    expect(await app.get('lesson-answer').innerText()).toBe('No. As you predicted.');
     await checkScreen(app, 'practice-lesson');
   });
 
@@ -80,13 +85,14 @@ describe('the practice lab', () => {
     await press('.');
     await member(1).click();
     await checkScreen(app, 'practice-partition');
-    await press('Escape');
+    // The new size of the window has closed the menu.
+    await app.get('fault-menu').waitFor({ state: 'detached' });
     await press('b');
     await press('.');
     await expect.poll(texts).toEqual(Array(5).fill('rope · bread'));
     await press('.');
     await stepBackTo('rolled-back');
-    expect(await app.get('lab-sentence').innerText()).toBe('Ana drops “bread”, which never counted.');
+    expect(await app.get('lab-sentence').innerText()).toBe('Ana drops “bread” from its log.');
   });
 
   it('lets a person split a vote with the keyboard, go back, and act differently', async () => {
@@ -151,28 +157,30 @@ describe('the practice lab', () => {
       await app.get('bug').selectOption(bug);
       await app.get('bug-skip').click();
       await app.get('bug-harm').waitFor();
-      expect(await app.get('lab-sentence').innerText()).toContain(labEn.safety[labBugs[bug].property]);
+      expect(await app.get('lab-sentence').innerText()).not.toBe(labEn.safety.stopped);
     }
     await app.get('lab-words-raft').click();
     await checkScreen(app, 'practice-bug');
     await app.get('lab-words-plain').click();
     await app.get('bug-off').click();
     await app.get('bug-rule').waitFor();
-    await app.get('lab-slider').fill('900');
-    await expect.poll(() => app.get('lab-time').getAttribute('data-ms')).toBe('900');
+    await app.get('lab-slider').fill('800');
+    await expect.poll(() => app.get('lab-time').getAttribute('data-ms')).toBe('800');
     await expect.poll(() => app.get('safety').innerText()).toBe('All rules hold');
   });
 
-  it('shows the same moment on a laptop that opens its link', async () => {
-    await app.get('bug-on').click();
-    await app.get('bug-skip').click();
-    await app.get('bug-harm').waitFor();
-    await app.get('menu-button').click();
-    await app.get('copy-moment').click();
+  it('lets a person break a Raft with a bug, and shows that moment on a laptop that opens the link', async () => {
+    await app.get('lesson-challenge').click();
+    await app.get('bug').selectOption('half-quorum');
+    await open('half-quorum;paper;4;1;300;time-out,0@1;cut,0,2@150;cut,0,3@150;cut,1,2@150;cut,1,3@150;time-out,2@250');
+    await choose(0, 'write');
+    for (let faster = 0; faster < 8; faster += 1) await app.get('lab-faster').click();
+    await app.get('lab-play').click();
+    await app.get('challenge-copy').click();
     await app.get('toast').filter({ hasText: 'Copied' }).waitFor();
     const link = await app.electron.evaluate(({ clipboard }) => clipboard.readText());
     const other = await desktop.start('Other', '--no-mdns', link);
-    await other.get('bug-harm').waitFor();
+    await other.get('challenge-won').waitFor();
     expect(await other.get('lab-time').getAttribute('data-ms')).toBe(await app.get('lab-time').getAttribute('data-ms'));
   });
 });

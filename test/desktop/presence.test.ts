@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { checkScreen } from './support/appearance.ts';
-import type { DesktopApp } from './support/desktop.ts';
+import { wordKey, type DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 /** Each test continues where the last one ended. */
@@ -10,11 +10,13 @@ describe('two people in one note', () => {
   let bo: DesktopApp;
 
   beforeAll(async () => {
-    [ana, bo] = await Promise.all([desktop.start('Ana'), desktop.start('Bo')]);
+    // Both apps restart. With the first free port they could swap their ports, and not find each other without mDNS.
+    [ana, bo] = await Promise.all([
+      desktop.start('Ana', '--no-mdns', '--listen', '127.0.0.1:47161'),
+      desktop.start('Bo', '--no-mdns', '--listen', '127.0.0.1:47162'),
+    ]);
     await ana.createCluster('Design studio', 'Ana');
-    await bo.requestJoinNearby('Design studio', 'Bo');
-    await ana.approve('Bo');
-    await bo.get('sidebar').waitFor();
+    await bo.joinApp(ana, 'Bo');
     await ana.createNote('Offsite');
     for (const app of [ana, bo]) await app.openNote('Offsite');
     await ana.type('Bring the tents and the stove.\nWe meet at nine.');
@@ -42,7 +44,7 @@ describe('two people in one note', () => {
   const putCursorBehind = async (app: DesktopApp, text: string): Promise<void> => {
     const position = (await app.text()).indexOf(text) + text.length;
     await app.get('editor').click();
-    await app.page.keyboard.press('Control+Home');
+    await app.page.keyboard.press('ControlOrMeta+Home');
     for (let i = 0; i < position; i += 1) await app.page.keyboard.press('ArrowRight');
   };
 
@@ -54,16 +56,34 @@ describe('two people in one note', () => {
   });
 
   it('a cursor stays at its word while the other person types before it', async () => {
-    await bo.page.keyboard.press('Control+Home');
+    await bo.page.keyboard.press('ControlOrMeta+Home');
     await bo.page.keyboard.type('Please: ', { delay: 30 });
     await untilCursorBehind(ana, 'Bo', 'Please: ');
     await untilCursorBehind(bo, 'Ana', 'tents');
     await ana.page.keyboard.type('!');
     await bo.untilText('Please: Bring the tents! and the stove.\nWe meet at nine. Bo brings tea.');
     await untilCursorBehind(bo, 'Ana', 'tents!');
-    for (let i = 0; i < 4; i += 1) await ana.page.keyboard.press('Control+Shift+ArrowRight');
+    for (let i = 0; i < 4; i += 1) await ana.page.keyboard.press(`${wordKey}+Shift+ArrowRight`);
     await bo.page.locator('.cm-person-selection').first().waitFor();
     await bo.screenshot('presence');
+  });
+
+  it('the margin shows who last changed each line, also while the other person types', async () => {
+    const untilAuthors = (names: string): Promise<void> => {
+      const shown = async (): Promise<string> => (await bo.get('line-author').allTextContents()).join(' ');
+      return bo.until(`the margin shows ${names}`, async () => (await shown()) === names, shown);
+    };
+    await bo.chooseInMenu('show-authors');
+    await untilAuthors('Ana Bo');
+    await bo.get('editor').press('ControlOrMeta+End');
+    await bo.get('cursor-author').filter({ hasText: 'Bo last changed this line' }).waitFor();
+    await ana.type('\nI bring the map.');
+    await untilAuthors('Ana Bo Ana');
+    await bo.page.keyboard.press('ControlOrMeta+Home');
+    await bo.get('cursor-author').filter({ hasText: 'Ana last changed this line' }).waitFor();
+    await checkScreen(bo, 'line-authors');
+    await bo.get('hide-authors').click();
+    await untilAuthors('');
   });
 
   it('a window follows another person into other notes until its own person types', async () => {

@@ -128,7 +128,7 @@ describe('screens are accessible:', () => {
     await check('cluster');
   });
 
-  it('a failed and a successful transfer of leadership', async () => {
+  it('a failed and a successful transfer of leadership', { tags: 'posix' }, async () => {
     const takeOver = app.get('hand-over');
     const outcome = app.get('hand-over-outcome');
     ana.child.kill('SIGSTOP');

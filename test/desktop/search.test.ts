@@ -45,7 +45,7 @@ describe('the search', () => {
   it('finds a word far down in a text, and opens the note there', async () => {
     await app.openNote('Groceries');
     await app.get('editor').click();
-    await app.page.keyboard.press('Control+k');
+    await app.page.keyboard.press('ControlOrMeta+k');
     await expect.poll(() => hits().count()).toBe(4);
     await app.page.keyboard.type('UMBRELLA');
     await hits().filter({ hasText: 'the red Umbrella is in the boat' }).waitFor();
@@ -61,7 +61,7 @@ describe('the search', () => {
 
   it('finds Chinese text from an input method, also if Enter comes before the result', async () => {
     await app.get('nav-settings').click();
-    await app.page.keyboard.press('Control+k');
+    await app.page.keyboard.press('ControlOrMeta+k');
     const inputMethod = await app.page.context().newCDPSession(app.page);
     await inputMethod.send('Input.imeSetComposition', { text: 'yu san', selectionStart: 6, selectionEnd: 6 });
     expect(await app.get('search-input').inputValue()).toBe('yu san');
@@ -78,7 +78,7 @@ describe('the search', () => {
     ['abc', 'full-width letters', '\uff21\uff22\uff23 12'],
   ])('finds %s: %s', async (query, _what, title) => {
     const { note } = await member.call('notes.create', { title });
-    await app.page.keyboard.press('Control+k');
+    await app.page.keyboard.press('ControlOrMeta+k');
     await app.page.keyboard.insertText(query);
     await expect.poll(() => hits().locator('b').allTextContents()).toEqual([title]);
     await app.page.keyboard.press('Escape');
@@ -86,7 +86,7 @@ describe('the search', () => {
   });
 
   it('is accessible, and looks right in both languages', async () => {
-    await app.page.keyboard.press('Control+k');
+    await app.page.keyboard.press('ControlOrMeta+k');
     await app.page.keyboard.type('boat');
     await expect.poll(() => hits().count()).toBe(2);
     await app.resize(1280, 800);
@@ -100,7 +100,7 @@ describe('the search', () => {
   });
 
   it('runs commands, and creates a note with the typed title', async () => {
-    await app.page.keyboard.press('Control+k');
+    await app.page.keyboard.press('ControlOrMeta+k');
     await app.page.keyboard.type('lptops');
     await expect
       .poll(() => app.get('search-command').locator('b').allTextContents())
@@ -108,9 +108,9 @@ describe('the search', () => {
     await app.page.keyboard.press('ArrowUp');
     await app.page.keyboard.press('Enter');
     await app.get('member-card').first().waitFor();
-    await app.page.keyboard.press('Control+k');
+    await app.page.keyboard.press('ControlOrMeta+k');
     await app.page.keyboard.type('Menu for Friday');
-    await app.page.keyboard.press('Control+n');
+    await app.page.keyboard.press('ControlOrMeta+n');
     await app.get('editor').waitFor();
     expect(await app.get('note-title').inputValue()).toBe('Menu for Friday');
   });

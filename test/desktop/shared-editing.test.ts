@@ -5,7 +5,7 @@ import { setUpDesktop } from './support/set-up.ts';
 const paragraph = 'Check the tents for holes and count the pegs.';
 
 /** The main use, with real apps that find each other by mDNS. Each test continues where the last one ended. */
-describe('three apps on one network share a note', () => {
+describe('three apps on one network share a note', { tags: 'linux' }, () => {
   const desktop = setUpDesktop();
   let ana: DesktopApp;
   let bo: DesktopApp;
@@ -87,7 +87,7 @@ describe('three apps on one network share a note', () => {
     await allShow([ana, bo], '- [ ] tents');
     for (const app of [ana, bo]) {
       await app.get('editor').click();
-      await app.page.keyboard.press('Control+End');
+      await app.page.keyboard.press('ControlOrMeta+End');
     }
     const add = async (app: DesktopApp, item: string): Promise<void> => {
       await app.page.keyboard.press('Enter'); // also starts the next list item
@@ -137,7 +137,7 @@ describe('three apps on one network share a note', () => {
     await bo.type(' THEIRS');
     await allShow(all(), `${before} MINE THEIRS`);
     await ana.get('editor').click();
-    await ana.page.keyboard.press('Control+z');
+    await ana.page.keyboard.press('ControlOrMeta+z');
     await allShow(all(), `${before} THEIRS`);
   });
 
@@ -206,16 +206,20 @@ describe('three apps on one network share a note', () => {
     await chen.untilSaved();
   });
 
-  it('the window shows that its member was killed, and keeps text that is typed until the member runs again', async () => {
-    const before = await chen.text();
-    process.kill(chen.memberPid()!, 'SIGKILL');
-    await chen.get('process-banner').waitFor();
-    await chen.screenshot('member-restarting');
-    await chen.type(' Typed while it was away.');
-    await chen.get('process-banner').waitFor({ state: 'detached' });
-    await bo.untilText(`${before} Typed while it was away.`);
-    await chen.untilText(`${before} Typed while it was away.`);
-  });
+  it(
+    'the window shows that its member was killed, and keeps text that is typed until the member runs again',
+    { tags: 'electron' },
+    async () => {
+      const before = await chen.text();
+      process.kill(chen.memberPid()!, 'SIGKILL');
+      await chen.get('process-banner').waitFor();
+      await chen.screenshot('member-restarting');
+      await chen.type(' Typed while it was away.');
+      await chen.get('process-banner').waitFor({ state: 'detached' });
+      await bo.untilText(`${before} Typed while it was away.`);
+      await chen.untilText(`${before} Typed while it was away.`);
+    },
+  );
 });
 
 describe('without mDNS', () => {

@@ -138,7 +138,7 @@ describe('the window shows', () => {
     await check('outdated');
   });
 
-  it('low disk space and a full disk', async () => {
+  it('low disk space and a full disk', { tags: 'linux' }, async () => {
     await app.close();
     const folder = join(desktop.dataFolder('SmallDisk'), 'member');
     await mkdir(folder, { recursive: true });

@@ -9,11 +9,9 @@ describe('while another person writes in the same note', () => {
   let bo: DesktopApp;
 
   beforeAll(async () => {
-    [ana, bo] = await Promise.all([desktop.start('Ana'), desktop.start('Bo')]);
+    [ana, bo] = await Promise.all([desktop.start('Ana', '--no-mdns'), desktop.start('Bo', '--no-mdns')]);
     await ana.createCluster('Camp', 'Ana');
-    await bo.requestJoinNearby('Camp', 'Bo');
-    await ana.approve('Bo');
-    await bo.get('sidebar').waitFor();
+    await bo.joinApp(ana, 'Bo');
   });
 
   /** Opens a new note with this text in both apps. */
@@ -28,13 +26,13 @@ describe('while another person writes in the same note', () => {
   /** Types at the start of the note. */
   async function typeAtStart(app: DesktopApp, text: string): Promise<void> {
     await app.get('editor').click();
-    await app.page.keyboard.press('Control+Home');
+    await app.page.keyboard.press('ControlOrMeta+Home');
     await app.page.keyboard.type(text);
   }
 
   it('a word that an input method composes in the same line stays whole', async () => {
     await share('Pinyin', 'x ');
-    await ana.page.keyboard.press('Control+End');
+    await ana.page.keyboard.press('ControlOrMeta+End');
     const devTools = await ana.page.context().newCDPSession(ana.page);
     for (const [index, text] of ['n', 'ni', 'ni h', 'ni ha', 'ni hao'].entries()) {
       const end = text.length;

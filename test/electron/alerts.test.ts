@@ -23,7 +23,7 @@ it('text that waits for long is announced once', () => {
   expect(titles).toEqual([]);
   lasts(1, { waitingAtIndex: 7 });
   lasts(10 * longWaitMs, { waitingAtIndex: 7 });
-  expect(titles).toEqual(['Your changes are still only on this laptop']);
+  expect(titles).toEqual(['Too few laptops have your changes']);
 });
 
 it('typing without a pause is not announced', () => {

@@ -1,8 +1,7 @@
 import path from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { fileFor } from '../../electron/window/app-files.ts';
 
-vi.mock('electron', () => ({ protocol: {} }));
-const { fileFor } = await import('../../electron/app-protocol.ts');
 const folder = path.resolve('/app/out/renderer');
 
 it('the app scheme serves files of the renderer folder', () => {

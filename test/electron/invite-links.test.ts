@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { describe, expect, it } from 'vitest';
-import { InviteLinks, registerInviteScheme } from '../../electron/invite-links.ts';
+import { InviteLinks, registerInviteScheme } from '../../electron/files/invite-links.ts';
 
 const link = 'raftpad://join/AQCzCh-_x';
 

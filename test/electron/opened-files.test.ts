@@ -1,7 +1,8 @@
 import { EventEmitter } from 'node:events';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { listenForFiles } from '../../electron/opened-files.ts';
+import { listenForFiles } from '../../electron/files/opened-files.ts';
 
 function started(argv: readonly string[] = []): { app: EventEmitter; opened: readonly string[] } {
   const app = new EventEmitter();
@@ -12,29 +13,34 @@ function started(argv: readonly string[] = []): { app: EventEmitter; opened: rea
 
 describe('a file that a person opens with the app', () => {
   it('is found in the arguments of the first start', () => {
-    expect(started(['--no-mdns', '/tmp/camp.raftpad']).opened).toEqual(['/tmp/camp.raftpad']);
+    expect(started(['--no-mdns', '/tmp/camp.raftpad']).opened).toEqual([path.resolve('/tmp/camp.raftpad')]);
     expect(started(['camp.raftpad']).opened).toEqual([path.resolve('camp.raftpad')]);
   });
 
   it('is found relative to the folder of a second start', () => {
     const { app, opened } = started();
     app.emit('second-instance', {}, ['/opt/raftpad', 'notes/Camp.RAFTPAD'], '/media/stick');
-    expect(opened).toEqual(['/media/stick/notes/Camp.RAFTPAD']);
+    expect(opened).toEqual([path.resolve('/media/stick/notes/Camp.RAFTPAD')]);
   });
 
   it('can be given as an address', () => {
-    expect(started(['file:///home/ana/my%20camp.raftpad']).opened).toEqual(['/home/ana/my camp.raftpad']);
+    const file = path.resolve('/home/ana/my camp.raftpad');
+    expect(started([pathToFileURL(file).href]).opened).toEqual([file]);
   });
 
   it('arrives as an event on macOS', () => {
     const { app, opened } = started();
     app.emit('open-file', { preventDefault: () => undefined }, '/Users/ana/camp.raftpad');
-    expect(opened).toEqual(['/Users/ana/camp.raftpad']);
+    expect(opened).toEqual([path.resolve('/Users/ana/camp.raftpad')]);
+  });
+
+  // Windows can open the files of another computer.
+  it('is ignored if it is on another computer', { tags: 'posix' }, () => {
+    expect(started(['file://server/camp.raftpad']).opened).toEqual([]);
   });
 
   it.each([
     ['is of another type', '/tmp/camp.txt'],
-    ['is on another computer', 'file://server/camp.raftpad'],
     ['is an option', '--log=camp.raftpad'],
     ['has a name that is too long', `/${'a'.repeat(5_000)}.raftpad`],
     ['is an invite link', 'raftpad://join/camp'],

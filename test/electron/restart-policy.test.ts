@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RestartPolicy } from '../../electron/restart-policy.ts';
+import { RestartPolicy } from '../../electron/member/restart-policy.ts';
 
 it('a crashed member restarts with growing delays, and not after the seventh crash', () => {
   const policy = new RestartPolicy();

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { describeRuntime, findElectronRuntime, type RuntimeProbes } from '../../build/electron-runtime.ts';
+import { describeRuntime, findElectronRuntime, type RuntimeProbes } from '../../build/runtime/electron-runtime.ts';
 
 interface Machine {
   readonly override?: string;

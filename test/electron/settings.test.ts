@@ -39,7 +39,7 @@ describe('settings', () => {
     expect(readdirSync(folder)).toEqual(['settings.json']);
   });
 
-  it.each(['', '{"language":', '{"language":"tlh","colorScheme":"dark"}', 'null'])(
+  it.each(['', '{"language":', 'null'])(
     'that cannot be read (%j) are moved aside, and the defaults apply',
     (damage) => {
       const warned = vi.spyOn(console, 'warn').mockReturnValue(undefined);
@@ -55,6 +55,12 @@ describe('settings', () => {
   it('survive an update that adds a setting', () => {
     writeFileSync(path.join(folder, 'settings.json'), '{"language":"zh-CN"}');
     expect(open().current).toMatchObject({ language: 'zh-CN', words: 'plain' });
+  });
+
+  it('of a later release apply as far as they are known', () => {
+    writeFileSync(path.join(folder, 'settings.json'), '{"language":"tlh","colorScheme":"dark","fontSize":18}');
+    expect(open().current).toMatchObject({ language: 'system', colorScheme: 'dark' });
+    expect(readdirSync(folder)).toEqual(['settings.json']);
   });
 
   it('do not change if the file cannot be written', () => {

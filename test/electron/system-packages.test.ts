@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { choosePackages, missingLibraries } from '../../build/system-packages.ts';
+import { choosePackages, missingLibraries } from '../../build/runtime/system-packages.ts';
 
 const ldd = `
 	linux-vdso.so.1 (0x00007ffd)

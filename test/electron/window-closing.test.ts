@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { pageAnswerLimitMs, WindowClosing } from '../../electron/window-closing.ts';
+import { pageAnswerLimitMs, WindowClosing } from '../../electron/window/window-closing.ts';
 
 /** Records the steps of closing. The member stops when the test calls `stopped`. */
 function opened(keepsRunning = false): { closing: WindowClosing; done: string[]; stopped: () => void } {

@@ -1,3 +1,4 @@
+/** @module-tag linux */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -5,7 +6,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { buildTarGz } from '../../build/installers/linux-packages.ts';
 
-it.runIf(process.platform === 'linux').each(['bin', 'share', 'share/icons'])(
+it.each(['bin', 'share', 'share/icons'])(
   'The archive is installed, updated and removed if ~/.local/%s is a symbolic link',
   async (linked) => {
     const home = mkdtempSync(path.join(tmpdir(), 'raftpad-archive-'));

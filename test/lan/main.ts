@@ -8,6 +8,6 @@ const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs
 
 await runScript(async () => {
   await buildIfNeeded(['member']);
-  const config = ['--config', path.join(projectDirectory, 'vitest.lan.config.ts')];
+  const config = ['--config', path.join(projectDirectory, 'test', 'lan', 'vitest.config.ts')];
   return await runIsolated([process.execPath, vitest, 'run', ...config, ...process.argv.slice(2)]);
 });

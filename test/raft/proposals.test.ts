@@ -55,6 +55,15 @@ describe('The commands of a follower', () => {
     expect(numbers(member, B)).toEqual([[1]]);
   });
 
+  it('keep their numbers but lose their payloads when they are withdrawn', () => {
+    const member = new TestMember({ log: [] });
+    member.propose(1, 2);
+    member.step({ type: 'withdraw', sequence: asSequence(2 ** 32 + 1) });
+    member.receive(B, appendRequest({ term: 1 }));
+    expect(numbers(member, B)).toEqual([[1, 2]]);
+    expect(member.sentOf('propose')[0]?.commands.map(({ payload }) => payload.length > 0)).toEqual([false, true]);
+  });
+
   it('are all sent again, in order, to a new leader and over a new connection', () => {
     const member = follower();
     member.propose(1, 2);

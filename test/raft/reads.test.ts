@@ -31,6 +31,16 @@ describe('A read on the leader', () => {
     expect(leader.settled).toEqual([{ type: 'read-ready', request: 1 }]);
   });
 
+  it('needs a quorum of the latest configuration, also before that is committed', () => {
+    const leader = TestMember.settledLeader();
+    leader.requestChange([{ type: 'remove', member: C }]);
+    leader.read(2);
+    leader.accept(C, 2);
+    expect(leader.settled).toEqual([]);
+    leader.accept(B, 2);
+    expect(leader.settled).toEqual([{ type: 'read-ready', request: 2 }]);
+  });
+
   it('shares a round with all reads that arrive during the previous round', () => {
     const leader = TestMember.settledLeader();
     leader.read(1);

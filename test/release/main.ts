@@ -1,19 +1,24 @@
 /**
- * `npm run test:release [-- ARGUMENTS FOR VITEST]`: installs the packages of this checkout on a fresh Debian 12, and runs
- * the member on the Windows API. Prints at the end which parts this machine cannot test.
+ * `npm run test:release [-- ARGUMENTS FOR VITEST]`: installs the packages of this checkout on a fresh Debian 12, installs
+ * the command with npm, and runs the member on the Windows API. Prints at the end which parts this machine cannot test.
  *
  * The tests read these variables: RAFTPAD_PACKAGES contains the paths of the packages, RAFTPAD_DEBIAN is the folder of the
- * Debian, and RAFTPAD_WINDOWS_NODE is the program that runs the member on the Windows API.
+ * Debian, RAFTPAD_COMMANDS contains the paths of the command, and RAFTPAD_WINDOWS_NODE is the program that runs the member
+ * on the Windows API.
  */
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { buildIfNeeded } from '../../build/build.ts';
-import { describeRuntime, findElectronRuntime, type ElectronRuntime } from '../../build/electron-runtime.ts';
+import { describeRuntime, findElectronRuntime, type ElectronRuntime } from '../../build/runtime/electron-runtime.ts';
 import { buildInstallers, buildUnpacked } from '../../build/installers/installers.ts';
 import { buildDeb, buildRpm, type PackageSource } from '../../build/installers/linux-packages.ts';
 import { projectDirectory, runScript, ScriptError } from '../../build/project.ts';
-import { ensureSystemPackages } from '../../build/system-packages.ts';
+import { reportSkipped } from '../../build/skipped.ts';
+import { ensureSystemPackages } from '../../build/runtime/system-packages.ts';
 import { runIsolated } from '../lan/support/isolated-run.ts';
 import { debianImage } from './support/debian-image.ts';
+import { installFromGit, installPacked } from './support/npm-installs.ts';
 import { windowsNode } from './support/windows-node.ts';
 
 const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
@@ -26,23 +31,46 @@ await runScript(async () => {
   const runtime = await findElectronRuntime();
   console.log(describeRuntime(runtime));
   await ensureSystemPackages(runtime.executable, 'release');
+  const npmFolder = await mkdtemp(path.join(tmpdir(), 'raftpad-npm-'));
+  try {
+    return await testRelease(runtime, npmFolder);
+  } finally {
+    await rm(npmFolder, { recursive: true, force: true });
+  }
+});
+
+async function testRelease(runtime: ElectronRuntime, npmFolder: string): Promise<number> {
+  await buildIfNeeded();
+  const packed = await installPacked(npmFolder);
   // The two systems mostly wait for downloads, so the packages are built meanwhile.
-  const [{ packages, notRun }, debian, windows] = await Promise.all([
+  const [{ packages, notRun }, fromGit, debian, windows] = await Promise.all([
     buildPackages(runtime),
+    installFromGit(npmFolder),
     debianImage(),
     windowsNode(),
   ]);
+  process.env['RAFTPAD_COMMANDS'] = JSON.stringify({ 'the git URL': fromGit, 'the packed file': packed });
+  // The network of the tests reaches no server. The command finds only the registry's runtime in the cache.
+  if (runtime.source !== 'registry') process.env['ELECTRON_OVERRIDE_DIST_PATH'] = runtime.directory;
+  notRun.push('the download of Electron by the command raftpad: the tests have no internet');
   process.env['RAFTPAD_PACKAGES'] = JSON.stringify(packages);
   process.env['RAFTPAD_DEBIAN'] = debian;
   process.env['RAFTPAD_WINDOWS_NODE'] = windows;
 
   const display = ['xvfb-run', '-a', '-s', '-screen 0 1920x1100x24 -ac'];
-  const tests = [process.execPath, vitest, 'run', '--config', 'vitest.release.config.ts', ...process.argv.slice(2)];
+  const tests = [
+    process.execPath,
+    vitest,
+    'run',
+    '--config',
+    'test/release/vitest.config.ts',
+    ...process.argv.slice(2),
+  ];
   const status = await runIsolated([...display, ...tests]);
   notRun.push('the dependencies of the .rpm: Debian does not register its libraries with rpm');
-  for (const line of notRun) console.log(`Not run: ${line}`);
+  for (const line of notRun) reportSkipped('A release test', `it cannot run here: ${line}`);
   return status;
-});
+}
 
 interface BuiltPackages {
   /** The paths by format: the present version, and the one that it updates. */
@@ -51,7 +79,6 @@ interface BuiltPackages {
 }
 
 async function buildPackages(runtime: ElectronRuntime): Promise<BuiltPackages> {
-  await buildIfNeeded();
   const unpacked = await buildUnpacked(runtime);
   // These packages are larger than those of a release, and must not replace them.
   const source = { ...unpacked, output: path.join(unpacked.output, 'for-tests'), compression: 1 };

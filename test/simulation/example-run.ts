@@ -2,7 +2,7 @@ import { Raft, limits, recoverFromLostMajority } from '../../src/raft/raft.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { calmSettings } from '../../src/simulation/shared/settings.ts';
 import { Trace } from '../../src/simulation/shared/trace.ts';
-import { World } from '../../src/simulation/world.ts';
+import { World } from './world.ts';
 import type { TimedAction } from '../../src/simulation/faults/actions.ts';
 
 const actions: readonly TimedAction[] = [

@@ -6,11 +6,14 @@ import { runSeeds, WorkerFailed } from './pool.ts';
 import { replay } from './replay.ts';
 import { shrink } from './shrink.ts';
 import { defaultOptions, simulate } from './simulation.ts';
+import type { VoteRule } from '../../src/raft/types.ts';
 import type { CoreModule } from '../../src/simulation/shared/core-module.ts';
 import type { SimulationOptions } from './simulation.ts';
 
 const usage = `npm run simulate -- [--seeds 1000] [--from N] [--members 3..7] [--steps N] [--workers 2] [--json]
 npm run simulate -- --replay SEED [--shrink]    prints the complete trace of one seed
+--votes keep|shrink: the rule for votes. Default: each seed runs with both, and a replay with shrink.
+--extensions on|off: off runs Raft as in the paper. Default: each seed also runs once without them, and a replay with them.
 Exit status: 0 no failure, 1 at least one failure, 2 the run did not finish.
 `;
 /** The number of trace lines that are printed for a failure. */
@@ -24,6 +27,8 @@ const { values } = parseArgs({
     steps: { type: 'string' },
     workers: { type: 'string', default: '2' },
     core: { type: 'string' },
+    votes: { type: 'string' },
+    extensions: { type: 'string' },
     replay: { type: 'string' },
     shrink: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
@@ -31,7 +36,8 @@ const { values } = parseArgs({
   },
 });
 
-const options = readOptions(values.members, values.steps);
+const variants = readVariants(readRules(values.votes), values.extensions);
+const options: SimulationOptions = { ...readOptions(values.members, values.steps), ...variants[0] };
 if (values.help) process.stdout.write(usage);
 else if (values.replay !== undefined)
   process.exitCode = await replaySeed(readCount('replay', values.replay), values.shrink);
@@ -45,6 +51,7 @@ async function runAll(): Promise<number> {
     from,
     count: seeds,
     options,
+    variants,
     workers: Math.max(1, readCount('workers', values.workers)),
     ...(values.core === undefined ? {} : { coreUrl: values.core }),
     onProgress: showProgress(seeds),
@@ -52,7 +59,12 @@ async function runAll(): Promise<number> {
   const { failures, coverage } = result;
   const eventsPerSecond = Math.round(result.eventsPerSecond);
   if (values.json) {
-    const listed = failures.map(({ seed, invariant }) => ({ seed, invariant }));
+    const listed = failures.map(({ seed, votes, hasExtensions, invariant }) => ({
+      seed,
+      votes,
+      hasExtensions,
+      invariant,
+    }));
     print(JSON.stringify({ seeds: result.seeds, failures: listed, eventsPerSecond, coverage: coverage.counts }));
     return failures.length === 0 ? 0 : 1;
   }
@@ -69,22 +81,26 @@ async function runAll(): Promise<number> {
     return 0;
   }
   print(`\n${failures.length} seeds failed:`);
-  for (const { seed, invariant, description } of failures.slice(0, 20))
-    print(`  seed ${seed}: ${invariant}: ${description}`);
-  explain(await loadCore(values.core), first.seed);
+  for (const { seed, votes, hasExtensions, invariant, description } of failures.slice(0, 20))
+    print(`  seed ${seed} (--votes ${votes}${hasExtensions ? '' : ' --extensions off'}): ${invariant}: ${description}`);
+  explain(await loadCore(values.core), first.seed, {
+    ...options,
+    votes: first.votes,
+    hasExtensions: first.hasExtensions,
+  });
   return 1;
 }
 
 async function replaySeed(seed: number, isShrunk: boolean): Promise<number> {
   const core = await loadCore(values.core);
-  if (isShrunk) return explain(core, seed);
+  if (isShrunk) return explain(core, seed, options);
   const { text, failure } = replay(core, seed, options);
   process.stdout.write(text);
   return failure === null ? 0 : 1;
 }
 
 /** Shortens the run of a failed seed, and prints the remaining actions and the end of the trace. */
-function explain(core: CoreModule, seed: number): number {
+function explain(core: CoreModule, seed: number, options: SimulationOptions): number {
   const failed = simulate(core, seed, options);
   if (failed.failure === null) {
     print(`Seed ${seed} does not fail.`);
@@ -134,6 +150,22 @@ function readOptions(members: string | undefined, steps: string | undefined): Si
     maxMembers: max,
     steps: steps === undefined ? defaultOptions.steps : readCount('steps', steps),
   };
+}
+
+function readRules(votes: string | undefined): readonly [VoteRule, ...VoteRule[]] {
+  if (votes === undefined) return ['shrink', 'keep'];
+  if (votes !== 'keep' && votes !== 'shrink') throw new Error(`--votes expects keep or shrink, not “${votes}”.`);
+  return [votes];
+}
+
+function readVariants(
+  rules: readonly [VoteRule, ...VoteRule[]],
+  extensions: string | undefined,
+): readonly Partial<SimulationOptions>[] {
+  if (extensions === undefined) return [...readVariants(rules, 'on'), ...readVariants([rules[0]], 'off')];
+  if (extensions !== 'on' && extensions !== 'off')
+    throw new Error(`--extensions expects on or off, not “${extensions}”.`);
+  return rules.map((votes) => ({ votes, hasExtensions: extensions === 'on' }));
 }
 
 function readCount(name: string, text: string): number {

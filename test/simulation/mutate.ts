@@ -35,6 +35,7 @@ async function test(mutation: Mutation): Promise<void> {
     from,
     count,
     options: defaultOptions,
+    variants: [{ votes: mutation.votes ?? 'shrink' }],
     workers: 1,
     coreUrl: core.url,
     stopAtFailure: true,

@@ -30,6 +30,7 @@ describe('The mutations of the core', () => {
       'snapshot contains no client sessions',
       'truncates the log without a conflict',
       'half of the voters',
+      'do not get their votes back',
     ];
     const main = fileURLToPath(new URL('./mutate.ts', import.meta.url));
     const only = sample.flatMap((part) => ['--only', part]);

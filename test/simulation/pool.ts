@@ -7,6 +7,8 @@ export interface SeedsRequest {
   readonly from: number;
   readonly count: number;
   readonly options: SimulationOptions;
+  /** Each seed runs once with each of these changes of the options. Default: once, without a change. */
+  readonly variants?: WorkerTask['variants'];
   readonly workers: number;
   /** Default: the real core. */
   readonly coreUrl?: string;
@@ -57,7 +59,7 @@ export async function runSeeds(request: SeedsRequest): Promise<SeedsResult> {
     return range;
   };
   const work = async (): Promise<void> => {
-    const task: WorkerTask = { coreUrl: request.coreUrl ?? null, options };
+    const task: WorkerTask = { coreUrl: request.coreUrl ?? null, options, variants: request.variants ?? [{}] };
     const worker = new Worker(new URL('./worker.ts', import.meta.url), { workerData: task });
     workers.push(worker);
     for (let range = takeRange(); range !== null; range = takeRange()) {

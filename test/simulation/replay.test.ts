@@ -6,9 +6,9 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findElectronRuntime } from '../../build/electron-runtime.ts';
-import { bundleConfigs } from '../../build/vite-config.ts';
-import type { ElectronRuntime } from '../../build/electron-runtime.ts';
+import { findElectronRuntime } from '../../build/runtime/electron-runtime.ts';
+import { bundleConfigs } from '../../build/bundles/vite-config.ts';
+import type { ElectronRuntime } from '../../build/runtime/electron-runtime.ts';
 
 const pathOf = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
 let directory: string;

@@ -2,16 +2,19 @@ import { describe, expect, it } from 'vitest';
 import { Raft, limits, recoverFromLostMajority } from '../../src/raft/raft.ts';
 import { Coverage } from '../../src/simulation/shared/coverage.ts';
 import { defaultOptions, simulate } from './simulation.ts';
+import type { VoteRule } from '../../src/raft/types.ts';
 import type { SimulationResult } from './simulation.ts';
 
 const core = { Raft, limits, recoverFromLostMajority };
 
 /** @throws Error with the command that reproduces the failure. */
-function run(seed: number): SimulationResult {
-  const result = simulate(core, seed, defaultOptions);
+function run(seed: number, votes: VoteRule = 'shrink'): SimulationResult {
+  const result = simulate(core, seed, { ...defaultOptions, votes });
   const { failure } = result;
   if (failure !== null)
-    throw new Error(`npm run simulate -- --replay ${seed} --shrink   (${failure.invariant}: ${failure.description})`);
+    throw new Error(
+      `npm run simulate -- --replay ${seed} --votes ${votes} --shrink   (${failure.invariant}: ${failure.description})`,
+    );
   return result;
 }
 
@@ -55,6 +58,7 @@ describe('A simulated cluster with all kinds of faults', () => {
   it('keeps all guarantees with a fixed set of seeds, which covers nearly all situations', () => {
     const coverage = new Coverage();
     for (let seed = 1; seed <= 120; seed += 1) coverage.add(run(seed).coverage);
+    for (let seed = 1; seed <= 30; seed += 1) coverage.add(run(seed, 'keep').coverage);
     expect(coverage.missing().filter((name) => !rare.includes(name))).toEqual([]);
   });
 

@@ -1,12 +1,15 @@
-import { drawActions } from '../../src/simulation/faults/draw-actions.ts';
+import { drawActions } from './faults/draw-actions.ts';
+import { noExtensions } from '../../src/raft/extensions.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { drawSettings } from '../../src/simulation/shared/settings.ts';
 import { Violation } from '../../src/simulation/shared/violation.ts';
-import { World } from '../../src/simulation/world.ts';
+import { World } from './world.ts';
 import { closeAllLaptops } from './phases/closing-down.ts';
-import { checkRecoveryFromFaults } from './phases/healing.ts';
+import { checkRecoveryFromFaults, checkRecoveryWithoutExtensions } from './phases/healing.ts';
 import { loseLeaderOfIdleCluster } from './phases/idle-cluster.ts';
+import { checkNextMorning } from './phases/next-morning.ts';
 import { checkPartialFault } from './phases/partial-fault.ts';
+import type { VoteRule } from '../../src/raft/types.ts';
 import type { TimedAction } from '../../src/simulation/faults/actions.ts';
 import type { CoreModule } from '../../src/simulation/shared/core-module.ts';
 import type { CoverageName } from '../../src/simulation/shared/coverage.ts';
@@ -17,11 +20,17 @@ import type { InvariantName } from '../../src/simulation/shared/violation.ts';
 export interface SimulationOptions extends DrawOptions {
   /** Default: true. See `WorldSettings`. */
   readonly detectsRestoredDirectory?: boolean;
+  /** The rule for the votes of absent members. Default: `shrink`. */
+  readonly votes?: VoteRule;
+  /** False: the core runs as in the paper. Default: true. */
+  readonly hasExtensions?: boolean;
 }
 export const defaultOptions: SimulationOptions = { minMembers: 3, maxMembers: 7, steps: 3000 };
 
 export interface Failure {
   readonly seed: number;
+  readonly votes: VoteRule;
+  readonly hasExtensions: boolean;
   readonly invariant: InvariantName;
   readonly description: string;
   readonly atMs: number;
@@ -52,8 +61,12 @@ export function simulate(
   replay: { readonly faultPhase?: FaultPhase; readonly trace?: Trace } = {},
 ): SimulationResult {
   const root = new Random(seed);
-  const { steps, detectsRestoredDirectory = true } = options;
-  const settings = { ...drawSettings(root.fork(), options), detectsRestoredDirectory };
+  const { steps, detectsRestoredDirectory = true, hasExtensions = true } = options;
+  const keepsVotes = options.votes === 'keep';
+  // Every fourth seed chooses the rule only after the faults, like a cluster of an earlier release.
+  const votes = keepsVotes && seed % 4 !== 0 ? ({ votes: 'keep' } as const) : {};
+  const extensions = hasExtensions ? {} : { extensions: noExtensions };
+  const settings = { ...drawSettings(root.fork(), options), detectsRestoredDirectory, ...votes, ...extensions };
   const actionRandom = root.fork();
   const phaseRandom = root.fork();
   const world = new World({ core, settings, random: root.fork(), trace: replay.trace });
@@ -68,13 +81,17 @@ export function simulate(
     const untilMs = replay.faultPhase?.durationMs ?? maxFaultPhaseMs;
     world.run(actions, { untilMs, maxEvents: steps }, performed);
     durationMs = cluster.nowMs;
-    if (settings.hasPartialFault) checkPartialFault(cluster, phaseRandom.fork());
-    checkRecoveryFromFaults(cluster, phaseRandom.fork());
-    closeAllLaptops(cluster, phaseRandom.fork());
-    loseLeaderOfIdleCluster(cluster, phaseRandom.fork());
+    if (hasExtensions) {
+      if (settings.hasPartialFault) checkPartialFault(cluster, phaseRandom.fork());
+      checkRecoveryFromFaults(cluster, phaseRandom.fork());
+      (keepsVotes ? checkNextMorning : closeAllLaptops)(cluster, phaseRandom.fork());
+      loseLeaderOfIdleCluster(cluster, phaseRandom.fork());
+    } else {
+      checkRecoveryWithoutExtensions(cluster, phaseRandom.fork());
+    }
     cluster.checkHistories();
   } catch (error) {
-    failure = { seed, atMs: cluster.nowMs, ...describe(error) };
+    failure = { seed, votes: options.votes ?? 'shrink', hasExtensions, atMs: cluster.nowMs, ...describe(error) };
     cluster.trace(`VIOLATED ${failure.invariant}: ${failure.description}`);
   }
   return {

@@ -8,6 +8,8 @@ import type { Failure, SimulationOptions } from './simulation.ts';
 export interface WorkerTask {
   readonly coreUrl: string | null;
   readonly options: SimulationOptions;
+  /** Each seed runs once with each of these changes of the options. */
+  readonly variants: readonly Partial<SimulationOptions>[];
 }
 
 /** Asks a worker to run `count` seeds. */
@@ -34,7 +36,7 @@ export interface SeedRangeResult {
 
 if (parentPort !== null) {
   const port = parentPort;
-  const { coreUrl, options } = workerData as WorkerTask;
+  const { coreUrl, options, variants } = workerData as WorkerTask;
   const core = await loadCore(coreUrl ?? undefined);
   port.on('message', ({ from, count, stopAtFailure }: SeedRange) => {
     const coverage = new Coverage();
@@ -44,13 +46,14 @@ if (parentPort !== null) {
     let seeds = 0;
     for (let seed = from; seed < from + count; seed += 1) {
       port.postMessage({ type: 'started', seed } satisfies SeedStarted);
-      const result = simulate(core, seed, options);
+      for (const variant of variants) {
+        const result = simulate(core, seed, { ...options, ...variant });
+        events += result.events;
+        coverage.add(result.coverage);
+        if (result.failure !== null) failures.push(result.failure);
+      }
       seeds += 1;
-      events += result.events;
-      coverage.add(result.coverage);
-      if (result.failure === null) continue;
-      failures.push(result.failure);
-      if (stopAtFailure) break;
+      if (stopAtFailure && failures.length > 0) break;
     }
     port.postMessage({
       type: 'done',

@@ -49,7 +49,7 @@ const writeLock = (holder: object): void => {
 };
 
 describe('a data directory', () => {
-  it('is created with its parents, readable only by its owner', async () => {
+  it('is created with its parents, readable only by its owner', { tags: 'posix' }, async () => {
     const directory = await openDataDirectory(path);
     expect(statSync(path).mode & 0o777).toBe(0o700);
     expect(statSync(lockFile()).mode & 0o777).toBe(0o600);
@@ -57,7 +57,7 @@ describe('a data directory', () => {
     expect(readdirSync(path)).toEqual([]);
   });
 
-  it('of this account is closed to other accounts', async () => {
+  it('of this account is closed to other accounts', { tags: 'posix' }, async () => {
     mkdirSync(path, { recursive: true });
     chmodSync(path, 0o755);
     const directory = await openDataDirectory(path);
@@ -169,7 +169,7 @@ describe('the lock', () => {
     await (await openDataDirectory(path)).release();
   });
 
-  it.runIf(process.platform === 'linux')('of a dead process is invalid if another process has its PID', async () => {
+  it('of a dead process is invalid if another process has its PID', { tags: 'linux' }, async () => {
     const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
     writeLock({ pid: process.ppid, host: hostname(), startedAtMs: Date.now(), bootId, startTicks: 1 });
     await (await openDataDirectory(path)).release();
@@ -190,7 +190,7 @@ describe('the lock', () => {
     await expect(openDataDirectory(path)).rejects.toThrow(/on elsewhere .*delete .*lock/);
   });
 
-  it('of another host name is taken over on macOS only if the machine is the same', async () => {
+  it('of another host name is taken over on macOS only if the machine is the same', { tags: 'linux' }, async () => {
     const { platform } = process;
     onTestFinished(() => {
       Object.defineProperty(process, 'platform', { value: platform });

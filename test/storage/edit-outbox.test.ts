@@ -41,6 +41,12 @@ describe('the outbox', () => {
     const again = await openOutbox(directory);
     expect(shown(again)).toEqual(expected);
     await again.close();
+  });
+
+  it('is readable only by its owner', { tags: 'posix' }, async () => {
+    const outbox = await openOutbox(directory);
+    await outbox.put('a', text('1'));
+    await outbox.close();
     expect(statSync(journal).mode & 0o777).toBe(0o600);
     expect(statSync(directory).mode & 0o777).toBe(0o700);
   });

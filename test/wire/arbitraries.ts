@@ -56,6 +56,7 @@ const addresses = fc.array(text(300), { maxLength: 16 });
 const change: fc.Arbitrary<ConfigurationChange> = fc.oneof(
   fc.record({ type: fc.constantFrom('create', 'recover', 'add-learner', 'promote', 'demote', 'remove'), member }),
   fc.record({ type: fc.constant('demote'), member, because: fc.constantFrom('resting', 'silent') }),
+  fc.record({ type: fc.constant('set-votes'), member, votes: fc.constantFrom('keep', 'shrink') }),
 );
 const outcome: fc.Arbitrary<ChangeOutcome> = fc.oneof(
   fc.record({ type: fc.constant('committed'), index }),
@@ -77,12 +78,16 @@ const outcome: fc.Arbitrary<ChangeOutcome> = fc.oneof(
   }),
 );
 
-const configuration: fc.Arbitrary<Configuration> = fc.record({
-  voters: fc.array(member, { maxLength: 5 }),
-  learners: fc.array(member, { maxLength: 3 }),
-  votersOutgoing: fc.array(member, { maxLength: 3 }),
-  demoted: fc.array(member, { maxLength: 2 }),
-});
+const configuration: fc.Arbitrary<Configuration> = fc.record(
+  {
+    votes: fc.constantFrom('keep', 'shrink'),
+    voters: fc.array(member, { maxLength: 5 }),
+    learners: fc.array(member, { maxLength: 3 }),
+    votersOutgoing: fc.array(member, { maxLength: 3 }),
+    demoted: fc.array(member, { maxLength: 2 }),
+  },
+  { requiredKeys: ['voters', 'learners', 'votersOutgoing', 'demoted'] },
+);
 const snapshot: fc.Arbitrary<SnapshotMetadata> = fc.record({
   index,
   term,
@@ -228,10 +233,20 @@ export const peerFrame: fc.Arbitrary<PeerFrame> = fc.oneof(
     added: fc.array(fc.record({ name: note, bytes: fc.nat(), width: fc.nat(), height: fc.nat() })),
     removed: fc.array(note),
   }),
-  fc.record({ type: fc.constant('condition'), disk: fc.constantFrom('ok', 'low', 'full') }),
+  fc.record(
+    { type: fc.constant('condition'), disk: fc.constantFrom('ok', 'low', 'full'), takesDrafts: fc.constant(true) },
+    { requiredKeys: ['type', 'disk'] },
+  ),
+  fc.record({ type: fc.constant('draft-part'), data: fc.uint8Array({ minLength: 1 }), isLast: fc.boolean() }),
+  fc.record({ type: fc.constant('draft-receipt'), size: fc.nat() }),
   fc.record({
     type: fc.constant('presence'),
-    place: fc.option(fc.record({ note, version: wholeNumber, anchor: wholeNumber, head: wholeNumber })),
+    place: fc.option(
+      fc.record(
+        { note, version: wholeNumber, draft: text(200), anchor: wholeNumber, head: wholeNumber },
+        { requiredKeys: ['note', 'version', 'anchor', 'head'] },
+      ),
+    ),
   }),
 );
 
@@ -312,6 +327,7 @@ const changeJson: fc.Arbitrary<ChangeJson> = fc.array(
 );
 export const command: fc.Arbitrary<Command | DigestCommand> = fc.oneof(
   fc.record({ type: fc.constant('create-note'), note, title: text(200), atMs: wholeNumber }),
+  fc.record({ type: fc.constant('create-note'), note, title: text(200), atMs: wholeNumber, dated: fc.constant(true) }),
   fc.record({
     type: fc.constant('rename-note'),
     note,
@@ -333,6 +349,27 @@ export const command: fc.Arbitrary<Command | DigestCommand> = fc.oneof(
     atMs: wholeNumber,
   }),
   fc.record({ type: fc.constant('pin-note'), note, pinned: fc.boolean(), sequence: wholeNumber }),
+  fc.record({
+    type: fc.constant('update-links'),
+    note,
+    sequence: fc.constant(0),
+    base: wholeNumber,
+    places: fc.array(fc.nat()),
+    oldTitle: fc.string(),
+    newTitle: fc.string(),
+    target: note,
+    titledIndex: wholeNumber,
+  }),
+  fc.record({
+    type: fc.constant('merge-note'),
+    note,
+    delta: wholeNumber,
+    part: fc.nat(),
+    parts: fc.nat(),
+    data: bytes,
+    onlyIfCovers: fc.boolean(),
+    atMs: wholeNumber,
+  }),
   fc.record({ type: fc.constant('empty-bin'), upTo: wholeNumber }),
   fc.record({
     type: fc.constant('edit-note'),

@@ -1,35 +1,41 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import type { Network } from '../../network/network.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { Raft } from '../../raft/raft.ts';
-import { lanTiming, type MemberId } from '../../raft/types.ts';
-import { Admissions } from '../admission/admissions.ts';
-import { Invitations } from '../admission/invitations.ts';
-import type { AttachmentStore } from '../attachments/attachment-store.ts';
-import { Divergence, type DigestPolicy, type WrongDigest } from '../divergence/divergence.ts';
-import { Quarantine } from '../divergence/quarantine.ts';
-import { Documents } from '../editing/documents.ts';
-import { NoteListChanges } from '../editing/note-list-changes.ts';
-import { NoteList } from '../editing/note-list.ts';
-import { Presence } from '../editing/presence.ts';
-import { messageOf } from '../errors.ts';
-import { Images } from '../images/images.ts';
-import type { MemberMetrics } from '../metrics/member-metrics.ts';
-import { Absences } from '../peers/absences.ts';
-import { ConnectedPeers } from '../peers/connected-peers.ts';
-import { MemberDirectory, type ClusterIdentity } from '../peers/member-directory.ts';
-import { MemberStreams } from '../peers/member-streams.ts';
-import { ReplicationProgress } from '../peers/replication-progress.ts';
-import { joinPositionOf, TrustedPeers } from '../peers/trusted-peers.ts';
+import { lanTiming } from '../../raft/types.ts';
+import { Admissions } from './membership/admissions.ts';
+import { Invitations } from './membership/invitations.ts';
+import type { AttachmentStore } from './images/attachment-store.ts';
+import { Divergence, type DigestPolicy, type WrongDigest } from './divergence/divergence.ts';
+import { Quarantine } from './divergence/quarantine.ts';
+import { DraftLinks } from './drafts/draft-links.ts';
+import { Documents } from './editing/documents.ts';
+import { NoteListChanges } from './editing/note-list-changes.ts';
+import { NoteList } from './editing/note-list.ts';
+import { NoteVersions } from './editing/note-versions.ts';
+import { Presence } from './editing/presence.ts';
+import { RejectedTexts, type FoundFolder } from './editing/rejected-texts.ts';
+import { ApiError, divergedError, messageOf } from '../errors.ts';
+import { Images } from './images/images.ts';
+import type { MemberMetrics } from '../monitoring/metrics/member-metrics.ts';
+import { Absences } from './membership/absences.ts';
+import { ConnectedPeers } from './membership/connected-peers.ts';
+import { MemberDirectory, type ClusterIdentity } from './membership/member-directory.ts';
+import { MemberStreams } from './membership/member-streams.ts';
+import { ReplicationProgress } from './membership/replication-progress.ts';
+import { joinPositionOf, TrustedPeers } from './membership/trusted-peers.ts';
 import { Consensus } from '../raft/consensus.ts';
-import { MajorityRecovery } from '../recovery/majority-recovery.ts';
-import { NoteIndex } from '../search/note-index.ts';
-import { NoteSearch } from '../search/note-search.ts';
+import { MajorityRecovery } from './membership/majority-recovery.ts';
+import { NoteIndex } from './editing/note-index.ts';
+import { NoteLinks } from './editing/note-links.ts';
+import { NoteSearch } from './editing/note-search.ts';
 import { ClusterEvents } from '../shared/cluster-events.ts';
-import { Emitter, Throttle } from '../shared/emitter.ts';
-import { Snapshots, type Captured, type SnapshotPolicy } from '../snapshots/snapshots.ts';
-import type { Disk } from '../startup/disk.ts';
-import type { OpenedCluster } from '../startup/open-cluster.ts';
-import type { StartCounters } from '../startup/start-counters.ts';
+import { Throttle } from '../shared/emitter.ts';
+import type { MemberEvents } from '../shared/member-events.ts';
+import { Snapshots, type Captured, type SnapshotPolicy } from '../disk/snapshots.ts';
+import { ownDiskFullError } from '../disk/disk.ts';
+import type { OpenedCluster } from '../disk/open-cluster.ts';
+import type { StartCounters } from '../disk/start-counters.ts';
 import { DiskQuorum } from './disk-quorum.ts';
 import { GracefulShutdown } from './graceful-shutdown.ts';
 
@@ -38,9 +44,11 @@ export interface ClusterOptions {
   /** The number of this start. */
   readonly session: number;
   readonly network: Network;
+  readonly memberEvents: MemberEvents;
   readonly starts: StartCounters;
   readonly metrics: MemberMetrics;
   readonly attachments: AttachmentStore;
+  readonly found: FoundFolder;
   /** The present name of this laptop. */
   readonly ownName: () => string;
   readonly snapshots: SnapshotPolicy;
@@ -54,57 +62,22 @@ export interface ClusterOptions {
 }
 
 /** The parts of a cluster on one member. Each part gets only the ones that it needs. */
-export interface ClusterParts {
-  readonly self: MemberId;
-  readonly identity: ClusterIdentity;
-  readonly network: Network;
-  readonly notes: NotesState;
-  readonly consensus: Consensus;
-  readonly snapshots: Snapshots;
-  readonly disk: Disk;
-  readonly diskQuorum: DiskQuorum;
-  readonly shutdown: GracefulShutdown;
-
-  readonly trusted: TrustedPeers;
-  readonly connected: ConnectedPeers;
-  readonly absences: Absences;
-  readonly directory: MemberDirectory;
-  readonly streams: MemberStreams;
-  readonly progress: ReplicationProgress;
-  readonly starts: StartCounters;
-  readonly metrics: MemberMetrics;
-
-  readonly admissions: Admissions;
-  readonly invitations: Invitations;
-  readonly recovery: MajorityRecovery;
-  readonly divergence: Divergence;
-  readonly quarantine: Quarantine;
-
-  readonly documents: Documents;
-  readonly images: Images;
-  readonly presence: Presence;
-  readonly noteList: NoteList;
-  readonly noteListChanges: NoteListChanges;
-  readonly search: NoteSearch;
-  readonly noteIndex: NoteIndex;
-
-  readonly events: ClusterEvents;
-  readonly logChanged: Emitter<void>;
-  readonly logChanges: Throttle;
-}
+export type ClusterParts = Readonly<ReturnType<typeof createParts>>;
 
 const logIntervalMs = 100;
+/** A stopping member waits this long for its disk to persist the commit index. */
+const persistTimeoutMs = 500;
 
 /**
  * Creates the parts and passes them to each other. Takes over `state`. No closure may contain `state`: it would keep the whole
  * log of the start in memory.
  */
-export function createParts(options: ClusterOptions, state: OpenedCluster): ClusterParts {
-  const { identity, network, starts, metrics, attachments } = options;
+export function createParts(options: ClusterOptions, state: OpenedCluster) {
+  const { identity, network, memberEvents, starts, metrics, attachments } = options;
   const { self } = network;
-  const { disk } = state;
+  const { disk, store, outbox, unsent } = state;
   const { notes } = state.state;
-  const events = new ClusterEvents();
+  const events = new ClusterEvents(memberEvents);
   const trusted = new TrustedPeers(self, identity.introduction);
   const connected = new ConnectedPeers(network, trusted);
   const absences = new Absences();
@@ -123,6 +96,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster): Clus
     directory,
     streams,
     events,
+    memberEvents,
   };
 
   const recovery = new MajorityRecovery(shared);
@@ -134,27 +108,32 @@ export function createParts(options: ClusterOptions, state: OpenedCluster): Clus
     raft: () => consensus.status(),
     input: (input) => consensus.input(input),
     policy: options.snapshots,
-    capture: () => capture({ events, consensus, notes }),
+    capture: () => capture(shared),
     failed: (error) => console.error(`raftpad: a snapshot failed and will be retried: ${messageOf(error)}`),
   });
   const divergence = new Divergence({ ...shared, policy: options.digests });
-  const noteListChanges = new NoteListChanges();
-  const { outbox, unsent } = state;
+  const noteListChanges = new NoteListChanges(memberEvents);
+  const draftLinks = new DraftLinks({ network, disk });
   const documents = new Documents({
     ...shared,
     editor: self,
     outbox,
     unsent,
+    rejectedTexts: new RejectedTexts({ found: options.found, directory, events }),
     disk,
     recovery,
+    draftLinks,
     noteList: noteListChanges,
   });
+  const noteIndex = new NoteIndex({ notes, documents });
   const noteList = new NoteList({ ...shared, documents });
-  const logChanged = new Emitter<void>();
   return {
     ...shared,
     starts,
     metrics,
+    attachments,
+    store,
+    outbox,
     recovery,
     admissions,
     invitations,
@@ -162,19 +141,82 @@ export function createParts(options: ClusterOptions, state: OpenedCluster): Clus
     divergence,
     quarantine: new Quarantine({ consensus, divergence, snapshots, connected, network }),
     documents,
+    draftLinks,
     images: new Images({ ...shared, attachments, documents, outbox, disk, divergence, noteListChanges }),
     presence: new Presence({ ...shared, documents }),
     noteList,
     noteListChanges,
-    noteIndex: new NoteIndex({ notes, documents }),
+    versions: new NoteVersions({ ...shared, documents }),
+    noteIndex,
+    noteLinks: new NoteLinks({ notes, documents, noteIndex, consensus }),
     search: new NoteSearch({ notes, documents, noteList }),
     disk,
     diskQuorum: new DiskQuorum({ self, disk, consensus, connected }),
     shutdown: new GracefulShutdown(self, consensus, connected),
-    progress: new ReplicationProgress(consensus, connected),
-    logChanged,
-    logChanges: new Throttle(logIntervalMs, () => logChanged.emit()),
+    progress: new ReplicationProgress(consensus, connected, events),
+    logChanges: new Throttle(logIntervalMs, () => memberEvents.logChanged.emit()),
   };
+}
+
+/** Lets the parts react to each other's events. */
+export function connectParts(parts: ClusterParts): void {
+  const { events, disk, diskQuorum, documents, snapshots, divergence, quarantine, consensus } = parts;
+  events.halted.listen((error) => {
+    quarantine.stop();
+    consensus.stop(error);
+  });
+  disk.changed.listen(() => {
+    if (events.isOver) return;
+    diskQuorum.diskChanged();
+    if (!disk.hasRoom) documents.diskFull(ownDiskFullError());
+    events.updateStatus();
+  });
+  snapshots.transfersChanged.listen(() => events.updateStatus());
+  divergence.selfReported.listen(() => quarantine.selfReported());
+  divergence.diverged.listen((wrong) => {
+    quarantine.begin(wrong);
+    events.notice({ type: 'own-notes-differ' });
+  });
+  quarantine.began.listen(() => {
+    documents.stop(divergedError());
+    consensus.proposals.stop(unknownResultError());
+  });
+  quarantine.failed.listen((error) => events.halt(new ApiError('storage-failed', messageOf(error))));
+  documents.noteChanged.listen((note) => parts.presence.draftChanged(note));
+  parts.noteListChanges.reported.listen((change) => parts.memberEvents.noteListChanged.emit(change));
+}
+
+/** Runs after the committed entries are applied. */
+export function startParts({ noteListChanges, directory, disk, images }: ClusterParts): void {
+  noteListChanges.replaced();
+  directory.introduceSelf();
+  disk.start();
+  images.start();
+}
+
+/** To be called when the leader or a connection has changed. */
+export function checkLeader({ self, consensus, connected, documents }: ClusterParts): void {
+  const { leader } = consensus.status();
+  documents.leaderChanged(leader !== null && (leader === self || connected.has(leader)));
+}
+
+/** Resolves when all files are closed. */
+export async function stopParts(parts: ClusterParts): Promise<void> {
+  const { consensus, invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams } = parts;
+  const { documents, presence, images, snapshots, noteListChanges, search, logChanges } = parts;
+  // The next start then shows the same notes, even without the other members. A disk that hangs must not delay the stop.
+  await Promise.race([consensus.persistCommitIndex(), delay(persistTimeoutMs, undefined, { ref: false })]);
+  consensus.stop(
+    new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),
+  );
+  for (const part of [invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams]) part.stop();
+  for (const part of [documents, presence, images]) part.stop();
+  await snapshots.stop();
+  for (const part of [noteListChanges, search, logChanges]) part.stop();
+  await parts.attachments.close();
+  await documents.stopped();
+  await parts.outbox.close();
+  await parts.store.close();
 }
 
 function createConsensus(options: ClusterOptions, { log, state, store }: OpenedCluster): Consensus {
@@ -192,9 +234,15 @@ function createConsensus(options: ClusterOptions, { log, state, store }: OpenedC
 }
 
 /** Captures everything that is applied now. Null: nothing is applied, or this member stops. */
-export function capture(parts: Pick<ClusterParts, 'events' | 'consensus' | 'notes'>): Captured | null {
+export function capture(parts: { events: ClusterEvents; consensus: Consensus; notes: NotesState }): Captured | null {
   // While this member stops, the core may be ahead of the notes. The snapshot would claim entries that it lacks.
   if (parts.events.isOver) return null;
   const metadata = parts.consensus.snapshotMetadata();
   return metadata === null ? null : { metadata, state: parts.notes.capture() };
 }
+
+const unknownResultError = (): ApiError =>
+  new ApiError(
+    'timeout',
+    'The notes on this laptop were wrong, so the result is not known here. Look again when the right notes have arrived.',
+  );

@@ -1,4 +1,5 @@
 import type { ClusterStatus, MemberLine } from '../../api/contract.ts';
+import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
 import { isMember, isVoter, membersOf } from '../../raft/configuration.ts';
 import type { MemberId, RaftStatus } from '../../raft/types.ts';
 import { fingerprint } from '../shared/names.ts';
@@ -32,8 +33,19 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     recovery: recovery.line(),
     elsewhere: recovery.elsewhere(),
     snapshotTransfers: snapshots.transfers().map(({ peer, ...transfer }) => ({ ...transfer, member: peer })),
+    featureLevel: featureLevel(parts),
+    votes: raft.configuration.votes ?? null,
     writable: isLeaderReachable && diskQuorum.refusal() === null,
   };
+}
+
+function featureLevel({ self, notes, directory }: ClusterParts): ClusterStatus['featureLevel'] {
+  const current = notes.featureLevel;
+  const outdated = current < supportedFeatureLevel ? notes.membersBelow(supportedFeatureLevel) : [];
+  const heldBackBy = outdated
+    .filter((member) => member !== self)
+    .map((member) => ({ member, name: directory.nameOf(member) }));
+  return { current, supported: supportedFeatureLevel, heldBackBy };
 }
 
 function ownRole({ self, role, configuration }: RaftStatus): ClusterStatus['role'] {
@@ -59,8 +71,6 @@ function memberLine(
   const isSelf = member === raft.self;
   const vote = isVoter(raft.configuration, member);
   const isConnected = isSelf || connected.has(member);
-  // The leader knows the match indexes. The other members have them from its last message.
-  const ledMatch = raft.peers.find((peer) => peer.member === member)?.matchIndex;
   return {
     member,
     fingerprint: fingerprint(member),
@@ -72,7 +82,7 @@ function memberLine(
     connected: isConnected,
     demotedFor: vote ? null : absences.causeOf(member),
     awaySinceMs: isConnected ? null : absences.awaySinceMs(member),
-    matchIndex: isSelf ? raft.lastIndex : (ledMatch ?? progress.matches.get(member) ?? null),
+    matchIndex: isSelf ? raft.lastIndex : progress.matchIndexOf(member, raft),
     differs: divergence.differs(member),
     disk: isSelf ? disk.status().state : diskQuorum.of(member),
     addresses: directory.addressesOf(member),

@@ -2,9 +2,9 @@ import type { DiskState } from '../../network/types.ts';
 import { isVoter, quorumOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { ApiError } from '../errors.ts';
-import type { ConnectedPeers } from '../peers/connected-peers.ts';
+import type { ConnectedPeers } from './membership/connected-peers.ts';
 import type { Consensus } from '../raft/consensus.ts';
-import { otherDisksFullError, ownDiskFullError, type Disk } from '../startup/disk.ts';
+import { otherDisksFullError, ownDiskFullError, type Disk } from '../disk/disk.ts';
 
 export interface DiskQuorumOptions {
   readonly self: MemberId;

@@ -1,15 +1,15 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { quorumOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { ConnectedPeers } from '../peers/connected-peers.ts';
+import type { ConnectedPeers } from './membership/connected-peers.ts';
 import type { Consensus } from '../raft/consensus.ts';
 
 /**
  * The result of a graceful shutdown. `resting`: the others continue without the vote of this laptop. `last`: no other laptop was
  * there. `alone`: too few members are connected to decide anything. `late`: the time was over, so the others will notice the
- * absence themselves.
+ * absence themselves. `keeping`: this laptop keeps its vote, because of the rule `keep`.
  */
-export type ShutdownResult = 'resting' | 'last' | 'alone' | 'late';
+export type ShutdownResult = 'resting' | 'last' | 'alone' | 'late' | 'keeping';
 
 /** A transfer of leadership and a change of membership take milliseconds. This limit is for slow disks. */
 export const shutdownLimitMs = 2_000;
@@ -17,7 +17,7 @@ const pollMs = 10;
 
 /**
  * Gives up leadership and then the vote of this laptop before it stops or sleeps. The others continue without an election
- * timeout. `src/raft/attendance.ts` has the rules; this class asks for them and waits.
+ * timeout. `src/raft/voter-presence.ts` has the rules; this class asks for them and waits.
  */
 export class GracefulShutdown {
   readonly #self: MemberId;
@@ -38,7 +38,7 @@ export class GracefulShutdown {
     this.#consensus.input({ type: 'rest', resting: true });
     for (;;) {
       const { rest } = this.#consensus.status();
-      if (rest === 'resting' || rest === 'last') return rest;
+      if (rest !== 'awake' && rest !== 'waiting') return rest;
       // The core ignores the request if it has stopped already.
       if (rest === 'awake' || !this.#hasQuorum()) return 'alone';
       if (performance.now() >= deadlineMs) return 'late';

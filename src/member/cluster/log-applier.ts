@@ -1,21 +1,22 @@
+import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
 import { ownRegisters } from '../../notes/state/registers.ts';
-import { supportedFeatureLevel, type NotesEvent, type Outcome } from '../../notes/types.ts';
+import type { NotesEvent, Outcome } from '../../notes/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import type {
   CommandEntry,
   CommittedEntry,
   Configuration,
-  LogIndex,
   MemberId,
   SnapshotMetadata,
   TraceEvent,
 } from '../../raft/types.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
+import { noteRecovery } from '../raft/note-recovery.ts';
 import type { Replica, SnapshotEffect } from '../raft/raft-driver.ts';
 import { newerCluster } from '../shared/update-needed.ts';
-import { diskAdvice } from '../startup/disk.ts';
-import type { ClusterParts } from './cluster-parts.ts';
+import { diskAdvice } from '../disk/disk.ts';
+import { checkLeader, type ClusterParts } from './cluster-parts.ts';
 
 /** Applies committed entries to the notes, and tells the other parts of this member. No entry can stop a member. */
 export class LogApplier implements Replica {
@@ -43,6 +44,7 @@ export class LogApplier implements Replica {
       if (events.isOver) return;
       if (entry.kind === 'configuration') {
         this.configured(entry.configuration);
+        noteRecovery(this.#parts.notes, entry);
         absences.configured(entry);
         admissions.committed(entry, this.#isReplaying);
         events.updateStatus();
@@ -52,6 +54,7 @@ export class LogApplier implements Replica {
     }
     if (!this.#isReplaying) snapshots.takeIfDue();
     divergence.markIfDue();
+    if (!this.#isReplaying) this.#parts.directory.completeIntroduction();
     this.#raiseFeatureLevel();
     progress.changed();
     events.updateCounters();
@@ -74,7 +77,7 @@ export class LogApplier implements Replica {
   }
 
   #outcomeOf({ index, member, payload }: CommandEntry): Outcome {
-    const { self, notes, documents, divergence, noteListChanges } = this.#parts;
+    const { self, notes, documents, divergence, noteLinks, noteListChanges } = this.#parts;
     const command = readCommand(payload, notes.featureLevel);
     if (command === null) return { type: 'no-effect', reason: 'bad-command' };
     if (command.type === 'digest-mark' || command.type === 'digest-report') {
@@ -86,32 +89,24 @@ export class LogApplier implements Replica {
     const isRenamed = command.type === 'introduce-member' && notes.member(command.member)?.name !== command.name;
     // The list shows the name of the last author.
     const renamed = isRenamed ? notes.lastChangedBy(command.member) : [];
-    const { outcome, events } = notes.apply(command, { index, member });
+    const context = { index, member };
+    const applied = notes.apply(command, context);
+    documents.applied(command, context, applied);
+    if (member === self && !this.#isReplaying) noteLinks.applied(command, applied);
     for (const note of renamed) noteListChanges.changed(note);
-    for (const event of events) this.#report(event, index, member);
-    if ('note' in command && member === self) {
-      documents.committed.settled(command, index, outcome.type === 'no-effect' ? outcome.reason : null);
-    }
-    return outcome;
+    for (const event of applied.events) this.#report(event, member);
+    return applied.outcome;
   }
 
-  #report(event: NotesEvent, index: LogIndex, by: MemberId): void {
-    const { notes, documents, presence, streams, network, admissions, invitations, noteListChanges, events } =
-      this.#parts;
+  #report(event: NotesEvent, by: MemberId): void {
+    const { notes, presence, streams, network, admissions, invitations, noteListChanges, events } = this.#parts;
     if ('note' in event) noteListChanges.changed(event.note);
     else if (event.type !== 'register-changed') events.updateStatus();
     switch (event.type) {
       case 'note-edited':
-        documents.committed.edited(event.note, event, index);
         return presence.edited(event.note);
-      case 'note-renamed':
-        return documents.committed.renamed(event.note);
       case 'note-deleted':
-        noteListChanges.binChanged();
-        return documents.committed.deleted(event.note);
       case 'note-purged':
-        noteListChanges.binChanged();
-        return documents.committed.purged(event.note, index);
       case 'note-restored':
         return noteListChanges.binChanged();
       case 'note-returned':
@@ -122,14 +117,14 @@ export class LogApplier implements Replica {
       case 'cluster-named':
         return network.announce();
       case 'feature-level-raised':
-        if (notes.featureLevel > supportedFeatureLevel) events.halt(newerCluster());
-        return;
+        return notes.featureLevel > supportedFeatureLevel ? events.halt(newerCluster()) : network.announce();
       case 'invites-changed':
         return invitations.changed();
       case 'register-changed':
         if (event.name === ownRegisters.refusal) admissions.approvals.refusalCommitted(by);
         return;
       case 'note-created':
+      case 'note-renamed':
       case 'note-pinned':
         return;
       default:
@@ -191,10 +186,11 @@ export class LogApplier implements Replica {
     divergence.snapshotInstalled(snapshot.configuration);
     const own = snapshot.sessions.find(([member]) => member === self);
     if (own !== undefined) consensus.proposals.coveredBySnapshot(own[1]);
-    documents.committed.snapshotInstalled(snapshot.index);
+    documents.snapshotInstalled(snapshot.index);
     this.#parts.presence.snapshotInstalled();
     this.#parts.images.configured(snapshot.configuration);
     admissions.snapshotInstalled(snapshot.configuration);
+    this.#parts.directory.completeIntroduction();
     this.#parts.noteListChanges.replaced();
     this.#parts.logChanges.ask();
     network.announce();
@@ -208,7 +204,9 @@ export class LogApplier implements Replica {
     else if (type !== 'vote') events.updateStatus();
     if (type === 'append' || type === 'truncate' || type === 'commit') logChanges.ask();
     if (type === 'configuration') admissions.configurationChanged();
-    if (type === 'role') admissions.leaderChanged();
+    if (type !== 'role') return;
+    admissions.leaderChanged();
+    checkLeader(this.#parts);
   }
 
   stepFailed(error: unknown): void {

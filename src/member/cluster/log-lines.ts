@@ -59,7 +59,7 @@ function what(
       return {
         type: 'configuration',
         changes: entry.changes.map((change) => ({
-          change: change.type,
+          change: change.type === 'set-votes' ? (`${change.votes}-votes` as const) : change.type,
           because: change.type === 'demote' ? (change.because ?? null) : null,
           member: change.member,
           memberName: nameOf(change.member),
@@ -67,7 +67,7 @@ function what(
         joint: isJoint(entry.configuration) ? 'begins' : ends.has(entry) ? 'ends' : null,
       };
     case 'command':
-      return describeCommand(entry.payload, notes);
+      return entry.payload.length === 0 ? { type: 'withdrawn' } : describeCommand(entry.payload, notes);
   }
 }
 
@@ -86,6 +86,8 @@ function describeCommand(payload: Uint8Array, notes: NotesState): What {
     case 'delete-note':
     case 'restore-note':
     case 'begin-revision':
+    case 'merge-note':
+    case 'update-links':
       return { type: command.type, note: command.note, title: titleOf(command.note) };
     case 'pin-note':
       return { type: command.type, note: command.note, title: titleOf(command.note), pinned: command.pinned };

@@ -2,7 +2,7 @@ import type { PeerFrame } from '../../network/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { Emitter } from '../shared/emitter.ts';
-import type { ClusterParts } from './cluster-parts.ts';
+import { checkLeader, type ClusterParts } from './cluster-parts.ts';
 
 /** Another member knows a later start of this laptop than the data directory does. */
 export interface RestoredDirectory {
@@ -47,6 +47,8 @@ export class PeerProtocol {
     presence.connected(peer);
     this.#parts.images.holders.connected(peer);
     consensus.input({ type: 'peer-connected', peer });
+    checkLeader(this.#parts);
+    this.#parts.draftLinks.streamOpened(peer);
     progress.changed();
     quarantine.peerConnected();
     events.updateStatus();
@@ -62,6 +64,8 @@ export class PeerProtocol {
     presence.disconnected(peer);
     this.#parts.images.holders.disconnected(peer);
     consensus.input({ type: 'peer-disconnected', peer });
+    checkLeader(this.#parts);
+    this.#parts.draftLinks.streamClosed(peer);
     events.updateStatus();
   }
 
@@ -91,7 +95,11 @@ export class PeerProtocol {
         return streams.changed.emit();
       case 'condition':
         diskQuorum.received(from, frame.disk);
+        if (frame.takesDrafts === true) this.#parts.draftLinks.offered(from);
         return events.updateStatus();
+      case 'draft-part':
+      case 'draft-receipt':
+        return this.#parts.draftLinks.received(from, frame);
       case 'images':
         return this.#parts.images.holders.received(from, frame);
       case 'presence':

@@ -3,20 +3,20 @@ import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { UnmergedTextStore } from '../../storage/unmerged-text-store.ts';
-import { AttachmentStore } from '../attachments/attachment-store.ts';
+import { AttachmentStore } from '../cluster/images/attachment-store.ts';
 import { Cluster } from '../cluster/cluster.ts';
-import type { DigestPolicy } from '../divergence/divergence.ts';
+import type { DigestPolicy } from '../cluster/divergence/divergence.ts';
 import { messageOf } from '../errors.ts';
-import type { MemberMetrics } from '../metrics/member-metrics.ts';
-import type { ClusterIdentity } from '../peers/member-directory.ts';
-import type { ReadOnlyNotes } from '../repair/read-only-notes.ts';
+import type { MemberMetrics } from '../monitoring/metrics/member-metrics.ts';
+import type { ClusterIdentity } from '../cluster/membership/member-directory.ts';
+import type { ReadOnlyNotes } from './repair/read-only-notes.ts';
 import { Emitter, Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
-import type { SnapshotPolicy } from '../snapshots/snapshots.ts';
-import { openCluster, type OpenedCluster } from '../startup/open-cluster.ts';
-import type { StartCounters } from '../startup/start-counters.ts';
+import type { SnapshotPolicy } from '../disk/snapshots.ts';
+import { openCluster, type OpenedCluster } from '../disk/open-cluster.ts';
+import type { StartCounters } from '../disk/start-counters.ts';
 
 /** The parts of a member that exist with or without a cluster. */
 export interface MemberParts {
@@ -68,7 +68,7 @@ export class CurrentCluster {
 
   /** Takes part in the cluster that `member.json` names. `opened`: its files, if they are open already. */
   async enter(opened?: OpenedCluster): Promise<Cluster> {
-    const { record, directory, network, starts, events, metrics } = this.#parts;
+    const { record, directory, network, starts, events, metrics, unmergedTexts } = this.#parts;
     // The cluster remembers the sequence numbers of this laptop's last session, and would ignore reused ones as duplicates.
     await record.startSession();
     const { cluster: identity, session, repair, diverged = null } = record.file;
@@ -78,8 +78,10 @@ export class CurrentCluster {
       identity: identityOf(identity),
       session,
       network,
+      memberEvents: events,
       starts,
       metrics,
+      found: { texts: unmergedTexts, directory },
       attachments: new AttachmentStore(directory.attachmentsPath, directory.files),
       ownName: () => record.file.name,
       isRepair: repair !== undefined,
@@ -87,15 +89,15 @@ export class CurrentCluster {
     };
     const cluster = new Cluster(options, opened ?? (await openCluster(directory, record)));
     if (record.file.restored === true) await record.save({ restored: undefined });
-    cluster.diverged.listen((finding) => {
+    cluster.parts.divergence.diverged.listen((finding) => {
       record.save({ diverged: finding }).catch((error: unknown) => events.halt(error));
     });
-    cluster.reloadable.listen(() => {
+    cluster.parts.quarantine.reloadable.listen(() => {
       this.transitions.run(() => this.#reload(cluster)).catch((error: unknown) => events.halt(error));
     });
     const throttle = new Throttle(saveMembersIntervalMs, () => void this.#saveMembers(cluster));
     this.#memberThrottle = throttle;
-    cluster.membersChanged.listen(() => throttle.ask());
+    cluster.parts.streams.changed.listen(() => throttle.ask());
     this.entered.emit(cluster);
     this.#cluster = cluster;
     cluster.start();
@@ -128,7 +130,7 @@ export class CurrentCluster {
 
   async stop(): Promise<void> {
     this.#memberThrottle?.stop();
-    await this.#cluster?.shutdown.begin();
+    await this.#cluster?.parts.shutdown.begin();
     await this.#cluster?.stop();
   }
 
@@ -136,19 +138,19 @@ export class CurrentCluster {
   async #reload(cluster: Cluster): Promise<void> {
     if (this.#cluster !== cluster) return;
     const next = await this.reopen(cluster, () => this.#parts.record.save({ diverged: undefined }));
-    next.events.notice({ type: 'own-notes-reloaded' });
-    next.divergence.compareNow();
+    next.parts.events.notice({ type: 'own-notes-reloaded' });
+    next.parts.divergence.compareNow();
   }
 
   /** Saves the members in `member.json`, so that this laptop can ask them for a repair when its log is unreadable. */
   async #saveMembers(cluster: Cluster): Promise<void> {
     const { record, starts } = this.#parts;
-    const members = cluster.directory.members();
+    const members = cluster.parts.directory.members();
     const known = {
       members,
       voters: cluster.voters(),
       starts: starts.ofAll(members),
-      epoch: cluster.recovery.epoch,
+      epoch: cluster.parts.recovery.epoch,
     };
     const { file } = record;
     const saved = { members: file.members, voters: file.voters, starts: file.starts, epoch: file.epoch };

@@ -1,13 +1,14 @@
 import { basename, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { clusterPaths, moveToArchive, unusedLeftPath } from '../../storage/archive.ts';
+import { originalsName } from '../../storage/earlier-files.ts';
 import type { ArchivedClusterRecord } from '../../storage/types.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { noClusterError } from '../errors.ts';
-import type { Removal } from '../admission/admissions.ts';
-import { archiveOfRejoin, withArchived, type SelfRepair } from '../repair/self-repair.ts';
+import type { Removal } from '../cluster/membership/admissions.ts';
+import { archiveOfRejoin, withArchived, type SelfRepair } from './repair/self-repair.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
-import { saveUnmergedTexts } from './unmerged-texts.ts';
+import { saveUnmergedTexts } from './copies/unmerged-texts.ts';
 
 /** The streams stay open for this long, so that the last messages about the removal still arrive. */
 const lingerMs = 400;
@@ -26,7 +27,7 @@ export class Leaving {
     this.#current = current;
     this.#selfRepair = selfRepair;
     current.entered.listen((cluster) => {
-      cluster.admissions.removed.listen((removal) => this.#removed(cluster, removal));
+      cluster.parts.admissions.removed.listen((removal) => this.#removed(cluster, removal));
     });
   }
 
@@ -35,7 +36,7 @@ export class Leaving {
     return this.#current.transitions.run(async () => {
       const { cluster } = this.#current;
       if (cluster === null) return await this.#leaveDuringRepair();
-      if (!force) await cluster.images.handOver(timeoutMs);
+      if (!force) await cluster.parts.images.handOver(timeoutMs);
       this.#isLeaving = true;
       this.#wasRemoved = false;
       try {
@@ -140,7 +141,7 @@ export class Leaving {
     const archived = leaving === true ? kept?.at(-1) : undefined;
     if (archived === undefined) return;
     const keptIn = join(directory.leftPath, archived.folder);
-    await moveToArchive(directory, clusterPaths(directory), keptIn);
+    await moveToArchive(directory, [join(directory.path, originalsName), ...clusterPaths(directory)], keptIn);
     await saveUnmergedTexts(this.#parts, keptIn, archived.clusterName, null, archived.appliedIndex);
     await record.save({ leaving: undefined });
   }

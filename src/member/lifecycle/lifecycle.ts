@@ -1,19 +1,19 @@
 import { randomBytes } from 'node:crypto';
-import type { Phase } from '../../api/contract.ts';
+import type { ClusterStatus, Phase } from '../../api/contract.ts';
 import { archiveCluster, hasClusterFiles } from '../../storage/archive.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { ApiError, damagedError, noClusterError, readOnlyError, rejoiningError } from '../errors.ts';
-import type { Approval } from '../joining/join-by-request.ts';
-import { Joining, type ClusterEntry } from '../joining/joining.ts';
-import { bootstrapFromBackup, type ReadOnlyNotes } from '../repair/read-only-notes.ts';
-import { SelfRepair } from '../repair/self-repair.ts';
+import type { Approval } from './joining/join-by-request.ts';
+import { Joining, type ClusterEntry } from './joining/joining.ts';
+import { bootstrapFromBackup, type ReadOnlyNotes } from './repair/read-only-notes.ts';
+import { SelfRepair } from './repair/self-repair.ts';
 import { requireName } from '../shared/names.ts';
-import { createEmptyLog, emptyBootstrap, type ClusterBootstrap } from '../startup/cluster-bootstrap.ts';
-import { OpenOrRepair } from './open-or-repair.ts';
+import { createEmptyLog, emptyBootstrap, type ClusterBootstrap } from './cluster-bootstrap.ts';
+import { OpenOrRepair } from './repair/open-or-repair.ts';
 import { CurrentCluster, type ClusterPolicies, type MemberParts } from './current-cluster.ts';
 import { Leaving } from './leaving.ts';
-import { RecoverAlone } from './recover-alone.ts';
+import { RecoverAlone } from './repair/recover-alone.ts';
 
 /** The way of this laptop into a cluster, and out of it. Creates clusters, and enters them after an approval. */
 export class Lifecycle implements ClusterEntry {
@@ -52,6 +52,16 @@ export class Lifecycle implements ClusterEntry {
   /** The cluster of this laptop, even while it is still receiving data for a repair. */
   get cluster(): Cluster | null {
     return this.current.cluster;
+  }
+
+  /**
+   * A repair ends a moment after the vote is back, when the texts that only this laptop has are saved. The status shows the
+   * vote only then, so that a client that sees it can use the notes.
+   */
+  clusterStatus(): ClusterStatus | null {
+    const status = this.cluster?.status() ?? null;
+    if (status === null || this.#selfRepair.phase() === null) return status;
+    return { ...status, members: status.members.map((line) => (line.self ? { ...line, vote: false } : line)) };
   }
 
   /** The readable notes of a damaged cluster without other members. */
@@ -104,7 +114,7 @@ export class Lifecycle implements ClusterEntry {
   }
 
   /** Creates a cluster with this laptop as its only member. Throws ApiError. */
-  create(clusterName: string, name: string | undefined, bootstrap: ClusterBootstrap = emptyBootstrap): Promise<void> {
+  create(clusterName: string, name: string | undefined, bootstrap = emptyBootstrap()): Promise<void> {
     return this.current.transitions.run(async () => {
       this.requireNoCluster();
       requireName(clusterName);

@@ -5,14 +5,15 @@
  * Text is Unicode: half of a surrogate pair does not survive. The decoder checks shape, not the limits of the state
  * machine, which every member checks alike when it applies.
  */
-import { supportedFeatureLevel } from '../../notes/types.ts';
+import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
 import type { ChangeJson, Command } from '../../notes/types.ts';
 import { DecodeError, decoding, required, text, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { decodeSetRegister, encodeSetRegister } from './register-codec.ts';
 
 /** Raise the level of a command when its meaning changes after a release. */
-const commandLevel = 1;
+function levelOf({ type }: Command | DigestCommand): number {
+  return type === 'merge-note' || type === 'update-links' ? 2 : 1;
+}
 
 /** Statements of members about their notes. They change nothing in them. */
 export type DigestCommand =
@@ -22,16 +23,12 @@ export type DigestCommand =
   | { readonly type: 'digest-report'; readonly mark: number; readonly digest: string };
 
 export function encodeCommand(command: Command | DigestCommand): Uint8Array {
-  const frequent = command.type === 'set-register' ? encodeSetRegister(command) : null;
-  if (frequent !== null) return frequent;
   const body = raftpad.Command.encode(commandToWire(command));
-  return raftpad.CommandEnvelope.encode({ featureLevel: commandLevel, body });
+  return raftpad.CommandEnvelope.encode({ featureLevel: levelOf(command), body });
 }
 
 /** Throws DecodeError if the bytes are not a command of `featureLevel` or below. */
 export function decodeCommand(bytes: Uint8Array, featureLevel = supportedFeatureLevel): Command | DigestCommand {
-  const frequent = decodeSetRegister(bytes);
-  if (frequent !== null) return frequent;
   return decoding('command', () => {
     const envelope = raftpad.CommandEnvelope.decode(bytes);
     const needed = wholeNumber(envelope.featureLevel, 'command.featureLevel');
@@ -51,7 +48,7 @@ const countLimits = {
 function commandToWire(command: Command | DigestCommand): raftpad.Command {
   switch (command.type) {
     case 'create-note':
-      return { createNote: { note: command.note, title: command.title, ...timeToWire(command) } };
+      return { createNote: { note: command.note, title: command.title, ...timeToWire(command), ...dateMark(command) } };
     case 'rename-note':
       return {
         renameNote: {
@@ -77,6 +74,14 @@ function commandToWire(command: Command | DigestCommand): raftpad.Command {
       const { note, base, sequence, changes, continues } = command;
       const edit = { note, base, sequence, changes: changes.map(changePartToWire), ...timeToWire(command) };
       return { editNote: continues ? { ...edit, continues } : edit };
+    }
+    case 'merge-note': {
+      const { note, delta, part, parts, data, onlyIfCovers } = command;
+      return { mergeNote: { note, delta, part, parts, data, onlyIfCovers, ...timeToWire(command) } };
+    }
+    case 'update-links': {
+      const { note, base, places, oldTitle, newTitle, target, titledIndex } = command;
+      return { updateLinks: { note, base, places: [...places], oldTitle, newTitle, target, titledIndex } };
     }
     case 'set-register':
       return { setRegister: { name: command.name, value: command.value } };
@@ -122,7 +127,9 @@ function commandFromWire(wire: raftpad.Command): Command | DigestCommand {
       ...timeFromWire(wire.editNote),
     };
   }
-  if (wire.createNote) return { type: 'create-note', ...titledNote(wire.createNote) };
+  if (wire.mergeNote) return mergeFromWire(wire.mergeNote);
+  if (wire.updateLinks) return linksFromWire(wire.updateLinks);
+  if (wire.createNote) return { type: 'create-note', ...titledNote(wire.createNote), ...dateMark(wire.createNote) };
   if (wire.renameNote) {
     return {
       type: 'rename-note',
@@ -210,8 +217,39 @@ function commandFromWire(wire: raftpad.Command): Command | DigestCommand {
   throw new DecodeError('command is of an unknown kind');
 }
 
+function mergeFromWire(wire: raftpad.MergeNote): Command {
+  return {
+    type: 'merge-note',
+    note: text(wire.note, shortText, 'merge.note'),
+    delta: wholeNumber(wire.delta, 'merge.delta'),
+    part: wholeNumber(wire.part, 'merge.part'),
+    parts: wholeNumber(wire.parts, 'merge.parts'),
+    data: required(wire.data, 'merge.data'),
+    onlyIfCovers: wire.onlyIfCovers ?? false,
+    ...timeFromWire(wire),
+  };
+}
+
+function linksFromWire(wire: raftpad.UpdateLinks): Command {
+  return {
+    type: 'update-links',
+    note: text(wire.note, shortText, 'links.note'),
+    sequence: 0,
+    base: wholeNumber(wire.base, 'links.base'),
+    places: wire.places,
+    oldTitle: text(wire.oldTitle, shortText, 'links.oldTitle'),
+    newTitle: text(wire.newTitle, shortText, 'links.newTitle'),
+    target: text(wire.target, shortText, 'links.target'),
+    titledIndex: wholeNumber(wire.titledIndex, 'links.titledIndex'),
+  };
+}
+
 function inviteIdFrom({ invite }: { readonly invite?: Uint8Array | undefined }): { readonly invite: string } {
   return { invite: Buffer.from(required(invite, 'invite')).toString('hex') };
+}
+
+function dateMark({ dated }: { readonly dated?: boolean }): { readonly dated?: true } {
+  return dated === true ? { dated } : {};
 }
 
 function titledNote(wire: raftpad.CreateNote): {
@@ -238,13 +276,13 @@ function timeFromWire({ atMs }: { readonly atMs?: number }): { readonly atMs?: n
   return atMs === undefined ? {} : { atMs: wholeNumber(atMs, 'atMs') };
 }
 
-function changePartToWire(part: ChangeJson[number]): raftpad.ChangePart {
+export function changePartToWire(part: ChangeJson[number]): raftpad.ChangePart {
   if (typeof part === 'number') return { keep: part };
   const [deleted, ...insertedLines] = part;
   return { replace: { deleted, insertedLines } };
 }
 
-function changePartFromWire(wire: raftpad.ChangePart): ChangeJson[number] {
+export function changePartFromWire(wire: raftpad.ChangePart): ChangeJson[number] {
   if (wire.keep !== undefined) return wholeNumber(wire.keep, 'change.keep');
   if (wire.replace) return [wholeNumber(wire.replace.deleted, 'change.deleted'), ...wire.replace.insertedLines];
   throw new DecodeError('change is of an unknown kind');

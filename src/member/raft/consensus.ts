@@ -12,8 +12,8 @@ import type {
 } from '../../raft/types.ts';
 import type { LogStore } from '../../storage/types.ts';
 import type { ApiError } from '../errors.ts';
-import type { Durations } from '../metrics/durations.ts';
-import { TraceRecorder } from '../trace/trace-recorder.ts';
+import type { Durations } from '../monitoring/metrics/durations.ts';
+import { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
 import type { DigestCommand } from './command-codec.ts';
 import { LeadershipTransfer } from './leadership-transfer.ts';
 import { MembershipChanges } from './membership-changes.ts';
@@ -94,6 +94,11 @@ export class Consensus {
     settled: (result: AppliedCommand | ApiError) => void = () => undefined,
   ): void {
     this.#proposals.start(command, settled);
+  }
+
+  /** Stops sending a proposed command. A copy that a leader already has can still be committed. */
+  withdraw(command: Command): void {
+    for (const sequence of this.#proposals.sequencesOf(command)) this.#driver.withdraw(sequence);
   }
 
   /**

@@ -10,6 +10,7 @@ export interface AppliedCommand {
 }
 
 interface Waiter {
+  readonly command: Command | DigestCommand;
   readonly settle: (result: AppliedCommand | ApiError) => void;
   /** Names the command in the error message of a timeout. */
   readonly what: string;
@@ -48,12 +49,17 @@ export class Proposals {
     // The waiter is registered in time: applying needs a durable write, which takes a turn of the event loop.
     const sequence = this.#propose(encodeCommand(command));
     const deadlineMs = performance.now() + timeoutMs;
-    this.#waiters.set(sequence, { settle, what, timeoutMs, deadlineMs });
+    this.#waiters.set(sequence, { command, settle, what, timeoutMs, deadlineMs });
     this.#wakeBy(deadlineMs);
   }
 
   get hasWaiting(): boolean {
     return this.#waiters.size > 0;
+  }
+
+  /** Returns the numbers under which a command waits. */
+  sequencesOf(command: Command): Sequence[] {
+    return [...this.#waiters].filter(([, waiter]) => waiter.command === command).map(([sequence]) => sequence);
   }
 
   applied(sequence: Sequence, result: AppliedCommand): void {

@@ -19,8 +19,8 @@ import {
 } from '../../raft/types.ts';
 import type { LogStore } from '../../storage/types.ts';
 import { ApiError, timeoutError } from '../errors.ts';
-import type { Durations } from '../metrics/durations.ts';
-import type { TraceRecorder } from '../trace/trace-recorder.ts';
+import type { Durations } from '../monitoring/metrics/durations.ts';
+import type { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
 import { DeadlineTimer } from './deadline-timer.ts';
 
 /** A batch of commands fits into one message. */
@@ -167,6 +167,12 @@ export class RaftDriver {
     // The core must know a full batch before it admits the next command.
     if (this.#batch.length >= batchCommands || this.#batchBytes >= batchBytes) this.#proposeBatch();
     return sequence;
+  }
+
+  /** See the input `withdraw`. */
+  withdraw(sequence: Sequence): void {
+    this.#proposeBatch();
+    this.input({ type: 'withdraw', sequence });
   }
 
   #proposeBatch(): void {

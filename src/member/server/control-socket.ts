@@ -4,7 +4,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { join, resolve } from 'node:path';
 import type { EventTopic, RpcNotification, RpcResponse } from '../../api/contract.ts';
 import { absolutePath } from './chosen-files.ts';
-import { ApiError } from '../errors.ts';
+import { ApiError, messageOf } from '../errors.ts';
 import { answer, failure, notification, type Client, type Handlers } from './rpc.ts';
 
 const limits = {
@@ -37,6 +37,8 @@ export interface ControlSocket {
 /**
  * Serves the API as JSON-RPC 2.0, with one object per line. Call this only while holding the lock of the data directory,
  * because an existing socket file is deleted.
+ *
+ * @throws ControlSocketError
  */
 export async function serveControlSocket(
   dataDirectory: string,
@@ -52,8 +54,10 @@ export async function serveControlSocket(
   }
   if (process.platform !== 'win32') await unlink(path).catch(() => undefined);
   const sockets = new Set<Socket>();
-  const server = createServer((socket) => {
+  const server = createServer({ allowHalfOpen: true }, (socket) => {
+    socket.on('error', () => undefined); // the event `close` follows
     if (sockets.size >= limits.connections) {
+      socket.resume();
       socket.end(
         `${JSON.stringify(failure(null, new ApiError('refused', `${limits.connections} programs are connected already.`)))}\n`,
       );
@@ -63,8 +67,15 @@ export async function serveControlSocket(
     socket.once('close', () => sockets.delete(socket));
     serveConnection(socket, handlers, attach);
   });
-  await listen(server, path);
-  if (process.platform !== 'win32') await chmod(path, 0o600);
+  try {
+    await listen(server, path);
+    if (process.platform !== 'win32') await chmod(path, 0o600);
+  } catch (error) {
+    server.close();
+    throw new ControlSocketError(`The control socket ${path} could not be opened: ${messageOf(error)}`, {
+      cause: error,
+    });
+  }
   return {
     path,
     close: () =>
@@ -100,6 +111,11 @@ function serveConnection(socket: Socket, handlers: Handlers, attach: (client: Cl
   };
   const detach = attach(client);
   let inFlight = 0;
+  let hasInputEnded = false;
+  // Programs such as socat close their sending side at the end of their input, and then wait for the answers.
+  const endIfDone = (): void => {
+    if (hasInputEnded && inFlight === 0) writer.end();
+  };
   const onLine = (line: string): void => {
     let request: unknown;
     try {
@@ -118,19 +134,25 @@ function serveConnection(socket: Socket, handlers: Handlers, attach: (client: Cl
     if (inFlight >= limits.requestsInFlight) socket.pause();
     void response.then((settled) => {
       if (inFlight-- >= limits.requestsInFlight) socket.resume();
-      writer.write(settled);
+      if (settled !== null) writer.write(settled);
+      endIfDone();
     });
   };
   const lines = new LineSplitter(limits.lineBytes, onLine);
+  const onEnd = (): void => {
+    lines.push(Buffer.from('\n')); // the last line needs no line break
+    hasInputEnded = true;
+    endIfDone();
+  };
   socket.on('data', (chunk) => {
     if (lines.push(typeof chunk === 'string' ? Buffer.from(chunk) : chunk)) return;
     writer.write(
       failure(null, new ApiError('too-large', `A line can have at most ${limits.lineBytes} bytes.`), -32600),
     );
-    socket.end();
-    socket.removeAllListeners('data');
+    writer.end();
+    socket.removeAllListeners('data').removeListener('end', onEnd).resume();
   });
-  socket.on('error', () => undefined); // the event `close` follows
+  socket.once('end', onEnd);
   socket.once('close', detach);
 }
 
@@ -186,7 +208,14 @@ class LineWriter {
     this.#lines.push(JSON.stringify(message).replace(/[\u2028\u2029]/g, escapeSeparator));
   }
 
+  /** Sends the remaining messages and closes the sending side. */
+  end(): void {
+    this.#flush();
+    this.#socket.end();
+  }
+
   #flush(): void {
+    if (this.#lines.length === 0) return;
     const text = `${this.#lines.join('\n')}\n`;
     this.#lines = [];
     if (!this.#socket.writable) return;

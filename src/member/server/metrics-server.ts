@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { MetricsReport } from '../../api/metrics.ts';
 import { messageOf } from '../errors.ts';
-import { prometheusText } from '../metrics/prometheus.ts';
+import { prometheusText } from '../monitoring/metrics/prometheus.ts';
 
 const host = '127.0.0.1';
 const maxConnections = 16;

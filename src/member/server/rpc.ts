@@ -43,6 +43,7 @@ const applicationError = -32000;
 const statusChanges: ReadonlySet<Method> = new Set<Method>([
   'setName',
   'create',
+  'setVotes',
   'requestJoin',
   'cancelJoin',
   'createInvite',
@@ -70,14 +71,14 @@ const statusChanges: ReadonlySet<Method> = new Set<Method>([
 const isMethod = (name: string): name is Method => Object.hasOwn(methods, name);
 
 /**
- * Answers one request. Returns the response directly if the handler does not wait. Returns null for a notification, which
- * JSON-RPC does not answer. Never throws or rejects.
+ * Runs one request. Returns the response directly if the handler does not wait. The response to a notification is null,
+ * because JSON-RPC does not answer it. Never throws or rejects.
  */
 export function answer(
   handlers: Handlers,
   client: Client,
   request: unknown,
-): RpcResponse | null | Promise<RpcResponse> {
+): RpcResponse | null | Promise<RpcResponse | null> {
   if (typeof request !== 'object' || request === null || Array.isArray(request)) {
     return failure(
       null,
@@ -89,7 +90,7 @@ export function answer(
   if (
     jsonrpc !== '2.0' ||
     typeof method !== 'string' ||
-    (id !== undefined && typeof id !== 'number' && typeof id !== 'string')
+    (id !== undefined && id !== null && typeof id !== 'number' && typeof id !== 'string')
   ) {
     return failure(
       null,
@@ -97,7 +98,16 @@ export function answer(
       -32600,
     );
   }
-  if (id === undefined) return null;
+  const response = respond(handlers, client, { id: id ?? null, method, params });
+  if (id !== undefined) return response;
+  return response instanceof Promise ? response.then(() => null) : null;
+}
+
+function respond(
+  handlers: Handlers,
+  client: Client,
+  { id, method, params }: { readonly id: RpcResponse['id']; readonly method: string; readonly params: unknown },
+): RpcResponse | Promise<RpcResponse> {
   if (!isMethod(method)) {
     return failure(
       id,
@@ -120,7 +130,7 @@ export function answer(
   }
 }
 
-const success = (id: number | string, result: unknown): RpcResponse => ({ jsonrpc: '2.0', id, result });
+const success = (id: RpcResponse['id'], result: unknown): RpcResponse => ({ jsonrpc: '2.0', id, result });
 
 function call<M extends Method>(
   handlers: Handlers,
@@ -146,7 +156,7 @@ export function notification<T extends EventTopic>(method: T, params: Events[T])
   return { jsonrpc: '2.0', method, params };
 }
 
-export function failure(id: number | string | null, error: unknown, number?: number): RpcResponse {
+export function failure(id: RpcResponse['id'], error: unknown, number?: number): RpcResponse {
   const known =
     error instanceof ApiError
       ? error

@@ -1,6 +1,7 @@
 import type { Notice } from '../../api/contract.ts';
 import type { ApiError } from '../errors.ts';
 import { Emitter, Throttle } from './emitter.ts';
+import type { MemberEvents } from './member-events.ts';
 
 const statusIntervalMs = 50;
 const countersDelayMs = 250;
@@ -9,13 +10,18 @@ const countersDelayMs = 250;
 export class ClusterEvents {
   /** Emitted at most every 50 ms. */
   readonly statusChanged = new Emitter<void>();
-  readonly noticed = new Emitter<Notice>();
   /** This member cannot continue, for example because its log cannot be written. The process must end. Emitted once. */
   readonly halted = new Emitter<ApiError>();
 
+  readonly #member: MemberEvents;
   readonly #status = new Throttle(statusIntervalMs, () => this.statusChanged.emit());
   #counters: NodeJS.Timeout | undefined;
   #isOver = false;
+
+  constructor(member: MemberEvents) {
+    this.#member = member;
+    this.statusChanged.listen(() => member.updateStatus());
+  }
 
   /** True if the cluster was stopped or has halted. Nothing may be applied any more. */
   get isOver(): boolean {
@@ -40,13 +46,14 @@ export class ClusterEvents {
   }
 
   notice(notice: Notice): void {
-    this.noticed.emit(notice);
+    this.#member.notice(notice);
   }
 
   halt(error: ApiError): void {
     if (this.#isOver) return;
     this.stop();
     this.halted.emit(error);
+    this.#member.halt(error);
   }
 
   stop(): void {

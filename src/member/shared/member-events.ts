@@ -1,8 +1,13 @@
-import type { Notice } from '../../api/contract.ts';
+import type { Events, Notice } from '../../api/contract.ts';
+import type { NoteId } from '../../notes/types.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { Emitter, Throttle } from './emitter.ts';
 
+export type NoteListChange =
+  { readonly type: 'changed'; readonly notes: readonly NoteId[] } | { readonly type: 'replaced' };
+
 const statusIntervalMs = 20;
+const busyStatusIntervalMs = 400;
 const maxPendingNotices = 100;
 
 /** The parts of a member report here what its clients and the process must know. */
@@ -10,9 +15,19 @@ export class MemberEvents {
   /** Emitted at most every 20 ms. */
   readonly statusChanged = new Emitter<void>();
   readonly noticed = new Emitter<Notice>();
+  readonly noteListChanged = new Emitter<NoteListChange>();
+  readonly binChanged = new Emitter<void>();
+  readonly logChanged = new Emitter<void>();
+  readonly documentChanged = new Emitter<Events['document']>();
+  readonly imagesChanged = new Emitter<Events['images']>();
+  readonly filesChanged = new Emitter<Events['files']>();
+  readonly presenceChanged = new Emitter<void>();
   /** This member cannot continue. The process must end. */
   readonly halted = new Emitter<ApiError>();
+  /** Set this during an import, whose thousands of commits would keep the window drawing the status. */
+  isBusy = false;
 
+  readonly #busyStatus = new Throttle(busyStatusIntervalMs, () => this.statusChanged.emit());
   readonly #status = new Throttle(statusIntervalMs, () => this.statusChanged.emit());
   readonly #noticeReaders = new Set<object>();
   /** Notices wait here while nobody reads them, for example while the window is closed. */
@@ -20,7 +35,7 @@ export class MemberEvents {
 
   /** Call this after each change of the status. */
   updateStatus(): void {
-    this.#status.ask();
+    (this.isBusy ? this.#busyStatus : this.#status).ask();
   }
 
   notice(notice: Notice): void {
@@ -49,5 +64,6 @@ export class MemberEvents {
 
   stop(): void {
     this.#status.stop();
+    this.#busyStatus.stop();
   }
 }

@@ -12,7 +12,6 @@ import type {
 import { asLogIndex, asMemberId, asSequence, asTerm } from '../../raft/types.ts';
 import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { decodeCommands, encodeCommands } from './command-entries.ts';
 
 /** A larger configuration is treated as damaged. */
 export const maxMembers = 256;
@@ -21,8 +20,8 @@ export const maxMembers = 256;
 const maxEntries = 65_536;
 
 /**
- * The entries that were encoded last. A leader sends the same entries to all followers in one turn of the event loop. In
- * a busy cluster of five members, encoding them once saves a fifth of the leader's processor time.
+ * The entries that were encoded last. A leader sends the same entries to all followers in one turn of the event loop.
+ * Without this cache, the leader of five members needs 20 % more processor time (`bench commit`, 512 writes in flight).
  */
 let lastEncoded: { readonly entries: readonly LogEntry[]; readonly bytes: Uint8Array } | null = null;
 
@@ -31,7 +30,7 @@ export function encodeEntries(entries: readonly LogEntry[]): Uint8Array {
   if (last?.entries.length === entries.length && entries.every((entry, at) => entry === last.entries[at])) {
     return last.bytes;
   }
-  const bytes = encodeCommands(entries) ?? raftpad.Entries.encode(entriesToWire(entries));
+  const bytes = raftpad.Entries.encode(entriesToWire(entries));
   if (last === null) queueMicrotask(() => (lastEncoded = null));
   lastEncoded = { entries, bytes };
   return bytes;
@@ -39,8 +38,6 @@ export function encodeEntries(entries: readonly LogEntry[]): Uint8Array {
 
 /** Throws DecodeError. */
 export function decodeEntries(bytes: Uint8Array): readonly LogEntry[] {
-  const commands = decodeCommands(bytes, maxEntries);
-  if (commands?.[0] !== undefined && isMemberId(commands[0].member)) return commands;
   const wire = raftpad.Entries.decode(bytes, { limits: { entries: maxEntries, proposers: maxEntries } });
   const proposers = wire.proposers.map((member) => memberId(member, 'entries.proposers'));
   return wire.entries.map((entry) => entryFromWire(entry, proposers));
@@ -115,7 +112,13 @@ const changeTypes = inverse(changeKinds);
 const causes = { resting: raftpad.DemotionCause.RESTING, silent: raftpad.DemotionCause.SILENT } as const;
 const causeNames = inverse(causes);
 
+const voteRules = { keep: raftpad.VoteRule.KEEP, shrink: raftpad.VoteRule.SHRINK } as const;
+const voteRuleNames = inverse(voteRules);
+
 export function changeToWire(change: ConfigurationChange): raftpad.ConfigurationChange {
+  if (change.type === 'set-votes') {
+    return { kind: changeKinds.promote, member: change.member, votes: voteRules[change.votes] };
+  }
   const because = change.type === 'demote' && change.because !== undefined ? { because: causes[change.because] } : {};
   return { kind: changeKinds[change.type], member: change.member, ...because };
 }
@@ -127,6 +130,7 @@ export function changesFromWire(wire: readonly raftpad.ConfigurationChange[]): r
 function changeFromWire(wire: raftpad.ConfigurationChange): ConfigurationChange {
   const type = known(changeTypes, wire.kind, 'change.kind');
   const member = memberId(wire.member, 'change.member');
+  if (wire.votes !== undefined) return { type: 'set-votes', member, votes: known(voteRuleNames, wire.votes, 'votes') };
   if (type !== 'demote' || wire.because === undefined) return { type, member };
   return { type, member, because: known(causeNames, wire.because, 'change.because') };
 }
@@ -136,6 +140,7 @@ interface WireConfiguration {
   learners: string[];
   votersOutgoing: string[];
   demoted: string[];
+  votes?: raftpad.VoteRule;
 }
 export function configurationToWire(configuration: Configuration): WireConfiguration {
   return {
@@ -143,6 +148,7 @@ export function configurationToWire(configuration: Configuration): WireConfigura
     learners: [...configuration.learners],
     votersOutgoing: [...configuration.votersOutgoing],
     demoted: [...configuration.demoted],
+    ...(configuration.votes === undefined ? {} : { votes: voteRules[configuration.votes] }),
   };
 }
 export function configurationFromWire(wire: WireConfiguration): Configuration {
@@ -151,6 +157,7 @@ export function configurationFromWire(wire: WireConfiguration): Configuration {
     learners: memberIds(wire.learners, 'learners'),
     votersOutgoing: memberIds(wire.votersOutgoing, 'votersOutgoing'),
     demoted: memberIds(wire.demoted, 'demoted'),
+    ...(wire.votes === undefined ? {} : { votes: known(voteRuleNames, wire.votes, 'votes') }),
   };
 }
 

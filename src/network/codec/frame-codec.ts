@@ -5,7 +5,6 @@
 import type { LogIndex } from '../../raft/types.ts';
 import { DecodeError, decoding, known, required, text, texts, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { decodeAppend, encodeAppend } from './append-codec.ts';
 import { inverse, logIndex, maxMembers, memberId, termNumber } from './entry-codec.ts';
 import { imagesFromWire, imagesLimits, imagesToWire } from './images-codec.ts';
 import { messageFromWire, messageToWire } from './message-codec.ts';
@@ -34,6 +33,7 @@ export const fieldLimits = {
   addresses: 16,
   addressLength: 300,
   proofLength: 32,
+  draftIdLength: 200,
   /** Chain of admissions from the sender to a member that the receiver knows. */
   admissions: 8,
   /** Commands in one message. */
@@ -76,9 +76,7 @@ const diskStates = {
 const diskStateNames = inverse(diskStates);
 
 export function encodePeerFrame(frame: PeerFrame): Uint8Array {
-  return (
-    (frame.type === 'raft' ? encodeAppend(frame.message) : null) ?? raftpad.PeerFrame.encode(peerFrameToWire(frame))
-  );
+  return raftpad.PeerFrame.encode(peerFrameToWire(frame));
 }
 
 function peerFrameToWire(frame: PeerFrame): raftpad.PeerFrame {
@@ -105,7 +103,11 @@ function peerFrameToWire(frame: PeerFrame): raftpad.PeerFrame {
     case 'started':
       return { started: frame.start };
     case 'condition':
-      return { condition: { disk: diskStates[frame.disk] } };
+      return { condition: { disk: diskStates[frame.disk], ...takesDrafts(frame) } };
+    case 'draft-part':
+      return { draftPart: { data: frame.data, isLast: frame.isLast } };
+    case 'draft-receipt':
+      return { draftReceipt: { size: frame.size } };
     case 'images':
       return { images: imagesToWire(frame) };
     case 'presence':
@@ -126,8 +128,6 @@ const peerFrameLimits = {
 
 export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
   return decoding('frame', () => {
-    const message = decodeAppend(bytes);
-    if (message !== null) return { type: 'raft', message };
     const wire = raftpad.PeerFrame.decode(bytes, { limits: peerFrameLimits });
     if (wire.raft) return { type: 'raft', message: messageFromWire(wire.raft) };
     if (wire.joinAsked) {
@@ -152,8 +152,12 @@ export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
       return { type: 'start-known', latest: latest === undefined ? null : startFromWire(latest), isPair };
     }
     if (wire.started) return { type: 'started', start: startFromWire(wire.started) };
-    if (wire.condition)
-      return { type: 'condition', disk: known(diskStateNames, wire.condition.disk, 'condition.disk') };
+    if (wire.condition) {
+      const disk = known(diskStateNames, wire.condition.disk, 'condition.disk');
+      return { type: 'condition', disk, ...takesDrafts(wire.condition) };
+    }
+    if (wire.draftPart) return { type: 'draft-part', ...draftPartFromWire(wire.draftPart) };
+    if (wire.draftReceipt) return { type: 'draft-receipt', size: wholeNumber(wire.draftReceipt.size, 'receipt.size') };
     if (wire.images) return imagesFromWire(wire.images);
     if (wire.presence) return { type: 'presence', place: placeFromWire(wire.presence) };
     if (wire.membership) return { type: 'membership', ...membershipFromWire(wire.membership) };
@@ -161,12 +165,22 @@ export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
   });
 }
 
-function placeFromWire({ note, version, anchor, head }: raftpad.Presence): NotePlace | null {
+function takesDrafts(condition: { readonly takesDrafts?: boolean }): { takesDrafts?: true } {
+  return condition.takesDrafts === true ? { takesDrafts: true } : {};
+}
+function draftPartFromWire(wire: raftpad.DraftPart): { data: Uint8Array; isLast: boolean } {
+  const data = required(wire.data, 'part.data');
+  if (data.byteLength === 0 || data.byteLength > networkLimits.draftPartBytes)
+    throw new DecodeError('part.data is empty or too long');
+  return { data, isLast: required(wire.isLast, 'part.isLast') };
+}
+function placeFromWire({ note, version, draft, anchor, head }: raftpad.Presence): NotePlace | null {
   if (note === undefined) return null;
   if (!/^[0-9a-f]{32}$/.test(note)) throw new DecodeError('presence.note is not a note');
   return {
     note,
     version: wholeNumber(version, 'presence.version'),
+    ...(draft === undefined ? {} : { draft: text(draft, fieldLimits.draftIdLength, 'presence.draft') }),
     anchor: wholeNumber(anchor, 'presence.anchor'),
     head: wholeNumber(head, 'presence.head'),
   };

@@ -104,7 +104,7 @@ export class Mdns {
     for (const sender of this.#senders) {
       if (!sender.sendsQueries) continue;
       sender.awaitsEcho = true;
-      sender.socket.query([{ name: serviceTag, type: 'PTR' }]);
+      sender.socket.query([{ name: serviceTag, type: 'PTR' }], (error) => reportFailure(sender.address, error));
     }
     this.#timer = setTimeout(() => this.#checkEcho(), echoTimeoutMs);
   }
@@ -142,7 +142,7 @@ export class Mdns {
       const complete = withPublicAddresses(answer, this.#ownAddresses());
       const senders =
         this.#answering === null ? this.#senders.filter(({ address }) => isIPv4(address)) : [this.#answering];
-      for (const { socket } of senders) socket.respond(complete);
+      for (const { socket, address } of senders) socket.respond(complete, (error) => reportFailure(address, error));
     };
     core.on('query', ({ questions = [] }, { address }) => {
       if (questions[0]?.name !== serviceTag) return;
@@ -159,7 +159,7 @@ export class Mdns {
   #openIPv6(core: multicastDNS.MulticastDNS, address: string, sendsQueries: boolean): Sender {
     const receiver = createSocket({ type: 'udp6', reuseAddr: true, ipv6Only: true });
     const socket = multicastDNS({ type: 'udp6', ip: groupIPv6, interface: address, bind: '::', socket: receiver });
-    socket.on('error', (error) => reportFailure(address, error));
+    reportFailuresOf(socket, address);
     const ipv6Sender: Sender = { address, socket, sendsQueries, awaitsEcho: false };
     const zone = address.slice(address.indexOf('%'));
     // The system gives each of these sockets the packets of all interfaces.
@@ -190,18 +190,25 @@ type Answer = multicastDNS.ResponseOutgoingPacket | multicastDNS.ResponseOutgoin
 function openSender(address: string): Sender {
   // macOS lets several sockets use port 5353 only if all of them are bound to the same address.
   const socket = multicastDNS({ interface: address, bind: '0.0.0.0' });
-  socket.on('error', (error) => reportFailure(address, error));
+  reportFailuresOf(socket, address);
   return { address, socket, sendsQueries: true, awaitsEcho: false };
 }
 
-/** The last reported error of each address, because each restart of `Mdns` repeats the error. */
-const reportedFailures = new Map<string, string>();
+function reportFailuresOf(socket: multicastDNS.MulticastDNS, address: string): void {
+  socket.on('error', (error) => reportFailure(address, error));
+  // A warning is either a failed call of the system, or an unreadable packet that anyone can send.
+  socket.on('warning', (error) => reportFailure(address, 'syscall' in error ? error : null));
+}
 
-/** The interface disappeared or does not support multicast. The missing echo causes a restart. */
-function reportFailure(address: string, { message }: Error): void {
-  if (reportedFailures.get(address) === message) return;
-  reportedFailures.set(address, message);
-  console.error(`raftpad: mDNS does not work on ${address}: ${message}`);
+/** Each line is logged once, because each query and each restart of `Mdns` repeats the error. */
+const reportedFailures = new Set<string>();
+
+/** The interface disappeared, does not support multicast, or is forbidden. The missing echo causes a restart. */
+function reportFailure(address: string, error: Error | null | undefined): void {
+  if (!error) return;
+  const line = `raftpad: mDNS does not work on ${address}: ${error.message}`;
+  if (!reportedFailures.has(line)) console.error(line);
+  reportedFailures.add(line);
 }
 
 /** Adds public addresses, which some LANs use and libp2p does not announce. */

@@ -1,7 +1,7 @@
 /**
  * Patches libp2p's noise and yamux, which otherwise spend more processor time on each message than cryptography does.
- * Without a patch, a round trip between two members takes 35 % to 44 % more processor time: see "Hand-tuned parts" in
- * docs/bench.md. An implementation with other internals stays as it is.
+ * A round trip is a frame and its answer. Without one of the patches, its processor time in two members grows by 35 %
+ * (writes of noise), 44 % (reads of noise) or 40 % (yamux). An implementation with other internals stays as it is.
  */
 import type { ConnectionEncrypter, MessageStream, SecuredConnection, Stream } from '@libp2p/interface';
 import { Uint8ArrayList } from 'uint8arraylist';
@@ -70,7 +70,10 @@ export function takeMessages(buffer: Uint8ArrayList, data: Uint8Array | Uint8Arr
 
 const lengthBytes = 2;
 
-/** Stops `target` from creating events without listeners. Each layer creates several for every message. */
+/**
+ * Stops `target` from creating events without listeners. Each layer creates several for every message. Without this patch,
+ * a round trip takes 16 % longer, and five members commit 8 % fewer writes (`bench commit`).
+ */
 export function skipUnheardEvents(target: object): void {
   if (!isDispatcher(target)) return;
   const dispatch = target.safeDispatchEvent.bind(target);

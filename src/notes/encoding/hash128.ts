@@ -60,9 +60,9 @@ export class Hasher {
     while ((this.#count & 3) !== 0) this.word(0);
     this.#mix();
     const length = Math.imul(this.#mixedWords, 4);
-    const [a, b, c, d] = spread(this.#h1 ^ length, this.#h2 ^ length, this.#h3 ^ length, this.#h4 ^ length);
+    const words = spread(this.#h1 ^ length, this.#h2 ^ length, this.#h3 ^ length, this.#h4 ^ length);
     this.#h1 = this.#h2 = this.#h3 = this.#h4 = this.#mixedWords = 0;
-    return spread(finalMix(a), finalMix(b), finalMix(c), finalMix(d));
+    return spread(finalMix(words[0]), finalMix(words[1]), finalMix(words[2]), finalMix(words[3]));
   }
 
   /** Requires a multiple of four words. */

@@ -1,6 +1,7 @@
 /** The forms of a waiting command: in the list of a note, in the outbox, and in the log. */
 import type { ChangeSet } from '@codemirror/state';
-import { isWithinPause } from '../revisions/revisions.ts';
+import { isLargeDeletion, sizeOfChange } from '../revisions/deletions.ts';
+import { isWithinPause } from '../revisions/grouping.ts';
 import { changesToJson, insertedLength, parseChangesOfAnyLength } from '../text/change-json.ts';
 import { joinEdits } from '../text/own-text.ts';
 import type { Edit } from '../text/rebase.ts';
@@ -10,7 +11,11 @@ import type { ChangeJson, Command, EditorId, NoteId } from '../types.ts';
 /** Edits are joined up to about this length. */
 const joinedLength = 10_000;
 
-export type NoteCommand = Extract<Command, { readonly note: NoteId }>;
+/** A command that a session sends. */
+export type NoteCommand = Exclude<
+  Extract<Command, { readonly note: NoteId }>,
+  { readonly type: 'merge-note' | 'update-links' }
+>;
 
 /**
  * A command that is not sent yet. Each edit applies to the text after the previous one, the first to the confirmed
@@ -59,8 +64,37 @@ export function isEdit(command: Listed): command is Listed<WaitingEdit> {
   return command.type === 'edit-note';
 }
 
+/** Returns true for the commands that a draft takes over. Pins and deletions wait for the log. */
+export function isText({ type }: Pick<NoteCommand, 'type'>): boolean {
+  return type !== 'pin-note' && type !== 'delete-note' && type !== 'restore-note';
+}
+
+/**
+ * Appends an edit to commands that may all be joined. The text before a large deletion must reach the log to become a version.
+ * Deleting keystrokes therefore stay apart from the writing before them, until they turn out to be a small correction.
+ */
+export function appendEdit(commands: readonly Listed[], next: Listed<WaitingEdit>): readonly Listed[] {
+  const last = commands.at(-1);
+  if (last === undefined || !isEdit(last)) return [...commands, next];
+  const size = sizeOfChange(next.changes.desc);
+  const beginsDeletion = size.deleted > 0 && insertedLength(last.changes) > 0;
+  const joined = beginsDeletion ? null : joinListed(last, next);
+  if (joined === null) return [...joinCorrection(commands), next];
+  const longer = [...commands.slice(0, -1), joined];
+  return size.deleted > 0 ? longer : joinCorrection(longer);
+}
+
+/** Joins the last command to the one before it, if it is a small deletion. */
+function joinCorrection(commands: readonly Listed[]): readonly Listed[] {
+  const [before, last] = commands.slice(-2);
+  if (before === undefined || last === undefined || !isEdit(last) || last.isRest) return commands;
+  const size = sizeOfChange(last.changes.desc);
+  const joined = size.deleted === 0 || isLargeDeletion(size) ? null : joinListed(before, last);
+  return joined === null ? commands : [...commands.slice(0, -2), joined];
+}
+
 /** Returns both commands as one edit, or null if they must remain separate. */
-export function joinListed(last: Listed, next: Listed<WaitingEdit>): Listed | null {
+function joinListed(last: Listed, next: Listed<WaitingEdit>): Listed | null {
   // A long text remains separate, so that its rejection does not affect other edits.
   if (!isEdit(last) || last.isRest || isLong(last) || isLong(next)) return null;
   const isSameRevision = isWithinPause(last.atMs, next.atMs) && next.atMs - last.sinceMs <= limits.revisionMs;
@@ -154,6 +188,6 @@ export function isRecord(value: unknown): value is Readonly<Record<string, unkno
   return typeof value === 'object' && value !== null;
 }
 
-function isCount(value: unknown): value is number {
+export function isCount(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }

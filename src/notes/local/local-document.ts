@@ -2,7 +2,7 @@ import type { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import { parseChanges } from '../text/change-json.ts';
-import { EditWindow } from '../history/edit-window.ts';
+import { EditWindow } from '../recent-edits/edit-window.ts';
 import { OwnText } from '../text/own-text.ts';
 import { rebaseAll } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
@@ -56,6 +56,7 @@ export class LocalDocument {
   readonly #window = new EditWindow<LocalUpdate>(localWindow.length, localWindow.weight);
 
   #scriptText = OwnText.empty;
+  #typingAt: number | null = null;
 
   constructor(epoch: string, text: Text) {
     this.epoch = epoch;
@@ -64,6 +65,11 @@ export class LocalDocument {
 
   get version(): number {
     return this.#window.version;
+  }
+
+  /** The position after the last change by a window or a script. */
+  get typingAt(): number | null {
+    return this.#typingAt;
   }
 
   text(): Text {
@@ -158,6 +164,9 @@ export class LocalDocument {
 
   #push(update: LocalUpdate): void {
     this.#window.push(update);
+    this.#typingAt &&= update.changes.mapPos(this.#typingAt, -1);
+    if (update.clientId !== remoteClientId)
+      update.changes.desc.iterChangedRanges((_fromA, _toA, _fromB, toB) => (this.#typingAt = toB));
     this.#scriptText =
       update.clientId === scriptClientId
         ? this.#scriptText.afterOwn(update.changes)
@@ -170,7 +179,7 @@ function parseUpdates(pushed: readonly PushedUpdate[], startLength: number): Loc
   let length = startLength;
   for (const { clientId, changes: json, continues } of pushed) {
     const changes = parseChanges(json, length);
-    if (changes === null || ownClientIds.has(clientId)) return null;
+    if (changes === null || clientId === remoteClientId) return null;
     updates.push({ clientId, changes, continues });
     length = changes.newLength;
   }

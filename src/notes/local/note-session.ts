@@ -1,66 +1,53 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
-import { changesToJson, parseChanges } from '../text/change-json.ts';
-import type { WireChange } from '../text/change-json.ts';
+import { parseChanges } from '../text/change-json.ts';
+import { documentChange, pendingRangesOf, refusedEdit } from './document-change.ts';
+import type { DocumentChange, LocalEditResult, PendingRanges } from './document-change.ts';
 import { LocalDocument, remoteClientId } from './local-document.ts';
-import type { LocalUpdate, PushedUpdate, PushRefusal, PushResult } from './local-document.ts';
+import type { LocalUpdate, PushedUpdate, PushResult } from './local-document.ts';
 import type { Edit } from '../text/rebase.ts';
 import { mapSelection, type TextSelection } from '../text/selections.ts';
 import { changesFromSplices, type Splice } from '../text/splices.ts';
 import type { VersionAuthor } from '../text/second-version.ts';
 import { diffText } from '../text/text-diff.ts';
+import type { VersionId } from '../drafts/messages.ts';
+import type { OwnWriter } from '../drafts/own-writer.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteDocument } from '../state/notebook.ts';
 import type { NotesState } from '../state/state-machine.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../types.ts';
+import { mergeByLine } from './merge-by-line.ts';
 import { receivedAfter, type ReceivedUpdates } from './received-updates.ts';
 import { WaitingCommands } from './waiting-commands.ts';
 import type { NoteCommand, WaitingCommandsJson } from './listed-commands.ts';
-import { mergeLate } from './late-merge.ts';
+import { SessionDraft, type RecentChange } from './session-draft.ts';
 import { lostEdits, restoreSession } from './saved-session.ts';
 import type { LostEdits, SavedSession, SessionNotes, SessionParts, UnopenedSession } from './saved-session.ts';
-
-/** A merge blocks the member, and rebasing over a full history can take seconds. */
-const maximumRebasedEdits = 1_000;
-
-export type PendingRanges = readonly (readonly [from: number, to: number])[];
-
-/** A change to send to the windows. Without updates, only `pending` has changed. */
-export interface DocumentChange {
-  /** The local version before `updates`. */
-  readonly fromVersion: number;
-  readonly updates: readonly {
-    readonly clientId: string;
-    readonly changes: WireChange;
-    readonly continues: boolean;
-  }[];
-  /** The uncommitted ranges of the local text after `updates`. */
-  readonly pending: PendingRanges;
-}
-export type LocalEditResult =
-  /** `isTooLong`: edits that made the note too long were undone. */
-  | { readonly type: 'accepted'; readonly change: DocumentChange; readonly isTooLong: boolean }
-  | { readonly type: 'refused'; readonly reason: PushRefusal; readonly message: string };
 
 export type OpenResult =
   { readonly type: 'open'; readonly session: NoteSession; readonly lost: LostEdits | null } | UnopenedSession;
 
 /**
- * An open note on this laptop: the confirmed text, the uncommitted commands, and the resulting local text. The member
- * passes on the edits of windows and, in log order, all changes of the note.
+ * An open note on this laptop: the confirmed text, the uncommitted commands, and the resulting local text. `LocalNotes`
+ * passes on, in log order, all changes of the note. While a draft exists, it takes the place of the confirmed text.
  */
 export class NoteSession {
   readonly note: NoteId;
   readonly #waiting: WaitingCommands;
   readonly #document: LocalDocument;
+  #draft: SessionDraft | null;
+  /** The value of `settledCount` while a draft exists. */
+  #settledBeforeDraft = 0;
   #confirmed: Text;
   #received: readonly ReceivedUpdates[];
 
-  private constructor({ waiting, confirmed, received }: SessionParts, epoch: string) {
+  private constructor({ waiting, confirmed, received, draft }: SessionParts, epoch: string) {
     this.note = waiting.note;
     this.#received = received;
     this.#waiting = waiting;
     this.#confirmed = confirmed;
-    this.#document = new LocalDocument(epoch, waiting.localText(confirmed));
+    this.#draft = draft ?? null;
+    this.#document = new LocalDocument(epoch, this.#edits.localText(confirmed));
   }
 
   // `atMs`, here and below: see `Command`.
@@ -76,6 +63,12 @@ export class NoteSession {
     return new NoteSession({ waiting, confirmed: Text.empty, received: [] }, options.epoch);
   }
 
+  /** Opens a note that only a neighbour has. */
+  static ofDraft(draft: SessionDraft, epoch: string): NoteSession {
+    const waiting = new WaitingCommands(draft.waiting.note, draft.waiting.editor, 0, 0);
+    return new NoteSession({ waiting, confirmed: draft.version.text, received: [], draft }, epoch);
+  }
+
   /** Opens a note of the cluster. */
   static open(state: SessionNotes, options: SavedSession & { readonly epoch: string }): OpenResult {
     const restored = restoreSession(state, options);
@@ -87,14 +80,58 @@ export class NoteSession {
     return this.#waiting.editor;
   }
 
-  /** True if this laptop has uncommitted commands for the note. */
+  /** True if this laptop has uncommitted commands or a draft of the note. */
   get isWaiting(): boolean {
-    return !this.#waiting.isEmpty;
+    return this.#draft !== null || !this.#waiting.isEmpty;
+  }
+
+  /** The number of uncommitted commands of this laptop. After a restart, they count as one. */
+  get waitingCount(): number {
+    const waits = !this.#waiting.isEmpty || !this.#edits.isEmpty || this.#draft?.isOwn === true;
+    return waits ? Math.max(1, this.accepted - this.settledCount) : 0;
+  }
+
+  /** True if a change of the text or the title waits for the log or a stand-in. */
+  get hasWaitingText(): boolean {
+    return this.#edits.hasText;
+  }
+
+  get draft(): SessionDraft | null {
+    return this.#draft;
+  }
+
+  get hasDraft(): boolean {
+    return this.#draft !== null;
+  }
+
+  /** Names the text of `confirmedSelection` and `localSelection`. Null: the committed text. */
+  get draftId(): VersionId | null {
+    return this.#draft?.id ?? null;
+  }
+
+  draftStepsSince(id: VersionId): readonly Pick<RecentChange, 'changes' | 'editor'>[] | null {
+    return this.#draft?.changesSince(id) ?? null;
+  }
+
+  /** The other members that have the local text on disk, as a draft. */
+  get holders(): ReadonlySet<EditorId> {
+    return this.#draft?.waiting.isEmpty === true ? this.#draft.holders : new Set();
+  }
+
+  /** The author of the last uncommitted change, if any. */
+  get changedBy(): EditorId | null {
+    if (this.#edits.atMs !== null || this.#waiting.atMs !== null) return this.editor;
+    return this.#draft?.lastChange?.editor ?? null;
+  }
+
+  /** The list that takes new edits and titles. */
+  get #edits(): WaitingCommands {
+    return this.#draft?.waiting ?? this.#waiting;
   }
 
   /**
-   * True if the waiting edits need a merge by line. Until `merge`, the session stays at its base: it skips accepted edits
-   * and sends nothing new. Windows can keep typing.
+   * True if waiting edits of feature level 1 need a merge by line. Until `merge`, the session stays at its base: it skips
+   * accepted edits and sends nothing. Windows can keep typing.
    */
   get isApart(): boolean {
     return this.#waiting.isApart;
@@ -105,7 +142,7 @@ export class NoteSession {
     return this.#waiting.has('edit-note') ? { version: this.#waiting.version, text: this.#confirmed } : null;
   }
 
-  /** True if the creation of the note is not committed. */
+  /** True if the creation of the note waits for the log. */
   get isNew(): boolean {
     return this.#waiting.has('create-note');
   }
@@ -117,7 +154,7 @@ export class NoteSession {
 
   /** The uncommitted new title, if any. */
   get title(): string | null {
-    return this.#waiting.title;
+    return this.#edits.title ?? this.#draft?.version.title.text ?? null;
   }
 
   /** The uncommitted state of the pin, if any. */
@@ -127,7 +164,7 @@ export class NoteSession {
 
   /** The time of the last uncommitted change, if any. */
   get changedAtMs(): number | null {
-    return this.#waiting.atMs;
+    return this.#edits.atMs ?? this.#waiting.atMs ?? this.#draft?.lastChange?.atMs ?? null;
   }
 
   /** The number of accepted commands. */
@@ -137,7 +174,12 @@ export class NoteSession {
 
   /** The number of accepted commands, from the first, that are confirmed or rejected. */
   get settledCount(): number {
-    return this.#waiting.settledCount;
+    return this.#draft === null ? this.#waiting.settledCount : this.#settledBeforeDraft;
+  }
+
+  /** The position after the last change on this laptop, if any. */
+  get typingAt(): number | null {
+    return this.#document.typingAt;
   }
 
   get text(): Text {
@@ -156,7 +198,7 @@ export class NoteSession {
       epoch: this.#document.epoch,
       version: this.#document.version,
       text: this.#document.text().toString(),
-      pending: this.#waiting.pendingRanges(),
+      pending: this.#pendingRanges(),
       confirmedVersion: this.#waiting.version,
       received: this.#received,
     };
@@ -178,18 +220,18 @@ export class NoteSession {
       (moved, { changes, clientId }) => mapSelection(moved, changes, clientId !== remoteClientId),
       selection,
     );
-    const waiting = this.#waiting.changes();
+    const waiting = this.#edits.changes();
     return waiting === null ? local : mapSelection(local, waiting.invertedDesc, true);
   }
 
   /** Converts another person's selection of the confirmed text into one of the local text. */
   localSelection(selection: TextSelection): TextSelection {
-    return mapSelection(selection, this.#waiting.changes() ?? ChangeSet.empty(this.text.length), false);
+    return mapSelection(selection, this.#edits.changes() ?? ChangeSet.empty(this.text.length), false);
   }
 
   /** Applies the updates that a window made after `version`. Persist `toSave()` before the acknowledgement. */
   push(epoch: string, version: number, updates: readonly PushedUpdate[], atMs: number): LocalEditResult {
-    if (epoch !== this.#document.epoch) return refused('stale-document');
+    if (epoch !== this.#document.epoch) return refusedEdit('stale-document');
     return this.#pushed(this.#document.push(version, updates), atMs);
   }
 
@@ -201,7 +243,7 @@ export class NoteSession {
   }
 
   rename(title: string, atMs: number): void {
-    this.#waiting.add({ type: 'rename-note', title }, atMs);
+    this.#addText({ type: 'rename-note', title }, atMs);
   }
 
   pin(pinned: boolean, atMs: number): void {
@@ -209,7 +251,7 @@ export class NoteSession {
   }
 
   beginRevision(atMs: number): void {
-    this.#waiting.add({ type: 'begin-revision' }, atMs);
+    if (this.#draft === null) this.#waiting.add({ type: 'begin-revision' }, atMs);
   }
 
   delete(atMs: number): void {
@@ -223,7 +265,43 @@ export class NoteSession {
 
   /** Returns the command to propose now, if any. Persist `toSave()` first. */
   takeForSending(): NoteCommand | null {
-    return this.#waiting.takeForSending();
+    return this.#draft === null ? this.#waiting.takeForSending() : null;
+  }
+
+  /**
+   * Begins a draft, which takes over the waiting edits and titles. A command in flight becomes its first step.
+   *
+   * @param committed the note that the waiting edits apply to
+   */
+  beginDraft(committed: StampedNote, writer: OwnWriter): SessionDraft {
+    const draft = SessionDraft.begin(committed, this.note, this.editor, writer);
+    draft.compareWith(committed);
+    this.#settledBeforeDraft = this.#waiting.settledCount;
+    const { commands, sent } = this.#waiting.takeText();
+    const steps = sent !== null || commands[0]?.type === 'create-note' ? 1 : 0;
+    draft.take({ commands: commands.slice(0, steps), sent }, writer, true);
+    draft.waiting.resume(
+      0,
+      commands.slice(steps).filter(({ type }) => type !== 'begin-revision'),
+    );
+    this.#draft = draft;
+    return draft;
+  }
+
+  /** Shows the effect of a change of the draft. */
+  show(edit: Edit | null): DocumentChange {
+    if (edit === null || edit.changes.empty) return this.#change([]);
+    this.#waiting.keepUnseenChanges();
+    return this.#change([this.#applyRemote(edit)]);
+  }
+
+  /** Continues with the log. The draft must have the committed text. */
+  endDraft(state: SessionNotes): void {
+    const { version, text } = this.#present(state);
+    this.#waiting.resume(version, this.#edits.takeText().commands);
+    this.#waiting.settledUpTo(state.lastSequence(this.note, this.editor));
+    this.#confirmed = text;
+    this.#draft = null;
   }
 
   /** Makes `takeForSending` return the command in flight again, because the log may not contain it. */
@@ -241,7 +319,7 @@ export class NoteSession {
    * skipped.
    */
   applied(edit: AcceptedEdit): DocumentChange {
-    if (this.isApart || edit.version <= this.#waiting.version) return this.#change([]);
+    if (this.isApart || this.#draft !== null || edit.version <= this.#waiting.version) return this.#change([]);
     const changes = parseChanges(edit.changes, this.#confirmed.length);
     if (changes === null)
       throw new Error(`edit ${edit.version} of note ${this.note} does not fit the session's confirmed text`);
@@ -271,6 +349,11 @@ export class NoteSession {
 
   /** Processes the new state of the note after a snapshot. Edits whose base has left the history set the session apart. */
   caughtUp(state: SessionNotes): readonly DocumentChange[] {
+    if (this.#draft !== null) {
+      this.#waiting.settledUpTo(state.lastSequence(this.note, this.editor));
+      this.#waiting.sendAgain();
+      return [];
+    }
     const { version, text } = this.#present(state);
     const missed = this.isApart ? null : state.history(this.note, this.#waiting.version);
     const changes = missed?.map((edit) => this.applied(edit)) ?? [];
@@ -291,47 +374,25 @@ export class NoteSession {
     return this.#waiting.waitedMs(nowMs);
   }
 
-  setApartIfLate(nowMs: number): void {
-    if (this.#waiting.isLate(nowMs) && !this.isNew) this.#waiting.setApart();
+  setApart(): void {
+    this.#waiting.setApart();
   }
 
-  /** True if the session is apart, and the note has accepted or rejected every edit that was sent. */
-  canMerge(state: SessionNotes): boolean {
-    return this.isApart && (this.#waiting.sentEdit?.sequence ?? 0) <= state.lastSequence(this.note, this.editor);
-  }
-
-  /** Merges the waiting edits by line into the present text. Requires `canMerge`. */
+  /** Merges the waiting edits by line into the present text. The log must have decided about every edit that was sent. */
   merge(
     state: SessionNotes,
     author: VersionAuthor,
     nowMs: number,
   ): { change: DocumentChange; hasTwoVersions: boolean } {
-    const { note, editor, sentEdit } = this.#waiting;
-    const { version, text } = this.#present(state);
-    const missed = state.history(note, this.#waiting.version);
-    const { ofConfirmed, ofLocal, hasTwoVersions } = mergeLate({
+    const present = this.#present(state);
+    const { ofLocal, hasTwoVersions } = mergeByLine(state, this.#waiting, {
       base: this.#confirmed,
-      local: this.text,
-      confirmed: text,
-      missed,
-      accepted: sentEdit?.sequence === state.lastAccepted(note, editor) ? { ...sentEdit, editor } : null,
+      present,
       author,
+      nowMs,
     });
-    this.#waiting.rejoin(nowMs);
-    // Separate edits keep their revisions, so they stay if rebasing leads to the same text.
-    const isRebased = missed !== null && missed.length <= maximumRebasedEdits;
-    if (isRebased) for (const edit of missed) this.#waiting.applied(edit, ChangeSet.fromJSON(edit.changes));
-    if (isRebased && this.#waiting.localText(text).eq(applyChanges(ofConfirmed, text))) this.#waiting.sendAgain();
-    else this.#waiting.skipTo(version, { changes: ofConfirmed, sinceMs: nowMs });
-    this.#waiting.settledUpTo(state.lastSequence(note, editor));
-    this.#confirmed = text;
+    this.#confirmed = present.text;
     return { change: this.#repair(ofLocal), hasTwoVersions };
-  }
-
-  /** Processes the rejection of the new note and returns the lost edits, if any. Do not use the session afterwards. */
-  rejected(reason: NoEffectReason): LostEdits | null {
-    const changes = this.#waiting.clear();
-    return changes === null ? null : lostEdits(reason, changes);
   }
 
   /**
@@ -350,13 +411,23 @@ export class NoteSession {
   }
 
   /** Returns the entry of this note in the outbox. Save it even if no command waits: it has the sequence numbers. */
-  toSave(): WaitingCommandsJson & { readonly received: readonly ReceivedUpdates[] } {
-    return { ...this.#waiting.toJSON(), received: this.#received };
+  toSave(): WaitingCommandsJson & { readonly received: readonly ReceivedUpdates[]; readonly draft?: object } {
+    const saved = { ...this.#waiting.toJSON(), received: this.#received };
+    return this.#draft === null ? saved : { ...saved, draft: this.#draft };
+  }
+
+  #pendingRanges(): PendingRanges {
+    return pendingRangesOf(this.#draft?.pendingChanges() ?? this.#waiting.changes()?.desc);
+  }
+
+  #addText(command: Parameters<WaitingCommands['add']>[0], atMs: number): void {
+    this.#edits.add(command, atMs);
+    if (this.#draft !== null) this.#waiting.count();
   }
 
   #pushed(result: PushResult, atMs: number): LocalEditResult {
-    if (result.type === 'refused') return refused(result.reason);
-    for (const edit of result.edits) this.#waiting.add({ type: 'edit-note', ...edit }, atMs);
+    if (result.type === 'refused') return refusedEdit(result.reason);
+    for (const edit of result.edits) this.#addText({ type: 'edit-note', ...edit }, atMs);
     for (const update of result.updates) this.#received = receivedAfter(this.#received, update);
     return { type: 'accepted', change: this.#change(result.updates), isTooLong: result.isTooLong };
   }
@@ -378,22 +449,6 @@ export class NoteSession {
   }
 
   #change(updates: readonly LocalUpdate[]): DocumentChange {
-    return {
-      fromVersion: this.#document.version - updates.length,
-      updates: updates.map((update) => ({ ...update, changes: changesToJson(update.changes) })),
-      pending: this.#waiting.pendingRanges(),
-    };
+    return documentChange(this.#document.version, updates, this.#pendingRanges());
   }
-}
-
-const refusalMessages: Readonly<Record<PushRefusal, string>> = {
-  'stale-document':
-    'The edit was made on a text that is no longer known here. Nothing was changed. Open the note again.',
-  'bad-change': 'The edit does not fit the text it was made on. Nothing was changed. Open the note again.',
-  'too-large':
-    'The note would be longer than a million characters. Nothing was changed. Shorten it, or go on in another note.',
-};
-
-function refused(reason: PushRefusal): LocalEditResult {
-  return { type: 'refused', reason, message: refusalMessages[reason] };
 }

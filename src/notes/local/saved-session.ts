@@ -1,16 +1,18 @@
 /** Reads the result of `NoteSession.toSave` after a restart. */
 import { ChangeSet, Text } from '@codemirror/state';
+import { covers } from '../stamps/clock.ts';
 import type { NotesState } from '../state/state-machine.ts';
 import type { EditorId, NoEffectReason, NoteId } from '../types.ts';
 import { isRecord } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
 import { receivedAfter, receivedFrom, type ReceivedUpdates } from './received-updates.ts';
+import { SessionDraft } from './session-draft.ts';
 import { WaitingCommands } from './waiting-commands.ts';
 
 /** The notes of the cluster, as far as sessions need them. Notes in the bin can be open too. */
 export type SessionNotes = Pick<
   NotesState,
-  'document' | 'deletedDocument' | 'history' | 'lastSequence' | 'lastAccepted'
+  'document' | 'deletedDocument' | 'history' | 'lastSequence' | 'lastAccepted' | 'stamped'
 >;
 
 /** Rejected edits. Show `text`, which they inserted, to the user. */
@@ -25,8 +27,11 @@ export interface SavedSession {
   readonly editor: EditorId;
   /** The result of `toSave`, or null. May also have `base`: the version and the text of `NoteSession.base`. */
   readonly saved: unknown;
-  /** The present time. Absent: no edit counts as late. */
-  readonly nowMs?: number;
+  /**
+   * True: edits with a saved base wait for a merge by line, and a draft stays until the laptop has checked the committed clock.
+   * Readers of archived edits get the edits rebased, and no draft that the committed note covers.
+   */
+  readonly willSend?: boolean;
 }
 
 export interface SessionParts {
@@ -34,6 +39,7 @@ export interface SessionParts {
   /** The text of the note at `waiting.version`. */
   readonly confirmed: Text;
   readonly received: readonly ReceivedUpdates[];
+  readonly draft?: SessionDraft;
 }
 
 export type UnopenedSession =
@@ -44,10 +50,15 @@ export type UnopenedSession =
 type RestoredSession = SessionParts & { readonly type: 'open'; readonly lost: LostEdits | null };
 
 export function restoreSession(state: SessionNotes, options: SavedSession): RestoredSession | UnopenedSession {
-  const { note, editor, saved = null, nowMs } = options;
+  const { note, editor, saved = null, willSend = false } = options;
   const waiting = WaitingCommands.restore(saved);
   const present = state.document(note) ?? state.deletedDocument(note);
   let received = receivedFrom(saved);
+  const draft = savedDraft(saved);
+  if (waiting !== null && draft !== null) {
+    const parts = { waiting, draft, received, confirmed: draft.version.text };
+    return { type: 'open', ...(willSend ? parts : withoutCoveredDraft(state, parts)), lost: null };
+  }
   if (present === null) {
     if (waiting?.has('create-note') !== true) return { type: 'no-note' };
     return { type: 'open', waiting, confirmed: Text.empty, received, lost: null };
@@ -68,7 +79,7 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
   // Numbers are saved before their use, so this is an older copy. Its edits may already have been sent.
   if (lastSequence > waiting.lastSequence) return giveUp('damaged');
   const missed = state.history(note, waiting.version);
-  const base = missed === null || (nowMs !== undefined && waiting.isLate(nowMs)) ? savedBase(saved, waiting) : null;
+  const base = missed === null || willSend ? savedBase(saved, waiting) : null;
   if (base !== null) waiting.setApart();
   else if (missed === null) {
     if (changes !== null) return giveUp('base-too-old');
@@ -86,17 +97,26 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
   return { type: 'open', waiting, confirmed: base ?? text, received, lost: null };
 }
 
-/** Returns the text that saved edits insert, or null if there are none or they are invalid. */
+/** Returns the text that saved edits insert, or the whole text of a draft. Returns null if there are none or they are invalid. */
 export function unsentText(saved: unknown): string | null {
+  if (savedDraft(saved) !== null) return savedText(saved);
   const changes = WaitingCommands.restore(saved)?.changes() ?? null;
   return changes === null ? null : lostEdits('note-deleted', changes).text;
 }
 
 /** Returns the whole text after the saved edits, or null if their base is not saved. */
 export function savedText(saved: unknown): string | null {
+  const draft = savedDraft(saved);
+  if (draft !== null) return draft.waiting.localText(draft.version.text).toString();
   const waiting = WaitingCommands.restore(saved);
   const base = waiting === null ? null : savedBase(saved, waiting);
   return waiting === null || base === null ? null : waiting.localText(base).toString();
+}
+
+/** Returns the title of a saved draft, or the waiting new title. */
+export function savedTitle(saved: unknown): string | null {
+  const draft = savedDraft(saved);
+  return draft?.waiting.title ?? draft?.version.title.text ?? WaitingCommands.restore(saved)?.title ?? null;
 }
 
 export function lostEdits(reason: LostEdits['reason'], changes: ChangeSet): LostEdits {
@@ -105,6 +125,22 @@ export function lostEdits(reason: LostEdits['reason'], changes: ChangeSet): Lost
     if (text.length > 0) inserted.push(text.toString());
   });
   return { reason, text: inserted.join('\n') };
+}
+
+function savedDraft(saved: unknown): SessionDraft | null {
+  return isRecord(saved) ? SessionDraft.restore(saved['draft']) : null;
+}
+
+function withoutCoveredDraft(state: SessionNotes, parts: Required<SessionParts>): SessionParts {
+  const { waiting, draft, received } = parts;
+  const { note, editor } = waiting;
+  const [committed, present] = [state.stamped(note), state.document(note) ?? state.deletedDocument(note)];
+  draft.compareWith(committed);
+  if (committed === null || present === null || !draft.waiting.isEmpty || !covers(committed.clock, draft.version.clock))
+    return parts;
+  waiting.resume(present.version, []);
+  waiting.settledUpTo(state.lastSequence(note, editor));
+  return { waiting, confirmed: present.text, received };
 }
 
 /** Returns the saved base text if the waiting edits apply to it. */

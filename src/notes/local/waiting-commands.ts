@@ -8,18 +8,19 @@ import { splitChanges } from '../text/split-changes.ts';
 import { limits } from '../types.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../types.ts';
 import {
+  appendEdit,
   commandToJson,
   composed,
   isEdit,
-  joinListed,
+  isText,
   knownUpTo,
   numberedCommand,
   parseWaiting,
 } from './listed-commands.ts';
 import type { Listed, NoteCommand, WaitingCommand, WaitingCommandsJson, WaitingEdit } from './listed-commands.ts';
 
-/** After this time, people no longer write together: they did not see each other's changes. */
-const lateMs = 60_000;
+/** After this time without an answer, people no longer write together: they do not see each other's changes. */
+export const stalledMs = 3_000;
 
 /** The effect of an accepted edit on the waiting ones. */
 export type AppliedEdit =
@@ -31,6 +32,12 @@ export type AppliedEdit =
 export interface RefusedEdit {
   readonly changes: ChangeSet;
   readonly undo: Edit;
+}
+
+/** Commands that change the text or the title. `sent`: the first one, if it was in flight. */
+export interface TakenText {
+  readonly commands: readonly Listed[];
+  readonly sent: NoteCommand | null;
 }
 
 /**
@@ -113,11 +120,7 @@ export class WaitingCommands {
     return Math.abs(nowMs - (this.#commands.find(isEdit)?.sinceMs ?? nowMs));
   }
 
-  isLate(nowMs: number): boolean {
-    return this.waitedMs(nowMs) > lateMs;
-  }
-
-  /** Puts no further command in flight until `rejoin`. */
+  /** Sends no command until `rejoin`. */
   setApart(): void {
     this.#isApart = true;
   }
@@ -146,6 +149,53 @@ export class WaitingCommands {
       upTo: each === commands.at(-1) ? this.#added : this.#settled,
     }));
     this.#version = version;
+  }
+
+  /** True if a command changes the text or the title. */
+  get hasText(): boolean {
+    return this.#commands.some(isText);
+  }
+
+  /** Removes the commands that change the text or the title. They do not count as settled. */
+  takeText(): TakenText {
+    const sent = this.#inFlight !== null && isText(this.#inFlight) ? this.#inFlight : null;
+    const commands = this.#commands.filter(isText);
+    this.#commands = this.#commands.filter((each) => !isText(each));
+    if (sent !== null) [this.#inFlight, this.#isUnsent] = [null, false];
+    return { commands, sent };
+  }
+
+  /** Continues at `version` after a draft. `commands` apply to that version, and come before a waiting deletion. */
+  resume(version: number, commands: readonly Listed[]): void {
+    const first = this.#inFlight === null ? 0 : 1;
+    const all = [...this.#commands.slice(0, first), ...commands, ...this.#commands.slice(first)];
+    this.#commands = all.map((each, i) => ({ ...each, upTo: i === all.length - 1 ? this.#added : this.#settled }));
+    if (all.length === 0) this.#settled = this.#added;
+    this.#version = version;
+  }
+
+  /** Counts a command that a draft holds. */
+  count(): void {
+    this.#added += 1;
+  }
+
+  /** Records in a waiting deletion that its author has not seen the changes from now on. */
+  keepUnseenChanges(): void {
+    this.#commands = this.#commands.map((command) => knownUpTo(command, this.#version));
+  }
+
+  /** Processes a merge of a draft, which rejects the edit in flight. Returns the merge for the local text. */
+  replaced(merge: Edit): Edit {
+    [this.#inFlight, this.#isUnsent] = [null, false];
+    return this.#rebase(merge);
+  }
+
+  /** Returns all waiting edits as one, or null. */
+  asOneEdit(): Edit | null {
+    const changes = this.changes();
+    return changes === null
+      ? null
+      : { changes, continues: this.#commands.filter(isEdit).every((each) => each.continues) };
   }
 
   has(type: WaitingCommand['type']): boolean {
@@ -187,17 +237,17 @@ export class WaitingCommands {
   add(command: Exclude<WaitingCommand, WaitingEdit> | ({ readonly type: 'edit-note' } & Edit), atMs: number): void {
     const upTo = ++this.#added;
     const last = this.#commands.at(-1);
-    const before = this.#commands.slice(0, -1);
     if (command.type !== 'edit-note') {
       this.#commands = [...this.#commands, { ...command, upTo, atMs }];
     } else if (command.changes.empty) {
       if (last === undefined) this.#settled = upTo;
-      else this.#commands = [...before, { ...last, upTo }];
+      else this.#commands = [...this.#commands.slice(0, -1), { ...last, upTo }];
     } else {
       const added = { ...command, isRest: false, sinceMs: atMs, upTo, atMs };
-      const isSent = this.#inFlight !== null && before.length === 0;
-      const joined = last === undefined || isSent ? null : joinListed(last, added);
-      this.#commands = joined === null ? [...this.#commands, added] : [...before, joined];
+      // Nothing joins the command in flight, or the edit that restores a version.
+      const restoreAt = this.#commands.map(({ type }) => type).lastIndexOf('begin-revision');
+      const fixed = Math.max(this.#inFlight === null ? 0 : 1, restoreAt === -1 ? 0 : restoreAt + 2);
+      this.#commands = [...this.#commands.slice(0, fixed), ...appendEdit(this.#commands.slice(fixed), added)];
     }
   }
 
@@ -206,7 +256,8 @@ export class WaitingCommands {
    * notes detect duplicates.
    */
   takeForSending(): NoteCommand | null {
-    if (this.#inFlight === null && !this.#isApart) this.#launch();
+    if (this.#isApart) return null;
+    if (this.#inFlight === null) this.#launch();
     if (!this.#isUnsent) return null;
     this.#isUnsent = false;
     return this.#inFlight;
@@ -307,15 +358,6 @@ export class WaitingCommands {
     const changes = this.changes();
     this.#drop(this.#commands.length);
     return changes;
-  }
-
-  /** Returns the ranges of the local text that come from waiting edits. */
-  pendingRanges(): [from: number, to: number][] {
-    const ranges: [number, number][] = [];
-    this.changes()?.desc.iterChangedRanges((_fromA, _toA, from, to) => {
-      if (to > from) ranges.push([from, to]);
-    });
-    return ranges;
   }
 
   localText(confirmed: Text): Text {

@@ -12,25 +12,32 @@ export interface Revision {
   /** The time of the last edit on the clock of its author. */
   readonly atMs: number;
   readonly durationMs: number;
-  /** True if the revision began with the restoration of an earlier version. */
-  readonly isRestore: boolean;
+  /**
+   * - `restore`: began with the restoration of an earlier version.
+   * - `before-restore`: the first author's next edit restores a version. Contains the edits of others until then.
+   * - `piece`: continues the record before it, see deletions.ts.
+   */
+  readonly kind: (typeof kinds)[number];
   /** `editor`: the number of the editor in the note. `startMs`: the start of the revision on this editor's clock. */
   readonly authors: readonly { readonly editor: number; readonly startMs: number }[];
   readonly reverse: ReverseChange;
 }
+
+/** A record contains the position in this list. Feature level 1 has only the first two. */
+const kinds = ['writing', 'restore', 'before-restore', 'piece'] as const;
 
 const body = new ByteWriter();
 
 /**
  * Appends a revision as a record:
  *
- *     record = length of the rest in bytes, index, atMs, durationMs, isRestore, authors, (editor, startMs)*, splice*
+ *     record = length of the rest in bytes, index, atMs, durationMs, kind, authors, (editor, startMs)*, splice*
  *     splice = unchanged units before it, replaced units, text
  */
 export function writeRevision(writer: ByteWriter, revision: Revision): void {
-  const { index, atMs, durationMs, isRestore, authors, reverse } = revision;
+  const { index, atMs, durationMs, kind, authors, reverse } = revision;
   body.clear();
-  for (const value of [index, atMs, durationMs, Number(isRestore), authors.length]) body.number(value);
+  for (const value of [index, atMs, durationMs, kinds.indexOf(kind), authors.length]) body.number(value);
   for (const { editor, startMs } of authors) {
     body.number(editor);
     body.number(startMs);
@@ -62,7 +69,8 @@ export function readRevision(record: Uint8Array, textLength: number): Revision {
   const index = reader.number();
   const atMs = reader.number();
   const durationMs = reader.number(limits.revisionMs);
-  const isRestore = reader.number(1) === 1;
+  const kind = kinds[reader.number()];
+  if (kind === undefined) throw damaged('a revision has an unknown kind');
   const authors = [];
   for (let left = reader.number(limits.editors); left > 0; left -= 1)
     authors.push({ editor: reader.number(limits.editors), startMs: reader.number() });
@@ -78,5 +86,5 @@ export function readRevision(record: Uint8Array, textLength: number): Revision {
     splices.push({ from, to, insert });
     textBytes += bytes.length;
   }
-  return { index, atMs, durationMs, isRestore, authors, reverse: { splices, textBytes } };
+  return { index, atMs, durationMs, kind, authors, reverse: { splices, textBytes } };
 }

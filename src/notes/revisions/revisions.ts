@@ -2,21 +2,22 @@ import type { ChangeSet, Text } from '@codemirror/state';
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { damaged } from '../encoding/snapshot-error.ts';
+import type { LevelRules } from '../feature-levels.ts';
 import { limits } from '../types.ts';
+import { joinPieces, mostPieces, sizeOfPiece } from './deletions.ts';
+import type { Pieces, Regrouped } from './deletions.ts';
+import { emptyRevision, groupEdit } from './grouping.ts';
+import type { AuthoredEdit, Authorship } from './grouping.ts';
 import { extendReverse, noChange } from './reverse-change.ts';
 import type { ReverseChange } from './reverse-change.ts';
 import { mostBytesOf, nextRecord, readRevision, writeRevision } from './revision-record.ts';
 import type { Revision } from './revision-record.ts';
 
-/** The origin of a command. Times are on the clock of the editor. */
-export interface Authorship {
-  /** The log index of the command. */
-  readonly index: number;
-  /** The number of the editor in the note. */
-  readonly editor: number;
-  readonly atMs: number;
-  /** The time of the editor's previous edit of the note, or 0. */
-  readonly previousAtMs: number;
+interface DraftRevision extends Pick<Revision, 'index' | 'atMs'> {
+  /** The start of the revision for each number of an editor. */
+  readonly authors: ReadonlyMap<number, number>;
+  readonly changes: ChangeSet;
+  readonly before: Text;
 }
 
 const writer = new ByteWriter();
@@ -26,15 +27,17 @@ const writer = new ByteWriter();
  * can leave without any effect on the others. An object never changes, so that snapshots can share it.
  */
 export class Revisions {
-  static readonly none = new Revisions(new Uint8Array(0), null);
+  static readonly none = new Revisions(new Uint8Array(0), 0, null);
 
   /** The records of all revisions but the newest, oldest first. Objects would need several times the budget. */
   readonly #records: Uint8Array;
+  readonly #recordCount: number;
   /** Null only if no revision exists. */
-  readonly #newest: Revision | null;
+  readonly #newest: Pieces | null;
 
-  private constructor(records: Uint8Array, newest: Revision | null) {
+  private constructor(records: Uint8Array, recordCount: number, newest: Pieces | null) {
     this.#records = records;
+    this.#recordCount = recordCount;
     this.#newest = newest;
   }
 
@@ -42,69 +45,93 @@ export class Revisions {
    * Copies the result of `encode`. Throws a `SnapshotError` if a part that `apply` reads is invalid. The contents of older
    * revisions are checked when they are read, so that a start need not decode up to 64 MiB.
    */
-  static decode(bytes: Uint8Array, textLength: number): Revisions {
+  static decode(bytes: Uint8Array, textLength: number, rules: LevelRules): Revisions {
     if (bytes.length === 0) return Revisions.none;
-    let newestAt = 0;
-    let record = bytes;
+    const starts: number[] = [];
     for (const reader = new ByteReader(bytes); !reader.atEnd;) {
-      newestAt = reader.position;
-      record = nextRecord(reader);
-      new ByteReader(record).number(); // the log index
+      starts.push(reader.position);
+      new ByteReader(nextRecord(reader)).number(); // the log index
     }
-    const records = newestAt === 0 ? Revisions.none.#records : bytes.slice(0, newestAt);
-    const revisions = new Revisions(records, readRevision(record, textLength));
-    if (revisions.bytes > limits.noteRevisionBytes) throw damaged('the revisions of a note are too large');
-    return revisions;
+    const later: Revision[] = [];
+    let length = textLength;
+    for (let start = starts.pop(); start !== undefined && later.length < mostPieces; start = starts.pop()) {
+      const piece = readRevision(nextRecord(new ByteReader(bytes.subarray(start))), length);
+      if (!rules.separatesDeletions && piece.kind !== 'writing' && piece.kind !== 'restore') break;
+      if (piece.kind !== 'piece') {
+        const records = start === 0 ? Revisions.none.#records : bytes.slice(0, start);
+        const revisions = new Revisions(records, starts.length, [piece, ...later]);
+        if (!revisions.#fits(rules)) throw damaged('the revisions of a note are too large');
+        return revisions;
+      }
+      later.unshift(piece);
+      ({ length } = sizeOfPiece(piece, length));
+    }
+    throw damaged('the newest revision of a note is invalid');
   }
 
   /** The size that counts for the budgets. The result of `encode` is never longer. */
   get bytes(): number {
-    return this.#newest === null
-      ? 0
-      : this.#records.length + mostBytesOf(this.#newest.authors.length, this.#newest.reverse);
+    let bytes = this.#records.length;
+    for (const { authors, reverse } of this.#newest ?? []) bytes += mostBytesOf(authors.length, reverse);
+    return bytes;
   }
 
   /** The log index of the oldest revision, if any. */
   get oldestIndex(): number | null {
-    if (this.#records.length === 0) return this.#newest?.index ?? null;
+    if (this.#records.length === 0) return this.#newest?.[0].index ?? null;
     const reader = new ByteReader(this.#records);
     reader.number(); // the length of the record
     return reader.number();
   }
 
-  /** Returns the records of all revisions, oldest first. Valid until the next call on any object. */
-  encode(): Uint8Array {
-    writer.clear();
-    writer.bytes(this.#records);
-    if (this.#newest !== null) writeRevision(writer, this.#newest);
-    return writer.view();
+  /** No revision has a higher log index. */
+  get newestIndex(): number {
+    return this.#newest?.at(-1)?.index ?? 0;
   }
 
+  /** Returns the records of all revisions, oldest first. Valid until the next call on any object. */
+  encode(): Uint8Array {
+    return encoded(this.#records, this.#newest ?? []);
+  }
+
+  // `text`, here and below: the present text of the note.
+
   /** Returns the records of the revisions that changed the text. */
-  newestFirst(): Uint8Array[] {
+  newestFirst(text: Text): Uint8Array[] {
     const records: Uint8Array[] = [];
-    for (const reader = new ByteReader(this.#allRecords()); !reader.atEnd;) records.push(nextRecord(reader));
+    for (const bytes of [this.#records, encoded(Revisions.none.#records, changing(this.#ended(text))).slice()])
+      for (const reader = new ByteReader(bytes); !reader.atEnd;) records.push(nextRecord(reader));
     return records.reverse();
   }
 
-  /** Adds an edit of `text` to the newest revision, or to a new one. */
-  withEdit(changes: ChangeSet, text: Text, by: Authorship): Revisions {
-    if (changes.empty) return this;
-    const newest = this.#newest;
-    const durationMs = newest === null ? null : durationWith(newest, by);
-    if (newest === null || durationMs === null) return this.#withNew(by, false, extendReverse(noChange, changes, text));
-    const { editor, atMs } = by;
-    const authors = newest.authors.some((author) => author.editor === editor)
-      ? newest.authors
-      : [...newest.authors, { editor, startMs: Math.max(0, atMs - durationMs) }];
-    const reverse = extendReverse(newest.reverse, changes, text);
-    const { index, isRestore } = newest;
-    return Revisions.#withinBudget(this.#records, { index, atMs, durationMs, isRestore, authors, reverse });
+  /** Adds an edit to the newest revision, or to a new one. */
+  withEdit(edit: AuthoredEdit, rules: LevelRules): Revisions {
+    return edit.changes.empty ? this : this.#with(groupEdit(this.#newest, edit, rules), rules);
   }
 
   /** Ends the newest revision, so that the present text stays a version when the next edit replaces it. */
-  withRestore(by: Authorship): Revisions {
-    return this.#withNew(by, true, noChange);
+  withRestore(by: Authorship, text: Text, rules: LevelRules): Revisions {
+    const kind = rules.separatesDeletions ? 'before-restore' : 'restore';
+    return this.#with({ ended: this.#ended(text), pieces: [emptyRevision(kind, by)] }, rules);
+  }
+
+  /** Adds a version of a draft as a revision of its own. */
+  withVersion({ index, atMs, authors, changes, before }: DraftRevision, rules: LevelRules): Revisions {
+    if (changes.empty) return this;
+    const starts = Array.from(authors, ([editor, startMs]) => ({ editor, startMs }));
+    const durationMs = Math.min(atMs - Math.min(atMs, ...authors.values()), limits.revisionMs);
+    const reverse = extendReverse(noChange, changes, before);
+    const revision = { index, atMs, durationMs, kind: 'writing', authors: starts, reverse } as const;
+    return this.#with({ ended: this.#ended(before), pieces: [revision] }, rules);
+  }
+
+  /** Adds a change that no person made to the newest revision. Returns null while that revision waits for a restored version. */
+  withoutAuthor(changes: ChangeSet, before: Text, rules: LevelRules): Revisions | null {
+    if (this.#newest === null) return this;
+    const newest = joinPieces(this.#newest, before);
+    if (newest.kind === 'before-restore') return null;
+    const reverse = extendReverse(newest.reverse, changes, before);
+    return this.#with({ ended: [], pieces: [{ ...newest, reverse }] }, rules);
   }
 
   withoutOldest(): Revisions {
@@ -113,50 +140,41 @@ export class Revisions {
     nextRecord(reader);
     const rest = this.#records.subarray(reader.position);
     // A view keeps the dropped records in memory, and a copy for each of thousands of small records takes too long.
-    return new Revisions(rest.byteOffset > rest.length / 8 ? rest.slice() : rest, this.#newest);
+    return new Revisions(rest.byteOffset > rest.length / 8 ? rest.slice() : rest, this.#recordCount - 1, this.#newest);
   }
 
-  #withNew({ index, editor, atMs }: Authorship, isRestore: boolean, reverse: ReverseChange): Revisions {
-    const authors = [{ editor, startMs: atMs }];
-    return Revisions.#withinBudget(this.#allRecords(), { index, atMs, durationMs: 0, isRestore, authors, reverse });
+  /** Returns the newest revision in one piece, if it exists. */
+  #ended(text: Text): Revision[] {
+    return this.#newest === null ? [] : [joinPieces(this.#newest, text)];
   }
 
-  /** Leaves out a newest revision whose edits cancel each other. */
-  #allRecords(): Uint8Array {
-    return this.#newest === null || this.#newest.reverse.splices.length === 0 ? this.#records : this.encode().slice();
-  }
-
-  static #withinBudget(records: Uint8Array, newest: Revision): Revisions {
-    let revisions = new Revisions(records, newest);
-    while (revisions.bytes > limits.noteRevisionBytes) revisions = revisions.withoutOldest();
+  #with({ ended, pieces }: Regrouped, rules: LevelRules): Revisions {
+    const added = changing(ended);
+    const records = added.length === 0 ? this.#records : encoded(this.#records, added).slice();
+    let revisions = new Revisions(records, this.#recordCount + added.length, pieces);
+    while (!revisions.#fits(rules)) revisions = revisions.withoutOldest();
     return revisions;
+  }
+
+  #fits({ noteRevisionBytes, noteRevisions }: LevelRules): boolean {
+    return this.bytes <= noteRevisionBytes && this.#recordCount < noteRevisions;
   }
 }
 
 /** Returns true if a revision of this size fits into the budget of a note. */
-export function canKeep(reverse: ReverseChange): boolean {
-  return mostBytesOf(1, reverse) <= limits.noteRevisionBytes;
+export function canKeep(reverse: ReverseChange, rules: LevelRules): boolean {
+  return mostBytesOf(1, reverse) <= rules.noteRevisionBytes;
 }
 
-/** Returns true if two times are less than a pause apart. A clock that jumps back makes a pause too. */
-export function isWithinPause(aMs: number, bMs: number): boolean {
-  return Math.abs(aMs - bMs) < limits.revisionPauseMs;
+/** Leaves out revisions whose edits cancel each other. */
+function changing(revisions: readonly Revision[]): readonly Revision[] {
+  return revisions.filter(({ reverse }) => reverse.splices.length > 0);
 }
 
-/**
- * Returns the duration of a revision with one more edit, or null if the edit begins a new revision.
- *
- * The clocks of two people who write together may differ by hours. Each author's own clock therefore measures the duration, and
- * can prove that no pause happened. Otherwise, each of their keystrokes would be a revision. An edit that waited on a laptop
- * looks like one from a slow clock, and must not backdate later writing. Only the faster clock therefore joins the slower one.
- */
-function durationWith(revision: Revision, { editor, atMs, previousAtMs }: Authorship): number | null {
-  const { authors, durationMs } = revision;
-  const author = authors.find((each) => each.editor === editor);
-  const followsLastEdit = isWithinPause(atMs, revision.atMs);
-  const endMs = ((author ?? authors[0])?.startMs ?? 0) + durationMs;
-  const continuesOwnWriting = isWithinPause(atMs, previousAtMs) && atMs > endMs - limits.revisionPauseMs;
-  if (!followsLastEdit && !continuesOwnWriting) return null;
-  const startMs = author?.startMs ?? (followsLastEdit ? revision.atMs : atMs) - durationMs;
-  return atMs - startMs > limits.revisionMs ? null : Math.max(0, atMs - startMs);
+/** Valid until the next call. */
+function encoded(records: Uint8Array, revisions: readonly Revision[]): Uint8Array {
+  writer.clear();
+  writer.bytes(records);
+  for (const revision of revisions) writeRevision(writer, revision);
+  return writer.view();
 }

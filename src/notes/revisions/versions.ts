@@ -1,8 +1,8 @@
-import { ChangeSet } from '@codemirror/state';
-import type { Text } from '@codemirror/state';
+import type { ChangeSet, Text } from '@codemirror/state';
 import { SnapshotError } from '../encoding/snapshot-error.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import type { EditorId } from '../types.ts';
+import { changesBack } from './deletions.ts';
 import { readRevision } from './revision-record.ts';
 import type { Revision } from './revision-record.ts';
 import type { Revisions } from './revisions.ts';
@@ -28,10 +28,10 @@ export interface RevisionStep {
 /** Yields the revisions of a note, newest first. The texts share their unchanged lines, so a step takes microseconds. */
 export function* stepsBack({ text, revisions }: NotePast): Generator<RevisionStep> {
   let after = text;
-  for (const record of revisions.newestFirst()) {
+  for (const record of revisions.newestFirst(text)) {
     const revision = validRevision(record, after);
     if (revision === null) return;
-    const back = ChangeSet.of(revision.reverse.splices, after.length, '\n');
+    const back = changesBack(revision, after);
     const before = applyChanges(back, after);
     yield { revision, after, before, back };
     after = before;

@@ -12,8 +12,11 @@ const foldable = /[^\0-\x7f\u4e00-\u9fff]/gu;
 /** Accents, and characters without a shape, for example the variation selector of an emoji. Vowel signs are no accents. */
 const ignored = /(?=\p{M})\p{Diacritic}|\p{Default_Ignorable_Code_Point}/gu;
 
-/** Letters whose accent is part of the letter in Unicode. */
-const strokes: Readonly<Record<string, string>> = { đ: 'd', ł: 'l', ø: 'o' };
+/** Letters whose accent is part of the letter in Unicode, and the quotation marks that a keyboard lacks. */
+const plainForms: Readonly<Record<string, string>> = {
+  ...{ đ: 'd', ł: 'l', ø: 'o' },
+  ...{ '‘': "'", '’': "'", ʼ: "'", '“': '"', '”': '"', '„': '"', '「': '"', '」': '"', '‐': '-' },
+};
 
 export function fold(text: string): string {
   return text.replace(foldable, foldCharacter).toLowerCase();
@@ -24,7 +27,7 @@ function foldCharacter(character: string): string {
   if (folded !== undefined) return folded;
   // Upper case first: only this turns "ß" into "ss", and the two small sigmas into one.
   folded = character.normalize('NFKD').replace(ignored, '').toUpperCase().toLowerCase();
-  folded = strokes[folded] ?? folded;
+  folded = plainForms[folded] ?? folded;
   if (cache.size < maxCached) cache.set(character, folded);
   return folded;
 }

@@ -1,8 +1,9 @@
 import type { Text } from '@codemirror/state';
 import type { NoteId } from '../types.ts';
-import { fold, type TextRange } from './fold.ts';
-import type { FoldedTexts } from './folded-texts.ts';
-import { wordPlace } from './words.ts';
+import { fold } from './fold.ts';
+import type { SearchCache } from './search-cache.ts';
+import type { TextMatch } from './searched-text.ts';
+import { sieveParts } from './word-sieve.ts';
 
 export interface SearchableNote {
   readonly note: NoteId;
@@ -11,15 +12,17 @@ export interface SearchableNote {
 }
 
 export interface FoundNote extends SearchableNote {
-  /** The range of the text to show. Null: all words are in the title. */
-  readonly place: TextRange | null;
+  /** Null: all words are in the title. */
+  readonly match: TextMatch | null;
 }
 
 /** A word in these first characters counts more than one further down. */
 const beginningLength = 200;
+/** A pause costs more than the search in one title. */
+const titlesPerStep = 64;
 
 /**
- * Returns up to `limit` notes that contain all words in their title or text. Notes with all words in the title come first,
+ * Returns up to `limit` notes that contain all words in their title or shown text. Notes with all words in the title come first,
  * then those with the others at the beginning of the text, then the rest. Within each group the order of `notes` remains.
  *
  * Yields after short steps. Reads no more texts than necessary. Without words, only folds the texts for the next search.
@@ -28,10 +31,10 @@ export function* searchNotes(
   notes: readonly SearchableNote[],
   words: readonly string[],
   limit: number,
-  texts: FoldedTexts,
+  { sieves, texts }: SearchCache,
 ): Generator<void, readonly FoundNote[]> {
   if (words.length === 0) {
-    for (const { note, text } of notes) yield* texts.get(note, text);
+    for (const { note, text } of notes) yield* sieves.get(note, text);
     return [];
   }
   const titled: { readonly note: SearchableNote; readonly rank: number }[] = [];
@@ -41,9 +44,9 @@ export function* searchNotes(
     const missing = words.filter((word) => !title.includes(word));
     if (missing.length === 0) titled.push({ note, rank: titleRank(title, words) });
     else others.push({ note, missing });
-    yield;
+    if ((titled.length + others.length) % titlesPerStep === 0) yield;
   }
-  const found = titled.sort((a, b) => a.rank - b.rank).map(({ note }): FoundNote => ({ ...note, place: null }));
+  const found = titled.sort((a, b) => a.rank - b.rank).map(({ note }): FoundNote => ({ ...note, match: null }));
 
   const first: typeof others = [];
   const later: typeof others = [];
@@ -53,12 +56,14 @@ export function* searchNotes(
     (each.missing.every((word) => beginning.includes(word)) ? first : later).push(each);
     yield;
   }
+  const allParts = sieveParts(words);
   for (const { note, missing } of [...first, ...later]) {
     if (found.length >= limit) break;
-    const text = yield* texts.get(note.note, note.text);
-    const place = wordPlace(text.folded, missing);
-    if (place !== null) found.push({ ...note, place: text.unfold(place) });
+    const sieve = yield* sieves.get(note.note, note.text);
     yield;
+    if (!sieve.mayContain(missing.length === words.length ? allParts : sieveParts(missing))) continue;
+    const match = yield* (yield* texts.get(note.note, note.text)).find(missing);
+    if (match !== null) found.push({ ...note, match });
   }
   return found.slice(0, limit);
 }

@@ -2,19 +2,38 @@ import type { Text } from '@codemirror/state';
 import { wholePairsLength } from '../text/unicode.ts';
 import { fold, unfoldRange, type TextRange } from './fold.ts';
 
-/** Returns the folded words of a query. Text without spaces, for example Chinese, is one word. */
+/**
+ * Returns the folded words of a query. Text without spaces, for example Chinese, is one word, and so is a phrase in quotation
+ * marks. The second mark may still be missing.
+ */
 export function searchWords(query: string): readonly string[] {
-  return [...new Set(fold(query).split(/\s+/))].filter((word) => word !== '');
+  const found = fold(query).matchAll(/(?<![a-z\d])"([^"]+)"?|(?:[^\s"]|(?<=[a-z\d])")+/g);
+  const words = Array.from(found, ([word, phrase]) => phrase?.trim().replace(/\s+/g, ' ') ?? word);
+  return [...new Set(words)].filter((word) => word !== '');
 }
 
 /** Returns the first place of the words one after another, or else of the longest word. Null if a word is missing. */
 export function wordPlace(folded: string, words: readonly string[]): TextRange | null {
-  if (!words.every((word) => folded.includes(word))) return null;
-  const phrase = words.join(' ');
+  if (!words.every((word) => placeOf(folded, word) !== null)) return null;
   const longest = words.reduce((best, word) => (word.length > best.length ? word : best), '');
-  const shown = folded.includes(phrase) ? phrase : longest;
-  const from = folded.indexOf(shown);
-  return [from, from + shown.length];
+  return placeOf(folded, words.join(' ')) ?? placeOf(folded, longest);
+}
+
+/** A space in a phrase stands for any white space, also for a line break. */
+function placeOf(folded: string, phrase: string, start = 0): TextRange | null {
+  const [first = '', ...others] = phrase.split(' ');
+  const spaces = /\s+/y;
+  for (let from = folded.indexOf(first, start); from !== -1; from = folded.indexOf(first, from + 1)) {
+    let to = from + first.length;
+    const follows = (word: string): boolean => {
+      spaces.lastIndex = to;
+      if (!spaces.test(folded) || !folded.startsWith(word, spaces.lastIndex)) return false;
+      to = spaces.lastIndex + word.length;
+      return true;
+    };
+    if (others.every(follows)) return [from, to];
+  }
+  return null;
 }
 
 /** Returns all places of the words in a short text, in ascending order and without overlaps. */
@@ -22,8 +41,8 @@ export function wordRanges(text: string, words: readonly string[]): readonly Tex
   const folded = fold(text);
   const ranges: TextRange[] = [];
   for (const word of words) {
-    for (let from = folded.indexOf(word); from !== -1; from = folded.indexOf(word, from + word.length))
-      ranges.push(unfoldRange(text, [from, from + word.length]));
+    for (let place = placeOf(folded, word); place !== null; place = placeOf(folded, word, place[1]))
+      ranges.push(unfoldRange(text, place));
   }
   const merged: TextRange[] = [];
   for (const [from, to] of ranges.sort(([a], [b]) => a - b)) {

@@ -1,9 +1,12 @@
+import type { MergeFinding } from '../stamps/findings.ts';
 import type { NoEffectReason, NotesEvent, Outcome } from '../types.ts';
 
 /** The result of a command. */
 export interface Applied {
   readonly outcome: Outcome;
   readonly events: readonly NotesEvent[];
+  /** The lines of an accepted `merge-note` that people should read. */
+  readonly findings?: readonly MergeFinding[];
 }
 
 export function applied(...events: readonly NotesEvent[]): Applied {

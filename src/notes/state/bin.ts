@@ -1,7 +1,8 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import { bytesOf } from './note-blocks.ts';
-import type { Note, NoteCapture } from './note.ts';
+import type { NoteCapture } from './note-capture.ts';
+import type { Note } from './note.ts';
 import type { Hashing } from './state-digest.ts';
 import { limits } from '../types.ts';
 import type { ApplyContext, NoteId } from '../types.ts';

@@ -1,7 +1,7 @@
 import { ByteReader } from '../encoding/byte-reader.ts';
-import { checkRecord, readRecord } from '../history/edit-record.ts';
-import type { EditorProgress } from './note.ts';
-import type { HistoryCapture } from '../history/note-history.ts';
+import { checkRecord, readRecord } from '../recent-edits/edit-record.ts';
+import type { EditorProgress } from './note-capture.ts';
+import type { HistoryCapture } from '../recent-edits/note-history.ts';
 import { damaged } from '../encoding/snapshot-error.ts';
 import { historyBlockBytes } from './state-format.ts';
 import { limits } from '../types.ts';
@@ -14,6 +14,7 @@ export class HistoryReader {
   readonly #count: number;
   readonly #version: number;
   readonly #editors: readonly EditorProgress[];
+  readonly #hasMerges: boolean;
   readonly #blocks: Uint8Array[] = [];
   /** The last edit of each editor, by editor number. */
   readonly #last = new Map<number, { readonly sequence: number; readonly version: number }>();
@@ -23,7 +24,8 @@ export class HistoryReader {
   #length: number | null = null;
 
   /** @param count the number of edits up to `version` */
-  constructor(count: number, version: number, editors: readonly EditorProgress[]) {
+  constructor(count: number, version: number, editors: readonly EditorProgress[], hasMerges: boolean) {
+    this.#hasMerges = hasMerges;
     this.#count = count;
     this.#version = version;
     this.#editors = editors;
@@ -64,6 +66,7 @@ export class HistoryReader {
     if (lengthBefore !== (this.#length ?? lengthBefore)) throw damaged('a history has a gap');
     this.#length = lengthAfter;
     const known = this.#editors[author];
+    if (this.#hasMerges && sequence === 0 && known !== undefined) return;
     if (
       known === undefined ||
       sequence === 0 ||

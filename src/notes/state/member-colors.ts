@@ -1,6 +1,6 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
-import { isId } from './note.ts';
+import { isId } from './valid-values.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason } from '../types.ts';
 

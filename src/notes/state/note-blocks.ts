@@ -1,10 +1,11 @@
 import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
-import type { HistoryEdit } from '../history/edit-record.ts';
-import { writeEdit } from '../history/edit-record.ts';
-import type { HistoryCapture } from '../history/note-history.ts';
-import type { NoteCapture } from './note.ts';
-import { cutLength, historyBlockBytes, idLength } from './state-format.ts';
+import type { HistoryEdit } from '../recent-edits/edit-record.ts';
+import { writeEdit } from '../recent-edits/edit-record.ts';
+import type { HistoryCapture } from '../recent-edits/note-history.ts';
+import type { NoteCapture } from './note-capture.ts';
+import { stampBytes } from './note-stamps.ts';
+import { cutLength, historyBlockBytes, idLength, stampBlockBytes } from './state-format.ts';
 import { wholePairsLength } from '../text/unicode.ts';
 import type { NoteId } from '../types.ts';
 
@@ -14,6 +15,10 @@ export function* noteBlocks(block: ByteWriter, note: NoteCapture): Generator<Uin
   yield* textBlocks(block, note.text);
   yield* historyBlocks(block, note.history);
   yield note.revisions.encode();
+  if (note.stamps === null) return;
+  const stamps = stampBytes(note.stamps, note.editors);
+  for (let from = 0; from <= stamps.length; from += stampBlockBytes)
+    yield stamps.subarray(from, from + stampBlockBytes);
 }
 
 /** Returns the size of a note in a snapshot. The largest notes take 40 ms. */
@@ -28,13 +33,18 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
   block.clear();
   writeId(block, note.id);
   block.text(note.title);
-  block.number(Number(note.pinned));
+  block.number(Number(note.pinned) + 2 * Number(note.isDated));
   block.number(note.changedIndex);
   block.text(note.changedBy);
   block.number(note.changedAtMs);
   block.number(note.text.length);
   block.number(version);
   block.number(packed.count + span.to - span.from);
+  if (note.stamps !== null) block.number(note.titles.length - 1);
+  for (const [i, { title, index }] of note.titles.entries()) {
+    if (i < note.titles.length - 1) block.text(title);
+    block.number(index);
+  }
   for (const [editor, progress] of note.editors) {
     block.text(editor);
     block.number(progress.sequence);

@@ -1,20 +1,40 @@
 import { Text } from '@codemirror/state';
-import type { ChangeSet } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
-import { changedPlaces, changesToJson, insertedLength, parseChanges } from '../text/change-json.ts';
-import { Hasher } from '../encoding/hash128.ts';
+import { changesToJson } from '../text/change-json.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
+import type { LevelRules } from '../feature-levels.ts';
 import { isTitle } from '../text/names.ts';
-import { emptyHistory, isTooMuchWork, NoteHistory } from '../history/note-history.ts';
-import type { HistoryCapture } from '../history/note-history.ts';
+import { emptyHistory, NoteHistory } from '../recent-edits/note-history.ts';
 import { Revisions } from '../revisions/revisions.ts';
 import type { NotePast } from '../revisions/versions.ts';
-import { rebaseOver } from '../text/rebase.ts';
-import type { Edit } from '../text/rebase.ts';
+import type { Clock, Writer } from '../stamps/clock.ts';
+import type { EditName } from '../stamps/lines.ts';
+import { newNote, stampWhole } from '../stamps/stamped-note.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import { applyStep, retitle } from '../stamps/steps.ts';
+import { isByPerson, linkChanges, linkStep, linkUpdateMark } from './link-update.ts';
+import type { LinksCommand } from './link-update.ts';
+import type { EditorProgress, NoteCapture } from './note-capture.ts';
+import { hashOfNote } from './note-hash.ts';
+import type { AcceptedMerge } from './note-merge.ts';
+import { editName, logStamp, unpacked } from './note-stamps.ts';
+import type { NoteStamps } from './note-stamps.ts';
+import { rebaseEdit } from './rebase-edit.ts';
 import type { Hashing } from './state-digest.ts';
+import { validTime } from './valid-values.ts';
 import { limits } from '../types.ts';
-import type { AcceptedEdit, ApplyContext, Command, EditorId, NoEffectReason, NoteId, NoteSummary } from '../types.ts';
-import { isWellFormed, keepsPairs, wholePairsLength } from '../text/unicode.ts';
+import type {
+  AcceptedEdit,
+  ApplyContext,
+  Command,
+  EditorId,
+  HeldTitle,
+  NoEffectReason,
+  NoteId,
+  NoteSummary,
+} from '../types.ts';
+import { wholePairsLength } from '../text/unicode.ts';
+import { withoutCriticMarks, withoutCutComment } from '../text/critic-marks.ts';
 import { frontMatterEnd } from '../text/tags-and-links.ts';
 
 export type CreateCommand = Extract<Command, { type: 'create-note' }>;
@@ -27,35 +47,6 @@ export type RevisionCommand = Extract<Command, { type: 'begin-revision' }>;
 export type EditResult =
   | { readonly type: 'edited'; readonly edit: AcceptedEdit }
   | { readonly type: 'refused'; readonly reason: NoEffectReason };
-
-/** The progress of one editor in one note. */
-export interface EditorProgress {
-  /** The editors of a note are numbered from 0, in the order of their first command. */
-  readonly number: number;
-  /** The last processed sequence number. */
-  readonly sequence: number;
-  /** The sequence number of the last accepted edit. */
-  readonly accepted: number;
-  /** The version of the note after the last processed edit. The next edit must not have an older base. */
-  readonly version: number;
-  /** The time of the last accepted edit on the editor's clock, or 0. */
-  readonly atMs: number;
-}
-
-/** A note at one moment. Its values are shared with the note and never change. */
-export interface NoteCapture {
-  readonly id: NoteId;
-  readonly title: string;
-  readonly pinned: boolean;
-  readonly text: Text;
-  readonly changedIndex: number;
-  readonly changedBy: string;
-  readonly changedAtMs: number;
-  /** Sorted by number. */
-  readonly editors: ReadonlyMap<EditorId, EditorProgress>;
-  readonly history: HistoryCapture;
-  readonly revisions: Revisions;
-}
 
 const previewLength = 120;
 
@@ -70,6 +61,8 @@ export class Note {
   #text: Text;
   #history: NoteHistory;
   #revisions: Revisions;
+  #stamps: NoteStamps | null;
+  #titles: readonly HeldTitle[];
   /** Separate from the history, so that a repeated edit counts as a duplicate even after the history has dropped it. */
   #editors: ReadonlyMap<EditorId, EditorProgress>;
   /** The same map while no capture uses it; null if it must be copied before the next change. */
@@ -77,6 +70,7 @@ export class Note {
   #changedIndex: number;
   #changedBy: string;
   #changedAtMs: number;
+  #isDated: boolean;
   /** The hash of the current state, if known. */
   #hash: Hash128 | null = null;
   /** The number of changes since the start, to detect outdated hashes. */
@@ -89,13 +83,16 @@ export class Note {
     this.#text = capture.text;
     this.#history = new NoteHistory(capture.history);
     this.#revisions = capture.revisions;
+    this.#stamps = capture.stamps;
+    this.#titles = capture.titles;
     this.#editors = capture.editors;
     this.#changedIndex = capture.changedIndex;
     this.#changedBy = capture.changedBy;
     this.#changedAtMs = capture.changedAtMs;
+    this.#isDated = capture.isDated;
   }
 
-  static create({ note, title, atMs }: CreateCommand, context: ApplyContext): Note {
+  static create({ note, title, atMs, dated }: CreateCommand, context: ApplyContext, hasStamps = false): Note {
     return new Note({
       id: note,
       title,
@@ -104,14 +101,21 @@ export class Note {
       changedIndex: context.index,
       changedBy: context.member,
       changedAtMs: validTime(atMs),
+      isDated: dated === true,
       editors: new Map(),
       history: emptyHistory,
       revisions: Revisions.none,
+      stamps: hasStamps ? newNote(title, null) : null,
+      titles: hasStamps ? [{ title, index: context.index }] : [],
     });
   }
 
   get title(): string {
     return this.#title;
+  }
+
+  get titles(): readonly HeldTitle[] {
+    return this.#titles;
   }
 
   get text(): Text {
@@ -139,13 +143,35 @@ export class Note {
     return this.#history.version;
   }
 
-  rename({ title, sequence, atMs }: RenameCommand, context: ApplyContext): NoEffectReason | null {
+  get clock(): Clock | null {
+    return this.#stamps?.clock ?? null;
+  }
+
+  stamped(): StampedNote | null {
+    if (this.#stamps === null) return null;
+    return (this.#stamps = unpacked(this.#stamps, this.#title, this.#text, this.#editors));
+  }
+
+  /** Gives the whole note one stamp, when the feature level rises. `rank` takes the place of the title's log index. */
+  beginStamps(writer: Writer, rank: number): void {
+    this.#titles = [{ title: this.#title, index: rank }];
+    this.#stamps = stampWhole(this.#title, this.#text, { writer, step: 1 });
+    this.#changed();
+  }
+
+  // `writer`, here and below: the writer of the log, or null at feature level 1.
+
+  rename(command: RenameCommand, context: ApplyContext, writer: Writer | null): NoEffectReason | null {
+    const { title, sequence, atMs } = command;
     const editor = context.member;
     const last = this.#lastOf(editor, sequence);
     if (typeof last === 'string') return last;
     this.#progress(editor, { ...last, sequence });
     if (!isTitle(title)) return 'bad-title';
-    this.#title = title;
+    const stamped = this.stamped();
+    if (stamped !== null && writer !== null)
+      this.#stamps = retitle(stamped, title, logStamp(stamped, writer, context), editName(command, editor));
+    this.#retitle(title, context.index);
     this.#touch(context, atMs);
     return null;
   }
@@ -156,11 +182,12 @@ export class Note {
     return refusal;
   }
 
-  beginRevision(command: RevisionCommand, { index, member }: ApplyContext): NoEffectReason | null {
+  beginRevision(command: RevisionCommand, { index, member }: ApplyContext, rules: LevelRules): NoEffectReason | null {
     const last = this.#lastOf(member, command.sequence);
     if (typeof last === 'string') return last;
     const atMs = validTime(command.atMs);
-    this.#revisions = this.#revisions.withRestore({ index, editor: last.number, atMs, previousAtMs: last.atMs });
+    const by = { index, editor: last.number, atMs, previousAtMs: last.atMs };
+    this.#revisions = this.#revisions.withRestore(by, this.#text, rules);
     this.#progress(member, { ...last, sequence: command.sequence, atMs });
     return null;
   }
@@ -191,16 +218,16 @@ export class Note {
     // The authors of dropped edits are not known any more.
     if (edits === null) return this.#changedBy;
     const own = this.#editors.get(member)?.number;
-    const last = edits.filter(({ author }) => author !== own).at(-1);
+    const last = edits.filter((edit) => edit.author !== own && isByPerson(edit)).at(-1);
     return last === undefined ? null : ([...this.#editors.keys()][last.author] ?? null);
   }
 
-  edit(command: EditCommand, context: ApplyContext): EditResult {
+  edit(command: EditCommand, context: ApplyContext, rules: LevelRules, writer: Writer | null): EditResult {
     const { sequence, continues = false } = command;
     const editor = context.member;
     const last = this.#lastOf(editor, sequence);
     if (typeof last === 'string') return refused(last);
-    const changes = this.#rebase(command, last.version);
+    const changes = rebaseEdit(command, last.version, this.#history, this.#text);
     if (typeof changes === 'string') {
       // The rejection is final: if a late copy could succeed, it would collide with the next edit of the sender. The
       // next edit needs a newer base. Otherwise, one member could make all others repeat the same work.
@@ -209,8 +236,15 @@ export class Note {
     }
     const atMs = validTime(command.atMs);
     const by = { index: context.index, editor: last.number, atMs, previousAtMs: last.atMs };
-    this.#revisions = this.#revisions.withEdit(changes, this.#text, by);
-    this.#text = applyChanges(changes, this.#text);
+    const stamped = this.stamped();
+    const step =
+      stamped === null || writer === null
+        ? null
+        : applyStep(stamped, changes, logStamp(stamped, writer, context), editName(command, editor));
+    const after = step?.text ?? applyChanges(changes, this.#text);
+    this.#revisions = this.#revisions.withEdit({ ...by, changes, before: this.#text, after }, rules);
+    this.#text = after;
+    this.#stamps = step;
     this.#history.push({ author: last.number, sequence, changes, continues });
     this.#progress(editor, { number: last.number, sequence, accepted: sequence, version: this.version, atMs });
     this.#touch(context, atMs);
@@ -218,6 +252,53 @@ export class Note {
       type: 'edited',
       edit: { version: this.version, editor, sequence, changes: changesToJson(changes), continues },
     };
+  }
+
+  /** Returns true if `editor` is an editor of this note, or can become one. */
+  hasRoomFor(editor: EditorId): boolean {
+    return this.#editors.has(editor) || this.#editors.size < limits.editors;
+  }
+
+  /** Takes over the result of a merge, as one edit of `bringer`. Requires room for this editor. */
+  merge(
+    { merged, changes, versions, usedUp, lastChange }: AcceptedMerge,
+    { member: bringer, index }: ApplyContext,
+    rules: LevelRules,
+  ): AcceptedEdit {
+    const numberOf = (editor: EditorId): number => {
+      const progress = this.#progressOf(this.hasRoomFor(editor) ? editor : bringer);
+      if (progress.number === this.#editors.size) this.#progress(editor, progress);
+      return progress.number;
+    };
+    this.#history.push({ author: numberOf(bringer), sequence: 0, changes, continues: false });
+    for (const { authors, ...version } of versions) {
+      const numbered = new Map(authors.map(({ editor, startMs }) => [numberOf(editor), startMs]));
+      this.#revisions = this.#revisions.withVersion({ ...version, authors: numbered }, rules);
+    }
+    for (const edit of usedUp) this.#useUp(edit);
+    [this.#text, this.#stamps] = [merged.text, merged];
+    this.#retitle(merged.title.text, index);
+    if (lastChange !== null) this.#touch(lastChange, lastChange.atMs);
+    this.#changed();
+    return { version: this.version, editor: bringer, sequence: 0, changes: changesToJson(changes), continues: false };
+  }
+
+  /** Keeps the time and the author of the last change, and adds no revision. */
+  updateLinks(command: LinksCommand, context: ApplyContext, rules: LevelRules, writer: Writer): EditResult {
+    const editor = context.member;
+    const stamped = this.stamped();
+    if (stamped === null || !this.hasRoomFor(editor)) return refused('too-many');
+    const changes = linkChanges(command, this.#history, this.#text);
+    if (typeof changes === 'string') return refused(changes);
+    const revisions = this.#revisions.withoutAuthor(changes, this.#text, rules);
+    if (revisions === null) return refused('note-changed');
+    const step = linkStep(stamped, changes, logStamp(stamped, writer, context));
+    [this.#text, this.#stamps, this.#revisions] = [step.text, step, revisions];
+    const progress = this.#progressOf(editor);
+    this.#progress(editor, progress);
+    this.#history.push({ author: progress.number, changes, ...linkUpdateMark });
+    const edit = { version: this.version, editor, changes: changesToJson(changes), ...linkUpdateMark };
+    return { type: 'edited', edit };
   }
 
   /** Returns the edits after `version`, or null if the version is too old. */
@@ -254,6 +335,7 @@ export class Note {
       changedIndex: this.#changedIndex,
       changedBy: this.#changedBy,
       changedAtMs: this.#changedAtMs,
+      ...(this.#isDated ? { dated: true } : {}),
       preview: previewOf(this.#text),
     };
   }
@@ -268,9 +350,12 @@ export class Note {
       changedIndex: this.#changedIndex,
       changedBy: this.#changedBy,
       changedAtMs: this.#changedAtMs,
+      isDated: this.#isDated,
       editors: this.#editors,
       history: this.#history.capture(),
       revisions: this.#revisions,
+      stamps: this.#stamps,
+      titles: this.#titles,
     };
   }
 
@@ -284,7 +369,7 @@ export class Note {
       if (this.#changes === changes) this.#hash = hash;
     };
     return function* () {
-      const hash = yield* hashOf(capture, yield* history());
+      const hash = yield* hashOfNote(capture, yield* history());
       remember(hash);
       return hash;
     };
@@ -292,52 +377,41 @@ export class Note {
 
   /** Returns the progress of an editor before the command `sequence`, or the reason to reject the command. */
   #lastOf(editor: EditorId, sequence: number): EditorProgress | NoEffectReason {
-    const last = this.#editors.get(editor) ?? {
-      number: this.#editors.size,
-      sequence: 0,
-      accepted: 0,
-      version: 0,
-      atMs: 0,
-    };
+    const last = this.#progressOf(editor);
     if (!Number.isSafeInteger(sequence) || sequence > last.sequence + 1) return 'edit-out-of-order';
     if (sequence <= last.sequence) return 'duplicate-edit';
-    return this.#editors.has(editor) || this.#editors.size < limits.editors ? last : 'too-many';
+    return this.hasRoomFor(editor) ? last : 'too-many';
   }
 
-  /** Returns the change of the current text, or the reason to reject the edit. */
-  #rebase({ base, changes: json, continues = false }: EditCommand, ownVersion: number): ChangeSet | NoEffectReason {
-    if (!Number.isSafeInteger(base) || base < ownVersion || base > this.version) return 'bad-base';
-    const since = this.#history.since(base);
-    if (since === null) return 'base-too-old';
-    if (!Array.isArray(json)) return 'bad-change';
-    if (json.length > limits.editParts) return 'too-large';
-    if (isTooMuchWork(json.length, since)) return 'base-too-old';
-    const made = parseChanges(json, since[0]?.changes.length ?? this.#text.length);
-    if (made === null) return 'bad-change';
-    if (insertedLength(made) > limits.editLength) return 'too-large';
+  #progressOf(editor: EditorId): EditorProgress {
+    return this.#editors.get(editor) ?? { number: this.#editors.size, sequence: 0, accepted: 0, version: 0, atMs: 0 };
+  }
 
-    let rebased: Edit = { changes: made, continues };
-    let work = 0;
-    for (const accepted of since) {
-      // The edit can grow with each step, because an insertion splits a deletion of the surrounding text.
-      work += changedPlaces(rebased.changes);
-      if (work > limits.rebaseWork) return 'base-too-old';
-      rebased = rebaseOver(rebased, accepted);
-    }
-    if (rebased.changes.newLength > limits.noteLength) return 'too-large';
-    return keepsPairs(rebased.changes, this.#text) ? rebased.changes : 'bad-change';
+  /** Only the next number can be used up. A jump would let a false draft block an editor for ever. */
+  #useUp({ editor, sequence }: EditName): void {
+    const last = this.#lastOf(editor, sequence);
+    if (typeof last !== 'string') this.#progress(editor, { ...last, sequence });
   }
 
   #progress(editor: EditorId, progress: EditorProgress): void {
+    // Packed stamps refer to the present list of editors.
+    if (!this.#editors.has(editor)) this.stamped();
     this.#ownEditors ??= new Map(this.#editors);
     this.#ownEditors.set(editor, progress);
     this.#editors = this.#ownEditors;
     this.#changed();
   }
 
+  #retitle(title: string, index: number): void {
+    if (this.#stamps !== null && title !== this.#title)
+      this.#titles = [...this.#titles, { title, index }].slice(-limits.titles);
+    this.#title = title;
+  }
+
   #touch(context: ApplyContext, atMs: number | undefined): void {
     this.#changedIndex = context.index;
     this.#changedBy = context.member;
+    this.#isDated &&= atMs === this.#changedAtMs;
     this.#changedAtMs = validTime(atMs);
     this.#changed();
   }
@@ -348,58 +422,15 @@ export class Note {
   }
 }
 
-/** Replaces an invalid time by 0: a wrong clock must not prevent a change. */
-export function validTime(atMs: unknown): number {
-  return typeof atMs === 'number' && Number.isSafeInteger(atMs) && atMs >= 0 ? atMs : 0;
-}
-
-/** Returns true for a valid ID of an editor or member. */
-export function isId(id: unknown): id is string {
-  return typeof id === 'string' && id.length > 0 && id.length <= limits.idLength && isWellFormed(id);
-}
-
-function* hashOf(capture: NoteCapture, history: Hash128): Generator<void, Hash128> {
-  const { id, title, text, changedIndex, changedBy, changedAtMs, editors } = capture;
-  const { version, packed, span } = capture.history;
-  const hasher = new Hasher().text(id).text(title).number(changedIndex).text(changedBy).number(changedAtMs);
-  hasher.word(Number(capture.pinned)).number(editors.size);
-  for (const [editor, progress] of editors)
-    hasher
-      .text(editor)
-      .number(progress.sequence)
-      .number(progress.accepted)
-      .number(progress.version)
-      .number(progress.atMs);
-  hasher
-    .number(version)
-    .number(version - packed.count - (span.to - span.from))
-    .hash(history)
-    .bytes(capture.revisions.encode());
-  // Hash lines, because the structure of CodeMirror's tree depends on earlier edits.
-  hasher.number(text.lines);
-  let unitsInStep = 0;
-  for (const line of text.iterLines()) {
-    hasher.text(line);
-    unitsInStep += line.length + 1;
-    if (unitsInStep < unitsPerStep) continue;
-    unitsInStep = 0;
-    yield;
-  }
-  return hasher.finish();
-}
-/** Takes a fraction of a millisecond, unless a single line is much longer. */
-const unitsPerStep = 65_536;
-
 function refused(reason: NoEffectReason): EditResult {
   return { type: 'refused', reason };
 }
 
-/** Returns the first characters of a text, without front matter, empty lines and repeated spaces. */
+/** Returns the first characters of a text, without front matter, comments, empty lines and repeated spaces. */
 export function previewOf(text: Text): string {
   const start = frontMatterEnd(text);
   // Read more than needed, because white space is shortened.
-  const head = text
-    .sliceString(start, start + previewLength * 4)
+  const head = withoutCriticMarks(withoutCutComment(text.sliceString(start, start + previewLength * 4)))
     .replace(/[^\S\n]+/g, ' ')
     .replace(/\s*\n\s*/g, '\n')
     .trim();

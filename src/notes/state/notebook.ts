@@ -1,22 +1,30 @@
 import type { Text } from '@codemirror/state';
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
+import type { LevelRules } from '../feature-levels.ts';
 import { applied, noEffect } from './applied.ts';
 import type { Applied } from './applied.ts';
 import { Bin } from './bin.ts';
 import type { BinnedCapture } from './bin.ts';
 import { HistoryBudget } from './history-budget.ts';
-import { Note, previewOf, validTime } from './note.ts';
+import type { LinksCommand } from './link-update.ts';
+import { Note, previewOf } from './note.ts';
+import type { NoteCapture } from './note-capture.ts';
+import { validTime } from './valid-values.ts';
 import type {
   CreateCommand,
   DeleteCommand,
   EditCommand,
-  NoteCapture,
   PinCommand,
   RenameCommand,
   RestoreCommand,
   RevisionCommand,
 } from './note.ts';
+import { judgeDraft } from './note-merge.ts';
+import type { BroughtDraft } from './note-merge.ts';
+import type { Revisions } from '../revisions/revisions.ts';
+import type { Clock, Writer } from '../stamps/clock.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
 import { RevisionBudget } from './revision-budget.ts';
 import type { NotePast } from '../revisions/versions.ts';
 import { isTitle } from '../text/names.ts';
@@ -27,6 +35,7 @@ import type {
   ApplyContext,
   DeletedNote,
   EditorId,
+  HeldTitle,
   NoEffectReason,
   NoteId,
   NotesEvent,
@@ -48,22 +57,46 @@ export class Notebook {
   /** Notes that left the bin. The oldest are forgotten above the limit. */
   readonly #purgedIds = new Set<NoteId>();
   #purgedHash: Hash128 | null = null;
+  #writer: Writer | null;
 
-  create(command: CreateCommand, context: ApplyContext): Applied {
+  /** `writer`: see the getter. */
+  constructor(writer: Writer | null = null) {
+    this.#writer = writer;
+  }
+
+  /** The writer of the log in this epoch. Null at feature level 1. */
+  get writer(): Writer | null {
+    return this.#writer;
+  }
+
+  /** Makes all further steps under a new name. The first name gives stamps to the notes. */
+  useWriter(writer: Writer): void {
+    if (this.#writer === null) {
+      // At level 1, a link opens the last changed note with its title. That note keeps the link.
+      const notes = [...this.#notes.values()].sort((a, b) => b.changedIndex - a.changedIndex);
+      for (const [rank, note] of [...notes, ...this.#bin.notes().map((binned) => binned.note)].entries())
+        note.beginStamps(writer, rank);
+    }
+    this.#writer = writer;
+  }
+
+  create(command: CreateCommand, context: ApplyContext, rules: LevelRules): Applied {
     const { note: id, title } = command;
     if (!isNoteId(id)) return noEffect('bad-id');
     if (!isTitle(title)) return noEffect('bad-title');
     if (this.#notes.has(id)) return noEffect('note-exists');
     if (this.isDeleted(id)) return noEffect('note-deleted');
     if (this.#notes.size >= limits.notes) return noEffect('too-many');
-    this.#notes.set(id, Note.create(command, context));
+    const { dated, ...undated } = command;
+    const kept = dated === true && rules.keepsDates ? command : undated;
+    this.#notes.set(id, Note.create(kept, context, this.#writer !== null));
     return applied({ type: 'note-created', note: id });
   }
 
   rename(command: RenameCommand, context: ApplyContext): Applied {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
-    const refusal = note.rename(command, context);
+    const refusal = note.rename(command, context, this.#writer);
     if (refusal !== null) return noEffect(refusal);
     return applied(...this.#comeBack(note, context), { type: 'note-renamed', note: note.id });
   }
@@ -74,15 +107,13 @@ export class Notebook {
     return refusal === null ? applied({ type: 'note-pinned', note: command.note }) : noEffect(refusal);
   }
 
-  edit(command: EditCommand, context: ApplyContext): Applied {
+  edit(command: EditCommand, context: ApplyContext, rules: LevelRules): Applied {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const { revisions } = note;
-    const result = note.edit(command, context);
+    const result = note.edit(command, context, rules, this.#writer);
     if (result.type === 'refused') return noEffect(result.reason);
-    this.#revisionBudget.changed(note, revisions);
-    this.#historyBudget.count(note);
-    this.#historyBudget.enforce();
+    this.#countEdited(note, revisions);
     const { edit } = result;
     return {
       outcome: { type: 'edited', version: edit.version },
@@ -90,11 +121,60 @@ export class Notebook {
     };
   }
 
-  beginRevision(command: RevisionCommand, context: ApplyContext): Applied {
+  /** Merges a draft into its note, which it creates if necessary. A rejected draft changes nothing. */
+  merge(draft: BroughtDraft, context: ApplyContext, rules: LevelRules): Applied {
+    const { note: id, atMs } = draft.command;
+    if (this.#writer === null) return noEffect('bad-command');
+    if (!isNoteId(id)) return noEffect('bad-id');
+    const known = this.#require(id);
+    if (typeof known === 'string' && known !== 'unknown-note') return noEffect(known);
+    const isNew = known === 'unknown-note';
+    if (isNew && this.#notes.size >= limits.notes) return noEffect('too-many');
+    const note = isNew
+      ? Note.create(
+          { type: 'create-note', note: id, title: draft.delta.title.text, atMs: validTime(atMs) },
+          context,
+          true,
+        )
+      : known;
+    const merge = judgeDraft(draft, { note, isNew, writer: this.#writer }, context);
+    if (typeof merge === 'string') return noEffect(merge);
+
+    const { revisions, title } = note;
+    const edit = note.merge(merge, context, rules);
+    if (isNew) this.#notes.set(id, note);
+    this.#countEdited(note, revisions);
+    const events: NotesEvent[] = isNew ? [{ type: 'note-created', note: id }] : [];
+    if (merge.lastChange !== null) events.push(...this.#comeBack(note, merge.lastChange));
+    if (note.title !== title) events.push({ type: 'note-renamed', note: id });
+    return {
+      outcome: { type: 'edited', version: edit.version },
+      events: [...events, { type: 'note-edited', note: id, ...edit }],
+    };
+  }
+
+  /** Leaves a note in the bin as it is. */
+  updateLinks(command: LinksCommand, context: ApplyContext, rules: LevelRules): Applied {
+    if (this.#writer === null) return noEffect('bad-command');
+    const note = this.#notes.get(command.note);
+    if (note === undefined) return noEffect(this.isDeleted(command.note) ? 'note-deleted' : 'unknown-note');
+    if (this.#find(command.target)?.titles.at(-1)?.index !== command.titledIndex) return noEffect('note-changed');
+    const { revisions } = note;
+    const result = note.updateLinks(command, context, rules, this.#writer);
+    if (result.type === 'refused') return noEffect(result.reason);
+    this.#countEdited(note, revisions);
+    const { edit } = result;
+    return {
+      outcome: { type: 'edited', version: edit.version },
+      events: [{ type: 'note-edited', note: note.id, ...edit }],
+    };
+  }
+
+  beginRevision(command: RevisionCommand, context: ApplyContext, rules: LevelRules): Applied {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const { revisions } = note;
-    const refusal = note.beginRevision(command, context);
+    const refusal = note.beginRevision(command, context, rules);
     if (refusal !== null) return noEffect(refusal);
     this.#revisionBudget.changed(note, revisions);
     return applied();
@@ -166,6 +246,10 @@ export class Notebook {
       .map(({ id, title, text }) => ({ note: id, title, text }));
   }
 
+  titlesOf(id: NoteId): readonly HeldTitle[] {
+    return this.#find(id)?.titles ?? [];
+  }
+
   /** Returns the notes in the bin, last deleted first. */
   deletedNotes(): DeletedNote[] {
     return this.#bin.notes().map(({ note, deletion: { by, atMs, bytes } }) => {
@@ -183,6 +267,14 @@ export class Notebook {
 
   history(id: NoteId, fromVersion: number): readonly AcceptedEdit[] | null {
     return this.#find(id)?.history(fromVersion) ?? null;
+  }
+
+  stamped(id: NoteId): StampedNote | null {
+    return this.#find(id)?.stamped() ?? null;
+  }
+
+  clock(id: NoteId): Clock | null {
+    return this.#find(id)?.clock ?? null;
   }
 
   past(id: NoteId): NotePast | null {
@@ -244,6 +336,13 @@ export class Notebook {
     for (const note of this.#notes.values()) yield note.hashing();
     yield* this.#bin.hashings();
     yield (this.#purgedHash ??= hashOfAll(this.#purgedIds));
+    if (this.#writer !== null) yield new Hasher().text(this.#writer).finish();
+  }
+
+  #countEdited(note: Note, before: Revisions): void {
+    this.#revisionBudget.changed(note, before);
+    this.#historyBudget.count(note);
+    this.#historyBudget.enforce();
   }
 
   #countRestored(note: Note): NoEffectReason | null {

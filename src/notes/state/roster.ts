@@ -1,7 +1,7 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import { isName } from '../text/names.ts';
-import { isId } from './note.ts';
+import { isId } from './valid-values.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason, RosterEntry } from '../types.ts';
 import { isWellFormed } from '../text/unicode.ts';

@@ -1,51 +1,44 @@
 import { ByteWriter } from '../encoding/byte-writer.ts';
+import { rulesOf } from '../feature-levels.ts';
 import type { BinnedCapture } from './bin.ts';
 import { noteBlocks, writeId } from './note-blocks.ts';
-import type { NoteCapture } from './note.ts';
+import type { NoteCapture } from './note-capture.ts';
 import type { Invite } from './invite-table.ts';
 import { ownRegisterPrefix } from './registers.ts';
-import { deletedPerBlock, formatVersion, magic } from './state-format.ts';
+import type { Writer } from '../stamps/clock.ts';
+import { stagedBlocks } from './staged-merges.ts';
+import type { StagedMerge } from './staged-merges.ts';
+import { deletedPerBlock, magic } from './state-format.ts';
 import { limits } from '../types.ts';
 import type { NoteId, RosterEntry } from '../types.ts';
 
 /** The length of all chunks except the last, in bytes. */
 export const chunkLength = 65_536;
 
+interface CapturedState {
+  readonly notes: readonly NoteCapture[];
+  readonly bin: readonly BinnedCapture[];
+  readonly deleted: readonly NoteId[];
+  readonly registers: readonly (readonly [name: string, value: Uint8Array])[];
+  readonly clusterName: string;
+  readonly featureLevel: number;
+  readonly roster: readonly RosterEntry[];
+  readonly invites: readonly Invite[];
+  readonly colors: readonly (readonly [member: string, color: number])[];
+  /** Null at feature level 1. */
+  readonly writer: Writer | null;
+  readonly staged: readonly StagedMerge[];
+}
+
 /**
  * The state at one moment. Later commands do not affect a capture. A capture takes a few milliseconds for thousands of
  * notes, because texts, edits and values are shared and never changed in place.
  */
 export class StateCapture {
-  readonly #notes: readonly NoteCapture[];
-  readonly #bin: readonly BinnedCapture[];
-  readonly #deleted: readonly NoteId[];
-  readonly #registers: readonly (readonly [name: string, value: Uint8Array])[];
-  readonly #clusterName: string;
-  readonly #featureLevel: number;
-  readonly #roster: readonly RosterEntry[];
-  readonly #invites: readonly Invite[];
-  readonly #colors: readonly (readonly [member: string, color: number])[];
+  readonly #state: CapturedState;
 
-  constructor(state: {
-    readonly notes: readonly NoteCapture[];
-    readonly bin: readonly BinnedCapture[];
-    readonly deleted: readonly NoteId[];
-    readonly registers: readonly (readonly [name: string, value: Uint8Array])[];
-    readonly clusterName: string;
-    readonly featureLevel: number;
-    readonly roster: readonly RosterEntry[];
-    readonly invites: readonly Invite[];
-    readonly colors: readonly (readonly [member: string, color: number])[];
-  }) {
-    this.#notes = state.notes;
-    this.#bin = state.bin;
-    this.#deleted = state.deleted;
-    this.#registers = state.registers;
-    this.#clusterName = state.clusterName;
-    this.#featureLevel = state.featureLevel;
-    this.#roster = state.roster;
-    this.#invites = state.invites;
-    this.#colors = state.colors;
+  constructor(state: CapturedState) {
+    this.#state = state;
   }
 
   /**
@@ -53,16 +46,16 @@ export class StateCapture {
    * invites and Raftpad's own registers).
    */
   forBackup(): StateCapture {
+    const { deleted, bin, registers, roster } = this.#state;
     return new StateCapture({
-      notes: this.#notes,
+      ...this.#state,
       bin: [],
-      deleted: [...this.#deleted, ...this.#bin.map(({ note }) => note.id)].slice(-limits.deletedNotes),
-      registers: this.#registers.filter(([name]) => !name.startsWith(ownRegisterPrefix)),
-      clusterName: this.#clusterName,
-      featureLevel: this.#featureLevel,
-      roster: this.#roster.map((entry) => ({ ...entry, addresses: [] })),
+      deleted: [...deleted, ...bin.map(({ note }) => note.id)].slice(-limits.deletedNotes),
+      registers: registers.filter(([name]) => !name.startsWith(ownRegisterPrefix)),
+      roster: roster.map((entry) => ({ ...entry, addresses: [] })),
       invites: [],
       colors: [],
+      staged: [],
     });
   }
 
@@ -73,30 +66,38 @@ export class StateCapture {
   *chunks(): Generator<Uint8Array> {
     const out = new ByteWriter();
     out.bytes(magic);
-    out.byte(formatVersion);
+    out.byte(rulesOf(this.#state.featureLevel).snapshotFormat);
     for (const block of this.#blocks()) {
       out.uint32(block.length);
       out.bytes(block);
-      while (out.length >= chunkLength) yield out.take(chunkLength);
+      if (out.length < chunkLength) continue;
+      // All at once, because each `take` moves the remaining bytes, and a block can have megabytes.
+      const chunks = out.take(out.length - (out.length % chunkLength));
+      for (let at = 0; at < chunks.length; at += chunkLength) yield chunks.subarray(at, at + chunkLength);
     }
     if (out.length > 0) yield out.take(out.length);
   }
 
   /** Each block is valid until the next one is requested. */
   *#blocks(): Generator<Uint8Array> {
+    const state = this.#state;
     const block = new ByteWriter();
-    block.number(this.#notes.length);
-    block.number(this.#bin.length);
-    block.number(this.#deleted.length);
-    block.number(this.#registers.length);
-    block.number(this.#roster.length);
-    block.number(this.#featureLevel);
-    block.number(this.#invites.length);
-    block.text(this.#clusterName);
+    block.number(state.notes.length);
+    block.number(state.bin.length);
+    block.number(state.deleted.length);
+    block.number(state.registers.length);
+    block.number(state.roster.length);
+    block.number(state.featureLevel);
+    block.number(state.invites.length);
+    block.text(state.clusterName);
+    if (state.writer !== null) {
+      block.text(state.writer);
+      block.number(state.staged.length);
+    }
     yield block.view();
 
-    for (const note of this.#notes) yield* noteBlocks(block, note);
-    for (const { note, deletion } of this.#bin) {
+    for (const note of state.notes) yield* noteBlocks(block, note);
+    for (const { note, deletion } of state.bin) {
       block.clear();
       block.number(deletion.index);
       block.text(deletion.by);
@@ -105,18 +106,18 @@ export class StateCapture {
       yield block.view();
       yield* noteBlocks(block, note);
     }
-    for (let from = 0; from < this.#deleted.length; from += deletedPerBlock) {
+    for (let from = 0; from < state.deleted.length; from += deletedPerBlock) {
       block.clear();
-      for (const id of this.#deleted.slice(from, from + deletedPerBlock)) writeId(block, id);
+      for (const id of state.deleted.slice(from, from + deletedPerBlock)) writeId(block, id);
       yield block.view();
     }
-    for (const [name, value] of this.#registers) {
+    for (const [name, value] of state.registers) {
       block.clear();
       block.text(name);
       block.bytes(value);
       yield block.view();
     }
-    for (const { member, name, featureLevel, addresses } of this.#roster) {
+    for (const { member, name, featureLevel, addresses } of state.roster) {
       block.clear();
       block.text(member);
       block.text(name);
@@ -124,7 +125,7 @@ export class StateCapture {
       for (const address of addresses) block.text(address);
       yield block.view();
     }
-    for (const invite of this.#invites) {
+    for (const invite of state.invites) {
       block.clear();
       block.text(invite.id);
       block.bytes(invite.publicKey);
@@ -135,10 +136,11 @@ export class StateCapture {
       yield block.view();
     }
     block.clear();
-    for (const [member, color] of this.#colors) {
+    for (const [member, color] of state.colors) {
       block.text(member);
       block.number(color);
     }
     yield block.view();
+    for (const merge of state.staged) yield* stagedBlocks(block, merge);
   }
 }

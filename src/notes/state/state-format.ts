@@ -6,19 +6,27 @@
  *
  * The blocks, in this order:
  *
- *     sizes    = notes, notes in the bin, deleted, registers, members, feature level, invites, cluster name
+ *     sizes    = notes, notes in the bin, deleted, registers, members, feature level, invites, cluster name,
+ *                in format 2: writer of the log, staged merges
  *     then for each note
- *       head     = id, title, pinned, changedIndex, changedBy, changedAtMs, text units, version, edits,
+ *       head     = id, title, flags, changedIndex, changedBy, changedAtMs, text units, version, edits,
+ *                  in format 2: former titles, (former title, log index)*, log index of the title,
  *                  (editor, sequence, last accepted sequence, version, atMs)*
+ *       flags    = 1 for a pinned note, plus 2 for a dated one in format 2
  *       text*    = up to `cutLength` UTF-16 units of the text, as UTF-8 to the end of the block
  *       edits*   = record* (edit-record.ts): the latest edits of the note, oldest first
  *       past     = record* (revision-record.ts): the revisions of the note, oldest first
+ *       stamps*  = in format 2: see stamps/encoding.ts
  *     then for each note in the bin: index, member, time and size of its deletion; then its blocks, as above
  *     deleted* = id*, up to `deletedPerBlock` in a block
  *     for each register: name, value to the end of the block
  *     for each member:   id, name, feature level, address*
  *     for each invite:   id, public key, inviter, duration, state, member
  *     colours  = (member, colour)*
+ *     for each staged merge: member, note, hash of the delta, parts, log index*; then a block for each log index
+ *
+ * The feature level decides the format version (feature-levels.ts). In format 2, `past` may be larger, and has two more kinds of
+ * records. A merge is an edit with the sequence 0, which may insert a whole note. An update of links also has the sequence 0, and `continues`.
  *
  * Numbers are LEB128 in their shortest form. Texts are UTF-8 after their number of bytes. IDs of notes are 16 bytes.
  * Every value has only one valid form, and the order comes from the log: equal states have equal bytes.
@@ -27,12 +35,13 @@
  * with that of the other members.
  */
 export const magic: Uint8Array = new TextEncoder().encode('RPNOTES');
-export const formatVersion = 1;
 
 /** The UTF-16 units of a text block; one less to keep a surrogate pair together. */
 export const cutLength = 16_384;
 /** A block of edits ends with the record that reaches this length. */
 export const historyBlockBytes = 32_768;
+/** A shorter block, which may be empty, ends the stamps of a note. */
+export const stampBlockBytes = 1024 * 1024;
 export const deletedPerBlock = 1_000;
 /** The length of a note ID in bytes. */
 export const idLength = 16;

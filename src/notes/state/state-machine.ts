@@ -1,5 +1,11 @@
 import type { Text } from '@codemirror/state';
+import { rulesOf, type LevelRules } from '../feature-levels.ts';
 import type { NotePast } from '../revisions/versions.ts';
+import { logWriter } from '../stamps/clock.ts';
+import type { Clock, Writer } from '../stamps/clock.ts';
+import { decodeDelta } from '../stamps/encoding.ts';
+import { derivedId } from '../stamps/lines.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applied, noEffect } from './applied.ts';
 import type { Applied } from './applied.ts';
 import { InviteTable } from './invite-table.ts';
@@ -10,6 +16,8 @@ import type { NoteDocument } from './notebook.ts';
 import { Registers } from './registers.ts';
 import type { RegisterResult } from './registers.ts';
 import { Roster } from './roster.ts';
+import { StagedMerges } from './staged-merges.ts';
+import type { MergeCommand } from './staged-merges.ts';
 import { StateCapture } from './state-capture.ts';
 import { DigestCapture, finished } from './state-digest.ts';
 import type { Hashing } from './state-digest.ts';
@@ -18,6 +26,7 @@ import type {
   ApplyContext,
   Command,
   EditorId,
+  HeldTitle,
   NoEffectReason,
   NoteId,
   NotesEvent,
@@ -38,6 +47,7 @@ export class NotesState {
   #members: readonly string[] = [];
   #invites: InviteTable;
   #colors: MemberColors;
+  #staged: StagedMerges;
 
   /** Creates an empty state by default. `StateRestorer` passes the parts of a snapshot. */
   constructor(
@@ -46,12 +56,14 @@ export class NotesState {
     roster = new Roster(),
     invites = new InviteTable(),
     colors = new MemberColors(),
+    staged = new StagedMerges(),
   ) {
     this.#notebook = notebook;
     this.#registers = registers;
     this.#roster = roster;
     this.#invites = invites;
     this.#colors = colors;
+    this.#staged = staged;
   }
 
   /** Replaces the state with that of a snapshot. Do not use `other` afterwards. */
@@ -61,6 +73,7 @@ export class NotesState {
     this.#roster = other.#roster;
     this.#invites = other.#invites;
     this.#colors = other.#colors;
+    this.#staged = other.#staged;
   }
 
   /** Sets the members after a committed configuration or a snapshot. Call this in log order with `apply`. */
@@ -70,18 +83,31 @@ export class NotesState {
     this.#colors.configured(members);
   }
 
+  /**
+   * Gives the log a new writer, because it may lack steps that drafts have seen. Call this in log order with `apply`, for the entry that
+   * recovers the cluster.
+   */
+  beginEpoch({ index, member }: ApplyContext, term: number): void {
+    const { writer } = this.#notebook;
+    if (writer !== null) this.#notebook.useWriter(logWriter(derivedId(writer, index, member, term)));
+  }
+
   apply(command: Command, context: ApplyContext): Applied {
     switch (command.type) {
       case 'create-note':
-        return this.#notebook.create(command, context);
+        return this.#notebook.create(command, context, this.rules);
       case 'rename-note':
         return this.#notebook.rename(command, context);
       case 'pin-note':
         return this.#notebook.pin(command, context);
       case 'edit-note':
-        return this.#notebook.edit(command, context);
+        return this.#notebook.edit(command, context, this.rules);
+      case 'merge-note':
+        return this.#merge(command, context);
+      case 'update-links':
+        return this.#notebook.updateLinks(command, context, this.rules);
       case 'begin-revision':
-        return this.#notebook.beginRevision(command, context);
+        return this.#notebook.beginRevision(command, context, this.rules);
       case 'delete-note':
         return this.#notebook.delete(command, context);
       case 'restore-note':
@@ -95,7 +121,7 @@ export class NotesState {
       case 'introduce-member':
         return done(this.#roster.introduce(command, context.member, this.#members), { type: 'roster-changed' });
       case 'raise-feature-level':
-        return done(this.#roster.raiseFeatureLevel(command.level, this.#members), { type: 'feature-level-raised' });
+        return this.#raiseFeatureLevel(command.level, context);
       case 'name-cluster':
         return done(this.#roster.nameCluster(command.name), { type: 'cluster-named' });
       case 'create-invite': {
@@ -153,6 +179,11 @@ export class NotesState {
     return this.#notebook.texts();
   }
 
+  /** Returns the latest titles of a note, the present one last. Empty at feature level 1. */
+  titlesOf(id: NoteId): readonly HeldTitle[] {
+    return this.#notebook.titlesOf(id);
+  }
+
   /** Returns true for a note that is in the bin or left it, unless too many left it since then. */
   isDeleted(id: NoteId): boolean {
     return this.#notebook.isDeleted(id);
@@ -161,6 +192,21 @@ export class NotesState {
   /** Returns the edits after `fromVersion`, or null if the note or version is unknown or too old. */
   history(id: NoteId, fromVersion: number): readonly AcceptedEdit[] | null {
     return this.#notebook.history(id, fromVersion);
+  }
+
+  /** Returns a note with its stamps, also from the bin. Null at feature level 1. The same object until the note changes. */
+  stamped(id: NoteId): StampedNote | null {
+    return this.#notebook.stamped(id);
+  }
+
+  /** Returns the clock of `stamped`, without unpacking the stamps of an unused note. */
+  clock(id: NoteId): Clock | null {
+    return this.#notebook.clock(id);
+  }
+
+  /** The writer of the log in this epoch. Null at feature level 1. */
+  get logWriter(): Writer | null {
+    return this.#notebook.writer;
   }
 
   /** Returns the versions of a note, which may be in the bin. revisions/versions.ts reads them. */
@@ -215,6 +261,15 @@ export class NotesState {
     return this.#roster.featureLevel;
   }
 
+  get rules(): LevelRules {
+    return rulesOf(this.featureLevel);
+  }
+
+  /** Returns the members that do not support a feature level, or have not said so yet. */
+  membersBelow(level: number): string[] {
+    return this.#members.filter((member) => this.#roster.commonFeatureLevel([member]) < level);
+  }
+
   /** The highest feature level that every member supports. */
   get commonFeatureLevel(): number {
     return this.#roster.commonFeatureLevel(this.#members);
@@ -232,6 +287,8 @@ export class NotesState {
       roster: this.#roster.entries(),
       invites: this.#invites.entries(),
       colors: this.#colors.entries(),
+      writer: this.#notebook.writer,
+      staged: this.#staged.entries(),
     });
   }
 
@@ -257,6 +314,27 @@ export class NotesState {
     yield this.#roster.hash();
     yield this.#invites.hash();
     yield this.#colors.hash();
+    yield* this.#staged.hashes();
+  }
+
+  #merge(command: MergeCommand, context: ApplyContext): Applied {
+    if (!this.rules.hasStamps) return noEffect('bad-command');
+    const whole = this.#staged.add(command, context);
+    if (whole === null) return applied();
+    if (typeof whole === 'string') return noEffect(whole);
+    const delta = decodeDelta(whole.data);
+    if (delta === null) return noEffect('bad-change');
+    const isKnown = (editor: EditorId): boolean => this.#members.includes(editor) || this.member(editor) !== undefined;
+    const result = this.#notebook.merge({ command, delta, indexes: whole.indexes, isKnown }, context, this.rules);
+    return result.outcome.type === 'edited' ? { ...result, findings: delta.findings } : result;
+  }
+
+  #raiseFeatureLevel(level: number, { index, member }: ApplyContext): Applied {
+    const refusal = this.#roster.raiseFeatureLevel(level, this.#members);
+    // Two epochs that rise separately give different lines the same numbers, so they need different writers.
+    if (refusal === null && this.#notebook.writer === null)
+      this.#notebook.useWriter(logWriter(derivedId(index, member, ...this.#members)));
+    return done(refusal, { type: 'feature-level-raised' });
   }
 }
 

@@ -1,26 +1,35 @@
 import { Text } from '@codemirror/state';
 import { ByteQueue } from '../encoding/byte-queue.ts';
 import { ByteReader, decodeText } from '../encoding/byte-reader.ts';
-import { maximumRecordBytes } from '../history/edit-record.ts';
+import { ByteWriter } from '../encoding/byte-writer.ts';
+import { rulesOf, supportedFeatureLevel, type LevelRules } from '../feature-levels.ts';
+import { maximumRecordBytes } from '../recent-edits/edit-record.ts';
 import { Revisions } from '../revisions/revisions.ts';
 import type { BinnedCapture } from './bin.ts';
 import { HistoryReader } from './history-reader.ts';
 import { InviteTable, inviteKeyBytes } from './invite-table.ts';
 import type { InviteState } from './invite-table.ts';
 import { MemberColors } from './member-colors.ts';
-import { isId } from './note.ts';
-import type { EditorProgress, NoteCapture } from './note.ts';
+import { isId } from './valid-values.ts';
+import type { EditorProgress, NoteCapture } from './note-capture.ts';
+import { isLogWriter, isWriter } from '../stamps/clock.ts';
+import { packedStamps } from './note-stamps.ts';
+import { parseStaged, StagedMerges } from './staged-merges.ts';
 import { Notebook } from './notebook.ts';
 import { mostRegisters, Registers } from './registers.ts';
 import { Roster } from './roster.ts';
 import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
-import { cutLength, deletedPerBlock, formatVersion, historyBlockBytes, idLength, magic } from './state-format.ts';
+import { cutLength, deletedPerBlock, historyBlockBytes, idLength, magic, stampBlockBytes } from './state-format.ts';
 import { NotesState } from './state-machine.ts';
-import { limits, supportedFeatureLevel } from '../types.ts';
-import type { EditorId, NoEffectReason, NoteId } from '../types.ts';
+import { isTitle } from '../text/names.ts';
+import { limits } from '../types.ts';
+import type { EditorId, HeldTitle, NoEffectReason, NoteId } from '../types.ts';
 
-/** The largest blocks contain edits. */
-const maximumBlockBytes = historyBlockBytes + maximumRecordBytes + 8;
+const newestRules = rulesOf(supportedFeatureLevel);
+/** The largest blocks contain edits or revisions. */
+const maximumBlockBytes = Math.max(historyBlockBytes + maximumRecordBytes + 8, newestRules.noteRevisionBytes);
+/** Each line can have a run with a new writer and a new editor. */
+const mostStampBytes = 512 * limits.noteLength;
 const headerLength = magic.length + 1;
 
 /** Receives one block at each `yield`. */
@@ -42,15 +51,10 @@ export function restoreState(chunks: Iterable<Uint8Array>): NotesState {
  */
 export class StateRestorer {
   readonly #queue = new ByteQueue();
-  readonly #parser: BlockParser<NotesState>;
-  #headerSeen = false;
+  /** Null until the header has arrived. */
+  #parser: BlockParser<NotesState> | null = null;
   #state: NotesState | null = null;
   #failure: SnapshotError | null = null;
-
-  constructor() {
-    this.#parser = parseState();
-    this.#parser.next(); // runs until the parser waits for the first block
-  }
 
   /** Throws a `SnapshotError` as soon as the snapshot is invalid. Do not call this again then. */
   push(bytes: Uint8Array): void {
@@ -72,17 +76,18 @@ export class StateRestorer {
   }
 
   #parse(): void {
-    if (!this.#headerSeen) {
+    if (this.#parser === null) {
       this.#checkMagic();
       if (this.#queue.length < headerLength) return;
-      this.#headerSeen = true;
       const version = this.#queue.take(headerLength)[magic.length] ?? 0;
-      if (version > formatVersion)
+      if (version > newestRules.snapshotFormat)
         throw new SnapshotError(
           'newer-format',
           `The snapshot of the notes has format ${version}, which this version of the app does not know. Update it.`,
         );
-      if (version < formatVersion) throw damaged(`format ${version} does not exist`);
+      if (version === 0) throw damaged('format 0 does not exist');
+      this.#parser = parseState(version);
+      this.#parser.next(); // runs until the parser waits for the first block
     }
     for (let block = this.#nextBlock(); block !== null; block = this.#nextBlock()) {
       const next = this.#parser.next(block);
@@ -107,7 +112,7 @@ export class StateRestorer {
   }
 }
 
-function* parseState(): BlockParser<NotesState> {
+function* parseState(format: number): BlockParser<NotesState> {
   const sizes = new ByteReader(yield);
   const notes = sizes.number(limits.notes);
   const binned = sizes.number(limits.notes);
@@ -117,7 +122,6 @@ function* parseState(): BlockParser<NotesState> {
   const featureLevel = sizes.number();
   const inviteCount = sizes.number(limits.invites);
   const clusterName = sizes.text();
-  sizes.end();
 
   if (featureLevel > supportedFeatureLevel) {
     throw new SnapshotError(
@@ -125,9 +129,15 @@ function* parseState(): BlockParser<NotesState> {
       `The notes use feature level ${featureLevel}, which this version of the app does not support. Update it.`,
     );
   }
-  const notebook = new Notebook();
-  for (let i = 0; i < notes; i += 1) accept(notebook.restoreNote(yield* parseNote()));
-  for (let i = 0; i < binned; i += 1) accept(notebook.restoreBinned(yield* parseBinned()));
+  const rules = rulesOf(featureLevel);
+  if (format !== rules.snapshotFormat) throw damaged(`feature level ${featureLevel} does not have format ${format}`);
+  const writer = rules.hasStamps ? sizes.text() : null;
+  if (writer !== null && !(isWriter(writer) && isLogWriter(writer))) throw damaged('the log has no valid writer');
+  const stagedCount = rules.hasStamps ? sizes.number(limits.stagedMerges) : 0;
+  sizes.end();
+  const notebook = new Notebook(writer);
+  for (let i = 0; i < notes; i += 1) accept(notebook.restoreNote(yield* parseNote(rules)));
+  for (let i = 0; i < binned; i += 1) accept(notebook.restoreBinned(yield* parseBinned(rules)));
   for (let left = deleted; left > 0; left -= deletedPerBlock) {
     const ids = new ByteReader(yield);
     for (let i = 0; i < Math.min(left, deletedPerBlock); i += 1) accept(notebook.restorePurged(readId(ids)));
@@ -169,7 +179,9 @@ function* parseState(): BlockParser<NotesState> {
   const colors = new MemberColors();
   const reader = new ByteReader(yield);
   while (!reader.atEnd) accept(colors.restore(reader.text(), reader.number()));
-  return new NotesState(notebook, registers, roster, invites, colors);
+  const staged = new StagedMerges();
+  for (let i = 0; i < stagedCount; i += 1) accept(staged.restore(yield* parseStaged()));
+  return new NotesState(notebook, registers, roster, invites, colors, staged);
 }
 
 function readInviteState(reader: ByteReader): InviteState {
@@ -188,19 +200,19 @@ function readInviteState(reader: ByteReader): InviteState {
   }
 }
 
-function* parseBinned(): BlockParser<BinnedCapture> {
+function* parseBinned(rules: LevelRules): BlockParser<BinnedCapture> {
   const reader = new ByteReader(yield);
   const deletion = { index: reader.number(), by: reader.text(), atMs: reader.number(), bytes: reader.number() };
   reader.end();
   if (!isId(deletion.by)) throw damaged('the member that deleted a note has no valid ID');
-  return { note: yield* parseNote(), deletion };
+  return { note: yield* parseNote(rules), deletion };
 }
 
-function* parseNote(): BlockParser<NoteCapture> {
+function* parseNote(rules: LevelRules): BlockParser<NoteCapture> {
   const head = new ByteReader(yield);
   const id = readId(head);
   const title = head.text();
-  const pinned = head.number(1) === 1;
+  const flags = head.number(3);
   const changedIndex = head.number();
   const changedBy = head.text();
   if (!isId(changedBy)) throw damaged('the author of a change has no valid ID');
@@ -208,16 +220,19 @@ function* parseNote(): BlockParser<NoteCapture> {
   const units = head.number(limits.noteLength);
   const version = head.number();
   const edits = head.number(Math.min(limits.historyLength, version));
-  const editors = readEditors(head, version);
+  const titles = rules.hasStamps ? readTitles(head, title) : [];
+  const editors = readEditors(head, version, rules);
 
   const text = yield* parseText(units);
-  const history = new HistoryReader(edits, version, [...editors.values()]);
+  const history = new HistoryReader(edits, version, [...editors.values()], rules.hasStamps);
   while (!history.complete) history.read(yield);
-  const revisions = Revisions.decode(yield, text.length);
+  const revisions = Revisions.decode(yield, text.length, rules);
+  const stamps = rules.hasStamps ? packedStamps(yield* parseStamps(), text, editors) : null;
   return {
     id,
     title,
-    pinned,
+    pinned: flags % 2 === 1,
+    isDated: flags >= 2,
     text,
     changedIndex,
     changedBy,
@@ -225,17 +240,42 @@ function* parseNote(): BlockParser<NoteCapture> {
     editors,
     history: history.finish(text.length),
     revisions,
+    stamps,
+    titles,
   };
 }
 
-function readEditors(reader: ByteReader, noteVersion: number): Map<EditorId, EditorProgress> {
+function readTitles(reader: ByteReader, present: string): HeldTitle[] {
+  const former = Array.from({ length: reader.number(limits.titles - 1) }, () => ({
+    title: reader.text(),
+    index: reader.number(),
+  }));
+  if (!former.every(({ title }) => isTitle(title))) throw damaged('a former title is invalid');
+  return [...former, { title: present, index: reader.number() }];
+}
+
+function* parseStamps(): BlockParser<Uint8Array> {
+  // Copies, because the queue reuses the memory of a block.
+  const first = new Uint8Array(yield);
+  if (first.length < stampBlockBytes) return first;
+  const stamps = new ByteWriter();
+  for (let block: Uint8Array = first; ; block = yield) {
+    if (block.length > stampBlockBytes || stamps.length > mostStampBytes)
+      throw damaged('the stamps of a note are too large');
+    stamps.bytes(block);
+    if (block.length < stampBlockBytes) return stamps.view().slice();
+  }
+}
+
+function readEditors(reader: ByteReader, noteVersion: number, rules: LevelRules): Map<EditorId, EditorProgress> {
   const editors = new Map<EditorId, EditorProgress>();
   while (!reader.atEnd) {
     const editor = reader.text();
     if (!isId(editor) || editors.has(editor)) throw damaged('an editor has no unique ID');
     if (editors.size >= limits.editors) throw damaged('a note has too many editors');
     const sequence = reader.number();
-    if (sequence === 0) throw damaged('an editor has made no edit');
+    // The author of a draft may never have sent a command.
+    if (sequence === 0 && !rules.hasStamps) throw damaged('an editor has made no edit');
     const [accepted, version] = [reader.number(sequence), reader.number(noteVersion)];
     editors.set(editor, { number: editors.size, sequence, accepted, version, atMs: reader.number() });
   }
@@ -258,8 +298,12 @@ function* parseText(units: number): BlockParser<Text> {
   return Text.of(pieces.join('').split('\n'));
 }
 
+const hexDigits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
+
 function readId(reader: ByteReader): NoteId {
-  return Array.from(reader.bytes(idLength), (byte) => byte.toString(16).padStart(2, '0')).join('');
+  const digits = [];
+  for (const byte of reader.bytes(idLength)) digits.push(hexDigits[byte]);
+  return digits.join('');
 }
 
 function accept(refusal: NoEffectReason | null): void {

@@ -1,4 +1,4 @@
-import type { ChangeDesc } from '@codemirror/state';
+import type { ChangeDesc, ChangeSet, Text } from '@codemirror/state';
 
 /** A selection in a text. The cursor is at `head`. */
 export interface TextSelection {
@@ -17,6 +17,24 @@ export function mapSelection({ anchor, head }: TextSelection, changes: ChangeDes
   if (from === to || (isByOwner && isReplaced(from, to, changes))) return { anchor: end, head: end };
   const start = Math.min(changes.mapPos(from, 1), end);
   return anchor < head ? { anchor: start, head: end } : { anchor: end, head: start };
+}
+
+/**
+ * Returns the new place of a position in a line that `changes` has moved, and otherwise null. A move is a deletion and an insertion of
+ * the same line. Merges make such changes, because the order of new lines is not exact.
+ */
+export function inMovedLine(position: number, changes: ChangeSet, before: Text): number | null {
+  const line = before.lineAt(position);
+  if (line.length === 0 || !isReplaced(line.from, line.to, changes.desc)) return null;
+  const after = changes.apply(before);
+  let found: number | null = null;
+  changes.desc.iterChangedRanges((_fromA, _toA, from, to) => {
+    for (let number = after.lineAt(from).number; found === null && number <= after.lineAt(to).number; number += 1) {
+      const each = after.line(number);
+      if (from <= each.from && each.to <= to && each.text === line.text) found = each.from + position - line.from;
+    }
+  });
+  return found;
 }
 
 function isReplaced(from: number, to: number, changes: ChangeDesc): boolean {

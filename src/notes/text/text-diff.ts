@@ -7,6 +7,7 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
 import { diffArrays, diffChars } from 'diff';
+import { criticMarksIn, mayHaveCriticMarks } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
 import { wholePairsLength } from './unicode.ts';
 
@@ -28,7 +29,7 @@ export function diffText(before: Text, after: Text): ChangeSet {
   const compareUpTo = (to: number, toAfter: number): void => {
     const [a, b] = [oldText.slice(from, to), newText.slice(fromAfter, toAfter)];
     if (a !== b) {
-      const { start, end } = commonEnds(a, b);
+      const { start, end } = outsideOfComments(commonEnds(a, b), [a, b]);
       places.push({ from: from + start, to: to - end, insert: b.slice(start, b.length - end) });
     }
     [from, fromAfter] = [to, toAfter];
@@ -48,6 +49,7 @@ export function diffText(before: Text, after: Text): ChangeSet {
   const changes = places.flatMap((place) => {
     const length = place.to - place.from + place.insert.length;
     if (place.from === place.to || place.insert === '' || length > refinableLength) return [place];
+    if (mayHaveCriticMarks(place.insert + oldText.slice(place.from, place.to))) return [place];
     refinableLength -= length;
     return refine(place, before);
   });
@@ -186,8 +188,21 @@ function refine(place: Splice, before: Text): Splice[] {
   return splices;
 }
 
+/** Shortens the common ends of two texts, so that the mark of a comment changes as a whole. */
+function outsideOfComments(ends: CommonEnds, texts: readonly string[]): CommonEnds {
+  let { start, end } = ends;
+  for (const text of texts)
+    for (const { from, to } of criticMarksIn(text)) {
+      if (from < start && start < to) start = from;
+      if (from < text.length - end && text.length - end < to) end = text.length - to;
+    }
+  return { start, end };
+}
+
+type CommonEnds = Readonly<Record<'start' | 'end', number>>;
+
 /** Returns the lengths of the common start and end, which do not overlap or split a surrogate pair. */
-function commonEnds(a: string, b: string): { readonly start: number; readonly end: number } {
+function commonEnds(a: string, b: string): CommonEnds {
   const shorter = Math.min(a.length, b.length);
   let start = 0;
   while (start < shorter && a[start] === b[start]) start += 1;

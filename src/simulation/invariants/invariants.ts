@@ -4,6 +4,7 @@ import { checkElected, recordVote } from './election-checks.ts';
 import { checkCommit, checkHeartbeats, checkLeader, checkTransfer } from './leader-checks.ts';
 import { isSameValue, Ledger } from './ledger.ts';
 import { isDurable } from './observed-member.ts';
+import { ReadChecks } from './read-checks.ts';
 import { ShadowLog } from './shadow-log.ts';
 import { checkSizes } from './size-checks.ts';
 import {
@@ -17,11 +18,13 @@ import { checkSent, checkWrite } from './write-checks.ts';
 import type {
   CommittedEntry,
   Configuration,
+  Input,
   MemberId,
   Message,
   RaftStatus,
   SnapshotMetadata,
   StepResult,
+  TraceEvent,
 } from '../../raft/types.ts';
 import type { PersistEffect, VirtualDisk } from '../hardware/disk.ts';
 import type { RecoveryWrite } from '../shared/core-module.ts';
@@ -98,6 +101,7 @@ export class Invariants {
       steppedAtMs: 0,
       resumedAtMs: 0,
       matchIndexes: new Map(),
+      reads: new ReadChecks(),
     });
     for (const entry of restored.entries) {
       ledger.checkEntry(id, entry, entry.index < 2 ? 0 : (restored.entries.at(entry.index - 2)?.term ?? 0));
@@ -151,7 +155,10 @@ export class Invariants {
       violated('recovery-keeps-the-log', `${id} recovers a log up to ${log.lastIndex} with an entry at ${entry.index}`);
     if (entry.term <= before.hardState.term || hardState.term !== entry.term)
       violated('recovery-keeps-the-log', `${id} recovers from term ${before.hardState.term} into term ${entry.term}`);
-    if (!isSameValue(entry.configuration, { voters: [id], learners: [], votersOutgoing: [], demoted: [] }))
+    const { votes, ...members } = entry.configuration;
+    if (votes !== log.configuration.configuration.votes)
+      violated('recovery-keeps-the-log', `${id} changes the rule for votes with its recovery`);
+    if (!isSameValue(members, { voters: [id], learners: [], votersOutgoing: [], demoted: [] }))
       violated('recovery-keeps-the-log', `${id} is not the only member after its recovery`);
     const last = Math.min(log.lastIndex, before.hardState.commitIndex);
     for (let index = (before.snapshot?.index ?? 0) + 1; index <= last; index += 1) {
@@ -191,6 +198,18 @@ export class Invariants {
     checkSent(this.of(id), to, message);
   }
 
+  /** All members are correct, so a rejected message is a failure. */
+  traced(id: MemberId, event: TraceEvent): void {
+    if (event.type === 'rejected-message')
+      violated('correct-message-accepted', `${id} rejected a message of ${event.from}: ${event.reason}`);
+  }
+
+  /** `commitIndex`: that of the cluster when the read began. */
+  answeredRead(id: MemberId, appliedIndex: number, commitIndex: number): void {
+    if (appliedIndex < commitIndex)
+      violated('no-stale-read', `${id} reads at index ${appliedIndex}, but ${commitIndex} was committed before`);
+  }
+
   applied(id: MemberId, committed: CommittedEntry): void {
     checkApplied(this.of(id), committed);
   }
@@ -220,6 +239,7 @@ export class Invariants {
 
   /** Checks the status after a step. Call this after `wrote`, and before other effects. `localMs`: the member's own clock. */
   stepped(
+    input: Input,
     status: RaftStatus,
     result: StepResult,
     persist: PersistEffect | null,
@@ -241,6 +261,7 @@ export class Invariants {
       checkTransfer(member, status, result.effects, localMs, settings);
       checkHeartbeats(member, status, result, localMs, settings);
     }
+    member.reads.stepped(input, status, result.effects);
     checkSizes(member, status, result.effects, persist, settings);
     if (commitIndex > member.commitIndex) checkCommit(member, status, persist, this);
     member.term = term;
@@ -267,7 +288,7 @@ export class Invariants {
     return [...found.values()];
   }
 
-  private of(id: MemberId): ObservedMember {
+  protected of(id: MemberId): ObservedMember {
     const member = this.observed.get(id);
     if (member === undefined) throw new Error(`Member ${id} is not observed.`);
     return member;

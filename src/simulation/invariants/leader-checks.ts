@@ -1,6 +1,14 @@
 import { violated } from '../shared/violation.ts';
-import { isJoint, isQuorum, membersOf, quorumsIntersect } from './quorums.ts';
-import type { Configuration, ConfigurationChange, Effect, MemberId, RaftStatus, StepResult } from '../../raft/types.ts';
+import { everyMajorityCommits, isJoint, isQuorum, membersOf, quorumsIntersect } from './quorums.ts';
+import type {
+  Configuration,
+  ConfigurationChange,
+  ConfigurationEntry,
+  Effect,
+  MemberId,
+  RaftStatus,
+  StepResult,
+} from '../../raft/types.ts';
 import type { PersistEffect } from '../hardware/disk.ts';
 import type { Coverage } from '../shared/coverage.ts';
 import type { WorldSettings } from '../shared/settings.ts';
@@ -45,7 +53,17 @@ export function checkLeader(
       );
     if (before.index > 0 && !quorumsIntersect(before.configuration, entry.configuration))
       violated('quorums-intersect', `the configurations at ${before.index} and ${entry.index} have separate quorums`);
+    checkVoteRule(before.configuration, entry);
   }
+}
+
+/** Only a request changes the rule for votes. Under `keep`, a leader takes no vote that some majority of the members needs. */
+function checkVoteRule(before: Configuration, { index, configuration, changes }: ConfigurationEntry): void {
+  if (configuration.votes !== before.votes && !changes.some(({ type }) => type === 'set-votes'))
+    violated('votes-are-kept', `entry ${index} changes the rule for votes without a request`);
+  const takesVote = changes.some((change) => change.type === 'demote' && change.because !== undefined);
+  if (configuration.votes === 'keep' && takesVote && !everyMajorityCommits(configuration))
+    violated('votes-are-kept', `after entry ${index}, some majority of the members cannot commit`);
 }
 
 function checkMatchIndexes(

@@ -1,6 +1,7 @@
 import type { MemberId } from '../../raft/types.ts';
 import type { VirtualDisk } from '../hardware/disk.ts';
 import type { Ledger } from './ledger.ts';
+import type { ReadChecks } from './read-checks.ts';
 import type { ShadowLog } from './shadow-log.ts';
 
 /** A vote, with the end of the voter's log at that moment. */
@@ -40,6 +41,7 @@ export interface ObservedMember {
   /** The latest time of the next heartbeat to each follower. */
   readonly heartbeatsDueMs: Map<MemberId, number>;
   matchIndexes: Map<MemberId, number>;
+  readonly reads: ReadChecks;
 }
 
 /** True if a restart of this member would find the entry that is now at this index of its log. */

@@ -25,6 +25,13 @@ export function quorumsIntersect(a: Configuration, b: Configuration): boolean {
   return true;
 }
 
+/** True if the smallest majority of the members contains a majority of the voters, even if it includes all learners. */
+export function everyMajorityCommits({ voters, learners, demoted }: Configuration): boolean {
+  const members = [...learners.filter((learner) => !demoted.includes(learner)), ...voters];
+  const worst = members.slice(0, Math.floor(members.length / 2) + 1);
+  return isMajority(voters, (voter) => worst.includes(voter));
+}
+
 function isMajority(members: readonly MemberId[], has: (member: MemberId) => boolean): boolean {
   return members.filter(has).length * 2 > members.length;
 }

@@ -1,67 +1,104 @@
 import type { CoreModule } from '../shared/core-module.ts';
-import type { SafetyProperty } from './view.ts';
+import type { Harm } from './view.ts';
 
-/** A deliberate bug, and a moment at which it has broken a safety property. The events before tell why. */
+/** A deliberate bug, and an example in which it does its harm. */
 export interface LabBug {
   /** The name in `mutations/`. Each bug needs a core of its own, which the build makes. */
   readonly mutation: string;
-  readonly property: SafetyProperty;
-  /** For `decodeMoment`. The correct core keeps all properties until this moment. */
+  /** Time ends at this harm. Other ones may come before. */
+  readonly harm: Harm['kind'];
+  /** For `decodeMoment`. With the correct core, the same actions do no harm. */
   readonly moment: string;
 }
 
 export const labBugs = {
   'half-quorum': {
-    // The network splits four members into two halves, and each half has a leader.
+    // The network splits four members into two halves, and each half commits.
     mutation: 'half of the voters are a quorum',
-    property: 'election-safety',
-    moment: '4;1;900;time-out,0@1;cut,0,2@250;cut,0,3@250;cut,1,2@250;cut,1,3@250',
+    harm: 'different-commits',
+    moment:
+      'paper;4;1;900;time-out,0@1;cut,0,2@150;cut,0,3@150;cut,1,2@150;cut,1,3@150;time-out,2@250;write,2,map@250;write,0,rope@332',
   },
   'double-vote': {
-    // Two candidates ask at the same time.
+    // Two candidates that do not hear each other ask at the same time.
     mutation: 'a member votes twice in the same term',
-    property: 'election-safety',
-    moment: '5;1;300;time-out,0@1;time-out,1@1',
+    harm: 'two-leaders',
+    moment: 'paper;5;1;500;cut,0,1@1;time-out,0@1;time-out,1@1',
   },
   'old-candidate': {
-    // Member 2 misses an entry, and asks for the vote of the only other member that has it.
+    // Member 2 misses a committed entry, and gets the vote of member 1, which has the entry.
     mutation: 'votes and pre-votes are granted to candidates with an older log',
-    property: 'leader-completeness',
-    moment: '3;5;900;time-out,0@1;cut,0,2@150;cut,1,2@150;write,0,rope@160;stop,0@300;heal,1,2@310;time-out,2@480',
+    harm: 'different-commits',
+    moment: 'paper;3;5;800;time-out,0@1;cut,0,2@150;write,0,rope@150;cut,0,1@185;time-out,2@245;write,2,map@245',
+  },
+  'length-only': {
+    // The old leader has a longer log than member 2, but with entries of an earlier term.
+    mutation: 'logs are compared by length only',
+    harm: 'different-commits',
+    moment:
+      'paper;3;3;1000;time-out,0@1;cut,0,1@150;cut,0,2@150;write,0,rope@150;write,0,map@150;write,0,tea@150;time-out,1@250;write,1,bread@250;cut,1,2@318;heal,0,2@318;time-out,0@379',
+  },
+  'timer-reset': {
+    // Member 2 cannot win, but asks more often than member 1, which could.
+    mutation: 'a refused vote resets the election timer',
+    harm: 'no-election',
+    moment:
+      'paper;3;5;1500;time-out,0@1;cut,0,2@150;write,0,rope@150;stop,0@210;time-out,2@310;time-out,2@470;time-out,2@630;time-out,2@790;time-out,2@950',
   },
   'old-commit': {
-    // Figure 8 of the Raft paper. The slow disks have the old entry, but not yet the first entry of the new leader.
+    // Figure 8 of the Raft paper, parts (c) and (d).
     mutation: 'a leader commits entries of older terms by counting',
-    property: 'leader-completeness',
+    harm: 'different-commits',
     moment:
-      '5;56;900;time-out,0@1;write,0,rope@150;stop,0@170;slow-disk,2@250;slow-disk,3@250;slow-disk,4@250;time-out,1@400',
+      'figure-8;paper;5;1;800;time-out,0@1;stop,4@29;cut,0,3@29;drop,15@42;drop,26@99;cut,0,1@123;cut,0,2@123;cut,0,4@123;start,4@163;time-out,4@163',
   },
   'eager-truncation': {
-    // Message 45 carries the first entry to member 1, so the leader has to send it again. A late heartbeat, which only confirms
-    // the entries before, then deletes both.
+    // A late heartbeat deletes a committed entry at member 1, which then leads.
     mutation: 'an append truncates the log without a conflict',
-    property: 'leader-completeness',
-    moment: '5;1;500;time-out,0@0;write,0,rope@150;hold,45@150;write,0,map@160',
+    harm: 'different-commits',
+    moment:
+      'paper;3;5;800;time-out,0@1;cut,0,2@150;hold,19@150;write,0,rope@150;deliver,19@187;cut,0,1@187;time-out,1@237;write,1,map@237',
   },
   'unchecked-term': {
-    // The cut-off leader has as many entries as the others, but different ones.
+    // The returning leader has entries at the same indexes as the others, but of an earlier term.
     mutation: 'the term of the previous entry is not compared',
-    property: 'state-machine-safety',
+    harm: 'different-commits',
     moment:
-      '3;3;1200;time-out,0@1;cut,0,1@150;cut,0,2@150;write,0,rope@160;write,0,map@161;write,0,tea@162;time-out,1@500;write,1,bread@700;transfer,2@800;heal-all@950',
+      'paper;3;3;1000;time-out,0@1;cut,0,1@150;cut,0,2@150;write,0,rope@150;write,0,map@150;write,0,tea@150;time-out,1@250;write,1,bread@250;transfer,2@338;heal-all@446',
+  },
+  'unchecked-heartbeat': {
+    // As above. The first message after the return is a heartbeat.
+    mutation: 'a heartbeat skips the log check',
+    harm: 'different-commits',
+    moment:
+      'paper;3;3;1000;time-out,0@1;cut,0,1@150;cut,0,2@150;write,0,rope@150;write,0,map@150;write,0,tea@150;time-out,1@250;write,1,bread@250;transfer,2@338;heal-all@446',
   },
   'blind-commit': {
-    // As above. The returning member commits its own entries, because the leader has committed others with these numbers.
+    // The returning leader commits its own entries, because the new one has committed others at these indexes.
     mutation: 'a follower commits entries that the leader has not confirmed',
-    property: 'state-machine-safety',
+    harm: 'different-commits',
     moment:
-      '3;3;1200;time-out,0@1;cut,0,1@150;cut,0,2@150;write,0,rope@160;write,0,map@161;write,0,tea@162;time-out,1@500;write,1,bread@700;write,1,soup@720;heal-all@950',
+      'paper;3;3;900;time-out,0@1;cut,0,1@150;cut,0,2@150;write,0,rope@150;write,0,map@150;write,0,tea@150;time-out,1@250;write,1,bread@250;heal-all@338',
+  },
+  'match-from-next': {
+    // An entry gets lost, and the answer to an earlier heartbeat counts for the entry.
+    mutation: 'matchIndex is taken from nextIndex',
+    harm: 'different-commits',
+    moment:
+      'paper;3;5;800;time-out,0@1;cut,0,2@150;write,0,rope@153;drop,22@153;cut,0,1@169;time-out,1@219;write,1,map@219',
   },
   'double-apply': {
-    // The leader crashes before it confirms a command. The writer sends the command again, and both copies are applied.
+    // The leader crashes before it confirms a command, so the writer sends the command again.
     mutation: 'a repeated command is applied again',
-    property: 'state-machine-safety',
-    moment: '5;16;900;time-out,0@1;write,1,rope@150;stop,0@180',
+    harm: 'applied-twice',
+    moment: 'paper,resending;5;16;900;time-out,0@1;write,1,rope@150;stop,0@172;time-out,2@272',
+  },
+  'unconfirmed-read': {
+    // A leader that does not know of its successor answers a read.
+    mutation: 'a read is answered without confirmation by a quorum',
+    harm: 'stale-read',
+    moment:
+      'paper;3;3;900;time-out,0@1;write,0,bread@150;cut,0,1@230;cut,0,2@230;time-out,1@330;write,1,soup@330;read,0@436',
   },
 } as const satisfies Record<string, LabBug>;
 

@@ -1,20 +1,29 @@
+import { allExtensions } from '../../raft/extensions.ts';
 import { SimulatedCluster } from '../members/cluster.ts';
 import { Random } from '../shared/random.ts';
 import { calmSettings } from '../shared/settings.ts';
 import { Violation } from '../shared/violation.ts';
 import { maxTextLength } from './actions.ts';
+import { labBugs } from './bugs.ts';
+import { Clients } from './clients.ts';
+import { figures, figureWriter } from './figures.ts';
+import { happeningsOf } from './happenings.ts';
+import { Harms } from './harms.ts';
 import { viewMember } from './member-view.ts';
 import { maxLabMs } from './moment.ts';
-import { Narrator } from './narrator.ts';
-import { actOnMember, actOnTimers, write } from './perform.ts';
+import { after, Narrator } from './narrator.ts';
+import { actOnMember, actOnTimers } from './perform.ts';
 import { Recording } from './recording.ts';
-import { brokenRule } from './safety.ts';
+import { StateMachines } from './state-machines.ts';
 import { Traffic } from './traffic.ts';
+import type { Effect, Input } from '../../raft/types.ts';
+import type { Raft } from '../../raft/raft.ts';
 import type { CoreModule } from '../shared/core-module.ts';
 import type { WorldSettings } from '../shared/settings.ts';
 import type { LabAction, TimedLabAction } from './actions.ts';
-import type { LabMoment } from './moment.ts';
-import type { BrokenRule, LabEvent, LabTimeline, LabView } from './view.ts';
+import type { LabMoment, LabSetUp } from './moment.ts';
+import type { NarratedMember } from './narrator.ts';
+import type { BrokenRule, LabEvent, LabTimeline, LabView, PastMessage } from './view.ts';
 
 /**
  * An election timeout is twelve times as long as a message takes, so that a person can watch both. With slower messages, most
@@ -22,7 +31,6 @@ import type { BrokenRule, LabEvent, LabTimeline, LabView } from './view.ts';
  */
 const labSettings: WorldSettings = {
   ...calmSettings,
-  faults: new Set(),
   heartbeatMs: 50,
   electionTimeoutMs: 180,
   delayMs: [12, 18],
@@ -30,7 +38,20 @@ const labSettings: WorldSettings = {
   // A silent voter keeps its vote, and heartbeats never become rare. Both would be hard to explain.
   awayMs: 1e9,
   trailingEntries: 2,
+  snapshotEveryEntries: 10,
 };
+
+function settingsOf({ members, extensions = allExtensions, takesSnapshots, figure }: LabSetUp): WorldSettings {
+  return {
+    ...labSettings,
+    members,
+    extensions,
+    faults: new Set(takesSnapshots === true ? ['snapshot'] : []),
+    entriesPerMessage: figure === undefined ? Infinity : figures[figure].entriesPerMessage,
+  };
+}
+
+const noHarms = [] as const;
 
 /**
  * A simulated cluster for a person who watches it and breaks things.
@@ -48,31 +69,37 @@ const labSettings: WorldSettings = {
  */
 export class Lab {
   private readonly core: CoreModule;
-  private readonly start: Omit<LabMoment, 'actions' | 'atMs'>;
+  readonly setUp: LabSetUp;
   private readonly cluster: SimulatedCluster;
   private readonly recording = new Recording();
-  private readonly narrator: Narrator;
+  private readonly narrator = new Narrator();
+  private readonly stateMachines = new StateMachines();
+  /** Null with the correct core, which the invariants check. */
+  private readonly harms: Harms | null;
+  private readonly clients: Clients;
   private readonly traffic: Traffic;
   private readonly actions: TimedLabAction[] = [];
   private broken: (BrokenRule & { readonly atMs: number }) | null = null;
 
   /** Computes everything until the given moment, at about 100,000 events per second. `core` must have the moment's bug. */
-  constructor(core: CoreModule, { actions, atMs, ...start }: LabMoment) {
-    const { seed, members } = start;
+  constructor(core: CoreModule, { actions, atMs, ...setUp }: LabMoment) {
+    const { seed, bug, figure } = setUp;
+    const settings = settingsOf(setUp);
     this.core = core;
-    this.start = start;
-    this.cluster = new SimulatedCluster({ core, settings: { ...labSettings, members }, random: new Random(seed) });
-    this.narrator = new Narrator(this.cluster, this.recording);
+    this.setUp = setUp;
+    this.cluster = new SimulatedCluster({ core, settings, random: new Random(seed), isUnchecked: bug !== undefined });
+    this.harms = bug === undefined ? null : new Harms(2 * settings.electionTimeoutMs);
+    this.clients = new Clients(this.cluster, this.recording);
     this.traffic = new Traffic(this.cluster, this.recording);
     this.cluster.observer = {
       changed: (member) => this.record(member),
-      traced: (member, event) => this.narrator.traced(member, event),
-      answered: (member, text) => this.narrator.tell({ type: 'answered', member, text: text ?? '' }),
+      stepped: (member, input, effects) => this.stepped(member, input, effects),
+      answered: (member, request, text) => this.answered(member, request, text ?? ''),
       carry: (message, arrivesAtMs, arrive) => this.traffic.carry(message, arrivesAtMs, arrive),
       lost: (message) => this.traffic.lose(message),
     };
     this.guard(() => {
-      this.cluster.start();
+      this.cluster.start(figure === undefined ? undefined : figureWriter(figures[figure]));
       return true;
     });
     for (const { atMs: actionMs, action } of actions) {
@@ -86,7 +113,7 @@ export class Lab {
     return this.cluster.nowMs;
   }
 
-  /** True after `maxLabMs`, and after a rule is broken. */
+  /** True after `maxLabMs`, and after a bug has done its harm. */
   get hasEnded(): boolean {
     return this.broken !== null || this.nowMs >= maxLabMs;
   }
@@ -112,9 +139,12 @@ export class Lab {
     // Recorded in any case: even a request that the core refuses is an event in the simulated world.
     this.actions.push({ atMs: this.nowMs, action });
     // Told first, so that its consequences follow.
-    this.narrator.tell({ type: 'action', action });
+    this.recording.tell(this.nowMs, { type: 'action', action });
+    const told = this.recording.events.last;
     const isPossible = this.guard(() => this.perform(action));
-    if (!isPossible && this.broken === null) this.recording.events.removeLast();
+    if (!isPossible && this.recording.events.last === told) this.recording.events.removeLast();
+    // A laptop that is off reports no change by itself.
+    if ('member' in action && action.member < this.recording.members.length) this.record(action.member);
     // Shows the direct consequences, even while time stands still.
     this.advance(this.nowMs);
     return isPossible;
@@ -123,12 +153,19 @@ export class Lab {
   /** Returns the state at any time until now. */
   view(atMs = this.nowMs): LabView {
     const broken = this.broken !== null && this.broken.atMs <= atMs ? this.broken : null;
-    return { ...this.recording.at(atMs), broken };
+    const found = this.harms?.found ?? noHarms;
+    const harms = found.every((harm) => harm.atMs <= atMs) ? found : found.filter((harm) => harm.atMs <= atMs);
+    return { ...this.recording.at(atMs), harms, broken };
+  }
+
+  /** Returns the messages that were under way at some time from `fromMs` to `toMs`, in their state at `toMs`. */
+  messagesBetween(fromMs: number, toMs: number): readonly PastMessage[] {
+    return this.recording.messagesBetween(fromMs, toMs);
   }
 
   /** Returns the events after this time. */
   events(afterMs: number): readonly LabEvent[] {
-    return this.recording.events.after(afterMs);
+    return this.recording.events.between(afterMs, Infinity);
   }
 
   timeline(): LabTimeline {
@@ -140,7 +177,7 @@ export class Lab {
     // A rule breaks between two full milliseconds, and the shared moment must include that event.
     const round = this.broken !== null && atMs >= this.nowMs ? Math.ceil : Math.floor;
     const untilMs = round(Math.min(atMs, this.nowMs));
-    return { ...this.start, actions: this.actions.filter((action) => action.atMs <= untilMs), atMs: untilMs };
+    return { ...this.setUp, actions: this.actions.filter((action) => action.atMs <= untilMs), atMs: untilMs };
   }
 
   /** Returns a lab at an earlier moment, in which a person can act differently. */
@@ -149,27 +186,70 @@ export class Lab {
   }
 
   private perform(action: LabAction): boolean {
-    const { cluster, traffic } = this;
-    if ('text' in action) return write(cluster, action.member, action.text);
-    if ('member' in action) return actOnMember(cluster, action.type, action.member);
+    const { cluster, traffic, clients } = this;
     if ('message' in action) return traffic.intervene(action.type, action.message);
     if ('from' in action) return traffic.changeLink(action.type, action.from, action.to);
-    return action.type === 'heal-all' ? traffic.healAll() : actOnTimers(cluster, action.type);
+    if (!('member' in action))
+      return action.type === 'heal-all' ? traffic.healAll() : actOnTimers(cluster, action.type);
+    if (action.type !== 'write' && action.type !== 'read') return actOnMember(cluster, action.type, action.member);
+    const member = cluster.all[action.member];
+    return member !== undefined && ('text' in action ? clients.write(member, action.text) : clients.read(member));
+  }
+
+  private stepped(number: number, input: Input, effects: readonly Effect[]): void {
+    const member = this.cluster.numbered(number);
+    const { run } = member;
+    if (run === null) return;
+    const verdict = run.raft.verdict();
+    if (input.type === 'message') this.traffic.received(input, verdict, effects);
+    this.narrate(number, run.raft, effects);
+    this.stateMachines.stepped(run, effects);
+    this.clients.stepped(member, effects);
+    this.harms?.stepped(this.nowMs, number, input, verdict, effects);
+  }
+
+  private narrate(number: number, raft: Raft, effects: readonly Effect[]): void {
+    const { recording } = this;
+    const before = recording.members[number]?.last;
+    const events = effects.flatMap((effect) => (effect.type === 'trace' ? [effect.event] : []));
+    if (before === undefined || events.length === 0) return;
+    const members: NarratedMember[] = recording.latest;
+    for (const event of events) {
+      const { group } = members[number] ?? before;
+      for (const happening of happeningsOf(event, { ...before, group }, raft)) {
+        for (const told of this.narrator.tell(number, happening, members)) recording.tell(this.nowMs, told);
+        // One step may change the role or the configuration more than once.
+        members[number] = after(number, members[number] ?? before, happening);
+      }
+    }
+  }
+
+  private answered(number: number, key: number, text: string): void {
+    const request = this.clients.answerRead(number, key, text);
+    if (request !== null)
+      this.harms?.answered(this.nowMs, request, this.cluster.numbered(number).status?.appliedIndex ?? 0);
   }
 
   private record(number: number): void {
-    const { cluster, recording } = this;
+    const { cluster, recording, harms, nowMs } = this;
+    const member = cluster.numbered(number);
     const previous = recording.members[number]?.last;
-    recording.setMember(cluster.nowMs, number, viewMember(cluster, cluster.numbered(number), previous));
+    recording.setMember(nowMs, number, viewMember(cluster, member, this.stateMachines.of(member.run), previous));
+    if (member.run === null) this.clients.stopped(number);
+    if (harms === null || this.setUp.bug === undefined) return;
+    harms.changed(nowMs, number, previous, recording.latest);
+    const named = labBugs[this.setUp.bug].harm;
+    const harm = harms.found.find(({ kind }) => kind === named);
+    if (harm !== undefined) this.broken ??= { harm, description: '', atMs: nowMs };
   }
 
-  /** Returns false if the simulation finds a broken rule. */
+  /** Returns false if a check in the core or the simulation fails. */
   private guard(run: () => boolean): boolean {
     try {
       return run();
     } catch (error) {
       if (!(error instanceof Violation)) throw error;
-      this.broken = { ...brokenRule(error), atMs: this.nowMs };
+      this.broken = { harm: null, description: error.message, atMs: this.nowMs };
       // The step was interrupted before the member reported its new state.
       for (const number of this.recording.members.keys()) this.record(number);
       return false;

@@ -1,10 +1,12 @@
 import { differentLogs, olderTerm, partition } from './lessons/conflicts.ts';
-import { firstElection, leaderCrash, preVote, splitVote } from './lessons/elections.ts';
+import { firstElection, leaderCrash, splitVote } from './lessons/elections.ts';
+import { checkQuorum, earlyRetries, preVote, resending } from './lessons/extensions.ts';
 import { newMembers, removedLeader } from './lessons/membership.ts';
 import { latestText, replication, snapshot } from './lessons/replication.ts';
 import type { Lesson } from './lesson.ts';
 
 const inOrder = [
+  // Raft as in the paper.
   firstElection,
   splitVote,
   replication,
@@ -13,10 +15,15 @@ const inOrder = [
   differentLogs,
   olderTerm,
   snapshot,
+  latestText,
+  // Without and with one extension.
+  preVote,
+  checkQuorum,
+  earlyRetries,
+  resending,
+  // With all extensions.
   newMembers,
   removedLeader,
-  latestText,
-  preVote,
 ] as const;
 
 export const lessons: readonly Lesson[] = inOrder;

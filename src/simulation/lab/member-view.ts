@@ -1,19 +1,24 @@
+import { emptyRestored } from '../../raft/initial-state.ts';
 import { registerWrite } from '../clients/simulated-notes.ts';
 import { ShadowLog } from '../invariants/shadow-log.ts';
 import { memberNumber } from '../members/member.ts';
 import { shownEntries } from './view.ts';
-import type { Configuration, LogEntry, MemberId } from '../../raft/types.ts';
+import type { Configuration, LogEntry, MemberId, SnapshotMetadata } from '../../raft/types.ts';
 import type { SimulatedCluster } from '../members/cluster.ts';
 import type { SimulatedMember } from '../members/member.ts';
-import type { ElectionTimer, EntryView, GroupView, MemberView } from './view.ts';
+import type { ElectionTimer, EntryView, GroupView, MemberView, PeerView, SnapshotView } from './view.ts';
 
 /** Returns the state of a member now, or `previous` if nothing changed. Unchanged parts are those of `previous`. */
 export function viewMember(
   cluster: SimulatedCluster,
   member: SimulatedMember,
+  applied: readonly string[],
   previous: MemberView | undefined,
 ): MemberView {
-  const view = member.run === null ? viewStopped(member, previous) : viewRunning(cluster, member, previous);
+  const view = {
+    ...(member.run === null ? viewStopped(member, previous) : viewRunning(cluster, member, previous)),
+    applied,
+  };
   return previous !== undefined && isSameView(view, previous) ? previous : view;
 }
 
@@ -23,6 +28,11 @@ function viewRunning(cluster: SimulatedCluster, member: SimulatedMember, previou
   const log = cluster.invariants.observed.get(member.id)?.log;
   if (status === null || election === undefined || log === undefined) throw new Error(`${member.id} is not running.`);
   const { role, term, leader, commitIndex, lastIndex, durableIndex, snapshotIndex, firstIndex, configuration } = status;
+  const peers = status.peers.map(({ member: id, nextIndex, matchIndex }, position): PeerView => {
+    const peer = { member: memberNumber(id), nextIndex, matchIndex };
+    const known = previous?.peers?.[position];
+    return known !== undefined && isSameView(peer, known) ? known : peer;
+  });
   return {
     power: member.isPaused ? 'paused' : 'on',
     disk: viewDisk(member),
@@ -38,12 +48,16 @@ function viewRunning(cluster: SimulatedCluster, member: SimulatedMember, previou
     snapshotIndex,
     log: viewLog(log, firstIndex, previous?.log),
     group: viewGroup(configuration),
+    appliedIndex: status.appliedIndex,
+    peers: same(peers, previous?.peers),
+    snapshot: viewSnapshot(member.disk.snapshots.get(snapshotIndex)?.metadata, previous?.snapshot),
+    absence: null,
   };
 }
 
 /** The state on the disk, with which the member will start. */
 function viewStopped(member: SimulatedMember, previous: MemberView | undefined): MemberView {
-  const restored = member.disk.restored();
+  const restored = member.isGone ? emptyRestored : member.disk.restored();
   const { term, votedFor, commitIndex } = restored.hardState;
   const log = new ShadowLog(restored);
   const { lastIndex } = log;
@@ -62,7 +76,22 @@ function viewStopped(member: SimulatedMember, previous: MemberView | undefined):
     snapshotIndex: restored.snapshot?.index ?? 0,
     log: viewLog(log, 1, previous?.log),
     group: viewGroup(log.configuration.configuration),
+    appliedIndex: 0,
+    peers: same([], previous?.peers),
+    snapshot: viewSnapshot(restored.snapshot ?? undefined, previous?.snapshot),
+    absence: member.isGone ? 'erased' : member.hasLeft ? 'removed' : null,
   };
+}
+
+function viewSnapshot(
+  snapshot: SnapshotMetadata | undefined,
+  previous: SnapshotView | null = null,
+): SnapshotView | null {
+  if (snapshot === undefined) return null;
+  const { index, term, configuration } = snapshot;
+  return previous?.lastIndex === index
+    ? previous
+    : { lastIndex: index, lastTerm: term, group: viewGroup(configuration) };
 }
 
 function viewDisk({ isDiskFull, diskSlowness }: SimulatedMember): MemberView['disk'] {
@@ -84,16 +113,6 @@ function viewTimer(
 function viewLog(log: ShadowLog, firstIndex: number, previous: readonly EntryView[] = []): readonly EntryView[] {
   const { lastIndex } = log;
   const fromIndex = Math.max(firstIndex, lastIndex - shownEntries + 1);
-  const from = log.at(fromIndex);
-  const last = log.at(lastIndex);
-  // Two logs with the same last entry are equal (log matching), apart from their beginning.
-  if (
-    from !== undefined &&
-    last !== undefined &&
-    previous[0] === viewEntry(from) &&
-    previous.at(-1) === viewEntry(last)
-  )
-    return previous;
   const entries: EntryView[] = [];
   for (let index = fromIndex; index <= lastIndex; index += 1) {
     const entry = log.at(index);
@@ -108,11 +127,15 @@ const entryViews = new WeakMap<LogEntry, EntryView>();
 export function viewEntry(entry: LogEntry): EntryView {
   const known = entryViews.get(entry);
   if (known !== undefined) return known;
-  const write = entry.kind === 'command' ? registerWrite(entry.payload) : null;
-  const text = write !== null && 'value' in write.action ? (write.action.value ?? '') : '';
-  const view = { index: entry.index, term: entry.term, kind: entry.kind, text };
+  const text = entry.kind === 'command' ? writtenText(entry.payload) : '';
+  const group = entry.kind === 'configuration' && { group: viewGroup(entry.configuration) };
+  const view = { index: entry.index, term: entry.term, kind: entry.kind, text, ...group };
   entryViews.set(entry, view);
   return view;
+}
+
+export function writtenText(payload: Uint8Array): string {
+  return registerWrite(payload)?.action.value ?? '';
 }
 
 const groupViews = new WeakMap<Configuration, GroupView>();
@@ -140,6 +163,6 @@ function same<Item>(next: readonly Item[], previous: readonly Item[] | undefined
   return isSame ? previous : next;
 }
 
-function isSameView(a: MemberView, b: MemberView): boolean {
-  return (Object.keys(a) as (keyof MemberView)[]).every((key) => a[key] === b[key]);
+function isSameView<View extends object>(a: View, b: View): boolean {
+  return (Object.keys(a) as (keyof View)[]).every((key) => a[key] === b[key]);
 }

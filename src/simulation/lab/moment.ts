@@ -1,21 +1,44 @@
+import { allExtensions, noExtensions, type Extensions } from '../../raft/extensions.ts';
 import { decodeText, encodeText } from '../shared/bytes.ts';
 import { globalActions, linkActions, maxTextLength, memberActions, messageActions } from './actions.ts';
 import { labBugIds, type LabBugId } from './bugs.ts';
+import { figureIds, figures, type FigureId } from './figures.ts';
 import type { LabAction, TimedLabAction } from './actions.ts';
 
-/** Everything that is needed to reach a moment of a lab again: the rest is computed. */
-export interface LabMoment {
+export { allExtensions, noExtensions, type Extensions };
+
+/** The start of a run. */
+export interface LabSetUp {
   /** Any integer from 0 to 2^32 - 1. */
   readonly seed: number;
   /** The laptops at the start: 1 to 9. Use an odd number. */
   readonly members: number;
+  /** Absent: all members run the correct core. */
+  readonly bug?: LabBugId;
+  /** Absent: all. */
+  readonly extensions?: Extensions;
+  /** Absent: members take a snapshot only on request. */
+  readonly takesSnapshots?: true;
+  /** Absent: the logs contain only the first configuration. */
+  readonly figure?: FigureId;
+}
+
+/** Everything that is needed to reach a moment of a lab again: the rest is computed. */
+export interface LabMoment extends LabSetUp {
   /** In the order of their time. */
   readonly actions: readonly TimedLabAction[];
   /** An integer, not before the last action. */
   readonly atMs: number;
-  /** Absent: all members run the correct core. */
-  readonly bug?: LabBugId;
 }
+
+/** The name of each extension in a link. */
+const extensionNames: Readonly<Record<keyof Extensions, string>> = {
+  preVote: 'pre-vote',
+  checkQuorum: 'check-quorum',
+  earlyRetries: 'early-retries',
+  resending: 'resending',
+};
+export const extensionIds = Object.keys(extensionNames) as readonly (keyof Extensions)[];
 
 export const maxLaptops = 9;
 /** The end of time: seven hours on the screen, and some 300,000 events. A shared text from somebody else may go up to here. */
@@ -24,11 +47,30 @@ const maxActions = 10_000;
 
 /**
  * Returns a short text for a link or a file, such as `3;7;900;stop,0@420;write,1,bread@600`: the members, the seed, the time,
- * and the actions. A bug comes first. The text contains no characters that the last part of a URL must escape.
+ * and the actions. Options come first: a bug, a figure, `snapshots`, and `paper` with the extensions that are on, such as
+ * `paper,pre-vote`. The text contains no characters that the last part of a URL must escape.
  */
-export function encodeMoment({ seed, members, actions, atMs, bug }: LabMoment): string {
+export function encodeMoment({ seed, members, actions, atMs, ...options }: LabMoment): string {
   const parts = actions.map(({ atMs: actionMs, action }) => `${encodeAction(action).join(',')}@${actionMs}`);
-  return [...(bug === undefined ? [] : [bug]), members, seed, atMs, ...parts].join(';');
+  return [...encodeOptions(options), members, seed, atMs, ...parts].join(';');
+}
+
+type Options = Omit<LabSetUp, 'seed' | 'members'>;
+
+function encodeOptions({ bug, figure, takesSnapshots, extensions = allExtensions }: Options): string[] {
+  const used = extensionIds.filter((id) => extensions[id]).map((id) => extensionNames[id]);
+  const paper = used.length < extensionIds.length ? ['paper', ...used].join(',') : undefined;
+  return [bug, figure, takesSnapshots && 'snapshots', paper].filter((option) => option !== undefined);
+}
+
+function decodeOption(text: string): Options | null {
+  if (isOneOf(labBugIds, text)) return { bug: text };
+  if (isOneOf(figureIds, text)) return { figure: text };
+  if (text === 'snapshots') return { takesSnapshots: true };
+  const [first, ...names] = text.split(',');
+  const used = extensionIds.filter((id) => names.includes(extensionNames[id]));
+  if (first !== 'paper' || used.length !== names.length) return null;
+  return { extensions: used.reduce((extensions, id) => ({ ...extensions, [id]: true }), noExtensions) };
 }
 
 function encodeAction(action: LabAction): (string | number)[] {
@@ -42,17 +84,20 @@ function encodeAction(action: LabAction): (string | number)[] {
 
 /** Returns null if the text is no moment of a lab. */
 export function decodeMoment(text: string): LabMoment | null {
-  const fields = text.split(';', maxActions + 5);
-  const bug = labBugIds.find((id) => id === fields[0]);
-  const [members, seed, atMs, ...parts] = bug === undefined ? fields : fields.slice(1);
+  const fields = text.split(';', maxActions + 8);
+  const decoded = fields.slice(0, 4).map(decodeOption);
+  const count = decoded.includes(null) ? decoded.indexOf(null) : decoded.length;
+  const options = decoded.slice(0, count).reduce<Options>((all, option) => ({ ...all, ...option }), {});
+  const [members, seed, atMs, ...parts] = fields.slice(count);
   const moment = {
-    ...(bug === undefined ? {} : { bug }),
+    ...options,
     members: integer(members, maxLaptops),
     seed: integer(seed, 2 ** 32 - 1),
     atMs: integer(atMs, maxLabMs),
   };
   if (moment.members === null || moment.members === 0 || moment.seed === null || moment.atMs === null) return null;
   if (parts.length > maxActions) return null;
+  if (options.figure !== undefined && figures[options.figure].logs.length !== moment.members) return null;
   const actions: TimedLabAction[] = [];
   for (const part of parts) {
     const [described = '', time] = part.split('@');

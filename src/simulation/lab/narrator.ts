@@ -1,119 +1,138 @@
-import { viewEntry, viewGroup } from './member-view.ts';
-import { memberNumber } from '../members/member.ts';
-import type { RaftStatus, Role, TraceEvent } from '../../raft/types.ts';
-import type { SimulatedCluster } from '../members/cluster.ts';
-import type { Recording } from './recording.ts';
-import type { LabEvent, MemberView, StepDownReason } from './view.ts';
+import { isQuorumOf, votersIn } from './view.ts';
+import type { GroupView, LabEvent, MemberView, StepDownReason } from './view.ts';
 
 type WithoutTime<Of> = Of extends unknown ? Omit<Of, 'atMs'> : never;
 export type Told = WithoutTime<LabEvent>;
 
-/** Selects the events of the cores that are worth a sentence. */
+export interface NarratedMember extends Pick<MemberView, 'role' | 'term' | 'votedFor' | 'group'> {
+  /** True if the member may have gone on unseen. */
+  readonly isUnknown?: boolean;
+}
+
+/** An event that the core of a member reported. A text is empty if it is unknown. */
+export type Happening = Readonly<
+  /** `votes`: the number that a new leader has counted, if that is known. */
+  | { type: 'role'; role: MemberView['role']; term: number; leader: number | null; votes?: number }
+  | { type: 'vote'; term: number; candidate: number; granted: boolean; isPreVote: boolean }
+  | { type: 'stepped-down'; reason: Exclude<StepDownReason, 'newer-term'> }
+  /** Only for commands. `stored`: the number of voters that have the entry on disk, as far as the leader knows. */
+  | { type: 'appended'; index: number; text: string }
+  | { type: 'committed'; index: number; text: string; stored?: number }
+  | { type: 'truncated'; from: number; texts: readonly string[] }
+  | { type: 'group'; group: GroupView }
+  | { type: 'transfer'; to: number }
+  | { type: 'snapshot-sent'; to: number; index: number }
+  | { type: 'snapshot-taken' | 'snapshot-installed'; index: number }
+>;
+
+/** Selects the events of the cores that are worth a sentence, in the practice and in the live view. */
 export class Narrator {
-  private readonly cluster: SimulatedCluster;
-  private readonly recording: Recording;
-  /** Set before the change of the role that follows. */
-  private stepDownReason: StepDownReason = 'newer-term';
-  /** The latest change of a role, and the recorded state before its step. */
-  private latest: { readonly before: MemberView; readonly role: Role } | null = null;
+  /** The candidate of each voter, for each term that may still get a leader. */
+  private readonly elections = new Map<number, Map<number, number>>();
 
-  constructor(cluster: SimulatedCluster, recording: Recording) {
-    this.cluster = cluster;
-    this.recording = recording;
+  /** `members`: the state before the happening. */
+  tell(member: number, happening: Happening, members: readonly NarratedMember[]): Told[] {
+    const before = members[member];
+    if (before === undefined) return [];
+    const told = toldOf(member, happening, before);
+    // Once an election is decided, it is no news that a candidate gives up.
+    const isNews = told !== null && (told.type !== 'not-elected' || this.elections.has(told.term));
+    return [...(isNews ? [told] : []), ...this.splitVotes(member, happening, members)];
   }
 
-  tell(event: Told): void {
-    const { nowMs } = this.cluster;
-    this.recording.events.add(nowMs, { atMs: nowMs, ...event });
-  }
-
-  /** Call this before the new state of the member is recorded, because its old role matters. */
-  traced(member: number, event: TraceEvent): void {
-    const before = this.recording.members[member]?.last;
-    const status = this.cluster.numbered(member).status;
-    if (before === undefined || status === null) return;
-    if (event.type === 'step-down') this.stepDownReason = event.reason;
-    const told = event.type === 'role' ? this.ofRole(member, event, before) : this.ofLog(member, event, before, status);
-    if (told !== null) this.tell(told);
-  }
-
-  private ofRole(member: number, event: Extract<TraceEvent, { type: 'role' }>, before: MemberView): Told | null {
-    const { role, term, leader } = event;
-    // One step may change the role more than once.
-    const previousRole = this.latest?.before === before ? this.latest.role : before.role;
-    this.latest = { before, role };
-    if (role === 'leader') {
-      const voters = before.group.voters.length;
-      // A candidate leads as soon as it has a majority.
-      return { type: 'elected', member, term, votes: Math.floor(voters / 2) + 1, voters };
+  /** A vote is split only once no member can get a quorum in its term. */
+  private splitVotes(member: number, happening: Happening, members: readonly NarratedMember[]): Told[] {
+    if (happening.type !== 'role' && happening.type !== 'vote') return [];
+    const { elections } = this;
+    const { term } = happening;
+    if (happening.type === 'vote') {
+      if (happening.granted && !happening.isPreVote) elections.get(term)?.set(member, happening.candidate);
+    } else if (happening.role === 'leader' || happening.leader !== null) {
+      elections.delete(term);
+    } else if (happening.role === 'candidate' && !hasLeader(members, term)) {
+      elections.set(term, (elections.get(term) ?? new Map<number, number>()).set(member, member));
     }
-    if (role === 'candidate') return { type: 'campaign', member, term };
-    const isSameTerm = term === before.term;
-    if (previousRole === 'candidate' && isSameTerm && leader === null) return this.ofLostElection(member, term);
-    if (role === 'pre-candidate') return { type: 'pre-vote', member, term: term + 1 };
-    if (previousRole === 'pre-candidate' && isSameTerm)
-      return { type: 'pre-vote-failed', member, leader: leader === null ? null : memberNumber(leader) };
-    if (previousRole !== 'leader') return null;
-    const reason = this.stepDownReason;
-    this.stepDownReason = 'newer-term';
-    return { type: 'stepped-down', member, term, reason };
+    const now = members.map((each, number) => (number === member ? after(member, each, happening) : each));
+    return [...elections].flatMap(([electionTerm, ballots]) => {
+      if (now.some((_, candidate) => canWin(candidate, electionTerm, ballots, now))) return [];
+      elections.delete(electionTerm);
+      const candidates = [...ballots.keys()].filter((voter) => ballots.get(voter) === voter).sort((a, b) => a - b);
+      return candidates.length > 1 ? [{ type: 'not-elected', member, term: electionTerm, candidates } as const] : [];
+    });
   }
+}
 
-  private ofLostElection(member: number, term: number): Told | null {
-    const members = this.recording.members.map(({ last }) => last);
-    if (members.some((other) => other?.role === 'leader' && other.term === term)) return null;
-    const candidates = members.flatMap((other, number) =>
-      other?.term === term && other.votedFor === number ? [number] : [],
-    );
-    return { type: 'not-elected', member, term, candidates };
-  }
+/** Returns the state of a member after a happening of its own. */
+export function after(member: number, before: NarratedMember, happening: Happening): NarratedMember {
+  if (happening.type === 'group') return { ...before, group: happening.group };
+  if (happening.type === 'vote')
+    return happening.granted && !happening.isPreVote ? { ...before, votedFor: happening.candidate } : before;
+  if (happening.type !== 'role') return before;
+  const { role, term } = happening;
+  const votedFor = role === 'candidate' ? member : term === before.term ? before.votedFor : null;
+  return { group: before.group, role, term, votedFor };
+}
 
-  private ofLog(member: number, event: TraceEvent, before: MemberView, status: RaftStatus): Told | null {
-    const isLeader = status.role === 'leader' && before.role === 'leader';
-    const log = this.cluster.invariants.observed.get(status.self)?.log;
-    const textAt = (index: number): string => {
-      const entry = log?.at(index);
-      return entry === undefined ? '' : viewEntry(entry).text;
-    };
-    switch (event.type) {
-      case 'append': {
-        const text = textAt(event.to);
-        return isLeader && text !== '' ? { type: 'appended', member, index: event.to, text } : null;
-      }
-      case 'commit': {
-        const { index } = event;
-        const text = textAt(index);
-        if (!isLeader || text === '') return null;
-        const { voters } = status.configuration;
-        const others = status.peers.filter((peer) => peer.matchIndex >= index && voters.includes(peer.member));
-        const stored = others.length + (status.durableIndex >= index && voters.includes(status.self) ? 1 : 0);
-        return { type: 'committed', member, index, text, stored, voters: voters.length };
-      }
-      case 'truncate': {
-        const removed = before.log.filter(({ index }) => index >= event.from);
-        return { type: 'rolled-back', member, fromIndex: event.from, texts: removed.map(({ text }) => text) };
-      }
-      case 'configuration':
-        return isLeader ? { type: 'group-changed', member, group: viewGroup(event.configuration) } : null;
-      case 'transfer':
-        return event.phase === 'begun' ? { type: 'transfer', member, to: memberNumber(event.to) } : null;
-      case 'snapshot': {
-        const { index } = event;
-        if (event.phase === 'sending') return { type: 'snapshot-sent', member, to: memberNumber(event.to), index };
-        if (event.phase === 'taken') return { type: 'snapshot-taken', member, index };
-        return event.phase === 'installed' ? { type: 'snapshot-installed', member, index } : null;
-      }
-      case 'input':
-      case 'message-received':
-      case 'message-sent':
-      case 'role':
-      case 'vote':
-      case 'apply':
-      case 'compact':
-      case 'step-down':
-      case 'other-epoch':
-      case 'rejected-message':
-        return null;
-    }
+function hasLeader(members: readonly NarratedMember[], term: number): boolean {
+  return members.some((each) => each.role === 'leader' && each.term === term);
+}
+
+function canWin(
+  candidate: number,
+  term: number,
+  ballots: ReadonlyMap<number, number>,
+  members: readonly NarratedMember[],
+): boolean {
+  const own = members[candidate];
+  if (own === undefined) return false;
+  const isRunning = own.term < term || (own.term === term && (own.role === 'candidate' || own.role === 'leader'));
+  if (!isRunning && own.isUnknown !== true) return false;
+  return isQuorumOf(own.group, (number) => {
+    const voter = members[number];
+    if (ballots.get(number) === candidate || voter === undefined) return true;
+    if (voter.isUnknown === true) return !ballots.has(number);
+    return voter.term < term || (voter.term === term && (voter.votedFor ?? candidate) === candidate);
+  });
+}
+
+function toldOf(member: number, happening: Happening, before: NarratedMember): Told | null {
+  const isLeader = before.role === 'leader';
+  switch (happening.type) {
+    case 'role':
+      return toldOfRole(member, happening, before);
+    case 'vote':
+      return null;
+    case 'stepped-down':
+      return { ...happening, member, term: before.term };
+    case 'appended':
+      return isLeader ? { ...happening, member } : null;
+    case 'committed':
+      return isLeader ? { stored: null, ...happening, member, voters: votersIn(before.group).length } : null;
+    case 'truncated':
+      return { type: 'rolled-back', member, fromIndex: happening.from, texts: happening.texts };
+    case 'group':
+      return isLeader ? { type: 'group-changed', member, group: happening.group } : null;
+    case 'transfer':
+    case 'snapshot-sent':
+    case 'snapshot-taken':
+    case 'snapshot-installed':
+      return { ...happening, member };
   }
+}
+
+function toldOfRole(
+  member: number,
+  { role, term, leader, votes }: Extract<Happening, { type: 'role' }>,
+  before: NarratedMember,
+): Told | null {
+  if (role === 'leader')
+    return { type: 'elected', member, term, votes: votes ?? null, voters: votersIn(before.group).length };
+  if (role === 'candidate') return { type: 'campaign', member, term };
+  if (role === 'pre-candidate') return { type: 'pre-vote', member, term: term + 1 };
+  if (term > before.term)
+    return before.role === 'leader' ? { type: 'stepped-down', member, term, reason: 'newer-term' } : null;
+  if (before.role === 'pre-candidate') return { type: 'pre-vote-failed', member, leader };
+  return before.role === 'candidate' && leader === null
+    ? { type: 'not-elected', member, term, candidates: [member] }
+    : null;
 }

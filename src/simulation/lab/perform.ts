@@ -1,9 +1,6 @@
-import { encodeCommand } from '../clients/simulated-notes.ts';
-import { startRead } from '../faults/client-operations.ts';
 import { isDispensable, isForgotten, isMemberMissing, rejoinAsLearner } from '../faults/membership-changes.ts';
 import { removeAndRejoin } from '../faults/restored-directory.ts';
 import { membersOf } from '../invariants/quorums.ts';
-import { encodeText } from '../shared/bytes.ts';
 import { maxLaptops } from './moment.ts';
 import type { SimulatedCluster } from '../members/cluster.ts';
 import type { SimulatedMember } from '../members/member.ts';
@@ -11,11 +8,11 @@ import type { memberActions } from './actions.ts';
 
 /** Multiplies the time of each write. It stays below an election timeout, so a leader keeps its role. */
 const slowDisk = 20;
-/** All texts are written to this register of the simulated notes. */
-const writtenRegister = 'text';
+
+type Fault = Exclude<(typeof memberActions)[number], 'read'>;
 
 /** Performs an action on a laptop. Returns false if the action is impossible now. */
-export function actOnMember(cluster: SimulatedCluster, type: (typeof memberActions)[number], number: number): boolean {
+export function actOnMember(cluster: SimulatedCluster, type: Fault, number: number): boolean {
   const leader = awakeLeader(cluster);
   if (type === 'add' && number === cluster.all.length && number < maxLaptops && leader !== null) {
     leader.changeMembership([{ type: 'add-learner', member: cluster.addNewcomer().id }]);
@@ -69,8 +66,6 @@ export function actOnMember(cluster: SimulatedCluster, type: (typeof memberActio
       if (leader === null || leader === member) return false;
       leader.request((request) => ({ type: 'transfer', request, to: member.id }));
       return leader.status?.transferTarget === member.id;
-    case 'read':
-      return startRead(cluster, member, writtenRegister) !== null;
   }
 }
 
@@ -78,12 +73,6 @@ export function actOnMember(cluster: SimulatedCluster, type: (typeof memberActio
 function awakeLeader(cluster: SimulatedCluster): SimulatedMember | null {
   const leader = cluster.leader();
   return leader?.isPaused === false ? leader : null;
-}
-
-/** Writes a text on this laptop. The command goes to the leader, now or as soon as there is one. */
-export function write(cluster: SimulatedCluster, number: number, text: string): boolean {
-  const payload = encodeCommand({ type: 'set-register', name: writtenRegister, value: encodeText(text) });
-  return (cluster.all[number]?.propose(payload) ?? null) !== null;
 }
 
 /** Changes when the election timeouts end. Clocks can only jump ahead, so no timeout becomes longer. */

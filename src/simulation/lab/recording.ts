@@ -1,4 +1,14 @@
-import type { LabEvent, LabTimeline, LabView, LinkView, MemberView, MessageView, RolePeriod } from './view.ts';
+import type { Told } from './narrator.ts';
+import type {
+  ClientRequest,
+  LabEvent,
+  LabTimeline,
+  LabView,
+  LinkView,
+  MemberView,
+  PastMessage,
+  RolePeriod,
+} from './view.ts';
 
 /** Values over time, each until the next one. */
 class Track<Value> {
@@ -24,8 +34,9 @@ class Track<Value> {
     return this.values[this.countUntil(ms) - 1];
   }
 
-  after(ms: number): readonly Value[] {
-    return this.values.slice(this.countUntil(ms));
+  /** Returns the values after `fromMs`, up to and including `toMs`. */
+  between(fromMs: number, toMs: number): readonly Value[] {
+    return this.values.slice(this.countUntil(fromMs), this.countUntil(toMs));
   }
 
   forEach(visit: (value: Value, atMs: number) => void): void {
@@ -45,6 +56,13 @@ class Track<Value> {
   }
 }
 
+/** The states of one message over time. */
+export type MessageTrack = Track<PastMessage>;
+
+/** No message that is not held takes longer, not even on a slow link. */
+const longestFlightMs = 100;
+const none = [] as const;
+
 /**
  * Everything that the lab shows, at all times until now. Only changes are stored, because a complete state for each of
  * 200,000 events would need gigabytes.
@@ -53,12 +71,27 @@ export class Recording {
   readonly members: Track<MemberView>[] = [];
   readonly links = new Track<readonly LinkView[]>();
   readonly events = new Track<LabEvent>();
+  readonly requests = new Track<readonly ClientRequest[]>();
   /** Incremented at each change that a person can see. */
   changes = 0;
-  private readonly messages: MessageView[] = [];
-  /** At the same positions: when the message got this state, and when the state ends. */
-  private readonly shownFromMs: number[] = [];
-  private readonly shownUntilMs: number[] = [];
+  /** By the time of sending. */
+  private readonly messages = new Track<MessageTrack>();
+  /** Messages that were held. */
+  private readonly delayed = new Set<MessageTrack>();
+
+  /** The latest state of each member. */
+  get latest(): MemberView[] {
+    return this.members.flatMap(({ last }) => last ?? []);
+  }
+
+  tell(atMs: number, told: Told): void {
+    this.events.add(atMs, { atMs, ...told });
+  }
+
+  setRequests(atMs: number, requests: readonly ClientRequest[]): void {
+    this.requests.add(atMs, requests);
+    this.changes += 1;
+  }
 
   setMember(atMs: number, member: number, view: MemberView): void {
     const track = (this.members[member] ??= new Track());
@@ -67,28 +100,37 @@ export class Recording {
     this.changes += 1;
   }
 
-  /** Returns a number with which `hideMessage` finds the message. */
-  showMessage(atMs: number, message: MessageView): number {
+  addMessage(message: PastMessage): MessageTrack {
+    const track: MessageTrack = new Track();
+    track.add(message.sentAtMs, message);
+    this.messages.add(message.sentAtMs, track);
     this.changes += 1;
-    this.shownFromMs.push(atMs);
-    this.shownUntilMs.push(message.fate === 'held' ? Infinity : message.arrivesAtMs);
-    return this.messages.push(message) - 1;
+    return track;
   }
 
-  hideMessage(atMs: number, position: number): void {
+  changeMessage(atMs: number, track: MessageTrack, change: Partial<PastMessage>): void {
+    if (track.last === undefined) return;
+    track.add(atMs, { ...track.last, ...change });
+    if (change.fate === 'held') this.delayed.add(track);
     this.changes += 1;
-    this.shownUntilMs[position] = atMs;
   }
 
-  at(atMs: number): Omit<LabView, 'broken'> {
-    const messages = this.messages.filter(
-      (_, position) => (this.shownFromMs[position] ?? 0) <= atMs && (this.shownUntilMs[position] ?? 0) > atMs,
-    );
+  /** Returns the messages that were under way at some time from `fromMs` to `toMs`, in their state at `toMs`. */
+  messagesBetween(fromMs: number, toMs: number): PastMessage[] {
+    const earliestMs = fromMs - longestFlightMs;
+    const earlier = [...this.delayed].filter(({ last }) => last !== undefined && last.sentAtMs <= earliestMs);
+    return [...earlier, ...this.messages.between(earliestMs, toMs)]
+      .flatMap((track) => track.at(toMs) ?? [])
+      .filter(({ end }) => end === null || end.atMs > fromMs);
+  }
+
+  at(atMs: number): Omit<LabView, 'broken' | 'harms'> {
     return {
       atMs,
       members: this.members.flatMap((track) => track.at(atMs) ?? []),
-      links: this.links.at(atMs) ?? [],
-      messages,
+      links: this.links.at(atMs) ?? none,
+      messages: this.messagesBetween(atMs, atMs),
+      requests: this.requests.at(atMs) ?? none,
       event: this.events.at(atMs) ?? null,
     };
   }

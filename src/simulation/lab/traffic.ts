@@ -1,18 +1,27 @@
-import type { SimulatedCluster } from '../members/cluster.ts';
-import type { SentMessage } from '../members/observer.ts';
+import { describeMessage } from './rpc.ts';
+import type { Effect, Message } from '../../raft/types.ts';
+import type { Verdict } from '../../raft/verdict.ts';
 import type { PoorLink } from '../hardware/network.ts';
+import type { SimulatedCluster } from '../members/cluster.ts';
+import type { MessageInput } from '../members/member-run.ts';
+import type { SentMessage } from '../members/observer.ts';
 import type { linkActions, messageActions } from './actions.ts';
-import type { Recording } from './recording.ts';
-import type { LinkFault, LinkView, MessageKind, MessageView } from './view.ts';
+import type { MessageTrack, Recording } from './recording.ts';
+import type { LinkFault, LinkView, MessageOutcome, PastMessage } from './view.ts';
 
 /** A message on its way. */
 interface Flight {
   readonly sent: SentMessage;
-  readonly view: MessageView;
-  /** Its position in the recording. */
-  readonly shown: number;
+  readonly track: MessageTrack;
   readonly arrive: () => void;
 }
+
+const responses: Partial<Record<Message['type'], readonly Message['type'][]>> = {
+  'append-request': ['append-accepted', 'append-rejected'],
+  'snapshot-offer': ['snapshot-accepted', 'append-accepted', 'append-rejected'],
+  'pre-vote-request': ['pre-vote-response'],
+  'vote-request': ['vote-response'],
+};
 
 /** A lost message is shown for this time. */
 const lostMessageMs = 20;
@@ -28,8 +37,10 @@ export class Traffic {
   private readonly recording: Recording;
   private readonly flights = new Map<number, Flight>();
   private lastId = 0;
-  /** For each pair, the index up to which the receiver knows the sender's log. */
-  private readonly storedIndexes = new Map<string, number>();
+  /** Messages that have reached a laptop, but not its core yet. A duplicated message has several tracks. */
+  private readonly arrived = new WeakMap<Message, MessageTrack[]>();
+  /** For each response, the verdict on its request. */
+  private readonly reasons = new WeakMap<Message, Verdict>();
 
   constructor(cluster: SimulatedCluster, recording: Recording) {
     this.cluster = cluster;
@@ -38,45 +49,58 @@ export class Traffic {
 
   /** Sends a message, which arrives at its time unless a person intervenes. */
   carry(sent: SentMessage, arrivesAtMs: number, arrive: () => void): void {
-    const { nowMs } = this.cluster;
-    const view = {
-      id: (this.lastId += 1),
-      ...this.describe(sent),
-      sentAtMs: nowMs,
-      arrivesAtMs,
-      fate: 'arrives',
-    } as const;
-    const flight = this.show(sent, view, arrive);
+    const view = this.describe(sent, arrivesAtMs);
+    const flight = { sent, track: this.recording.addMessage(view), arrive };
+    this.flights.set(view.id, flight);
     this.cluster.at(arrivesAtMs, () => {
-      if (this.flights.get(view.id) !== flight) return;
-      this.flights.delete(view.id);
-      arrive();
+      if (flight.track.last?.fate === 'arrives' && this.flights.delete(view.id)) this.deliver(flight);
     });
   }
 
   lose(sent: SentMessage): void {
-    const { nowMs } = this.cluster;
-    const times = { sentAtMs: nowMs, arrivesAtMs: nowMs + lostMessageMs };
-    this.recording.showMessage(nowMs, { id: (this.lastId += 1), ...this.describe(sent), ...times, fate: 'lost' });
+    const atMs = this.cluster.nowMs + lostMessageMs;
+    const track = this.recording.addMessage({ ...this.describe(sent, atMs), fate: 'lost' });
+    this.cluster.at(atMs, () => this.end(track, 'lost'));
+  }
+
+  /** The core of a member has handled a message. */
+  received({ from, message }: MessageInput, verdict: Verdict, effects: readonly Effect[]): void {
+    const track = this.arrived.get(message)?.shift();
+    if (track !== undefined) this.end(track, verdict);
+    for (const effect of effects) {
+      if (
+        effect.type === 'send' &&
+        effect.to === from &&
+        responses[message.type]?.includes(effect.message.type) === true
+      )
+        this.reasons.set(effect.message, verdict);
+    }
   }
 
   /** Returns false if the message is no longer on its way. */
   intervene(type: (typeof messageActions)[number], id: number): boolean {
     const { cluster, recording, flights } = this;
     const flight = flights.get(id);
-    if (flight === undefined) return false;
-    const { sent, view, shown, arrive } = flight;
-    if (type === 'duplicate') {
-      this.carry(sent, cluster.nowMs + cluster.network.drawDelayMs(), arrive);
-      return true;
+    const view = flight?.track.last;
+    if (flight === undefined || view === undefined) return false;
+    const { sent, track, arrive } = flight;
+    switch (type) {
+      case 'duplicate':
+        this.carry(sent, cluster.nowMs + cluster.network.drawDelayMs(), arrive);
+        return true;
+      case 'hold':
+        if (view.fate !== 'held') recording.changeMessage(cluster.nowMs, track, { fate: 'held' });
+        return view.fate !== 'held';
+      case 'drop':
+        flights.delete(id);
+        recording.changeMessage(cluster.nowMs, track, { fate: 'lost' });
+        cluster.at(Math.max(cluster.nowMs, view.arrivesAtMs), () => this.end(track, 'lost'));
+        return true;
+      case 'deliver':
+        flights.delete(id);
+        this.deliver(flight);
+        return true;
     }
-    if (type === 'hold' && view.fate === 'held') return false;
-    flights.delete(id);
-    recording.hideMessage(cluster.nowMs, shown);
-    if (type === 'hold') this.show(sent, { ...view, fate: 'held' }, arrive);
-    if (type === 'drop') recording.showMessage(cluster.nowMs, { ...view, fate: 'lost' });
-    if (type === 'deliver') arrive();
-    return true;
   }
 
   /** Returns false if the link already is in this state, or does not exist. */
@@ -109,54 +133,40 @@ export class Traffic {
     recording.links.add(nowMs, fault === null ? others : [...others, { from, to, fault }]);
     recording.changes += 1;
     if (fault !== 'cut') return true;
-    for (const { sent, view } of this.flights.values())
-      if (sent.from === from && sent.to === to) this.intervene('drop', view.id);
+    for (const [id, { sent }] of this.flights) if (sent.from === from && sent.to === to) this.intervene('drop', id);
     return true;
   }
 
-  private show(sent: SentMessage, view: MessageView, arrive: () => void): Flight {
-    const flight = { sent, view, shown: this.recording.showMessage(this.cluster.nowMs, view), arrive };
-    this.flights.set(view.id, flight);
-    return flight;
+  private deliver({ sent, track, arrive }: Flight): void {
+    const tracks = [...(this.arrived.get(sent.message) ?? []), track];
+    this.arrived.set(sent.message, tracks);
+    arrive();
+    if (!tracks.includes(track)) return;
+    const waits = this.cluster.numbered(sent.to).isPaused;
+    if (!waits) tracks.pop();
+    this.end(track, waits ? 'waits' : 'lost');
   }
 
-  private describe({ from, to, message }: SentMessage): Pick<MessageView, 'from' | 'to' | 'term' | 'kind' | 'index'> {
-    const described = (kind: MessageKind, index = 0) => ({ from, to, term: message.term, kind, index });
-    switch (message.type) {
-      case 'append-request':
-        return message.entries.length === 0
-          ? described('heartbeat')
-          : described('entries', message.previousIndex + message.entries.length);
-      case 'append-accepted': {
-        const pair = `${from} ${to}`;
-        const isNew = this.storedIndexes.get(pair) !== message.matchIndex;
-        this.storedIndexes.set(pair, message.matchIndex);
-        return described(isNew ? 'stored' : 'present', message.matchIndex);
-      }
-      case 'append-rejected':
-        return described('conflict', message.rejectedIndex);
-      case 'pre-vote-request':
-      case 'vote-request':
-        return described(message.type, message.lastLogIndex);
-      case 'pre-vote-response':
-        return described(message.granted ? 'pre-vote' : 'no-vote');
-      case 'vote-response':
-        return described(message.granted ? 'vote' : 'no-vote');
-      case 'snapshot-offer':
-        return described('snapshot', message.snapshot.index);
-      case 'propose':
-        return described('command');
-      case 'timeout-now':
-        return described('campaign-now');
-      case 'snapshot-accepted':
-      case 'propose-held':
-      case 'change-request':
-      case 'change-response':
-      case 'transfer-request':
-      case 'transfer-response':
-      case 'read-request':
-      case 'read-response':
-        return described('other');
-    }
+  /** A message that has waited for a sleeping laptop keeps the time of its arrival. */
+  private end(track: MessageTrack, outcome: MessageOutcome): void {
+    const { nowMs } = this.cluster;
+    this.recording.changeMessage(nowMs, track, { end: { atMs: track.last?.end?.atMs ?? nowMs, outcome } });
+  }
+
+  private describe(sent: SentMessage, arrivesAtMs: number): PastMessage {
+    const { from, to, message } = sent;
+    const because = this.reasons.get(message);
+    return {
+      id: (this.lastId += 1),
+      from,
+      to,
+      term: message.term,
+      ...describeMessage(sent, because),
+      ...(because !== undefined && { because }),
+      sentAtMs: this.cluster.nowMs,
+      arrivesAtMs,
+      fate: 'arrives',
+      end: null,
+    };
   }
 }

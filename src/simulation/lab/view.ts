@@ -1,5 +1,5 @@
 import type { LabAction } from './actions.ts';
-import type { InvariantName } from '../shared/violation.ts';
+import type { Verdict } from '../../raft/verdict.ts';
 
 /**
  * The state of the lab at one moment, for an interface. All types are plain data: `structuredClone` copies them, and parts
@@ -7,6 +7,8 @@ import type { InvariantName } from '../shared/violation.ts';
  *
  * Members are numbers from 0, in the order of the ring. Times are virtual milliseconds since the start. Messages take about
  * 15 ms and election timeouts 180 to 360 ms, so an interface shows them `slowMotion` times as slow.
+ *
+ * The live view leaves out the optional fields that its trace does not have.
  */
 export interface LabView {
   readonly atMs: number;
@@ -17,7 +19,11 @@ export interface LabView {
   readonly messages: readonly MessageView[];
   /** The latest event that is worth a sentence. */
   readonly event: LabEvent | null;
-  /** The first broken rule; null: all safety properties hold. Time ends here. */
+  /** The latest requests of clients, the oldest first. */
+  readonly requests?: readonly ClientRequest[];
+  /** The damage that a bug has done until now. */
+  readonly harms?: readonly Harm[];
+  /** Not null: time ends here. */
   readonly broken: BrokenRule | null;
 }
 
@@ -49,6 +55,41 @@ export interface MemberView {
   readonly log: readonly EntryView[];
   /** The latest configuration in the log, which this member uses. */
   readonly group: GroupView;
+  readonly appliedIndex?: number;
+  /** The state machine: the latest `shownEntries` applied texts, the oldest first. */
+  readonly applied?: readonly string[];
+  /** Empty unless this member leads. */
+  readonly peers?: readonly PeerView[];
+  readonly snapshot?: SnapshotView | null;
+  /** The reason why the laptop is off, if nobody switched it off. */
+  readonly absence?: 'erased' | 'removed' | null;
+}
+
+export interface PeerView {
+  readonly member: number;
+  readonly nextIndex: number;
+  readonly matchIndex: number;
+}
+
+export interface SnapshotView {
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+  readonly group: GroupView;
+}
+
+export interface ClientRequest {
+  readonly id: number;
+  readonly kind: 'write' | 'read';
+  /** The laptop at which the client sits. */
+  readonly member: number;
+  /** The written text, or the answer to a read. */
+  readonly text: string;
+  readonly sentAtMs: number;
+  /** An unanswered write may still be applied. */
+  readonly state: 'waiting' | 'answered' | 'unanswered';
+  readonly endedAtMs: number | null;
+  /** The entry of an answered write; 0: unknown. */
+  readonly index: number;
 }
 
 /** The number of log entries in `MemberView`. */
@@ -65,6 +106,8 @@ export interface EntryView {
   readonly kind: 'command' | 'no-op' | 'configuration';
   /** The written text. Empty for other kinds. */
   readonly text: string;
+  /** Only in a configuration. */
+  readonly group?: GroupView;
 }
 
 /** A configuration of the cluster. */
@@ -99,7 +142,47 @@ export interface MessageView {
   readonly fate: 'arrives' | 'lost' | 'held';
   /** The index of the last entry or snapshot that the message carries or confirms; 0: none. */
   readonly index: number;
+  readonly rpc?: Rpc;
+  /** Only in a response: the rule by which its sender accepted or refused the request. */
+  readonly because?: Verdict;
 }
+
+/** A message under the names of the paper, which are English in every language. */
+export interface Rpc {
+  readonly name: string;
+  readonly isResponse: boolean;
+  readonly fields: readonly RpcField[];
+}
+
+export type RpcField = Readonly<
+  { name: string } & (
+    { value: number | boolean | string } | { member: number } | { entries: readonly EntryView[] } | { group: GroupView }
+  )
+>;
+
+export interface PastMessage extends MessageView {
+  /** Null while the message is under way or held. */
+  readonly end: { readonly atMs: number; readonly outcome: MessageOutcome } | null;
+}
+
+/** `waits`: the receiver sleeps. */
+export type MessageOutcome = Verdict | 'lost' | 'waits';
+
+const refusals: ReadonlySet<MessageOutcome> = new Set([
+  'stale-term',
+  'newer-term-ignored',
+  'impossible',
+  'term-not-newer',
+  'already-voted',
+  'has-leader',
+  'not-caught-up',
+  'log-behind',
+  'disk-full',
+  'entry-missing',
+  'term-differs',
+]);
+
+export const isRefusal = (outcome: MessageOutcome): boolean => refusals.has(outcome);
 
 export type MessageKind =
   | 'heartbeat'
@@ -110,11 +193,14 @@ export type MessageKind =
   | 'stored'
   /** The logs differ at `index`. */
   | 'conflict'
+  /** Refuses a leader of an earlier term. */
+  | 'old-term'
   | 'pre-vote-request'
   | 'pre-vote'
+  | 'no-pre-vote'
   | 'vote-request'
   | 'vote'
-  /** Rejects a vote or pre-vote. */
+  /** Refuses a vote. In a trace of real members, also a pre-vote. */
   | 'no-vote'
   | 'snapshot'
   /** A command on its way to the leader. */
@@ -129,19 +215,21 @@ export type LabEvent = { readonly atMs: number } & Readonly<
   /** Hears no leader, and asks if it may lead. `term`: the term in which the member would lead. */
   | { type: 'pre-vote'; member: number; term: number }
   | { type: 'campaign'; member: number; term: number }
-  /** Does not campaign. `leader`: the member hears this leader again; null: too many others refused. */
+  /** Does not campaign. `leader`: the member hears this leader again; null: the member gives up. */
   | { type: 'pre-vote-failed'; member: number; leader: number | null }
-  /** Nobody is elected yet. `candidates`: all members that voted for themselves in this term. Two or more split the vote. */
+  /** These candidates cannot win this term. Two or more have split the vote, and then nobody can win the term. */
   | { type: 'not-elected'; member: number; term: number; candidates: readonly number[] }
-  | { type: 'elected'; member: number; term: number; votes: number; voters: number }
+  | { type: 'elected'; member: number; term: number; votes: number | null; voters: number }
   | { type: 'stepped-down'; member: number; term: number; reason: StepDownReason }
   /** The leader appended a command, and sends it to the others. */
   | { type: 'appended'; member: number; index: number; text: string }
-  /** `stored`: the number of voters that have the entry on disk, as far as the leader knows. */
-  | { type: 'committed'; member: number; index: number; text: string; stored: number; voters: number }
+  /** `stored`: the number of voters that have the entry on disk, as far as the leader knows; null: not counted. */
+  | { type: 'committed'; member: number; index: number; text: string; stored: number | null; voters: number }
   /** The answer to a `read`: the latest committed text; empty: nobody has written yet. */
   | { type: 'answered'; member: number; text: string }
-  /** Uncommitted entries conflicted with the leader's log. */
+  /** The client at this laptop gives up. `text` is empty for a read. */
+  | { type: 'unanswered'; member: number; text: string }
+  /** The member deleted the end of its log. `texts`: the commands there. */
   | { type: 'rolled-back'; member: number; fromIndex: number; texts: readonly string[] }
   | { type: 'group-changed'; member: number; group: GroupView }
   | { type: 'transfer'; member: number; to: number }
@@ -161,13 +249,29 @@ export const safetyProperties = [
   'leader-completeness',
   'state-machine-safety',
 ] as const;
-export type SafetyProperty = (typeof safetyProperties)[number];
+
+/** The kinds of damage, each with the guarantee that it breaks. */
+export const brokenGuarantees = {
+  'two-leaders': 'election-safety',
+  'logs-differ': 'log-matching',
+  'incomplete-leader': 'leader-completeness',
+  'different-commits': 'state-machine-safety',
+  'applied-twice': 'exactly-once',
+  'stale-read': 'linearizable-reads',
+  'no-election': 'progress',
+} as const;
+
+/** `index`, `term` and `text` are those of the entry that is concerned. Without an entry, `index` is 0. */
+export interface Harm extends Pick<EntryView, 'index' | 'term' | 'text'> {
+  readonly kind: keyof typeof brokenGuarantees;
+  readonly atMs: number;
+  readonly members: readonly number[];
+}
 
 export interface BrokenRule {
-  /** The property that depends on the rule; null: only progress or a client's result does. */
-  readonly property: SafetyProperty | null;
-  readonly rule: InvariantName;
-  /** In English, with the letters A, B, … for members. */
+  /** The harm for which the bug is known. Null: a check in the core or the simulation has failed. */
+  readonly harm: Harm | null;
+  /** The failed check, in English, with the letters A, B, … for members. */
   readonly description: string;
 }
 
@@ -189,10 +293,19 @@ export interface RolePeriod {
 }
 
 /** Returns the newest leader. An older one may not know yet that it was replaced. */
-export function leaderIn({ members }: LabView): number | null {
+export function leaderIn({ members }: Pick<LabView, 'members'>): number | null {
   let leader: number | null = null;
   members.forEach(({ role, term }, member) => {
     if (role === 'leader' && term >= (leader === null ? 0 : (members[leader]?.term ?? 0))) leader = member;
   });
   return leader;
+}
+
+export function votersIn({ voters, votersOutgoing }: GroupView): number[] {
+  return [...new Set([...voters, ...votersOutgoing])];
+}
+
+export function isQuorumOf({ voters, votersOutgoing }: GroupView, has: (member: number) => boolean): boolean {
+  const isMajority = (members: readonly number[]): boolean => members.filter(has).length > members.length / 2;
+  return isMajority(voters) && (votersOutgoing.length === 0 || isMajority(votersOutgoing));
 }

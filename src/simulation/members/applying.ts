@@ -41,16 +41,12 @@ export function answerRead(environment: Environment, member: DurableState, run: 
   if (read === undefined) return;
   run.reads.delete(request);
   const { appliedIndex, role } = run.raft.status();
-  if (appliedIndex < read.commitIndex)
-    violated(
-      'no-stale-read',
-      `${member.id} reads at index ${appliedIndex}, but ${read.commitIndex} was committed before`,
-    );
+  environment.invariants.answeredRead(member.id, appliedIndex, read.commitIndex);
   environment.coverage.count('reads completed');
   if (role !== 'leader') environment.coverage.count('reads by followers');
   const value = run.notes.register(read.register);
   environment.history(run.epoch).return(read.operation, { type: 'read', value });
-  environment.observer?.answered(member.number, value);
+  environment.observer?.answered(member.number, request, value);
 }
 
 export function installSnapshot(environment: Environment, member: DurableState, run: MemberRun, index: number): void {

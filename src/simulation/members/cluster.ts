@@ -3,7 +3,7 @@ import { VirtualDisk } from '../hardware/disk.ts';
 import { Connections } from './connections.ts';
 import { Environment } from './environment.ts';
 import { memberName, SimulatedMember } from './member.ts';
-import type { MemberId } from '../../raft/types.ts';
+import type { MemberId, VoteRule } from '../../raft/types.ts';
 
 /** The upper bound of members in one run, including those that left. */
 const maxMembers = 20;
@@ -22,12 +22,16 @@ export class SimulatedCluster extends Environment {
     this.connections = new Connections(this, this.members);
   }
 
-  /** Starts the founders. */
-  start(): void {
+  /** Starts the founders. `prepare` may write to the disk of each one before. */
+  start(prepare?: (disk: VirtualDisk, number: number) => void): void {
     const ids = Array.from({ length: this.settings.members }, (_, number) => memberName(number));
     // Copies share the entry object, by which the invariants recognize an entry.
-    const disk = foundersDisk(ids);
-    const founders = ids.map(() => this.add(disk.copy()));
+    const disk = foundersDisk(ids, this.settings.votes);
+    const founders = ids.map((_, number) => {
+      const copy = disk.copy();
+      prepare?.(copy, number);
+      return this.add(copy);
+    });
     for (const founder of founders) founder.start();
   }
 
@@ -120,7 +124,7 @@ export class SimulatedCluster extends Environment {
 }
 
 /** The disk of a founder: one committed configuration with all founders. */
-function foundersDisk(voters: readonly MemberId[]): VirtualDisk {
+function foundersDisk(voters: readonly MemberId[], votes: VoteRule | undefined): VirtualDisk {
   const [founder = memberName(0)] = voters;
   const index = asLogIndex(1);
   const term = asTerm(1);
@@ -129,7 +133,13 @@ function foundersDisk(voters: readonly MemberId[]): VirtualDisk {
       kind: 'configuration',
       index,
       term,
-      configuration: { voters, learners: [], votersOutgoing: [], demoted: [] },
+      configuration: {
+        voters,
+        learners: [],
+        votersOutgoing: [],
+        demoted: [],
+        ...(votes === undefined ? {} : { votes }),
+      },
       changes: [{ type: 'create', member: founder }],
       requestedBy: founder,
     },

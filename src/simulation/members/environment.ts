@@ -1,6 +1,7 @@
 import { History } from '../clients/history.ts';
 import { VirtualNetwork } from '../hardware/network.ts';
 import { Invariants } from '../invariants/invariants.ts';
+import { UncheckedInvariants } from '../invariants/unchecked.ts';
 import { Coverage } from '../shared/coverage.ts';
 import { EventQueue } from '../shared/event-queue.ts';
 import { violated } from '../shared/violation.ts';
@@ -16,6 +17,8 @@ export interface EnvironmentOptions {
   /** The same seed gives the same run. */
   readonly random: Random;
   readonly trace?: Trace | undefined;
+  /** True if the run goes on after the core has broken a guarantee. */
+  readonly isUnchecked?: boolean;
 }
 
 /** Everything that the simulated members share: virtual time, randomness, the network, and the observers. */
@@ -28,7 +31,7 @@ export class Environment {
   settings: WorldSettings;
   observer: Observer | null = null;
   readonly coverage = new Coverage();
-  readonly invariants = new Invariants(this.coverage);
+  readonly invariants: Invariants;
   readonly core: CoreModule;
   readonly random: Random;
   readonly coreRandom: Random;
@@ -39,7 +42,8 @@ export class Environment {
   private readonly queue = new EventQueue();
   private readonly recorder: Trace | undefined;
 
-  constructor({ core, settings, random, trace }: EnvironmentOptions) {
+  constructor({ core, settings, random, trace, isUnchecked = false }: EnvironmentOptions) {
+    this.invariants = new (isUnchecked ? UncheckedInvariants : Invariants)(this.coverage);
     this.core = core;
     this.settings = settings;
     this.random = random;

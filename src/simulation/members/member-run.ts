@@ -66,7 +66,7 @@ export function startRun(
   joinedAt: JoinPosition | null,
   localMs: number,
 ): MemberRun {
-  const { heartbeatMs, electionTimeoutMs, awayMs, trailingEntries } = settings;
+  const { heartbeatMs, electionTimeoutMs, awayMs, trailingEntries, extensions, entriesPerMessage } = settings;
   const restored = disk.restored();
   const timing = {
     heartbeatMs,
@@ -85,6 +85,8 @@ export function startRun(
       joinedAt,
       now: localMs,
       trailingEntries,
+      extensions,
+      entriesPerMessage,
     }),
     notes: new SimulatedNotes(disk.snapshot?.data ?? null),
     configuration: restored.snapshot?.configuration ?? null,

@@ -27,7 +27,7 @@ import type {
 import type { PersistEffect } from '../hardware/disk.ts';
 import type { Environment } from './environment.ts';
 import type { DurableState, MemberRun, MessageInput, SendEffect, SendSnapshotEffect } from './member-run.ts';
-import type { PlannedCrash, Writer } from './write-queue.ts';
+import type { PlannedCrash, WritingMember } from './write-queue.ts';
 
 /** Connects a member to the others. Implemented by `Connections`. */
 export interface MemberLinks {
@@ -42,7 +42,7 @@ export interface MemberLinks {
 const emptyHardState: HardState = { epoch: 0, term: asTerm(0), votedFor: null, commitIndex: asLogIndex(0) };
 
 /** One laptop with its clock and disk, the real Raft core, and the real notes. */
-export class SimulatedMember implements DurableState, Writer {
+export class SimulatedMember implements DurableState, WritingMember {
   readonly id: MemberId;
   /** Its address in the network. */
   readonly number: number;
@@ -62,8 +62,10 @@ export class SimulatedMember implements DurableState, Writer {
   plannedCrash: PlannedCrash | null = null;
   /** True if the laptop never returns. */
   isGone = false;
+  /** True if the process has ended by itself, because the member was removed. */
+  hasLeft = false;
   /** The position in the log where the member joined again after it lost its disk. */
-  private joinedAt: JoinPosition | null = null;
+  joinedAt: JoinPosition | null = null;
   /** Events that wait until the laptop wakes. */
   private readonly deferred: (() => void)[] = [];
   private readonly environment: Environment;
@@ -96,6 +98,11 @@ export class SimulatedMember implements DurableState, Writer {
     return this.run?.epoch ?? this.disk.hardState.epoch;
   }
 
+  /** See `Extensions.resending`. */
+  get resends(): boolean {
+    return this.environment.settings.extensions?.resending !== false;
+  }
+
   // — Life of the process —
 
   start(): void {
@@ -105,6 +112,8 @@ export class SimulatedMember implements DurableState, Writer {
     const { hardState, snapshot } = disk.restored();
     environment.trace(`${id} starts in term ${hardState.term} with a log up to ${disk.lastIndex}`);
     this.session += 1;
+    this.hasLeft = false;
+    if (!this.resends) this.outbox = [];
     if (this.session > 1) coverage.count('restarts');
     if (snapshot !== null) coverage.count('restarts from a snapshot');
     const writes = new WriteQueue(environment, this);
@@ -217,6 +226,10 @@ export class SimulatedMember implements DurableState, Writer {
   propose(payload: Uint8Array): Sequence | null {
     const { run } = this;
     if (run === null || this.isPaused || run.raft.checkProposal(payload.length) !== 'ok') return null;
+    if (!this.resends) {
+      this.session += 1;
+      run.nextNumber = 1;
+    }
     const sequence = asSequence(this.session * commandsPerSession + run.nextNumber);
     run.nextNumber += 1;
     const command = { sequence, payload };
@@ -263,7 +276,8 @@ export class SimulatedMember implements DurableState, Writer {
     }
     // Before the other effects: commits must be justified by what was on the disks before this step.
     const localMs = this.clock.localMs(environment.nowMs);
-    environment.invariants.stepped(status, result, persist, localMs, environment.settings);
+    environment.invariants.stepped(input, status, result, persist, localMs, environment.settings);
+    environment.observer?.stepped(this.number, input, result.effects);
     for (const effect of result.effects) this.perform(run, effect);
     run.wakeAtMs = result.wakeAt;
     // A core with many entries to apply continues in the next step, which is due at once.
@@ -352,8 +366,8 @@ export class SimulatedMember implements DurableState, Writer {
         return;
       }
       case 'trace':
-        environment.observer?.traced(this.number, effect.event);
-        return countTraceEvent(coverage, this.id, effect.event);
+        environment.invariants.traced(this.id, effect.event);
+        return countTraceEvent(coverage, effect.event);
     }
   }
 
@@ -455,7 +469,9 @@ export class SimulatedMember implements DurableState, Writer {
     this.at(environment.nowMs + environment.random.between(0, 500), () => {
       const known = [run.raft.status().configuration, ...environment.invariants.configurationsInForce()];
       const isMember = known.some((configuration) => membersOf(configuration).includes(id));
-      if (!isMember) this.crash(0);
+      if (isMember) return;
+      this.hasLeft = true;
+      this.crash(0);
     });
   }
 }

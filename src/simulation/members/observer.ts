@@ -1,13 +1,13 @@
-import type { Message, TraceEvent } from '../../raft/types.ts';
+import type { Effect, Input, Message } from '../../raft/types.ts';
 
 /** Watches the members, and decides about their messages. Only the lab has an observer. Members are numbers. */
 export interface Observer {
   /** The state of a member may have changed. */
   changed(member: number): void;
-  /** The core of a member reports an event. `changed` follows. */
-  traced(member: number, event: TraceEvent): void;
+  /** The core of a member has made a step, whose effects are performed next. `changed` follows. */
+  stepped(member: number, input: Input, effects: readonly Effect[]): void;
   /** A client of the member gets the answer to a linearizable read. */
-  answered(member: number, value: string | null): void;
+  answered(member: number, request: number, value: string | null): void;
   /** Delivers a message: calls `arrive` at `arrivesAtMs`, at another time, twice or never. */
   carry(message: SentMessage, arrivesAtMs: number, arrive: () => void): void;
   /** The network loses a message, or its receiver is not running. */

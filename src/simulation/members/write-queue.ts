@@ -9,7 +9,7 @@ export interface PlannedCrash {
 }
 
 /** The member that writes. */
-export interface Writer {
+export interface WritingMember {
   readonly disk: VirtualDisk;
   readonly diskStalledUntilMs: number;
   /** Multiplies the time of each write. */
@@ -27,9 +27,9 @@ export class WriteQueue {
   private syncing = 0;
   private isStopped = false;
   private readonly environment: Environment;
-  private readonly writer: Writer;
+  private readonly writer: WritingMember;
 
-  constructor(environment: Environment, writer: Writer) {
+  constructor(environment: Environment, writer: WritingMember) {
     this.environment = environment;
     this.writer = writer;
   }

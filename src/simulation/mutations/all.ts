@@ -7,6 +7,7 @@ import { persistence } from './persistence.ts';
 import { preconditions } from './preconditions.ts';
 import { readsAndSessions } from './reads-and-sessions.ts';
 import { snapshots } from './snapshots.ts';
+import { timerMistake, usualMistakes } from './usual-mistakes.ts';
 import type { Mutation } from './mutation.ts';
 
 export const allMutations: readonly Mutation[] = [
@@ -19,4 +20,12 @@ export const allMutations: readonly Mutation[] = [
   ...persistence,
   ...epochs,
   ...preconditions,
+  ...usualMistakes,
 ];
+
+/** Returns the mutation of a bug of the lab. */
+export function mutationNamed(name: string): Mutation {
+  const mutation = [...allMutations, timerMistake].find((each) => each.name === name);
+  if (mutation === undefined) throw new Error(`There is no mutation “${name}”.`);
+  return mutation;
+}

@@ -28,8 +28,8 @@ export const attendance: readonly Mutation[] = [
   {
     name: 'voters are demoted before the previous change is committed',
     file: 'voter-presence.ts',
-    snippet: 'if (changeBlockedBy(core, role) !== null) return;',
-    replacement: '',
+    snippet: 'if (changeBlockedBy(core, role) !== null) return [];\n  const missing',
+    replacement: 'const missing',
   },
   {
     name: 'a resting member assumes that its demotion is committed too early',
@@ -48,5 +48,40 @@ export const attendance: readonly Mutation[] = [
     file: 'voter-presence.ts',
     snippet: 'silentForMs(core, role, voter) >= core.timing.awayMs,',
     replacement: 'silentForMs(core, role, voter) >= 1e9,',
+  },
+  {
+    name: 'a leader takes a vote that a majority of the members needs',
+    file: 'voter-presence.ts',
+    snippet: '.slice(0, spare);',
+    replacement: '.slice(0, spare + 1);',
+    votes: 'keep',
+  },
+  {
+    name: 'absent members do not get their votes back after a change of the members',
+    file: 'voter-presence.ts',
+    snippet: 'if (absent.length < lacking ||',
+    replacement: 'if (lacking > 0 ||',
+    votes: 'keep',
+  },
+  {
+    name: 'a member that keeps its vote waits until it loses it',
+    file: 'voter-presence.ts',
+    snippet: "keepsVote(core) ? 'keeping' : 'waiting';",
+    replacement: "'waiting';",
+    votes: 'keep',
+  },
+  {
+    name: 'a member leaves the others without a majority of the voters',
+    file: 'membership.ts',
+    snippet: 'effective.push(...demotionsAfterRemoval(core, leader, effective));',
+    replacement: '',
+    votes: 'keep',
+  },
+  {
+    name: 'a recovery forgets the rule for votes',
+    file: 'initial-state.ts',
+    snippet: 'configurationOfOne(self, log.configuration.votes)',
+    replacement: 'configurationOfOne(self)',
+    votes: 'keep',
   },
 ];

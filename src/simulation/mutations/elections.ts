@@ -4,13 +4,13 @@ export const elections: readonly Mutation[] = [
   {
     name: 'no PreVote: a member without a leader increases the term at once',
     file: 'election.ts',
-    snippet: 'becomePreCandidate(core);\n  requestVotes(core);\n  countVotes(core);',
-    replacement: 'becomePreCandidate(core);\n  becomeCandidate(core, false);\n  requestVotes(core);',
+    snippet: 'else becomeCandidate(core, false);\n  requestVotes(core);\n  countVotes(core);',
+    replacement: 'becomeCandidate(core, false);\n  requestVotes(core);',
   },
   {
     name: 'no CheckQuorum: a leader without answers of a quorum does not step down',
     file: 'election.ts',
-    snippet: "if (role.type !== 'leader') return Infinity;\n  const heardByQuorumAtMs",
+    snippet: "if (role.type !== 'leader' || !core.extensions.checkQuorum) return Infinity;\n  const heardByQuorumAtMs",
     replacement: 'if (core.nowMs >= 0) return Infinity;\n  const heardByQuorumAtMs',
   },
   {
@@ -28,7 +28,8 @@ export const elections: readonly Mutation[] = [
   {
     name: 'a member votes twice in the same term',
     file: 'election.ts',
-    snippet: '(core.votedFor === from || (core.votedFor === null && leader === null)) &&\n',
+    snippet: `if (core.votedFor !== null && core.votedFor !== from) return 'already-voted';
+  if (core.votedFor === null && leaderOf(core) !== null) return 'has-leader';`,
     replacement: '',
   },
   {

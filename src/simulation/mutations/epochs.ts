@@ -28,7 +28,7 @@ export const epochs: readonly Mutation[] = [
   {
     name: 'a recovery keeps the lost voters',
     file: 'initial-state.ts',
-    snippet: 'const configuration = applyChanges(emptyConfiguration, [change]);',
+    snippet: 'const configuration = configurationOfOne(self, log.configuration.votes);',
     replacement: 'const { configuration } = log;',
   },
   {

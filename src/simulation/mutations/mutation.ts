@@ -7,6 +7,8 @@ export interface Mutation {
   /** Must occur exactly once in the file. */
   readonly snippet: string;
   readonly replacement: string;
+  /** Set if the bug shows only under this rule for votes. */
+  readonly votes?: 'keep';
 }
 
 /**

@@ -17,16 +17,20 @@ export const preconditions: readonly Mutation[] = [
   {
     name: 'votes, but not pre-votes, are granted to candidates with an older log',
     file: 'election.ts',
-    snippet:
-      "core.log.isUpToDate(message.lastLogIndex, message.lastLogTerm);\n  core.effects.trace({ type: 'vote', term: message.term, candidate: from, granted, preVote: false });",
-    replacement:
-      "message.lastLogTerm >= 0;\n  core.effects.trace({ type: 'vote', term: message.term, candidate: from, granted, preVote: false });",
+    snippet: "if (!core.log.isUpToDate(message.lastLogIndex, message.lastLogTerm)) return 'log-behind';",
+    replacement: '',
   },
   {
     name: 'a leadership transfer has no timeout',
     file: 'transfer.ts',
     snippet: '} else if (core.nowMs >= transfer.deadlineMs) {',
     replacement: '} else if (core.nowMs >= transfer.deadlineMs && core.nowMs < 0) {',
+  },
+  {
+    name: 'a leadership transfer never ends once its target was told',
+    file: 'transfer.ts',
+    snippet: '{ ...transfer, isTimeoutNowSent: true }',
+    replacement: '{ ...transfer, isTimeoutNowSent: true, deadlineMs: Infinity }',
   },
   {
     name: 'a leadership transfer waits for an answer of its target in this term',

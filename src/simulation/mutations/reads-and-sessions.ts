@@ -8,6 +8,12 @@ export const readsAndSessions: readonly Mutation[] = [
     replacement: 'round: 0 };',
   },
   {
+    name: 'a read is confirmed by the last committed configuration',
+    file: 'reads.ts',
+    snippet: 'quorumOf(core.log.configuration)',
+    replacement: 'quorumOf(core.log.configurationAt(core.commitIndex).configuration)',
+  },
+  {
     name: 'a new leader answers reads before it has committed in its term',
     file: 'reads.ts',
     snippet: 'if (leader.reads.length === 0 || core.commitIndex < leader.firstIndex) return;',

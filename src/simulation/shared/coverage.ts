@@ -19,6 +19,8 @@ export const coverageNames = [
   'members shut down gracefully',
   'last members shut down',
   'clusters shut down to one member',
+  'members shut down with their votes',
+  'majorities that wrote the next morning',
   'members removed',
   'leaders removed',
   'members rejoined',

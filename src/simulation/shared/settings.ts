@@ -1,4 +1,5 @@
-import type { Timing } from '../../raft/types.ts';
+import type { Extensions } from '../../raft/extensions.ts';
+import type { Timing, VoteRule } from '../../raft/types.ts';
 import type { Random } from './random.ts';
 
 /** Each seed enables a random set of these, and draws how often each happens. */
@@ -42,6 +43,11 @@ export interface WorldSettings {
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
   readonly awayMs: number;
+  /** The rule in the first configuration. */
+  readonly votes?: VoteRule;
+  /** See `RaftOptions`. */
+  readonly extensions?: Extensions;
+  readonly entriesPerMessage?: number;
   readonly delayMs: readonly [number, number];
   /** Probabilities for each message. */
   readonly loss: number;

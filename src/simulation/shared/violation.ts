@@ -35,9 +35,12 @@ export const invariantNames = [
   'configuration-in-force',
   'promoted-under-load',
   'graceful-shutdown',
+  'votes-are-kept',
+  'majority-commits',
   // Clients.
   'applied-once',
   'no-stale-read',
+  'read-confirmed-by-a-quorum',
   'linearizability',
   // Snapshots and recovery.
   'snapshot-matches-log',

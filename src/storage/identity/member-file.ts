@@ -35,6 +35,11 @@ export async function readMemberFile(path: string, files: FileLayer = nodeFiles)
   return member;
 }
 
+/** Checks the content of `member.json`, without its checksum. Throws if it is invalid. */
+export function parseMemberFile(json: unknown): MemberFile {
+  return memberFile.parse(json);
+}
+
 /** Replaces `member.json` atomically and durably. */
 export async function writeMemberFile(path: string, member: MemberFile, files: FileLayer = nodeFiles): Promise<void> {
   const checked = memberFile.parse(member);

@@ -7,7 +7,7 @@ import type {
   LogIndex,
   MemberId,
 } from '../../raft/types.ts';
-import { changeCodes, commandHeaderBytes, demotionCodes, recordKinds } from './record-format.ts';
+import { changeCodes, commandHeaderBytes, demotionCodes, recordKinds, voteRuleNames } from './record-format.ts';
 import { frameHeaderBytes } from './segment-format.ts';
 import type { LogPosition, LogWrite } from '../types.ts';
 
@@ -86,7 +86,7 @@ export class FrameEncoder {
   #configuration({ term, configuration, changes, requestedBy }: ConfigurationEntry, members: MemberNumbers): void {
     const requester = this.#member(requestedBy, members);
     const lists = listsOf(configuration).map((list) => list.map((member) => this.#member(member, members)));
-    const parts = changes.map((change) => [codeOf(change), this.#member(change.member, members)] as const);
+    const parts = changes.map(partsOf).map(([code, member]) => [code, this.#member(member, members)] as const);
     const listed = lists.reduce((sum, list) => sum + 2 + 2 * list.length, 0);
     this.#record(recordKinds.configuration, 10 + listed + 2 + 3 * parts.length);
     this.#number(term);
@@ -197,11 +197,18 @@ export class MemberNumbers {
 
 const maxMembers = 0xfffe;
 
-function listsOf(configuration: Configuration): readonly (readonly MemberId[])[] {
-  return [configuration.voters, configuration.learners, configuration.votersOutgoing, configuration.demoted];
+function listsOf({
+  voters,
+  learners,
+  votersOutgoing,
+  demoted,
+  votes,
+}: Configuration): readonly (readonly MemberId[])[] {
+  return [voters, learners, votersOutgoing, votes === undefined ? demoted : [...demoted, voteRuleNames[votes]]];
 }
 
-function codeOf(change: ConfigurationChange): number {
-  if (change.type === 'demote' && change.because !== undefined) return demotionCodes[change.because];
-  return changeCodes[change.type];
+function partsOf(change: ConfigurationChange): readonly [code: number, member: MemberId] {
+  if (change.type === 'set-votes') return [changeCodes.promote, voteRuleNames[change.votes]];
+  if (change.type === 'demote' && change.because !== undefined) return [demotionCodes[change.because], change.member];
+  return [changeCodes[change.type], change.member];
 }

@@ -41,7 +41,7 @@ export interface FoundSegment {
  *
  * @throws LogDamagedError, NewerFormatError
  */
-export async function readLog(directory: string, files: FileLayer): Promise<FoundLog> {
+export async function readLog(directory: string, files: FileLayer, readHeader = readSegmentHeader): Promise<FoundLog> {
   const found = await readSeal(sealPath(directory), files);
   const { seal } = found;
   const numbers = await listSegments(directory, files);
@@ -58,7 +58,7 @@ export async function readLog(directory: string, files: FileLayer): Promise<Foun
     const read = await reading;
     // The disk reads the next segment while this one is processed.
     reading = startReading(directory, number + 1, present, files);
-    const image = imageOf(path, number, read, reader);
+    const image = imageOf(path, number, read, reader, readHeader);
     if (last !== null && image.header.previousCheck !== last.end.check) {
       throw reader.damage(last.path, last.end.end, 'the next segment continues another one');
     }
@@ -86,13 +86,19 @@ function startReading(
   );
 }
 
-function imageOf(path: string, number: number, file: FileRead, reader: LogReader): SegmentImage {
+function imageOf(
+  path: string,
+  number: number,
+  file: FileRead,
+  reader: LogReader,
+  readHeader: typeof readSegmentHeader,
+): SegmentImage {
   if ('error' in file) {
     if (errorCode(file.error) !== 'EIO') throw file.error;
     throw reader.damage(path, 0, 'the disk reports a read error', file.error);
   }
   const { bytes } = file;
-  const read = readSegmentHeader(bytes);
+  const read = readHeader(bytes);
   switch (read.type) {
     case 'header':
       if (read.header.number === number) return new SegmentImage(read.header, bytes);

@@ -6,7 +6,7 @@ import { listSegments, sealPath, segmentPath } from './segment-list.ts';
 import { readEntry, readRecords } from './record-reader.ts';
 import type { RecordReader } from './record-reader.ts';
 import { readSeal } from './log-seal.ts';
-import { readSegmentHeader, segmentHeaderBytes } from './segment-format.ts';
+import { readSegmentHeader, segmentHeaderBytes, type HeaderRead } from './segment-format.ts';
 import { SegmentImage } from './segment-image.ts';
 import type { LogPosition } from '../types.ts';
 
@@ -23,7 +23,11 @@ export interface SalvagedLog {
 }
 
 /** Reads a damaged log, also after the damage. Changes nothing. */
-export async function salvageLog(directory: string, files: FileLayer = nodeFiles): Promise<SalvagedLog> {
+export async function salvageLog(
+  directory: string,
+  files: FileLayer = nodeFiles,
+  readHeader = readSegmentHeader,
+): Promise<SalvagedLog> {
   const salvage = new Salvage();
   let firstSegment = 0;
   try {
@@ -37,7 +41,8 @@ export async function salvageLog(directory: string, files: FileLayer = nodeFiles
     if (number < firstSegment) continue;
     const path = segmentPath(directory, number);
     try {
-      await salvageSegment(path, files, salvage);
+      const bytes = await readWhole(path, files);
+      salvageSegment(path, bytes, readHeader(bytes), salvage);
     } catch (error) {
       salvage.problem(path, 0, error);
     }
@@ -45,9 +50,7 @@ export async function salvageLog(directory: string, files: FileLayer = nodeFiles
   return salvage.result();
 }
 
-async function salvageSegment(path: string, files: FileLayer, salvage: Salvage): Promise<void> {
-  const bytes = await readWhole(path, files);
-  const read = readSegmentHeader(bytes);
+function salvageSegment(path: string, bytes: Uint8Array, read: HeaderRead, salvage: Salvage): void {
   if (read.type !== 'header') {
     salvage.problem(path, 0, read.type === 'bad' ? read.reason : `the file has format ${read.version}`);
     return;

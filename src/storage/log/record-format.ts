@@ -18,6 +18,8 @@
  * an entry is the index of the previous entry plus one. The encoding is written by hand for speed: a start reads a
  * million entries, and the payload of a command is only copied when needed.
  */
+import { asMemberId } from '../../raft/types.ts';
+
 export const recordKinds = {
   padding: 0,
   checkpoint: 1,
@@ -36,3 +38,10 @@ export const commandHeaderBytes = 24;
 export const changeCodes = { create: 1, recover: 2, 'add-learner': 3, promote: 4, demote: 5, remove: 6 } as const;
 /** Codes for demotions that the leader decided. */
 export const demotionCodes = { resting: 7, silent: 8 } as const;
+
+/**
+ * The rule for votes is stored under a name that no member can have: as the last demoted member of a configuration, and as the
+ * promoted member of the change `set-votes`. With a new field or code, a release of feature level 1 would take the log for
+ * damaged, instead of asking for an update.
+ */
+export const voteRuleNames = { keep: asMemberId('votes=keep'), shrink: asMemberId('votes=shrink') } as const;

@@ -9,8 +9,9 @@ import type {
   MemberId,
   Sequence,
   Term,
+  VoteRule,
 } from '../../raft/types.ts';
-import { changeCodes, commandHeaderBytes, demotionCodes, recordKinds } from './record-format.ts';
+import { changeCodes, commandHeaderBytes, demotionCodes, recordKinds, voteRuleNames } from './record-format.ts';
 import type { Frame, SegmentImage } from './segment-image.ts';
 import type { LogPosition } from '../types.ts';
 
@@ -167,7 +168,9 @@ function readConfiguration(
     return memberAt(image, next - 2);
   };
   const list = (): MemberId[] => Array.from({ length: count() }, member);
-  const configuration = { voters: list(), learners: list(), votersOutgoing: list(), demoted: list() };
+  const lists = { voters: list(), learners: list(), votersOutgoing: list(), demoted: list() };
+  const votes = voteRuleNamed(lists.demoted.at(-1));
+  const configuration = votes === undefined ? lists : { ...lists, demoted: lists.demoted.slice(0, -1), votes };
   const changes = Array.from({ length: count() }, (): ConfigurationChange => {
     const code = view.getUint8(next);
     next += 1;
@@ -175,9 +178,15 @@ function readConfiguration(
     if (because !== undefined) return { type: 'demote', member: member(), because };
     const type = changeTypes.find((known) => changeCodes[known] === code);
     if (type === undefined) throw new Error(`a change has the unknown type ${code}`);
-    return { type, member: member() };
+    const named = member();
+    const chosen = voteRuleNamed(named);
+    return chosen === undefined ? { type, member: named } : { type: 'set-votes', member: requestedBy, votes: chosen };
   });
   return { entry: { kind: 'configuration', index, term, configuration, changes, requestedBy }, next };
+}
+
+function voteRuleNamed(name: MemberId | undefined): VoteRule | undefined {
+  return (['keep', 'shrink'] as const).find((rule) => voteRuleNames[rule] === name);
 }
 
 function memberAt(image: SegmentImage, at: number): MemberId {

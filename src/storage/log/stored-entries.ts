@@ -15,8 +15,8 @@ interface Part {
 
 /**
  * The entries of a log as offsets in its segments. Each entry takes four bytes, and an object is only created on
- * access. This saves 25 % of the processor time and 30 % of the memory for reading a log (docs/bench.md, "Hand-tuned
- * parts").
+ * access. With an object for each entry, opening a log of 300,000 entries takes 34 % more processor time and 44 % more
+ * memory (`bench reopen`).
  */
 export class StoredEntries implements EntryRun {
   readonly #parts: Part[];

@@ -1,40 +1,75 @@
 /**
- * The attachments in a backup. They are not compressed, because images are compressed already.
+ * The attachments in a backup. They are not compressed, because most large files are compressed already.
  *
- *     attachments = (length u32 · CRC-32C of the content u32 · content)* · eight zero bytes
+ *     attachments = (image | file)* · eight zero bytes
+ *     image       = length u32 · CRC-32C of the content u32 · content
+ *     file        = length + 2³¹ u32 · CRC-32C of type and content u32 · type, padded to 16 bytes with spaces · content
  */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32c } from '../files/crc32c.ts';
 import type { OpenFile } from '../files/file-layer.ts';
 
-const prefixBytes = 8;
-/** Limits the memory that a damaged length can claim. */
-const maxContentBytes = 32 * 1024 * 1024;
+export interface BackupAttachment {
+  /** Digits and small letters. Null for an image, whose content tells its type and is never empty. */
+  readonly type: string | null;
+  readonly content: Uint8Array;
+}
 
-/** Returns the position after the attachments. No content may be empty. */
+const prefixBytes = 8;
+const typeBytes = 16;
+const fileFlag = 2 ** 31;
+/** Limits the memory that a damaged length can claim. */
+const maxContentBytes = 128 * 1024 * 1024;
+/** Heartbeats wait for the checksum of one piece. */
+const pieceBytes = 4 * 1024 * 1024;
+
+/** Returns the position after the attachments. */
 export async function writeAttachments(
   file: OpenFile,
   start: number,
-  contents: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-): Promise<number> {
+  attachments: AsyncIterable<BackupAttachment> | Iterable<BackupAttachment>,
+): Promise<{ readonly end: number; readonly hasFiles: boolean }> {
   let at = start;
-  for await (const content of contents) {
-    const prefix = Buffer.alloc(prefixBytes);
-    prefix.writeUInt32LE(content.length, 0);
-    prefix.writeUInt32LE(crc32c(content), 4);
+  let hasFiles = false;
+  for await (const { type, content } of attachments) {
+    const typeField = Buffer.from(type?.padEnd(typeBytes) ?? '', 'latin1');
+    const prefix = Buffer.concat([Buffer.alloc(prefixBytes), typeField]);
+    prefix.writeUInt32LE(content.length + (type === null ? 0 : fileFlag), 0);
+    prefix.writeUInt32LE(await checksumOf(typeField, content), 4);
     await file.write(prefix, at);
-    await file.write(content, at + prefixBytes);
-    at += prefixBytes + content.length;
+    await file.write(content, at + prefix.length);
+    at += prefix.length + content.length;
+    hasFiles ||= type !== null;
   }
   await file.write(Buffer.alloc(prefixBytes), at);
-  return at + prefixBytes;
+  return { end: at + prefixBytes, hasFiles };
 }
 
-/** Reads one attachment and the position after it. An empty content marks the end. Null: the bytes are damaged. */
-export async function readAttachment(file: OpenFile, at: number): Promise<{ content: Uint8Array; end: number } | null> {
+/** Reads one attachment, which is null at the end, and the position after it. Returns null if the bytes are damaged. */
+export async function readAttachment(
+  file: OpenFile,
+  at: number,
+): Promise<{ readonly attachment: BackupAttachment | null; readonly end: number } | null> {
   const prefix = Buffer.alloc(prefixBytes);
-  if ((await file.read(prefix, at)) < prefixBytes || prefix.readUInt32LE(0) > maxContentBytes) return null;
-  const content = new Uint8Array(prefix.readUInt32LE(0));
-  const length = await file.read(content, at + prefixBytes);
-  const isIntact = length === content.length && crc32c(content) === prefix.readUInt32LE(4);
-  return isIntact ? { content, end: at + prefixBytes + length } : null;
+  if ((await file.read(prefix, at)) < prefixBytes) return null;
+  const isFile = prefix.readUInt32LE(0) >= fileFlag;
+  const length = prefix.readUInt32LE(0) % fileFlag;
+  if (length > maxContentBytes) return null;
+  const body = Buffer.alloc((isFile ? typeBytes : 0) + length);
+  const [typeField, content] = [body.subarray(0, body.length - length), body.subarray(body.length - length)];
+  if ((await file.read(body, at + prefixBytes)) < body.length) return null;
+  if ((await checksumOf(typeField, content)) !== prefix.readUInt32LE(4)) return null;
+  const type = isFile ? typeField.toString('latin1').trimEnd() : null;
+  // The type becomes part of a path.
+  if (type !== null && !/^[0-9a-z]{1,12}$/.test(type)) return null;
+  return { attachment: body.length === 0 ? null : { type, content }, end: at + prefixBytes + body.length };
+}
+
+async function checksumOf(typeField: Uint8Array, content: Uint8Array): Promise<number> {
+  let checksum = crc32c(typeField);
+  for (let at = 0; at < content.length; at += pieceBytes) {
+    if (at > 0) await nextTurn();
+    checksum = crc32c(content.subarray(at, at + pieceBytes), checksum);
+  }
+  return checksum;
 }

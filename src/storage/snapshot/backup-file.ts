@@ -6,8 +6,9 @@
  *
  * All numbers are little-endian. The snapshot file (snapshot-format.ts) has checks for every byte. Its index is the
  * last included log entry, and its term is 0, because backups are not used in elections.
+ *
+ * A backup of release 3ccad12 has the same header, but no attachments: the snapshot file follows directly.
  */
-import { randomBytes } from 'node:crypto';
 import { dirname } from 'node:path';
 import type { LogIndex } from '../../raft/types.ts';
 import { asLogIndex, asTerm } from '../../raft/types.ts';
@@ -15,12 +16,14 @@ import { crc32c } from '../files/crc32c.ts';
 import { DiskFullError, isDiskFull, NewerFormatError, SnapshotDamagedError } from '../errors.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
-import { readAttachment, writeAttachments } from './backup-attachments.ts';
+import { temporaryBeside } from '../files/temporary-names.ts';
+import { readAttachment, writeAttachments, type BackupAttachment } from './backup-attachments.ts';
 import { readSnapshotData, scanSnapshotFile, writeSnapshotFile } from './snapshot-file.ts';
-import { maxMetadataBytes } from './snapshot-format.ts';
+import { maxMetadataBytes, snapshotMagic } from './snapshot-format.ts';
 
 const magic = 'RAFTBKUP';
-const backupFormatVersion = 1;
+/** Format 2 adds attachments that are no images. A backup without them keeps format 1. */
+const backupFormatVersion = 2;
 const headerBytes = 16;
 
 /** `damaged` includes incomplete backups. `newer`: written by a newer Raftpad. */
@@ -46,9 +49,13 @@ export interface BackupFile {
   readonly bytes: number;
   /** The length of the uncompressed data. */
   readonly plainBytes: number;
-  readonly attachmentCount: number;
-  /** Yields the content of each attachment and verifies it again. Throws BackupError. */
-  attachments(): AsyncIterable<Uint8Array>;
+  readonly imageCount: number;
+  /** The number of other attachments. */
+  readonly fileCount: number;
+  /** True if release 3ccad12 wrote the file. Its data needs a conversion. */
+  readonly isEarlier: boolean;
+  /** Yields each attachment and verifies it again. Throws BackupError. */
+  attachments(): AsyncIterable<BackupAttachment>;
   /** Yields the data in chunks and verifies each of them again. Throws BackupError. */
   data(): AsyncIterable<Uint8Array>;
 }
@@ -64,17 +71,17 @@ export async function writeBackup(
   index: LogIndex,
   metadata: Uint8Array,
   data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
-  attachments: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  attachments: AsyncIterable<BackupAttachment> | Iterable<BackupAttachment>,
   files: FileLayer = nodeFiles,
 ): Promise<{ readonly bytes: number }> {
   if (metadata.length > maxMetadataBytes) throw new RangeError(`Metadata of ${metadata.length} bytes`);
-  const temporary = `${path}.${randomBytes(6).toString('hex')}.tmp`;
+  const temporary = temporaryBeside(path);
   try {
     const file = await files.open(temporary, 'create');
     try {
-      await file.write(encodeHeader(), 0);
-      const start = await writeAttachments(file, headerBytes, attachments);
-      await writeSnapshotFile(new SnapshotPart(file, start), { index, term: asTerm(0) }, metadata, data);
+      const { end, hasFiles } = await writeAttachments(file, headerBytes, attachments);
+      await file.write(encodeHeader(hasFiles ? backupFormatVersion : 1), 0);
+      await writeSnapshotFile(new SnapshotPart(file, end), { index, term: asTerm(0) }, metadata, data);
       await file.sync();
     } finally {
       await file.close();
@@ -95,11 +102,12 @@ export async function writeBackup(
  * @throws BackupError, or the error of the system if the file is unreadable
  */
 export async function readBackup(path: string, files: FileLayer = nodeFiles): Promise<BackupFile> {
-  await checkHeader(path, files);
-  const contents = attachmentsOf(path, files);
-  let attachmentCount = 0;
+  const { isEarlier } = await readHeader(path, files);
+  const contents = attachmentsOf(path, files, isEarlier);
+  const counts = { imageCount: 0, fileCount: 0 };
   let step = await contents.next();
-  for (; step.done !== true; step = await contents.next()) attachmentCount += 1;
+  for (; step.done !== true; step = await contents.next())
+    counts[step.value.type === null ? 'imageCount' : 'fileCount'] += 1;
   const start = step.value;
   const snapshotFiles = snapshotPartOf(files, start);
   const scanned = await asBackupError(path, () => scanSnapshotFile(path, snapshotFiles, { decompress: true }));
@@ -109,8 +117,9 @@ export async function readBackup(path: string, files: FileLayer = nodeFiles): Pr
     index: asLogIndex(id.index),
     metadata,
     bytes: start + id.bytes,
-    attachmentCount,
-    attachments: () => attachmentsOf(path, files),
+    ...counts,
+    isEarlier,
+    attachments: () => attachmentsOf(path, files, isEarlier),
     plainBytes,
     async *data() {
       const pieces = readSnapshotData(path, id, snapshotFiles)[Symbol.asyncIterator]();
@@ -123,15 +132,20 @@ export async function readBackup(path: string, files: FileLayer = nodeFiles): Pr
   };
 }
 
-/** Yields the contents, and returns the position of the snapshot file. */
-async function* attachmentsOf(path: string, files: FileLayer): AsyncGenerator<Uint8Array, number> {
+/** Yields the attachments, and returns the position of the snapshot file. */
+async function* attachmentsOf(
+  path: string,
+  files: FileLayer,
+  isEarlier: boolean,
+): AsyncGenerator<BackupAttachment, number> {
+  if (isEarlier) return headerBytes;
   const file = await files.open(path, 'read');
   try {
     for (let at = headerBytes; ;) {
       const read = await readAttachment(file, at);
-      if (read === null) throw damaged(path, 'an image is incomplete or has a wrong checksum');
-      if (read.content.length === 0) return read.end;
-      yield read.content;
+      if (read === null) throw damaged(path, 'an attachment is incomplete or has a wrong checksum');
+      if (read.attachment === null) return read.end;
+      yield read.attachment;
       at = read.end;
     }
   } finally {
@@ -139,16 +153,16 @@ async function* attachmentsOf(path: string, files: FileLayer): AsyncGenerator<Ui
   }
 }
 
-function encodeHeader(): Buffer {
+function encodeHeader(version: number): Buffer {
   const header = Buffer.alloc(headerBytes);
   header.write(magic, 0, 8, 'latin1');
-  header.writeUInt32LE(backupFormatVersion, 8);
+  header.writeUInt32LE(version, 8);
   header.writeUInt32LE(crc32c(header.subarray(0, 12)), 12);
   return header;
 }
 
-async function checkHeader(path: string, files: FileLayer): Promise<void> {
-  const header = Buffer.alloc(headerBytes);
+async function readHeader(path: string, files: FileLayer): Promise<Pick<BackupFile, 'isEarlier'>> {
+  const header = Buffer.alloc(headerBytes + snapshotMagic.length);
   const file = await files.open(path, 'read');
   let length: number;
   try {
@@ -165,7 +179,9 @@ async function checkHeader(path: string, files: FileLayer): Promise<void> {
   }
   const version = header.readUInt32LE(8);
   if (version > backupFormatVersion) throw newer(path, version);
-  if (version < backupFormatVersion) throw damaged(path, `format ${version} does not exist`);
+  if (version < 1) throw damaged(path, `format ${version} does not exist`);
+  // No attachment can begin like this, because it would be longer than a gigabyte.
+  return { isEarlier: header.toString('latin1', headerBytes) === snapshotMagic };
 }
 
 /** Translates errors about the snapshot file into errors about the backup. */

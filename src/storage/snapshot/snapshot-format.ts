@@ -30,7 +30,7 @@ export const maxMetadataBytes = 16 * 1024 * 1024;
 /** Far above the size of any notebook. Larger snapshots are rejected before they fill the disk. */
 export const maxSnapshotBytes = 2 * 1024 * 1024 * 1024;
 
-const magic = 'RAFTSNAP';
+export const snapshotMagic = 'RAFTSNAP';
 const trailerMark = 0xffffffff;
 
 export interface SnapshotHeader {
@@ -53,7 +53,7 @@ export interface Trailer {
 
 export function encodeSnapshotHeader({ index, term, metadataBytes }: SnapshotHeader): Buffer {
   const bytes = Buffer.alloc(snapshotHeaderBytes);
-  bytes.write(magic, 0, 8, 'latin1');
+  bytes.write(snapshotMagic, 0, 8, 'latin1');
   bytes.writeUInt32LE(snapshotFormatVersion, 8);
   bytes.writeUInt32LE(metadataBytes, 12);
   bytes.writeDoubleLE(index, 16);
@@ -66,7 +66,7 @@ export function encodeSnapshotHeader({ index, term, metadataBytes }: SnapshotHea
 export function decodeSnapshotHeader(bytes: Buffer): SnapshotHeader | { readonly newer: number } | string {
   if (bytes.length < snapshotHeaderBytes) return 'the header is incomplete';
   if (bytes.readUInt32LE(32) !== crc32c(bytes.subarray(0, 32))) return 'the checksum of the header is wrong';
-  if (bytes.toString('latin1', 0, 8) !== magic) return 'the file has another type';
+  if (bytes.toString('latin1', 0, 8) !== snapshotMagic) return 'the file has another type';
   const version = bytes.readUInt32LE(8);
   if (version > snapshotFormatVersion) return { newer: version };
   const header = {

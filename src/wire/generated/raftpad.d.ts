@@ -49,11 +49,20 @@ export declare namespace raftpad {
         requestedBy?: string;
         votersOutgoing: string[];
         demoted: string[];
+        votes?: raftpad.VoteRule;
     }
     namespace ConfigurationBody {
         const codec: () => Codec<ConfigurationBody>;
         function encode(obj: Partial<ConfigurationBody>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<ConfigurationBody>): ConfigurationBody;
+    }
+    enum VoteRule {
+        VOTE_RULE_UNSPECIFIED = "VOTE_RULE_UNSPECIFIED",
+        KEEP = "KEEP",
+        SHRINK = "SHRINK"
+    }
+    namespace VoteRule {
+        const codec: () => Codec<VoteRule>;
     }
     enum ChangeKind {
         CHANGE_UNSPECIFIED = "CHANGE_UNSPECIFIED",
@@ -79,6 +88,7 @@ export declare namespace raftpad {
         kind?: raftpad.ChangeKind;
         member?: string;
         because?: raftpad.DemotionCause;
+        votes?: raftpad.VoteRule;
     }
     namespace ConfigurationChange {
         const codec: () => Codec<ConfigurationChange>;
@@ -94,6 +104,7 @@ export declare namespace raftpad {
         demoted: string[];
         configurationIndex?: number;
         sessions: raftpad.SnapshotMetadata.Session[];
+        votes?: raftpad.VoteRule;
     }
     namespace SnapshotMetadata {
         interface Session {
@@ -121,11 +132,133 @@ export declare namespace raftpad {
         started?: raftpad.Start;
         presence?: raftpad.Presence;
         images?: raftpad.HeldImages;
+        draftPart?: raftpad.DraftPart;
+        draftReceipt?: raftpad.DraftReceipt;
     }
     namespace PeerFrame {
         const codec: () => Codec<PeerFrame>;
         function encode(obj: Partial<PeerFrame>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<PeerFrame>): PeerFrame;
+    }
+    interface DraftPart {
+        data?: Uint8Array;
+        isLast?: boolean;
+    }
+    namespace DraftPart {
+        const codec: () => Codec<DraftPart>;
+        function encode(obj: Partial<DraftPart>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<DraftPart>): DraftPart;
+    }
+    interface DraftReceipt {
+        size?: number;
+    }
+    namespace DraftReceipt {
+        const codec: () => Codec<DraftReceipt>;
+        function encode(obj: Partial<DraftReceipt>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<DraftReceipt>): DraftReceipt;
+    }
+    interface DraftMessage {
+        note?: string;
+        apart?: raftpad.DraftMessage.Apart;
+        led?: raftpad.DraftMessage.Led;
+        summary?: raftpad.DraftMessage.Summary;
+        list?: raftpad.DraftMessage.List;
+        want?: raftpad.DraftMessage.Want;
+        version?: raftpad.DraftMessage.Version;
+        edit?: raftpad.DraftMessage.Edit;
+        step?: raftpad.DraftMessage.Edit;
+        saved?: raftpad.DraftMessage.Saved;
+    }
+    namespace DraftMessage {
+        interface Apart {
+            standIn?: string;
+            hops?: number;
+            parent?: string;
+        }
+        namespace Apart {
+            const codec: () => Codec<Apart>;
+            function encode(obj: Partial<Apart>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Apart>): Apart;
+        }
+        interface Led {
+        }
+        namespace Led {
+            const codec: () => Codec<Led>;
+            function encode(obj: Partial<Led>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Led>): Led;
+        }
+        interface Summary {
+            hashes: number[];
+        }
+        namespace Summary {
+            const codec: () => Codec<Summary>;
+            function encode(obj: Partial<Summary>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Summary>): Summary;
+        }
+        interface List {
+            groups: number[];
+            notes: raftpad.DraftMessage.Listed[];
+        }
+        namespace List {
+            const codec: () => Codec<List>;
+            function encode(obj: Partial<List>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<List>): List;
+        }
+        interface Listed {
+            note?: string;
+            id?: string;
+        }
+        namespace Listed {
+            const codec: () => Codec<Listed>;
+            function encode(obj: Partial<Listed>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Listed>): Listed;
+        }
+        interface Want {
+            isWhole?: boolean;
+        }
+        namespace Want {
+            const codec: () => Codec<Want>;
+            function encode(obj: Partial<Want>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Want>): Want;
+        }
+        interface Version {
+            base?: string;
+            data?: Uint8Array;
+            follows?: string;
+        }
+        namespace Version {
+            const codec: () => Codec<Version>;
+            function encode(obj: Partial<Version>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Version>): Version;
+        }
+        interface Edit {
+            base?: string;
+            editor?: string;
+            sequence?: number;
+            changes: raftpad.ChangePart[];
+            continues?: boolean;
+            atMs?: number;
+            standIn?: string;
+            writer?: string;
+            step?: number;
+        }
+        namespace Edit {
+            const codec: () => Codec<Edit>;
+            function encode(obj: Partial<Edit>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Edit>): Edit;
+        }
+        interface Saved {
+            id?: string;
+            members: string[];
+        }
+        namespace Saved {
+            const codec: () => Codec<Saved>;
+            function encode(obj: Partial<Saved>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Saved>): Saved;
+        }
+        const codec: () => Codec<DraftMessage>;
+        function encode(obj: Partial<DraftMessage>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<DraftMessage>): DraftMessage;
     }
     interface HeldImages {
         added: raftpad.HeldImage[];
@@ -162,6 +295,7 @@ export declare namespace raftpad {
         version?: number;
         anchor?: number;
         head?: number;
+        draft?: string;
     }
     namespace Presence {
         const codec: () => Codec<Presence>;
@@ -577,6 +711,7 @@ export declare namespace raftpad {
     }
     interface Condition {
         disk?: raftpad.DiskState;
+        takesDrafts?: boolean;
     }
     namespace Condition {
         const codec: () => Codec<Condition>;
@@ -1128,6 +1263,8 @@ export declare namespace raftpad {
         emptyBin?: raftpad.EmptyBin;
         pinNote?: raftpad.PinNote;
         beginRevision?: raftpad.BeginRevision;
+        mergeNote?: raftpad.MergeNote;
+        updateLinks?: raftpad.UpdateLinks;
     }
     namespace Command {
         const codec: () => Codec<Command>;
@@ -1138,6 +1275,7 @@ export declare namespace raftpad {
         note?: string;
         title?: string;
         atMs?: number;
+        dated?: boolean;
     }
     namespace CreateNote {
         const codec: () => Codec<CreateNote>;
@@ -1195,6 +1333,34 @@ export declare namespace raftpad {
         const codec: () => Codec<BeginRevision>;
         function encode(obj: Partial<BeginRevision>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<BeginRevision>): BeginRevision;
+    }
+    interface MergeNote {
+        note?: string;
+        delta?: number;
+        part?: number;
+        parts?: number;
+        data?: Uint8Array;
+        onlyIfCovers?: boolean;
+        atMs?: number;
+    }
+    namespace MergeNote {
+        const codec: () => Codec<MergeNote>;
+        function encode(obj: Partial<MergeNote>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<MergeNote>): MergeNote;
+    }
+    interface UpdateLinks {
+        note?: string;
+        base?: number;
+        places: number[];
+        oldTitle?: string;
+        newTitle?: string;
+        target?: string;
+        titledIndex?: number;
+    }
+    namespace UpdateLinks {
+        const codec: () => Codec<UpdateLinks>;
+        function encode(obj: Partial<UpdateLinks>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<UpdateLinks>): UpdateLinks;
     }
     interface EmptyBin {
         upTo?: number;

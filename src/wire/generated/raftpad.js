@@ -323,6 +323,10 @@ export var raftpad;
                             w.string(value);
                         }
                     }
+                    if (obj.votes != null) {
+                        w.uint32(56);
+                        raftpad.VoteRule.codec().encode(obj.votes, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -379,6 +383,10 @@ export var raftpad;
                                 obj.demoted.push(reader.string());
                                 break;
                             }
+                            case 7: {
+                                obj.votes = raftpad.VoteRule.codec().decode(reader);
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
@@ -399,6 +407,23 @@ export var raftpad;
         }
         ConfigurationBody.decode = decode;
     })(ConfigurationBody = raftpad.ConfigurationBody || (raftpad.ConfigurationBody = {}));
+    let VoteRule;
+    (function (VoteRule) {
+        VoteRule["VOTE_RULE_UNSPECIFIED"] = "VOTE_RULE_UNSPECIFIED";
+        VoteRule["KEEP"] = "KEEP";
+        VoteRule["SHRINK"] = "SHRINK";
+    })(VoteRule = raftpad.VoteRule || (raftpad.VoteRule = {}));
+    let __VoteRuleValues;
+    (function (__VoteRuleValues) {
+        __VoteRuleValues[__VoteRuleValues["VOTE_RULE_UNSPECIFIED"] = 0] = "VOTE_RULE_UNSPECIFIED";
+        __VoteRuleValues[__VoteRuleValues["KEEP"] = 1] = "KEEP";
+        __VoteRuleValues[__VoteRuleValues["SHRINK"] = 2] = "SHRINK";
+    })(__VoteRuleValues || (__VoteRuleValues = {}));
+    (function (VoteRule) {
+        VoteRule.codec = () => {
+            return enumeration(__VoteRuleValues);
+        };
+    })(VoteRule = raftpad.VoteRule || (raftpad.VoteRule = {}));
     let ChangeKind;
     (function (ChangeKind) {
         ChangeKind["CHANGE_UNSPECIFIED"] = "CHANGE_UNSPECIFIED";
@@ -462,6 +487,10 @@ export var raftpad;
                         w.uint32(24);
                         raftpad.DemotionCause.codec().encode(obj.because, w);
                     }
+                    if (obj.votes != null) {
+                        w.uint32(32);
+                        raftpad.VoteRule.codec().encode(obj.votes, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -481,6 +510,10 @@ export var raftpad;
                             }
                             case 3: {
                                 obj.because = raftpad.DemotionCause.codec().decode(reader);
+                                break;
+                            }
+                            case 4: {
+                                obj.votes = raftpad.VoteRule.codec().decode(reader);
                                 break;
                             }
                             default: {
@@ -608,6 +641,10 @@ export var raftpad;
                             raftpad.SnapshotMetadata.Session.codec().encode(value, w);
                         }
                     }
+                    if (obj.votes != null) {
+                        w.uint32(72);
+                        raftpad.VoteRule.codec().encode(obj.votes, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -672,6 +709,10 @@ export var raftpad;
                                 }));
                                 break;
                             }
+                            case 9: {
+                                obj.votes = raftpad.VoteRule.codec().decode(reader);
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
@@ -702,7 +743,37 @@ export var raftpad;
                         w.fork();
                     }
                     obj = { ...obj };
+                    if (obj.draftReceipt != null) {
+                        obj.draftPart = undefined;
+                        obj.images = undefined;
+                        obj.presence = undefined;
+                        obj.started = undefined;
+                        obj.startKnown = undefined;
+                        obj.condition = undefined;
+                        obj.snapshotWanted = undefined;
+                        obj.membership = undefined;
+                        obj.progress = undefined;
+                        obj.joinWithdrawn = undefined;
+                        obj.joinAsked = undefined;
+                        obj.raft = undefined;
+                    }
+                    if (obj.draftPart != null) {
+                        obj.draftReceipt = undefined;
+                        obj.images = undefined;
+                        obj.presence = undefined;
+                        obj.started = undefined;
+                        obj.startKnown = undefined;
+                        obj.condition = undefined;
+                        obj.snapshotWanted = undefined;
+                        obj.membership = undefined;
+                        obj.progress = undefined;
+                        obj.joinWithdrawn = undefined;
+                        obj.joinAsked = undefined;
+                        obj.raft = undefined;
+                    }
                     if (obj.images != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.presence = undefined;
                         obj.started = undefined;
                         obj.startKnown = undefined;
@@ -715,6 +786,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.presence != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.started = undefined;
                         obj.startKnown = undefined;
@@ -727,6 +800,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.started != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.presence = undefined;
                         obj.startKnown = undefined;
@@ -739,6 +814,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.startKnown != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.presence = undefined;
                         obj.started = undefined;
@@ -751,6 +828,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.condition != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.presence = undefined;
                         obj.started = undefined;
@@ -763,6 +842,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.snapshotWanted != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.presence = undefined;
                         obj.started = undefined;
@@ -775,6 +856,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.membership != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.presence = undefined;
                         obj.started = undefined;
@@ -787,6 +870,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.progress != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.presence = undefined;
                         obj.started = undefined;
@@ -799,6 +884,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.joinWithdrawn != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.presence = undefined;
                         obj.started = undefined;
@@ -811,6 +898,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.joinAsked != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.presence = undefined;
                         obj.started = undefined;
@@ -823,6 +912,8 @@ export var raftpad;
                         obj.raft = undefined;
                     }
                     if (obj.raft != null) {
+                        obj.draftReceipt = undefined;
+                        obj.draftPart = undefined;
                         obj.images = undefined;
                         obj.presence = undefined;
                         obj.started = undefined;
@@ -877,6 +968,14 @@ export var raftpad;
                     if (obj.images != null) {
                         w.uint32(90);
                         raftpad.HeldImages.codec().encode(obj.images, w);
+                    }
+                    if (obj.draftPart != null) {
+                        w.uint32(98);
+                        raftpad.DraftPart.codec().encode(obj.draftPart, w);
+                    }
+                    if (obj.draftReceipt != null) {
+                        w.uint32(106);
+                        raftpad.DraftReceipt.codec().encode(obj.draftReceipt, w);
                     }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
@@ -953,13 +1052,55 @@ export var raftpad;
                                 });
                                 break;
                             }
+                            case 12: {
+                                obj.draftPart = raftpad.DraftPart.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.draftPart
+                                });
+                                break;
+                            }
+                            case 13: {
+                                obj.draftReceipt = raftpad.DraftReceipt.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.draftReceipt
+                                });
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
                             }
                         }
                     }
+                    if (obj.draftReceipt != null) {
+                        delete obj.draftPart;
+                        delete obj.images;
+                        delete obj.presence;
+                        delete obj.started;
+                        delete obj.startKnown;
+                        delete obj.condition;
+                        delete obj.snapshotWanted;
+                        delete obj.membership;
+                        delete obj.progress;
+                        delete obj.joinWithdrawn;
+                        delete obj.joinAsked;
+                        delete obj.raft;
+                    }
+                    if (obj.draftPart != null) {
+                        delete obj.draftReceipt;
+                        delete obj.images;
+                        delete obj.presence;
+                        delete obj.started;
+                        delete obj.startKnown;
+                        delete obj.condition;
+                        delete obj.snapshotWanted;
+                        delete obj.membership;
+                        delete obj.progress;
+                        delete obj.joinWithdrawn;
+                        delete obj.joinAsked;
+                        delete obj.raft;
+                    }
                     if (obj.images != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.presence;
                         delete obj.started;
                         delete obj.startKnown;
@@ -972,6 +1113,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.presence != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.started;
                         delete obj.startKnown;
@@ -984,6 +1127,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.started != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.presence;
                         delete obj.startKnown;
@@ -996,6 +1141,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.startKnown != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.presence;
                         delete obj.started;
@@ -1008,6 +1155,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.condition != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.presence;
                         delete obj.started;
@@ -1020,6 +1169,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.snapshotWanted != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.presence;
                         delete obj.started;
@@ -1032,6 +1183,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.membership != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.presence;
                         delete obj.started;
@@ -1044,6 +1197,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.progress != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.presence;
                         delete obj.started;
@@ -1056,6 +1211,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.joinWithdrawn != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.presence;
                         delete obj.started;
@@ -1068,6 +1225,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.joinAsked != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.presence;
                         delete obj.started;
@@ -1080,6 +1239,8 @@ export var raftpad;
                         delete obj.raft;
                     }
                     if (obj.raft != null) {
+                        delete obj.draftReceipt;
+                        delete obj.draftPart;
                         delete obj.images;
                         delete obj.presence;
                         delete obj.started;
@@ -1105,6 +1266,987 @@ export var raftpad;
         }
         PeerFrame.decode = decode;
     })(PeerFrame = raftpad.PeerFrame || (raftpad.PeerFrame = {}));
+    let DraftPart;
+    (function (DraftPart) {
+        let _codec;
+        DraftPart.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.data != null) {
+                        w.uint32(10);
+                        w.bytes(obj.data);
+                    }
+                    if (obj.isLast != null) {
+                        w.uint32(16);
+                        w.bool(obj.isLast);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.data = reader.bytes();
+                                break;
+                            }
+                            case 2: {
+                                obj.isLast = reader.bool();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, DraftPart.codec());
+        }
+        DraftPart.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, DraftPart.codec(), opts);
+        }
+        DraftPart.decode = decode;
+    })(DraftPart = raftpad.DraftPart || (raftpad.DraftPart = {}));
+    let DraftReceipt;
+    (function (DraftReceipt) {
+        let _codec;
+        DraftReceipt.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.size != null) {
+                        w.uint32(8);
+                        w.uint32(obj.size);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.size = reader.uint32();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, DraftReceipt.codec());
+        }
+        DraftReceipt.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, DraftReceipt.codec(), opts);
+        }
+        DraftReceipt.decode = decode;
+    })(DraftReceipt = raftpad.DraftReceipt || (raftpad.DraftReceipt = {}));
+    let DraftMessage;
+    (function (DraftMessage) {
+        let Apart;
+        (function (Apart) {
+            let _codec;
+            Apart.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.standIn != null) {
+                            w.uint32(10);
+                            w.string(obj.standIn);
+                        }
+                        if (obj.hops != null) {
+                            w.uint32(16);
+                            w.uint32(obj.hops);
+                        }
+                        if (obj.parent != null) {
+                            w.uint32(26);
+                            w.string(obj.parent);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.standIn = reader.string();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.hops = reader.uint32();
+                                    break;
+                                }
+                                case 3: {
+                                    obj.parent = reader.string();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Apart.codec());
+            }
+            Apart.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Apart.codec(), opts);
+            }
+            Apart.decode = decode;
+        })(Apart = DraftMessage.Apart || (DraftMessage.Apart = {}));
+        let Led;
+        (function (Led) {
+            let _codec;
+            Led.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Led.codec());
+            }
+            Led.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Led.codec(), opts);
+            }
+            Led.decode = decode;
+        })(Led = DraftMessage.Led || (DraftMessage.Led = {}));
+        let Summary;
+        (function (Summary) {
+            let _codec;
+            Summary.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.hashes != null && obj.hashes.length > 0) {
+                            for (const value of obj.hashes) {
+                                w.uint32(8);
+                                w.uint32(value);
+                            }
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {
+                            hashes: []
+                        };
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    if (opts.limits?.hashes != null && obj.hashes.length === opts.limits.hashes) {
+                                        throw new MaxLengthError('Decode error - repeated field "hashes" had too many elements');
+                                    }
+                                    obj.hashes.push(reader.uint32());
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Summary.codec());
+            }
+            Summary.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Summary.codec(), opts);
+            }
+            Summary.decode = decode;
+        })(Summary = DraftMessage.Summary || (DraftMessage.Summary = {}));
+        let List;
+        (function (List) {
+            let _codec;
+            List.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.groups != null && obj.groups.length > 0) {
+                            for (const value of obj.groups) {
+                                w.uint32(8);
+                                w.uint32(value);
+                            }
+                        }
+                        if (obj.notes != null && obj.notes.length > 0) {
+                            for (const value of obj.notes) {
+                                w.uint32(18);
+                                raftpad.DraftMessage.Listed.codec().encode(value, w);
+                            }
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {
+                            groups: [],
+                            notes: []
+                        };
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    if (opts.limits?.groups != null && obj.groups.length === opts.limits.groups) {
+                                        throw new MaxLengthError('Decode error - repeated field "groups" had too many elements');
+                                    }
+                                    obj.groups.push(reader.uint32());
+                                    break;
+                                }
+                                case 2: {
+                                    if (opts.limits?.notes != null && obj.notes.length === opts.limits.notes) {
+                                        throw new MaxLengthError('Decode error - repeated field "notes" had too many elements');
+                                    }
+                                    obj.notes.push(raftpad.DraftMessage.Listed.codec().decode(reader, reader.uint32(), {
+                                        limits: opts.limits?.notes$
+                                    }));
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, List.codec());
+            }
+            List.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, List.codec(), opts);
+            }
+            List.decode = decode;
+        })(List = DraftMessage.List || (DraftMessage.List = {}));
+        let Listed;
+        (function (Listed) {
+            let _codec;
+            Listed.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.note != null) {
+                            w.uint32(10);
+                            w.string(obj.note);
+                        }
+                        if (obj.id != null) {
+                            w.uint32(18);
+                            w.string(obj.id);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.note = reader.string();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.id = reader.string();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Listed.codec());
+            }
+            Listed.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Listed.codec(), opts);
+            }
+            Listed.decode = decode;
+        })(Listed = DraftMessage.Listed || (DraftMessage.Listed = {}));
+        let Want;
+        (function (Want) {
+            let _codec;
+            Want.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.isWhole != null) {
+                            w.uint32(8);
+                            w.bool(obj.isWhole);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.isWhole = reader.bool();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Want.codec());
+            }
+            Want.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Want.codec(), opts);
+            }
+            Want.decode = decode;
+        })(Want = DraftMessage.Want || (DraftMessage.Want = {}));
+        let Version;
+        (function (Version) {
+            let _codec;
+            Version.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.base != null) {
+                            w.uint32(10);
+                            w.string(obj.base);
+                        }
+                        if (obj.data != null) {
+                            w.uint32(18);
+                            w.bytes(obj.data);
+                        }
+                        if (obj.follows != null) {
+                            w.uint32(26);
+                            w.string(obj.follows);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.base = reader.string();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.data = reader.bytes();
+                                    break;
+                                }
+                                case 3: {
+                                    obj.follows = reader.string();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Version.codec());
+            }
+            Version.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Version.codec(), opts);
+            }
+            Version.decode = decode;
+        })(Version = DraftMessage.Version || (DraftMessage.Version = {}));
+        let Edit;
+        (function (Edit) {
+            let _codec;
+            Edit.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.base != null) {
+                            w.uint32(10);
+                            w.string(obj.base);
+                        }
+                        if (obj.editor != null) {
+                            w.uint32(18);
+                            w.string(obj.editor);
+                        }
+                        if (obj.sequence != null) {
+                            w.uint32(24);
+                            w.uint64Number(obj.sequence);
+                        }
+                        if (obj.changes != null && obj.changes.length > 0) {
+                            for (const value of obj.changes) {
+                                w.uint32(34);
+                                raftpad.ChangePart.codec().encode(value, w);
+                            }
+                        }
+                        if (obj.continues != null) {
+                            w.uint32(40);
+                            w.bool(obj.continues);
+                        }
+                        if (obj.atMs != null) {
+                            w.uint32(48);
+                            w.uint64Number(obj.atMs);
+                        }
+                        if (obj.standIn != null) {
+                            w.uint32(58);
+                            w.string(obj.standIn);
+                        }
+                        if (obj.writer != null) {
+                            w.uint32(66);
+                            w.string(obj.writer);
+                        }
+                        if (obj.step != null) {
+                            w.uint32(72);
+                            w.uint64Number(obj.step);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {
+                            changes: []
+                        };
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.base = reader.string();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.editor = reader.string();
+                                    break;
+                                }
+                                case 3: {
+                                    obj.sequence = reader.uint64Number();
+                                    break;
+                                }
+                                case 4: {
+                                    if (opts.limits?.changes != null && obj.changes.length === opts.limits.changes) {
+                                        throw new MaxLengthError('Decode error - repeated field "changes" had too many elements');
+                                    }
+                                    obj.changes.push(raftpad.ChangePart.codec().decode(reader, reader.uint32(), {
+                                        limits: opts.limits?.changes$
+                                    }));
+                                    break;
+                                }
+                                case 5: {
+                                    obj.continues = reader.bool();
+                                    break;
+                                }
+                                case 6: {
+                                    obj.atMs = reader.uint64Number();
+                                    break;
+                                }
+                                case 7: {
+                                    obj.standIn = reader.string();
+                                    break;
+                                }
+                                case 8: {
+                                    obj.writer = reader.string();
+                                    break;
+                                }
+                                case 9: {
+                                    obj.step = reader.uint64Number();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Edit.codec());
+            }
+            Edit.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Edit.codec(), opts);
+            }
+            Edit.decode = decode;
+        })(Edit = DraftMessage.Edit || (DraftMessage.Edit = {}));
+        let Saved;
+        (function (Saved) {
+            let _codec;
+            Saved.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.id != null) {
+                            w.uint32(10);
+                            w.string(obj.id);
+                        }
+                        if (obj.members != null && obj.members.length > 0) {
+                            for (const value of obj.members) {
+                                w.uint32(18);
+                                w.string(value);
+                            }
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {
+                            members: []
+                        };
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.id = reader.string();
+                                    break;
+                                }
+                                case 2: {
+                                    if (opts.limits?.members != null && obj.members.length === opts.limits.members) {
+                                        throw new MaxLengthError('Decode error - repeated field "members" had too many elements');
+                                    }
+                                    obj.members.push(reader.string());
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Saved.codec());
+            }
+            Saved.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Saved.codec(), opts);
+            }
+            Saved.decode = decode;
+        })(Saved = DraftMessage.Saved || (DraftMessage.Saved = {}));
+        let _codec;
+        DraftMessage.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    obj = { ...obj };
+                    if (obj.saved != null) {
+                        obj.step = undefined;
+                        obj.edit = undefined;
+                        obj.version = undefined;
+                        obj.want = undefined;
+                        obj.list = undefined;
+                        obj.summary = undefined;
+                        obj.led = undefined;
+                        obj.apart = undefined;
+                    }
+                    if (obj.step != null) {
+                        obj.saved = undefined;
+                        obj.edit = undefined;
+                        obj.version = undefined;
+                        obj.want = undefined;
+                        obj.list = undefined;
+                        obj.summary = undefined;
+                        obj.led = undefined;
+                        obj.apart = undefined;
+                    }
+                    if (obj.edit != null) {
+                        obj.saved = undefined;
+                        obj.step = undefined;
+                        obj.version = undefined;
+                        obj.want = undefined;
+                        obj.list = undefined;
+                        obj.summary = undefined;
+                        obj.led = undefined;
+                        obj.apart = undefined;
+                    }
+                    if (obj.version != null) {
+                        obj.saved = undefined;
+                        obj.step = undefined;
+                        obj.edit = undefined;
+                        obj.want = undefined;
+                        obj.list = undefined;
+                        obj.summary = undefined;
+                        obj.led = undefined;
+                        obj.apart = undefined;
+                    }
+                    if (obj.want != null) {
+                        obj.saved = undefined;
+                        obj.step = undefined;
+                        obj.edit = undefined;
+                        obj.version = undefined;
+                        obj.list = undefined;
+                        obj.summary = undefined;
+                        obj.led = undefined;
+                        obj.apart = undefined;
+                    }
+                    if (obj.list != null) {
+                        obj.saved = undefined;
+                        obj.step = undefined;
+                        obj.edit = undefined;
+                        obj.version = undefined;
+                        obj.want = undefined;
+                        obj.summary = undefined;
+                        obj.led = undefined;
+                        obj.apart = undefined;
+                    }
+                    if (obj.summary != null) {
+                        obj.saved = undefined;
+                        obj.step = undefined;
+                        obj.edit = undefined;
+                        obj.version = undefined;
+                        obj.want = undefined;
+                        obj.list = undefined;
+                        obj.led = undefined;
+                        obj.apart = undefined;
+                    }
+                    if (obj.led != null) {
+                        obj.saved = undefined;
+                        obj.step = undefined;
+                        obj.edit = undefined;
+                        obj.version = undefined;
+                        obj.want = undefined;
+                        obj.list = undefined;
+                        obj.summary = undefined;
+                        obj.apart = undefined;
+                    }
+                    if (obj.apart != null) {
+                        obj.saved = undefined;
+                        obj.step = undefined;
+                        obj.edit = undefined;
+                        obj.version = undefined;
+                        obj.want = undefined;
+                        obj.list = undefined;
+                        obj.summary = undefined;
+                        obj.led = undefined;
+                    }
+                    if (obj.note != null) {
+                        w.uint32(10);
+                        w.string(obj.note);
+                    }
+                    if (obj.apart != null) {
+                        w.uint32(18);
+                        raftpad.DraftMessage.Apart.codec().encode(obj.apart, w);
+                    }
+                    if (obj.led != null) {
+                        w.uint32(26);
+                        raftpad.DraftMessage.Led.codec().encode(obj.led, w);
+                    }
+                    if (obj.summary != null) {
+                        w.uint32(34);
+                        raftpad.DraftMessage.Summary.codec().encode(obj.summary, w);
+                    }
+                    if (obj.list != null) {
+                        w.uint32(42);
+                        raftpad.DraftMessage.List.codec().encode(obj.list, w);
+                    }
+                    if (obj.want != null) {
+                        w.uint32(50);
+                        raftpad.DraftMessage.Want.codec().encode(obj.want, w);
+                    }
+                    if (obj.version != null) {
+                        w.uint32(58);
+                        raftpad.DraftMessage.Version.codec().encode(obj.version, w);
+                    }
+                    if (obj.edit != null) {
+                        w.uint32(66);
+                        raftpad.DraftMessage.Edit.codec().encode(obj.edit, w);
+                    }
+                    if (obj.step != null) {
+                        w.uint32(74);
+                        raftpad.DraftMessage.Edit.codec().encode(obj.step, w);
+                    }
+                    if (obj.saved != null) {
+                        w.uint32(82);
+                        raftpad.DraftMessage.Saved.codec().encode(obj.saved, w);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.apart = raftpad.DraftMessage.Apart.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.apart
+                                });
+                                break;
+                            }
+                            case 3: {
+                                obj.led = raftpad.DraftMessage.Led.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.led
+                                });
+                                break;
+                            }
+                            case 4: {
+                                obj.summary = raftpad.DraftMessage.Summary.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.summary
+                                });
+                                break;
+                            }
+                            case 5: {
+                                obj.list = raftpad.DraftMessage.List.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.list
+                                });
+                                break;
+                            }
+                            case 6: {
+                                obj.want = raftpad.DraftMessage.Want.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.want
+                                });
+                                break;
+                            }
+                            case 7: {
+                                obj.version = raftpad.DraftMessage.Version.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.version
+                                });
+                                break;
+                            }
+                            case 8: {
+                                obj.edit = raftpad.DraftMessage.Edit.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.edit
+                                });
+                                break;
+                            }
+                            case 9: {
+                                obj.step = raftpad.DraftMessage.Edit.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.step
+                                });
+                                break;
+                            }
+                            case 10: {
+                                obj.saved = raftpad.DraftMessage.Saved.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.saved
+                                });
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    if (obj.saved != null) {
+                        delete obj.step;
+                        delete obj.edit;
+                        delete obj.version;
+                        delete obj.want;
+                        delete obj.list;
+                        delete obj.summary;
+                        delete obj.led;
+                        delete obj.apart;
+                    }
+                    if (obj.step != null) {
+                        delete obj.saved;
+                        delete obj.edit;
+                        delete obj.version;
+                        delete obj.want;
+                        delete obj.list;
+                        delete obj.summary;
+                        delete obj.led;
+                        delete obj.apart;
+                    }
+                    if (obj.edit != null) {
+                        delete obj.saved;
+                        delete obj.step;
+                        delete obj.version;
+                        delete obj.want;
+                        delete obj.list;
+                        delete obj.summary;
+                        delete obj.led;
+                        delete obj.apart;
+                    }
+                    if (obj.version != null) {
+                        delete obj.saved;
+                        delete obj.step;
+                        delete obj.edit;
+                        delete obj.want;
+                        delete obj.list;
+                        delete obj.summary;
+                        delete obj.led;
+                        delete obj.apart;
+                    }
+                    if (obj.want != null) {
+                        delete obj.saved;
+                        delete obj.step;
+                        delete obj.edit;
+                        delete obj.version;
+                        delete obj.list;
+                        delete obj.summary;
+                        delete obj.led;
+                        delete obj.apart;
+                    }
+                    if (obj.list != null) {
+                        delete obj.saved;
+                        delete obj.step;
+                        delete obj.edit;
+                        delete obj.version;
+                        delete obj.want;
+                        delete obj.summary;
+                        delete obj.led;
+                        delete obj.apart;
+                    }
+                    if (obj.summary != null) {
+                        delete obj.saved;
+                        delete obj.step;
+                        delete obj.edit;
+                        delete obj.version;
+                        delete obj.want;
+                        delete obj.list;
+                        delete obj.led;
+                        delete obj.apart;
+                    }
+                    if (obj.led != null) {
+                        delete obj.saved;
+                        delete obj.step;
+                        delete obj.edit;
+                        delete obj.version;
+                        delete obj.want;
+                        delete obj.list;
+                        delete obj.summary;
+                        delete obj.apart;
+                    }
+                    if (obj.apart != null) {
+                        delete obj.saved;
+                        delete obj.step;
+                        delete obj.edit;
+                        delete obj.version;
+                        delete obj.want;
+                        delete obj.list;
+                        delete obj.summary;
+                        delete obj.led;
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, DraftMessage.codec());
+        }
+        DraftMessage.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, DraftMessage.codec(), opts);
+        }
+        DraftMessage.decode = decode;
+    })(DraftMessage = raftpad.DraftMessage || (raftpad.DraftMessage = {}));
     let HeldImages;
     (function (HeldImages) {
         let _codec;
@@ -1331,6 +2473,10 @@ export var raftpad;
                         w.uint32(32);
                         w.uint64Number(obj.head);
                     }
+                    if (obj.draft != null) {
+                        w.uint32(42);
+                        w.string(obj.draft);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -1354,6 +2500,10 @@ export var raftpad;
                             }
                             case 4: {
                                 obj.head = reader.uint64Number();
+                                break;
+                            }
+                            case 5: {
+                                obj.draft = reader.string();
                                 break;
                             }
                             default: {
@@ -4535,6 +5685,10 @@ export var raftpad;
                         w.uint32(8);
                         raftpad.DiskState.codec().encode(obj.disk, w);
                     }
+                    if (obj.takesDrafts != null) {
+                        w.uint32(16);
+                        w.bool(obj.takesDrafts);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -4546,6 +5700,10 @@ export var raftpad;
                         switch (tag >>> 3) {
                             case 1: {
                                 obj.disk = raftpad.DiskState.codec().decode(reader);
+                                break;
+                            }
+                            case 2: {
+                                obj.takesDrafts = reader.bool();
                                 break;
                             }
                             default: {
@@ -8403,7 +9561,51 @@ export var raftpad;
                         w.fork();
                     }
                     obj = { ...obj };
+                    if (obj.updateLinks != null) {
+                        obj.mergeNote = undefined;
+                        obj.beginRevision = undefined;
+                        obj.pinNote = undefined;
+                        obj.emptyBin = undefined;
+                        obj.restoreNote = undefined;
+                        obj.endInvite = undefined;
+                        obj.claimInvite = undefined;
+                        obj.createInvite = undefined;
+                        obj.raiseFeatureLevel = undefined;
+                        obj.digestReport = undefined;
+                        obj.digestMark = undefined;
+                        obj.nameCluster = undefined;
+                        obj.introduceMember = undefined;
+                        obj.compareAndSetRegister = undefined;
+                        obj.setRegister = undefined;
+                        obj.editNote = undefined;
+                        obj.deleteNote = undefined;
+                        obj.renameNote = undefined;
+                        obj.createNote = undefined;
+                    }
+                    if (obj.mergeNote != null) {
+                        obj.updateLinks = undefined;
+                        obj.beginRevision = undefined;
+                        obj.pinNote = undefined;
+                        obj.emptyBin = undefined;
+                        obj.restoreNote = undefined;
+                        obj.endInvite = undefined;
+                        obj.claimInvite = undefined;
+                        obj.createInvite = undefined;
+                        obj.raiseFeatureLevel = undefined;
+                        obj.digestReport = undefined;
+                        obj.digestMark = undefined;
+                        obj.nameCluster = undefined;
+                        obj.introduceMember = undefined;
+                        obj.compareAndSetRegister = undefined;
+                        obj.setRegister = undefined;
+                        obj.editNote = undefined;
+                        obj.deleteNote = undefined;
+                        obj.renameNote = undefined;
+                        obj.createNote = undefined;
+                    }
                     if (obj.beginRevision != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
                         obj.restoreNote = undefined;
@@ -8423,6 +9625,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.pinNote != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.emptyBin = undefined;
                         obj.restoreNote = undefined;
@@ -8442,6 +9646,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.emptyBin != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.restoreNote = undefined;
@@ -8461,6 +9667,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.restoreNote != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8480,6 +9688,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.endInvite != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8499,6 +9709,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.claimInvite != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8518,6 +9730,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.createInvite != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8537,6 +9751,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.raiseFeatureLevel != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8556,6 +9772,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.digestReport != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8575,6 +9793,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.digestMark != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8594,6 +9814,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.nameCluster != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8613,6 +9835,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.introduceMember != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8632,6 +9856,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.compareAndSetRegister != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8651,6 +9877,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.setRegister != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8670,6 +9898,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.editNote != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8689,6 +9919,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.deleteNote != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8708,6 +9940,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.renameNote != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8727,6 +9961,8 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.createNote != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
                         obj.emptyBin = undefined;
@@ -8816,6 +10052,14 @@ export var raftpad;
                     if (obj.beginRevision != null) {
                         w.uint32(146);
                         raftpad.BeginRevision.codec().encode(obj.beginRevision, w);
+                    }
+                    if (obj.mergeNote != null) {
+                        w.uint32(154);
+                        raftpad.MergeNote.codec().encode(obj.mergeNote, w);
+                    }
+                    if (obj.updateLinks != null) {
+                        w.uint32(162);
+                        raftpad.UpdateLinks.codec().encode(obj.updateLinks, w);
                     }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
@@ -8934,13 +10178,69 @@ export var raftpad;
                                 });
                                 break;
                             }
+                            case 19: {
+                                obj.mergeNote = raftpad.MergeNote.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.mergeNote
+                                });
+                                break;
+                            }
+                            case 20: {
+                                obj.updateLinks = raftpad.UpdateLinks.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.updateLinks
+                                });
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
                             }
                         }
                     }
+                    if (obj.updateLinks != null) {
+                        delete obj.mergeNote;
+                        delete obj.beginRevision;
+                        delete obj.pinNote;
+                        delete obj.emptyBin;
+                        delete obj.restoreNote;
+                        delete obj.endInvite;
+                        delete obj.claimInvite;
+                        delete obj.createInvite;
+                        delete obj.raiseFeatureLevel;
+                        delete obj.digestReport;
+                        delete obj.digestMark;
+                        delete obj.nameCluster;
+                        delete obj.introduceMember;
+                        delete obj.compareAndSetRegister;
+                        delete obj.setRegister;
+                        delete obj.editNote;
+                        delete obj.deleteNote;
+                        delete obj.renameNote;
+                        delete obj.createNote;
+                    }
+                    if (obj.mergeNote != null) {
+                        delete obj.updateLinks;
+                        delete obj.beginRevision;
+                        delete obj.pinNote;
+                        delete obj.emptyBin;
+                        delete obj.restoreNote;
+                        delete obj.endInvite;
+                        delete obj.claimInvite;
+                        delete obj.createInvite;
+                        delete obj.raiseFeatureLevel;
+                        delete obj.digestReport;
+                        delete obj.digestMark;
+                        delete obj.nameCluster;
+                        delete obj.introduceMember;
+                        delete obj.compareAndSetRegister;
+                        delete obj.setRegister;
+                        delete obj.editNote;
+                        delete obj.deleteNote;
+                        delete obj.renameNote;
+                        delete obj.createNote;
+                    }
                     if (obj.beginRevision != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.pinNote;
                         delete obj.emptyBin;
                         delete obj.restoreNote;
@@ -8960,6 +10260,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.pinNote != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.emptyBin;
                         delete obj.restoreNote;
@@ -8979,6 +10281,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.emptyBin != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.restoreNote;
@@ -8998,6 +10302,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.restoreNote != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9017,6 +10323,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.endInvite != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9036,6 +10344,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.claimInvite != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9055,6 +10365,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.createInvite != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9074,6 +10386,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.raiseFeatureLevel != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9093,6 +10407,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.digestReport != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9112,6 +10428,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.digestMark != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9131,6 +10449,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.nameCluster != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9150,6 +10470,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.introduceMember != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9169,6 +10491,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.compareAndSetRegister != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9188,6 +10512,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.setRegister != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9207,6 +10533,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.editNote != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9226,6 +10554,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.deleteNote != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9245,6 +10575,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.renameNote != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9264,6 +10596,8 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.createNote != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
                         delete obj.emptyBin;
@@ -9317,6 +10651,10 @@ export var raftpad;
                         w.uint32(24);
                         w.uint64Number(obj.atMs);
                     }
+                    if (obj.dated != null) {
+                        w.uint32(32);
+                        w.bool(obj.dated);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -9336,6 +10674,10 @@ export var raftpad;
                             }
                             case 3: {
                                 obj.atMs = reader.uint64Number();
+                                break;
+                            }
+                            case 4: {
+                                obj.dated = reader.bool();
                                 break;
                             }
                             default: {
@@ -9684,6 +11026,201 @@ export var raftpad;
         }
         BeginRevision.decode = decode;
     })(BeginRevision = raftpad.BeginRevision || (raftpad.BeginRevision = {}));
+    let MergeNote;
+    (function (MergeNote) {
+        let _codec;
+        MergeNote.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.note != null) {
+                        w.uint32(10);
+                        w.string(obj.note);
+                    }
+                    if (obj.delta != null) {
+                        w.uint32(16);
+                        w.uint64Number(obj.delta);
+                    }
+                    if (obj.part != null) {
+                        w.uint32(24);
+                        w.uint32(obj.part);
+                    }
+                    if (obj.parts != null) {
+                        w.uint32(32);
+                        w.uint32(obj.parts);
+                    }
+                    if (obj.data != null) {
+                        w.uint32(42);
+                        w.bytes(obj.data);
+                    }
+                    if (obj.onlyIfCovers != null) {
+                        w.uint32(48);
+                        w.bool(obj.onlyIfCovers);
+                    }
+                    if (obj.atMs != null) {
+                        w.uint32(56);
+                        w.uint64Number(obj.atMs);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.delta = reader.uint64Number();
+                                break;
+                            }
+                            case 3: {
+                                obj.part = reader.uint32();
+                                break;
+                            }
+                            case 4: {
+                                obj.parts = reader.uint32();
+                                break;
+                            }
+                            case 5: {
+                                obj.data = reader.bytes();
+                                break;
+                            }
+                            case 6: {
+                                obj.onlyIfCovers = reader.bool();
+                                break;
+                            }
+                            case 7: {
+                                obj.atMs = reader.uint64Number();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, MergeNote.codec());
+        }
+        MergeNote.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, MergeNote.codec(), opts);
+        }
+        MergeNote.decode = decode;
+    })(MergeNote = raftpad.MergeNote || (raftpad.MergeNote = {}));
+    let UpdateLinks;
+    (function (UpdateLinks) {
+        let _codec;
+        UpdateLinks.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.note != null) {
+                        w.uint32(10);
+                        w.string(obj.note);
+                    }
+                    if (obj.base != null) {
+                        w.uint32(16);
+                        w.uint64Number(obj.base);
+                    }
+                    if (obj.places != null && obj.places.length > 0) {
+                        for (const value of obj.places) {
+                            w.uint32(24);
+                            w.uint32(value);
+                        }
+                    }
+                    if (obj.oldTitle != null) {
+                        w.uint32(34);
+                        w.string(obj.oldTitle);
+                    }
+                    if (obj.newTitle != null) {
+                        w.uint32(42);
+                        w.string(obj.newTitle);
+                    }
+                    if (obj.target != null) {
+                        w.uint32(50);
+                        w.string(obj.target);
+                    }
+                    if (obj.titledIndex != null) {
+                        w.uint32(56);
+                        w.uint64Number(obj.titledIndex);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        places: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.base = reader.uint64Number();
+                                break;
+                            }
+                            case 3: {
+                                if (opts.limits?.places != null && obj.places.length === opts.limits.places) {
+                                    throw new MaxLengthError('Decode error - repeated field "places" had too many elements');
+                                }
+                                obj.places.push(reader.uint32());
+                                break;
+                            }
+                            case 4: {
+                                obj.oldTitle = reader.string();
+                                break;
+                            }
+                            case 5: {
+                                obj.newTitle = reader.string();
+                                break;
+                            }
+                            case 6: {
+                                obj.target = reader.string();
+                                break;
+                            }
+                            case 7: {
+                                obj.titledIndex = reader.uint64Number();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, UpdateLinks.codec());
+        }
+        UpdateLinks.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, UpdateLinks.codec(), opts);
+        }
+        UpdateLinks.decode = decode;
+    })(UpdateLinks = raftpad.UpdateLinks || (raftpad.UpdateLinks = {}));
     let EmptyBin;
     (function (EmptyBin) {
         let _codec;

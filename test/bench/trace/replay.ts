@@ -1,11 +1,11 @@
 /** Several people type a recorded text again, in the real editor sessions of the app. */
 import type { ChangeSpec } from '@codemirror/state';
-import { progressOf } from '../../../renderer/notes/synchronization.ts';
+import { progressOf } from '../../../renderer/editor/synchronization.ts';
 import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { endOfTurn, TestMember, TestWindow } from '../../notes/support/app-parts.ts';
 import type { Logged, World } from '../../notes/support/app-parts.ts';
-import { note } from '../../notes/support/commands.ts';
+import { note, raiseLevel } from '../../notes/support/commands.ts';
 import { Random } from '../../notes/support/random.ts';
 import { snapshotOf } from '../../notes/support/snapshots.ts';
 import { orderCharacters, ShownCharacters } from './character-order.ts';
@@ -103,8 +103,9 @@ class Author {
   constructor(world: UnreliableWorld, number: number) {
     this.number = number;
     this.member = new TestMember(world, String(number));
+    raiseLevel(this.member.notes);
     this.window = new TestWindow(this.member, `window ${number}`);
-    this.member.documents.changed.listen((event) => {
+    this.member.events.documentChanged.listen((event) => {
       if (event.type !== 'updates') return;
       const isOwn = event.updates[0]?.clientId === `window ${number}`;
       const version = event.fromVersion + event.updates.length;

@@ -62,12 +62,12 @@ export class CheckedCluster {
       const asking = (): readonly SimulatedLaptop['id'][] =>
         joiners
           .map(({ id }) => id)
-          .filter((id) => approver.cluster?.admissions.approvals.requests.get(id) !== undefined);
+          .filter((id) => approver.cluster?.parts.admissions.approvals.requests.get(id) !== undefined);
       const awaited = joiners.filter((joiner) => joiner.lifecycle?.phase().type === 'asking').length;
       await this.#waitAtMost(approver, 3_000, () => asking().length >= awaited);
       const { cluster } = approver;
       if (cluster !== null && asking().length > 0) {
-        const approve = (): Promise<unknown> => cluster.admissions.approvals.approve(asking(), 5_000);
+        const approve = (): Promise<unknown> => cluster.parts.admissions.approvals.approve(asking(), 5_000);
         await runner.run(approver, 'approving', () => approve().catch(ignoreApiError));
       }
       await this.#waitAtMost(approver, 5_000, () => joiners.every(isVoter));
@@ -80,8 +80,8 @@ export class CheckedCluster {
     await runner.start(laptop);
     await this.#runIn(laptop, 'adding the ghost', async (cluster) => {
       const asked = { peer: ghost, name: 'Ghost', addresses: [], isRepair: false, code: null };
-      void cluster.admissions.requested(asked, cluster.id, new AbortController().signal);
-      await cluster.admissions.approvals.approve([ghost], timeoutMs);
+      void cluster.parts.admissions.requested(asked, cluster.id, new AbortController().signal);
+      await cluster.parts.admissions.approvals.approve([ghost], timeoutMs);
     });
     while (laptop.cluster === null || laptop.cluster.members().length > 1) {
       await runner.start(laptop);
@@ -113,7 +113,8 @@ export class CheckedCluster {
     const word = `${laptop.name}${committed ? 'C' : 'k'}${(this.#count += 1)}.`;
     this.#words.set(word, false);
     const splices = [{ from: 0, to: 0, insert: `${word}\n` }];
-    const edit = (): Promise<number | null> => cluster.documents.edit(note, splices, committed ? timeoutMs : null);
+    const edit = (): Promise<number | null> =>
+      cluster.parts.documents.edit(note, splices, committed ? timeoutMs : null);
     await this.#runner.run(laptop, `the word ${word}`, async () => {
       const index = await edit();
       if (laptop.disk.isDead) return;
@@ -146,7 +147,7 @@ export class CheckedCluster {
         const { cluster } = laptop;
         if (cluster === null) throw new Error(`${laptop.name} is in no cluster`);
         isRead =
-          (await this.#runner.run(laptop, 'reading', () => cluster.consensus.read(timeoutMs).then(() => true))) ??
+          (await this.#runner.run(laptop, 'reading', () => cluster.parts.consensus.read(timeoutMs).then(() => true))) ??
           false;
         if (isRead) this.#expectAt(cluster, laptop.name);
       }
@@ -154,10 +155,10 @@ export class CheckedCluster {
   }
 
   #expectAt(cluster: Cluster, laptop: string): void {
-    const wrong = wrongWords(cluster.notes.note(note)?.text ?? '', this.#words);
+    const wrong = wrongWords(cluster.parts.notes.note(note)?.text ?? '', this.#words);
     if (wrong.length > 0) throw new Error(`${laptop}: ${wrong.join(', ')}`);
     for (const [name, possible] of this.#registers) {
-      const found = cluster.notes.register(name);
+      const found = cluster.parts.notes.register(name);
       const value = found === null ? null : Buffer.from(found).toString();
       const at = possible.indexOf(value);
       const short = possible.map((each) => each?.slice(0, 5) ?? 'nothing').join(', ');
@@ -170,7 +171,7 @@ export class CheckedCluster {
   /** Starts all laptops, and waits until their edits are committed. */
   async #allCommitted(): Promise<void> {
     for (const laptop of this.#runner.laptops) {
-      const isCommitted = (): boolean => laptop.cluster === null || laptop.cluster.documents.waitingCount() === 0;
+      const isCommitted = (): boolean => laptop.cluster === null || laptop.cluster.parts.documents.waitingCount() === 0;
       do await this.#runner.start(laptop);
       while (!(await this.#runner.until(laptop, 'committing all edits', isCommitted)));
     }
@@ -205,7 +206,7 @@ export class CheckedCluster {
 }
 
 function hasNote(cluster: Cluster | null): boolean {
-  return cluster !== null && cluster.notes.note(note) !== null;
+  return cluster !== null && cluster.parts.notes.note(note) !== null;
 }
 
 function votes(cluster: Cluster | null, { id }: SimulatedLaptop): boolean {

@@ -1,10 +1,10 @@
 import type { Cluster } from '../../../src/member/cluster/cluster.ts';
-import { defaultDigestPolicy } from '../../../src/member/divergence/divergence.ts';
+import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
 import { MemberEvents } from '../../../src/member/shared/member-events.ts';
 import { MemberRecord } from '../../../src/member/shared/member-record.ts';
-import { StartCounters } from '../../../src/member/startup/start-counters.ts';
+import { StartCounters } from '../../../src/member/disk/start-counters.ts';
 import { Lifecycle } from '../../../src/member/lifecycle/lifecycle.ts';
-import { MemberMetrics } from '../../../src/member/metrics/member-metrics.ts';
+import { MemberMetrics } from '../../../src/member/monitoring/metrics/member-metrics.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 import type { DataDirectory } from '../../../src/storage/data-directory.ts';
 import { UnmergedTextStore } from '../../../src/storage/unmerged-text-store.ts';
@@ -83,12 +83,12 @@ export class SimulatedLaptop {
         };
         return { appVersion: 'test', name: this.name, cluster: named };
       },
-      membershipOf: (peer) => cluster()?.admissions.membershipOf(peer) ?? { type: 'stranger' },
+      membershipOf: (peer) => cluster()?.parts.admissions.membershipOf(peer) ?? { type: 'stranger' },
       onPeerConnected: (peer) => cluster()?.peers.connected(peer),
       onPeerDisconnected: (peer) => cluster()?.peers.disconnected(peer),
       onFrame: (from, frame) => cluster()?.peers.received(from, frame),
       onJoinRequest: async (request, clusterId, signal) =>
-        (await cluster()?.admissions.requested(request, clusterId, signal)) ?? {
+        (await cluster()?.parts.admissions.requested(request, clusterId, signal)) ?? {
           type: 'unavailable',
           reason: 'no-cluster',
         },
@@ -96,24 +96,20 @@ export class SimulatedLaptop {
         (await cluster()?.receiveSnapshot(from, offer)) ?? { type: 'refused', reason: 'This laptop is in no cluster.' },
       onWatched: () => null,
       onImagesWanted: () => null,
-      onRemoved: (peer, removal) => cluster()?.admissions.removalReported(peer, removal),
+      onRemoved: (peer, removal) => cluster()?.parts.admissions.removalReported(peer, removal),
     });
     const events = new MemberEvents();
     const starts = new StartCounters(record, Buffer.from(this.id));
     const metrics = new MemberMetrics();
     const lifecycle = new Lifecycle({ directory, record, network, events, starts, unmergedTexts, metrics }, policies);
     events.addNoticeReader({}); // later notices are emitted
-    events.noticed.listen((notice) =>
-      fail(new Error(`the member mistook a crash for damage: ${JSON.stringify(notice)}`)),
-    );
+    events.noticed.listen((notice) => {
+      if (notice.type === 'edit-lost') fail(new Error(`an edit was lost: ${JSON.stringify(notice)}`));
+      if (['set-aside', 'repaired', 'rejoined'].includes(notice.type))
+        fail(new Error(`the member mistook a crash for damage: ${JSON.stringify(notice)}`));
+    });
     events.halted.listen((error) => fail(error.cause ?? error));
     lifecycle.current.reopened.listen(() => fail(new Error('the notes differed from those of the majority')));
-    lifecycle.current.entered.listen((entered) => {
-      entered.events.halted.listen(fail);
-      entered.events.noticed.listen((notice) => {
-        if (notice.type === 'edit-lost') fail(new Error(`an edit was lost: ${JSON.stringify(notice)}`));
-      });
-    });
     await lifecycle.resume();
     const phase = lifecycle.phase();
     if (phase.type === 'repairing') fail(new Error(`the member mistook a crash for damage: ${JSON.stringify(phase)}`));

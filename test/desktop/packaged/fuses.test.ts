@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { killTree } from '../support/processes.ts';
 
 const executable = process.env['RAFTPAD_EXECUTABLE'] ?? '';
 const isMac = process.platform === 'darwin';
@@ -25,7 +26,7 @@ describe('the packaged app', () => {
     await Promise.all(children.splice(0).map(stop));
     await rm(marker, { force: true });
   });
-  afterAll(() => rm(folder, { recursive: true, force: true }));
+  afterAll(() => rm(folder, { recursive: true, force: true, maxRetries: 10 }));
 
   /** Starts the app with a profile of its own. */
   function start(args: readonly string[], env: NodeJS.ProcessEnv = {}, program = executable): ChildProcess {
@@ -127,7 +128,9 @@ function printed(child: ChildProcess, text: RegExp): Promise<void> {
 async function stop(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
   const ended = once(child, 'exit');
-  child.kill('SIGTERM');
+  // On Windows, a signal ends only the main process, and the other processes keep their files open.
+  if (process.platform === 'win32') killTree(child.pid);
+  else child.kill('SIGTERM');
   await ended;
 }
 

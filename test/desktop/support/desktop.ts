@@ -1,15 +1,18 @@
-import { execFileSync, type ChildProcess } from 'node:child_process';
+import { execFile, type ChildProcess } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
 import type { ElectronApplication, Locator, Page } from 'playwright-core';
 import { addressOf, ControlClient, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { launchPackaged, launchWithDebugger, type RunningApp } from './launch.ts';
+import { launchInBrowser, launchPackaged, launchWithDebugger, type RunningApp } from './launch.ts';
 import { descendantsOf, killTree } from './processes.ts';
 
 /** Long, because it only ends tests that hang, even on a slow machine. */
 export const patienceMs = 60_000;
+/** The key with which the arrows move by words. */
+export const wordKey = process.platform === 'darwin' ? 'Alt' : 'Control';
 const screenshotFolder = join(import.meta.dirname, '../../../test-results/screenshots');
 
 /** The apps of a test, members without a window, and a folder for all their data. Always `close` it. */
@@ -78,7 +81,7 @@ export class DesktopApp {
 
   get electron(): ElectronApplication {
     const { electron } = this.#running;
-    if (electron === null) throw new Error('the main process of a packaged app accepts no debugger');
+    if (electron === null) throw new Error('neither a packaged app nor a browser has a main process to control');
     return electron;
   }
 
@@ -100,25 +103,45 @@ export class DesktopApp {
   }
 
   protected launch(): Promise<RunningApp> {
+    const { executable, args, env } = this.#command;
+    const { profile, dataFolder } = this;
+    if (env['RAFTPAD_IN_BROWSER'] === 'true')
+      return launchInBrowser({ executable, profile, dataFolder, mdns: !args.includes('--no-mdns') });
+    const launch = env['RAFTPAD_PACKAGED'] === 'true' ? launchPackaged : launchWithDebugger;
+    return launch(executable, args, env, patienceMs);
+  }
+
+  get #command(): { executable: string; args: string[]; env: Record<string, string> } {
     const executable = this.#environment['RAFTPAD_EXECUTABLE'];
     if (executable === undefined) throw new Error('RAFTPAD_EXECUTABLE is not set: run npm run test:desktop');
     const launchArgs = JSON.parse(this.#environment['RAFTPAD_ARGUMENTS'] ?? '[]') as string[];
     const configHome = join(this.#home, this.profile);
-    const env = {
-      ...(this.#environment as Record<string, string>),
-      XDG_CONFIG_HOME: configHome,
-      XDG_STATE_HOME: join(configHome, 'state'),
+    return {
+      executable,
+      args: [...launchArgs, `--user-data-dir=${this.dataFolder}`, '--profile', this.profile, ...this.#args],
+      env: {
+        ...(this.#environment as Record<string, string>),
+        // Linux keeps the programs that start at login in this folder.
+        XDG_CONFIG_HOME: configHome,
+        XDG_STATE_HOME: join(configHome, 'state'),
+      },
     };
-    const launch = this.#environment['RAFTPAD_PACKAGED'] === 'true' ? launchPackaged : launchWithDebugger;
-    return launch(executable, [...launchArgs, '--profile', this.profile, ...this.#args], env, patienceMs);
+  }
+
+  /** Runs the command of this app once more, with further arguments. Resolves when that process has ended. */
+  async startAgain(...more: readonly string[]): Promise<void> {
+    const { executable, args, env } = this.#command;
+    await promisify(execFile)(executable, [...args, ...more], { env });
   }
 
   /** Changes the size of the page in the window. */
   async resize(width: number, height: number): Promise<void> {
-    await this.electron.evaluate(
-      ({ BrowserWindow }, size) => BrowserWindow.getAllWindows()[0]?.setContentSize(...size),
-      [width, height] as const,
-    );
+    if (this.#running.browser !== undefined) await this.page.setViewportSize({ width, height });
+    else
+      await this.electron.evaluate(
+        ({ BrowserWindow }, size) => BrowserWindow.getAllWindows()[0]?.setContentSize(...size),
+        [width, height] as const,
+      );
     await this.until(
       `the window is ${width} pixels wide`,
       () => this.page.evaluate<boolean>(`innerWidth === ${width}`),
@@ -143,9 +166,13 @@ export class DesktopApp {
 
   /** Shuts the app down gracefully, and kills it if that takes more than 10 s. */
   async close(): Promise<void> {
+    const browser = this.#app?.browser;
     const { process: child, ended } = this.#detach();
     if (child === null) return;
-    child.kill('SIGTERM');
+    if (browser !== undefined) await browser.quit();
+    // Windows has no signal for a graceful shutdown.
+    else if (process.platform === 'win32') await this.startAgain('--quit');
+    else child.kill('SIGTERM');
     const late = setTimeout(() => killTree(child.pid), 10_000);
     await ended;
     clearTimeout(late);
@@ -158,6 +185,7 @@ export class DesktopApp {
 
   /** Kills all processes of the app at once. */
   async kill(): Promise<void> {
+    if (this.#app?.browser !== undefined) await this.#app.browser.closePage();
     const { process: child, ended } = this.#detach();
     if (child === null) return;
     killTree(child.pid);
@@ -167,11 +195,7 @@ export class DesktopApp {
   /** The process ID of the member, or null if the member does not run. */
   memberPid(): number | null {
     const { pid } = this.#running.process;
-    for (const child of pid === undefined ? [] : descendantsOf(pid)) {
-      const command = execFileSync('ps', ['-o', 'args=', '-p', String(child)], { encoding: 'utf8' });
-      if (command.includes('node.mojom.NodeService')) return child;
-    }
-    return null;
+    return pid === undefined ? null : (descendantsOf(pid, 'node.mojom.NodeService')[0] ?? null);
   }
 
   /** Connects to the control socket of the member. */
@@ -217,6 +241,15 @@ export class DesktopApp {
     await this.get('join-address-button').click();
   }
 
+  /** Joins the cluster of another app by its address, so without mDNS. The other app approves the request. */
+  async joinApp(approver: DesktopApp, laptopName: string): Promise<void> {
+    const client = await approver.connectToMember();
+    const { self } = await client.call('status', {}).finally(() => client.close());
+    await this.requestJoinAt(self.addresses[0]!, laptopName);
+    await approver.approve(laptopName);
+    await this.get('sidebar').waitFor();
+  }
+
   /** Requests to join the cluster of a member, which approves the request. */
   async join(approver: MemberProcess, laptopName: string): Promise<void> {
     await this.requestJoinAt(addressOf(approver), laptopName);
@@ -249,6 +282,28 @@ export class DesktopApp {
       dialog.showSaveDialog = () => Promise.resolve({ canceled: false, filePath: chosen });
       dialog.showOpenDialog = () => Promise.resolve({ canceled: false, filePaths: [chosen] });
     }, path);
+  }
+
+  /** Puts an image of the page on the clipboard, as the context menu of a browser does. */
+  async copyImage(image: Locator): Promise<void> {
+    const { browser } = this.#running;
+    if (browser !== undefined) return browser.copyImage((await image.getAttribute('src'))!);
+    const { x, y, width, height } = (await image.boundingBox())!;
+    await this.electron.evaluate(
+      ({ BrowserWindow }, point) => BrowserWindow.getAllWindows()[0]?.webContents.copyImageAt(...point),
+      [Math.round(x + width / 2), Math.round(y + height / 2)] as const,
+    );
+    await this.page.evaluate('new Promise(requestAnimationFrame)');
+  }
+
+  /** Keeps links away from the browser of the system. Returns a function that reads the last opened address. */
+  async catchLinks(): Promise<() => Promise<string | undefined>> {
+    const { browser } = this.#running;
+    if (browser !== undefined) return () => Promise.resolve(browser.openedLink);
+    await this.electron.evaluate(({ shell }) => {
+      shell.openExternal = (address) => Promise.resolve(void (process.env['OPENED'] = address));
+    });
+    return () => this.electron.evaluate(() => process.env['OPENED']);
   }
 
   /** Waits until the sidebar shows that this number of members is reachable. */
@@ -284,7 +339,9 @@ export class DesktopApp {
   }
 
   /** Chooses an item of the menu of the open note. */
-  async chooseInMenu(item: 'rename-note' | 'pin-note' | 'add-tag' | 'copy-markdown' | 'delete-note'): Promise<void> {
+  async chooseInMenu(
+    item: 'rename-note' | 'pin-note' | 'add-tag' | 'show-authors' | 'copy-markdown' | 'delete-note',
+  ): Promise<void> {
     await this.get('menu-button').click();
     await this.get(item).click();
   }
@@ -311,12 +368,12 @@ export class DesktopApp {
   async type(text: string): Promise<void> {
     // Not a click, which waits until the text stands still: others may be writing.
     await this.get('editor').focus();
-    await this.page.keyboard.press('Control+End');
+    await this.page.keyboard.press('ControlOrMeta+End');
     await this.page.keyboard.type(text);
   }
 
   /**
-   * Waits until the committed text of some note begins with `beginning`. The list of notes shows committed text only.
+   * Waits until the committed text of some note begins with `beginning`. With a majority, the list of notes shows committed text only.
    */
   async untilCommitted(beginning: string): Promise<void> {
     await this.get('note-item').filter({ hasText: beginning }).waitFor();

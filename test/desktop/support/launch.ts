@@ -1,12 +1,20 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { _electron, chromium, type ElectronApplication, type Page } from 'playwright-core';
+import { BrowserShell, type BrowserShellOptions } from './browser-shell.ts';
 
 export interface RunningApp {
+  /** The main process. In a plain browser: the member. */
   readonly process: ChildProcess;
   readonly page: Page;
-  /** Null for a packaged app, whose main process accepts no debugger. */
+  /** Null in a plain browser, and for a packaged app, whose main process accepts no debugger. */
   readonly electron: ElectronApplication | null;
+  readonly browser?: BrowserShell;
+}
+
+export async function launchInBrowser(options: BrowserShellOptions): Promise<RunningApp> {
+  const browser = await BrowserShell.start(options);
+  return { process: browser.member.child, page: browser.page, electron: null, browser };
 }
 
 /** Starts an app that is not packaged. Playwright controls its window and its main process. */

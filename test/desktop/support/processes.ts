@@ -12,12 +12,29 @@ export function killTree(pid: number | undefined): void {
   }
 }
 
-export function descendantsOf(pid: number): number[] {
-  const rows = execFileSync('ps', ['-e', '-o', 'pid=,ppid='], { encoding: 'utf8' })
-    .trim()
-    .split('\n')
-    .map((row) => row.trim().split(/\s+/).map(Number) as [number, number]);
-  const found = [pid];
-  for (const parent of found) found.push(...rows.filter(([, of]) => of === parent).map(([child]) => child));
-  return found.slice(1);
+/** @param part limits the result to processes whose command line contains this text */
+export function descendantsOf(pid: number, part = ''): number[] {
+  const all = allProcesses();
+  // Windows reuses the ID of a parent that has ended, so the tree can contain a cycle.
+  const family = new Set([pid]);
+  for (const member of family) for (const each of all) if (each.parent === member) family.add(each.pid);
+  return all
+    .filter((each) => each.pid !== pid && family.has(each.pid) && each.command.includes(part))
+    .map((each) => each.pid);
+}
+
+function allProcesses(): { pid: number; parent: number; command: string }[] {
+  const query = "Get-CimInstance Win32_Process | % { $_.ProcessId, $_.ParentProcessId, $_.CommandLine -join ' ' }";
+  const table =
+    process.platform === 'win32'
+      ? execFileSync('powershell', ['-NoProfile', '-Command', query], { encoding: 'utf8' })
+      : execFileSync('ps', ['-eww', '-o', 'pid=', '-o', 'ppid=', '-o', 'args='], {
+          encoding: 'utf8',
+          maxBuffer: 2 ** 26,
+        });
+  return [...table.matchAll(/^ *(\d+) +(\d+) (.*)/gm)].map(([, pid, parent, command = '']) => ({
+    pid: Number(pid),
+    parent: Number(parent),
+    command,
+  }));
 }

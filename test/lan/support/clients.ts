@@ -32,6 +32,10 @@ export class Clients {
     this.#clients = clients;
   }
 
+  get note(): string {
+    return this.#note;
+  }
+
   /** Starts the clients with a new note. The seed decides their actions and is printed. */
   static async start(laptops: readonly Laptop[], seed = Date.now() % 1_000_000): Promise<Clients> {
     const [first] = laptops;

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { ensureSystemPackages } from '../../../build/system-packages.ts';
+import { ensureSystemPackages } from '../../../build/runtime/system-packages.ts';
 import { findUnshare, pathWithSystemPrograms } from '../../namespace.ts';
 
 const init = path.join(import.meta.dirname, 'isolated-init.ts');

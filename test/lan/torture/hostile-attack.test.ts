@@ -8,7 +8,7 @@ test('honest members survive a hostile one, lose no line, and have a leader soon
   const seed = Date.now() % 1_000_000;
   const repeat = `npm run torture -- --hostile --minutes 0.1 --seed ${seed}`;
   console.log(repeat);
-  const figures = await attackHonestMembers({ seed, totalMs: 1, roundMs: 10_000 }, () => undefined);
+  const figures = await attackHonestMembers({ seed, totalMs: 1, roundMs: 10_000, leaderlessMs: 0 }, () => undefined);
   expect(figures.frames, repeat).toBeGreaterThan(50);
   expect(figures.longestWithoutLeaderMs, repeat).toBeLessThan(leaderlessLimitMs);
 });

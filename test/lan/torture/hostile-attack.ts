@@ -13,14 +13,19 @@ import {
   type MemberProcess,
 } from '../../member/support/harness.ts';
 import { HostileMember } from '../../member/support/hostile-member.ts';
+import { expectSameNotes, writeNote } from '../../member/support/notes.ts';
 import { seededRandom } from '../../seeded-random.ts';
 import { Clients } from '../support/clients.ts';
+import { forgedMark, HostileDrafts, type AttackedNotes } from './hostile-drafts.ts';
 import { HostileFrames } from './hostile-frames.ts';
+import { HostileValues } from './hostile-values.ts';
 
 export interface AttackOptions {
   readonly seed: number;
   readonly totalMs: number;
   readonly roundMs: number;
+  /** One honest member is frozen for this long in each round, so that the others have no majority and share drafts. */
+  readonly leaderlessMs: number;
 }
 
 export interface AttackFigures {
@@ -34,6 +39,8 @@ export interface AttackFigures {
 }
 
 const framesPerSecond = 100;
+/** The share of frames that come with an attack on drafts. */
+const draftShare = 0.5;
 /**
  * The honest members retry the removal for this time. Then the hostile member stops sending, as if it was unplugged.
  */
@@ -46,10 +53,10 @@ const checkMs = 250;
  * Lets a hostile member attack three honest ones while clients write. In each round, the hostile member joins, attacks,
  * and is removed during its attack.
  *
- * @throws if an honest member exits or leaves the cluster, or if an acknowledged line is lost
+ * @throws if an honest member exits or leaves the cluster, if an acknowledged line is lost, or if a false draft has a lasting effect
  */
 export async function attackHonestMembers(
-  { seed, totalMs, roundMs }: AttackOptions,
+  { seed, totalMs, roundMs, leaderlessMs }: AttackOptions,
   log: (line: string) => void,
 ): Promise<AttackFigures> {
   const random = seededRandom(seed);
@@ -65,8 +72,14 @@ export async function attackHonestMembers(
       await everyoneVotes([...honest, mallory]);
       const clients = await Clients.start(honestLaptops, seed + rounds);
       await clients.commitMore(1);
-      const attack = await Attack.begin(mallory, honest, random);
-      await whileHealthy(honest, delay(roundMs));
+      const target = await writeNote(honest[0]!, 'Target', 'before the attack\n');
+      const attack = await Attack.begin(mallory, honest, random, { target, written: clients.note });
+      if (leaderlessMs > 0) {
+        await whileHealthy(honest, writeWithoutMajority(honest, rounds, target, leaderlessMs));
+        await whileHealthy(honest, delay(leaderlessMs / 2));
+      }
+      attack.sendsOnlyDrafts = false;
+      await whileHealthy(honest, delay(roundMs - 1.5 * leaderlessMs));
       if (!(await attack.remove(removalMs))) {
         removedAfterSilence += 1;
         attack.stopSending();
@@ -78,16 +91,56 @@ export async function attackHonestMembers(
       longestWithoutLeaderMs = Math.max(longestWithoutLeaderMs, withoutLeaderMs);
       await whileHealthy(honest, delay(afterRemovalMs));
       await attack.end();
-      const violations = await clients.stop(honestLaptops);
+      // Every member may add lines.
+      const violations = (await clients.stop(honestLaptops)).filter(
+        (each) => each.type !== 'unknown-line' || !each.line.startsWith(forgedMark),
+      );
       if (violations.length > 0) throw new Error(JSON.stringify(violations.slice(0, 20)));
+      await expectWritable(honest, target);
       frames += attack.frames;
       committed += clients.committed;
-      log(`round ${rounds}: ${attack.frames} frames, ${clients.committed} lines, leader after ${withoutLeaderMs} ms`);
+      log(
+        `round ${rounds}: ${attack.frames} frames, ${attack.drafts} drafts, ${clients.committed} lines, leader after ${withoutLeaderMs} ms`,
+      );
     }
     return { rounds, frames, committed, longestWithoutLeaderMs, removedAfterSilence };
   } finally {
     await laptops.close();
   }
+}
+
+/** Freezes one member. The hostile member acknowledges nothing, so the two others write into a draft of the note. */
+async function writeWithoutMajority(
+  honest: readonly MemberProcess[],
+  round: number,
+  note: string,
+  ms: number,
+): Promise<void> {
+  const frozen = honest[round % honest.length]!;
+  frozen.child.kill('SIGSTOP');
+  try {
+    for (const endMs = performance.now() + ms; performance.now() < endMs; await delay(checkMs))
+      for (const member of honest)
+        if (member !== frozen)
+          await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'apart\n' }] });
+  } finally {
+    frozen.child.kill('SIGCONT');
+  }
+}
+
+/** Throws unless each member can commit a line to the note, and then shows the lines of all. */
+async function expectWritable(honest: readonly MemberProcess[], note: string): Promise<void> {
+  const lines = honest.map(({ options }) => `${options.name} afterwards\n`);
+  for (const [at, member] of honest.entries())
+    await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: lines[at]! }], committed: true });
+  for (const member of honest) {
+    const { text } = await member.call('notes.read', { note, linearizable: true, local: true });
+    if (!lines.every((line) => text.includes(line)))
+      throw new Error(
+        `${member.options.name} lacks a line in the attacked note: ${JSON.stringify(text.slice(0, 300))}`,
+      );
+  }
+  await expectSameNotes(honest);
 }
 
 /** Waits for `work`. Throws as soon as an honest member exits or leaves the cluster. */
@@ -110,22 +163,38 @@ class Attack {
   readonly #honest: readonly MemberProcess[];
   readonly #random: () => number;
   readonly #frames: HostileFrames;
+  readonly #drafts: HostileDrafts;
   readonly #done: Promise<void>;
   readonly #connecting = new Set<MemberProcess>();
   #isSilent = false;
   #isOver = false;
+  /** Other frames often end the stream, and an attack on drafts needs one that lasts. */
+  sendsOnlyDrafts = true;
   frames = 0;
+  drafts = 0;
 
-  private constructor(hostile: HostileMember, honest: readonly MemberProcess[], random: () => number) {
+  private constructor(
+    hostile: HostileMember,
+    honest: readonly MemberProcess[],
+    random: () => number,
+    notes: AttackedNotes,
+  ) {
     this.#hostile = hostile;
     this.#honest = honest;
     this.#random = random;
-    this.#frames = new HostileFrames(random, hostile.self);
+    const values = new HostileValues(random);
+    this.#drafts = new HostileDrafts(values, hostile.self, notes);
+    this.#frames = new HostileFrames(values, hostile.self, this.#drafts);
     this.#done = this.#attack();
   }
 
-  static async begin(mallory: MemberProcess, honest: readonly MemberProcess[], random: () => number): Promise<Attack> {
-    return new Attack(await HostileMember.takeOver(mallory, honest), honest, random);
+  static async begin(
+    mallory: MemberProcess,
+    honest: readonly MemberProcess[],
+    random: () => number,
+    notes: AttackedNotes,
+  ): Promise<Attack> {
+    return new Attack(await HostileMember.takeOver(mallory, honest), honest, random, notes);
   }
 
   /** Retries the removal at random honest members. Returns false if it fails for `withinMs`. */
@@ -159,6 +228,8 @@ class Attack {
       if (victim === undefined || this.#isSilent) continue;
       const { term = 0, lastIndex = 0 } = victim.status.cluster ?? {};
       const members = this.#honest.map((each) => asMemberId(idOf(each)));
+      if (this.#random() < draftShare) this.#sendDraft(victim);
+      if (this.sendsOnlyDrafts) continue;
       const frame = this.#frames.next({ term, lastIndex, members });
       if (this.#hostile.say(victim, frame)) this.frames += 1;
       else this.#reconnect(victim);
@@ -168,6 +239,19 @@ class Attack {
         ? { type: 'removed', by: 'Ana', atMs: 0, index: asLogIndex(lastIndex + 1) }
         : { type: 'member' };
     }
+  }
+
+  #sendDraft(victim: MemberProcess): void {
+    for (const { from, frame } of this.#hostile.heard.splice(0)) {
+      this.#drafts.heard(frame);
+      // The link for drafts opens when both sides have offered it.
+      const sender = this.#honest.find((each) => idOf(each) === from);
+      if (sender !== undefined && frame.type === 'condition' && frame.takesDrafts === true)
+        this.#hostile.say(sender, frame);
+    }
+    const frames = this.#drafts.next(asMemberId(idOf(victim)), !this.sendsOnlyDrafts && this.#random() < 0.1);
+    if (frames.every((frame) => this.#hostile.say(victim, frame))) this.drafts += 1;
+    else this.#reconnect(victim);
   }
 
   /** Members close the connection after an unreadable frame. */

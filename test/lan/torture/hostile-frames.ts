@@ -14,6 +14,8 @@ import {
   type Message,
   type MessageBody,
 } from '../../../src/raft/types.ts';
+import type { HostileDrafts } from './hostile-drafts.ts';
+import type { HostileValues } from './hostile-values.ts';
 
 type MessageType = MessageBody['type'];
 type Excluded = 'append-request' | 'snapshot-offer' | 'timeout-now' | 'transfer-request';
@@ -32,19 +34,22 @@ export interface ClusterState {
  * voting twice. Also excludes requests that every member may send: removing members and transferring leadership.
  */
 export class HostileFrames {
-  readonly #random: () => number;
+  readonly #values: HostileValues;
+  readonly #drafts: HostileDrafts;
   readonly #self: MemberId;
   #sequence = 1_000 * 2 ** 32;
 
-  constructor(random: () => number, self: MemberId) {
-    this.#random = random;
+  constructor(values: HostileValues, self: MemberId, drafts: HostileDrafts) {
+    this.#values = values;
+    this.#drafts = drafts;
     this.#self = self;
   }
 
   /** Returns the next frame, which may be damaged. */
   next(cluster: ClusterState): Uint8Array {
     for (;;) {
-      const bytes = this.#random() < 0.01 ? new Uint8Array(randomBytes(this.#below(200))) : this.#encoded(cluster);
+      const bytes =
+        this.#values.random() < 0.01 ? new Uint8Array(randomBytes(this.#values.below(200))) : this.#encoded(cluster);
       if (bytes !== null && !isExcluded(bytes)) return bytes;
     }
   }
@@ -52,28 +57,35 @@ export class HostileFrames {
   #encoded(cluster: ClusterState): Uint8Array | null {
     try {
       const bytes = encodePeerFrame(this.#frame(cluster));
-      return this.#random() < 0.03 ? this.#damaged(bytes) : bytes;
+      return this.#values.random() < 0.03 ? this.#values.damaged(bytes) : bytes;
     } catch {
       return null; // the random value cannot be encoded
     }
   }
 
-  #damaged(bytes: Uint8Array): Uint8Array {
-    const damaged = new Uint8Array(bytes);
-    for (let count = this.#below(4); count >= 0; count -= 1) damaged[this.#below(damaged.length)] = this.#below(256);
-    return this.#random() < 0.2 ? damaged.subarray(0, this.#below(damaged.length)) : damaged;
-  }
-
   #frame(cluster: ClusterState): PeerFrame {
-    const index = (): ReturnType<typeof asLogIndex> => asLogIndex(this.#number(cluster.lastIndex));
+    const index = (): ReturnType<typeof asLogIndex> => asLogIndex(this.#values.number(cluster.lastIndex));
     const member = (): MemberId => this.#member(cluster);
-    const request = { peer: member(), name: this.#text(), addresses: [this.#text()], isRepair: false, code: '123456' };
+    const request = {
+      peer: member(),
+      name: this.#values.text(),
+      addresses: [this.#values.text()],
+      isRepair: false,
+      code: '123456',
+    };
     const others: { readonly [Type in PeerFrame['type']]: (() => unknown) | null } = {
       raft: null,
-      condition: () => ({ disk: this.#one(['ok', 'low', 'full']) }),
+      'draft-part': null, // see HostileDrafts
+      'draft-receipt': this.#values.random() < 0.1 ? () => ({ size: this.#values.number(1) }) : null,
+      condition: () => ({ disk: this.#values.one(['ok', 'low', 'full']) }),
       images: () => {
-        const name = (): string => this.#one([`${'0'.repeat(64)}.png`, this.#text()]);
-        const image = { name: name(), bytes: this.#below(2 ** 25), width: this.#below(9), height: this.#below(9) };
+        const name = (): string => this.#values.one([`${'0'.repeat(64)}.png`, this.#values.text()]);
+        const image = {
+          name: name(),
+          bytes: this.#values.below(2 ** 25),
+          width: this.#values.below(9),
+          height: this.#values.below(9),
+        };
         return { added: [image], removed: [name()] };
       },
       'join-asked': () => ({ request }),
@@ -81,34 +93,34 @@ export class HostileFrames {
       progress: () => ({ matches: [{ member: member(), matchIndex: index() }] }),
       membership: () => ({
         configurationIndex: index(),
-        members: [{ member: member(), name: this.#text(), addresses: [this.#text()] }],
+        members: [{ member: member(), name: this.#values.text(), addresses: [this.#values.text()] }],
       }),
-      'snapshot-wanted': () => ({ request: this.#number(0), atLeast: index() }),
+      'snapshot-wanted': () => ({ request: this.#values.number(0), atLeast: index() }),
       'start-known': () => ({
-        latest: { session: this.#number(1), proof: this.#text() },
-        isPair: this.#random() < 0.5,
+        latest: { session: this.#values.number(1), proof: this.#values.text() },
+        isPair: this.#values.random() < 0.5,
       }),
       presence: () => ({
         place: {
-          note: this.#one(['0'.repeat(32), this.#text()]),
-          version: this.#number(0),
-          anchor: this.#number(0),
-          head: this.#number(0),
+          note: this.#values.one(['0'.repeat(32), this.#values.text()]),
+          version: this.#values.number(0),
+          anchor: this.#values.number(0),
+          head: this.#values.number(0),
         },
       }),
-      started: () => ({ start: { session: this.#number(1), proof: this.#text() } }),
+      started: () => ({ start: { session: this.#values.number(1), proof: this.#values.text() } }),
     };
-    const type = this.#one(Object.keys(others) as PeerFrame['type'][]);
-    const fields = this.#random() < 0.6 ? null : others[type];
+    const type = this.#values.one(Object.keys(others) as PeerFrame['type'][]);
+    const fields = this.#values.random() < 0.6 ? null : others[type];
     if (fields === null) return { type: 'raft', message: this.#message(cluster) };
     return { type, ...(fields() as object) } as PeerFrame;
   }
 
   #message(cluster: ClusterState): Message {
-    const index = (): ReturnType<typeof asLogIndex> => asLogIndex(this.#number(cluster.lastIndex));
-    const term = (): ReturnType<typeof asTerm> => asTerm(this.#number(cluster.term));
-    const id = (): ReturnType<typeof asRequestId> => asRequestId(this.#number(1));
-    const round = this.#number(1);
+    const index = (): ReturnType<typeof asLogIndex> => asLogIndex(this.#values.number(cluster.lastIndex));
+    const term = (): ReturnType<typeof asTerm> => asTerm(this.#values.number(cluster.term));
+    const id = (): ReturnType<typeof asRequestId> => asRequestId(this.#values.number(1));
+    const round = this.#values.number(1);
     const messages: { readonly [Type in Exclude<MessageType, Excluded>]: () => Fields<Type> } = {
       'pre-vote-request': () => ({ lastLogIndex: index(), lastLogTerm: term() }),
       'pre-vote-response': () => ({ granted: false, askedTerm: term() }),
@@ -116,25 +128,32 @@ export class HostileFrames {
       'vote-response': () => ({ granted: false }),
       'append-accepted': () => ({ matchIndex: asLogIndex(0), round }),
       'append-rejected': () => ({ rejectedIndex: index(), conflictIndex: index(), conflictTerm: term(), round }),
-      'snapshot-accepted': () => ({ session: this.#number(1), round }),
+      'snapshot-accepted': () => ({ session: this.#values.number(1), round }),
       propose: () => ({ commands: this.#commands(cluster) }),
-      'propose-held': () => ({ reason: this.#one(['leadership-transfer', 'disk-full']) }),
-      'change-request': () => ({ request: id(), changes: [{ type: 'add-learner', member: asMemberId(this.#text()) }] }),
+      'propose-held': () => ({ reason: this.#values.one(['leadership-transfer', 'disk-full']) }),
+      'change-request': () => ({
+        request: id(),
+        changes: [{ type: 'add-learner', member: asMemberId(this.#values.text()) }],
+      }),
       'change-response': () => ({ request: id(), outcome: { type: 'already' } }),
       'transfer-response': () => ({ request: id(), outcome: { type: 'already' } }),
       'read-request': () => ({ request: id() }),
       'read-response': () => ({ request: id(), readIndex: index() }),
     };
-    const type = this.#one(Object.keys(messages) as (keyof typeof messages)[]);
-    const header = { epoch: this.#random() < 0.9 ? 0 : this.#number(0), event: asEventId(1), term: term() };
+    const type = this.#values.one(Object.keys(messages) as (keyof typeof messages)[]);
+    const header = {
+      epoch: this.#values.random() < 0.9 ? 0 : this.#values.number(0),
+      event: asEventId(1),
+      term: term(),
+    };
     return { type, ...header, ...messages[type]() } as Message;
   }
 
   #commands(cluster: ClusterState): Fields<'propose'>['commands'] {
-    return Array.from({ length: 1 + this.#below(5) }, () => {
+    return Array.from({ length: 1 + this.#values.below(5) }, () => {
       const payload = encodeCommand(this.#command(cluster));
-      const sequence = asSequence(this.#random() < 0.9 ? (this.#sequence += 1) : this.#number(1));
-      return { sequence, payload: this.#random() < 0.3 ? this.#damaged(payload) : payload };
+      const sequence = asSequence(this.#values.random() < 0.9 ? (this.#sequence += 1) : this.#values.number(1));
+      return { sequence, payload: this.#values.random() < 0.3 ? this.#values.damaged(payload) : payload };
     });
   }
 
@@ -142,49 +161,33 @@ export class HostileFrames {
   #command(cluster: ClusterState): Command {
     const note = Buffer.from(randomBytes(16)).toString('hex');
     const commands: readonly Command[] = [
-      { type: 'create-note', note: this.#one([note, this.#text()]), title: this.#text() },
-      { type: 'rename-note', note, title: this.#text(), sequence: this.#number(1) },
+      { type: 'create-note', note: this.#values.one([note, this.#values.text()]), title: this.#values.text() },
+      { type: 'rename-note', note, title: this.#values.text(), sequence: this.#values.number(1) },
       { type: 'delete-note', note, base: 0, sequence: 1 },
-      { type: 'set-register', name: `mallory/${this.#below(20_000)}`, value: new Uint8Array(this.#below(100)) },
-      { type: 'set-register', name: 'raftpad/recovery', value: new Uint8Array(randomBytes(this.#below(100))) },
-      { type: 'create-invite', invite: note, publicKey: new Uint8Array(32), durationMs: this.#number(0) },
+      {
+        type: 'set-register',
+        name: `mallory/${this.#values.below(20_000)}`,
+        value: new Uint8Array(this.#values.below(100)),
+      },
+      { type: 'set-register', name: 'raftpad/recovery', value: new Uint8Array(randomBytes(this.#values.below(100))) },
+      { type: 'create-invite', invite: note, publicKey: new Uint8Array(32), durationMs: this.#values.number(0) },
       { type: 'claim-invite', invite: note, newcomer: this.#member(cluster) },
-      { type: 'name-cluster', name: this.#text() },
+      { type: 'name-cluster', name: this.#values.text() },
       {
         type: 'introduce-member',
         member: this.#member(cluster),
-        name: this.#text(),
-        addresses: [this.#text()],
-        featureLevel: this.#number(1),
+        name: this.#values.text(),
+        addresses: [this.#values.text()],
+        featureLevel: this.#values.number(1),
       },
-      { type: 'raise-feature-level', level: this.#number(1) },
+      { type: 'raise-feature-level', level: this.#values.number(1) },
+      this.#drafts.command(),
     ];
-    return this.#one(commands);
-  }
-
-  /** Returns a number near `around`, or sometimes a limit of a number format. */
-  #number(around: number): number {
-    const near = Math.max(0, around + this.#below(7) - 3);
-    const limits = [0, 1, 2 ** 31, 2 ** 32, 2 ** 48 - 1, 2 ** 48, 2 ** 53 - 1, around + 999_999, around + 1_000_001];
-    return this.#random() < 0.9 ? near : this.#one(limits);
+    return this.#values.one(commands);
   }
 
   #member({ members }: ClusterState): MemberId {
-    return this.#random() < 0.7 ? this.#one([...members, this.#self]) : asMemberId(this.#text());
-  }
-
-  #text(): string {
-    return this.#one(['', 'x', '__proto__', '\u202Egnp.exe', '../../etc', '1111111111', 'ä'.repeat(150), '\0\n', '🙂']);
-  }
-
-  #one<T>(items: readonly T[]): T {
-    const chosen = items[this.#below(items.length)];
-    if (chosen === undefined) throw new Error('nothing to choose from');
-    return chosen;
-  }
-
-  #below(limit: number): number {
-    return Math.floor(this.#random() * limit);
+    return this.#values.random() < 0.7 ? this.#values.one([...members, this.#self]) : asMemberId(this.#values.text());
   }
 }
 

@@ -14,6 +14,8 @@ import { roundKinds, torture } from './torture.ts';
 const names = ['Ana', 'Bo', 'Chen', 'Dora', 'Eva'];
 const roundMs = 40_000;
 const hostileRoundMs = 25_000;
+/** An edit that is under way when a connection breaks may be repeated. */
+const repeatedShareLimit = 0.005;
 const pauseLimitMs = 3_000;
 /** For rounds of graceful faults only. */
 const gracefulPauseLimitMs = 2_000;
@@ -60,13 +62,17 @@ async function inside(): Promise<void> {
       console.error('A majority was connected, but nothing was committed for too long.');
       process.exitCode = 1;
     }
+    if (figures.minorities.repeatedLines > repeatedShareLimit * figures.minorities.lines) {
+      console.error('Minorities repeated too many lines.');
+      process.exitCode = 1;
+    }
   } finally {
     await lan.close();
   }
 }
 
 async function insideHostile(): Promise<void> {
-  const options = { seed, totalMs: minutes * 60_000, roundMs: hostileRoundMs };
+  const options = { seed, totalMs: minutes * 60_000, roundMs: hostileRoundMs, leaderlessMs: 8_000 };
   const figures = await attackHonestMembers(options, console.log);
   console.log(JSON.stringify(figures, null, 2));
   if (figures.longestWithoutLeaderMs < pauseLimitMs) return;

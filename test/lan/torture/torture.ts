@@ -5,15 +5,18 @@ import { seededRandom } from '../../seeded-random.ts';
 import { Clients } from '../support/clients.ts';
 import { membersOf, type Lan, type Laptop } from '../support/lan.ts';
 import { faults, gracefulFaults, Outage, type Fault } from './faults.ts';
+import { Minorities, type MinorityFigures } from './minorities.ts';
 import { currentVoters, WritePauses, type Pause } from './write-pauses.ts';
 
 /**
  * - `one by one`: all laptops but one leave with notice, one after the other, and come back.
  * - `a majority stays`: any faults, but a majority of the current voters is always available.
  * - `anything`: any faults, as long as one laptop is available.
+ * - `minorities`: the laptops move between rooms without a majority, and keep writing.
  */
-export type RoundKind = 'one by one' | 'a majority stays' | 'anything';
-export const roundKinds: readonly RoundKind[] = ['a majority stays', 'one by one', 'anything'];
+export type RoundKind = FaultRoundKind | 'minorities';
+type FaultRoundKind = 'one by one' | 'a majority stays' | 'anything';
+export const roundKinds: readonly RoundKind[] = ['a majority stays', 'minorities', 'one by one', 'anything'];
 
 export interface TortureOptions {
   /** Decides the faults and their times. */
@@ -21,7 +24,7 @@ export interface TortureOptions {
   readonly totalMs: number;
   /** All faults end after each round, and the notes are checked. */
   readonly roundMs: number;
-  /** The rounds take these kinds in turn. */
+  /** The rounds take these kinds in turn. After each turn, the cluster changes to the other rule for votes. */
   readonly kinds: readonly RoundKind[];
 }
 
@@ -32,8 +35,9 @@ export interface TortureFigures {
   readonly committed: number;
   /** Lines that were acknowledged as persisted on the laptop's own disk only. */
   readonly persisted: number;
-  readonly longestPauseMs: Readonly<Record<RoundKind, number>>;
+  readonly longestPauseMs: Readonly<Record<FaultRoundKind, number>>;
   readonly longest: Pause | null;
+  readonly minorities: MinorityFigures;
 }
 
 const longestGapMs = 1_500;
@@ -54,13 +58,24 @@ export async function torture(
 ): Promise<TortureFigures> {
   const random = seededRandom(seed);
   const counts = Object.fromEntries(faults.map((fault) => [fault, 0])) as Record<Fault, number>;
-  const longestPauseMs: Record<RoundKind, number> = { 'one by one': 0, 'a majority stays': 0, anything: 0 };
+  const longestPauseMs: Record<FaultRoundKind, number> = { 'one by one': 0, 'a majority stays': 0, anything: 0 };
   const endMs = performance.now() + totalMs;
   let [rounds, committed, persisted] = [0, 0, 0];
   let longest: Pause | null = null;
+  let minorities: MinorityFigures = { splits: 0, lines: 0, repeatedLines: 0, longestAgreementMs: 0 };
   while (performance.now() < endMs) {
     const kind = kinds[rounds % kinds.length] ?? 'anything';
+    const votes = Math.floor(rounds / kinds.length) % 2 === 0 ? 'shrink' : 'keep';
+    await laptops[0]!.member.call('setVotes', { votes, timeoutMs: recoveryMs });
     rounds += 1;
+    if (kind === 'minorities') {
+      const found = await new Minorities(lan, laptops, random).run(Math.min(endMs, performance.now() + roundMs));
+      await allRecovered(laptops);
+      await expectNoDivergence(laptops);
+      minorities = sumOf(minorities, found);
+      log(`round ${rounds}, ${kind}, ${votes}: ${JSON.stringify(found)}`);
+      continue;
+    }
     const clients = await Clients.start(laptops, seed + rounds);
     await clients.commitMore(1);
     const round = new Round(lan, laptops, random, counts);
@@ -80,11 +95,20 @@ export async function torture(
     const pauseMs = pause?.durationMs ?? 0;
     if (pauseMs > (longest?.durationMs ?? 0)) longest = pause;
     longestPauseMs[kind] = Math.max(longestPauseMs[kind], pauseMs);
-    log(`round ${rounds}, ${kind}: ${clients.committed} lines committed, longest pause ${pauseMs} ms`);
+    log(`round ${rounds}, ${kind}, ${votes}: ${clients.committed} lines committed, longest pause ${pauseMs} ms`);
     if (pause !== null && pauseMs > reportedPauseMs)
       log(`  ${JSON.stringify(pause)}, after ${round.eventsBefore(pause)}`);
   }
-  return { counts, rounds, committed, persisted, longestPauseMs, longest };
+  return { counts, rounds, committed, persisted, longestPauseMs, longest, minorities };
+}
+
+function sumOf(a: MinorityFigures, b: MinorityFigures): MinorityFigures {
+  return {
+    splits: a.splits + b.splits,
+    lines: a.lines + b.lines,
+    repeatedLines: a.repeatedLines + b.repeatedLines,
+    longestAgreementMs: Math.max(a.longestAgreementMs, b.longestAgreementMs),
+  };
 }
 
 /** The faults of one round. */

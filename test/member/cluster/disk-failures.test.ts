@@ -1,3 +1,4 @@
+/** @module-tag root */
 import { execFileSync } from 'node:child_process';
 import { closeSync, fsyncSync, openSync, rmSync, statfsSync, writeSync } from 'node:fs';
 import { join } from 'node:path';

@@ -58,12 +58,12 @@ describe('log entries of a hostile member', () => {
   it('commands that are unreadable or not enabled yet have no effect', async () => {
     const body = raftpad.Command.encode({ nameCluster: { name: 'Too early' } });
     await propose(
-      raftpad.CommandEnvelope.encode({ featureLevel: 2, body }),
+      raftpad.CommandEnvelope.encode({ featureLevel: 3, body }),
       raftpad.CommandEnvelope.encode({ featureLevel: 1_000, body: Uint8Array.of(1) }),
       raftpad.CommandEnvelope.encode({ featureLevel: 1 }),
       new Uint8Array(0),
       new Uint8Array(100).fill(255),
-      { type: 'raise-feature-level', level: 2 },
+      { type: 'raise-feature-level', level: 3 },
     );
     await expectMembersWork();
     expect(ana!.status.cluster?.name).toBe('Field team');

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { logSentence } from '../../../renderer/cluster/log-sentence.ts';
-import { en as plainEn } from '../../../renderer/lib/messages/en.ts';
-import { raftTerms } from '../../../renderer/lib/messages/raft-terms.ts';
-import { zhCN as plainZhCN } from '../../../renderer/lib/messages/zh-CN.ts';
-import { withTerms } from '../../../renderer/lib/vocabulary.ts';
+import { logSentence } from '../../../renderer/screens/group/log-sentence.ts';
+import { en as plainEn } from '../../../renderer/i18n/en/index.ts';
+import { raftTerms } from '../../../renderer/i18n/terms/index.ts';
+import { zhCN as plainZhCN } from '../../../renderer/i18n/zh-CN/index.ts';
+import { withTerms } from '../../../renderer/i18n/vocabulary.ts';
 import { logLines } from '../../../src/member/cluster/log-lines.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import {
@@ -60,8 +60,10 @@ function history(...steps: readonly (readonly ConfigurationChange[])[]): LogEntr
   return entries;
 }
 
-const changesOf = (type: ConfigurationChange['type'], ...members: (typeof ana)[]): ConfigurationChange[] =>
-  members.map((member) => ({ type, member }));
+const changesOf = (
+  type: Exclude<ConfigurationChange['type'], 'set-votes'>,
+  ...members: (typeof ana)[]
+): ConfigurationChange[] => members.map((member) => ({ type, member }));
 
 function sentences(entries: readonly LogEntry[], catalogue: typeof en, limit = 50): string[] {
   return logLines(entries, limit, asLogIndex(entries.length), new NotesState(), (member) => member)

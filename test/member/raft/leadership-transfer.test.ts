@@ -113,7 +113,7 @@ describe('with real members', () => {
     expect(members.map(idOf).filter((member) => member !== idOf(leader))).toContain(next);
   });
 
-  it('an impossible transfer fails with the reason', async () => {
+  it('an impossible transfer fails with the reason', { tags: 'posix' }, async () => {
     const members = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
     const [ana] = members;
     const stranger = await laptops.start({ name: 'Dana' });

@@ -1,17 +1,24 @@
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { createConnection, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { finished } from 'node:stream/promises';
+import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { methods } from '../../../src/api/contract.ts';
-import { serveControlSocket, type ControlSocket } from '../../../src/member/server/control-socket.ts';
+import {
+  ControlSocketError,
+  serveControlSocket,
+  type ControlSocket,
+} from '../../../src/member/server/control-socket.ts';
 import type { Handlers } from '../../../src/member/server/rpc.ts';
 
 let folder: string;
 let server: ControlSocket;
 let socket: Socket;
+let handlers: Handlers;
 let titles: string[];
 let answers: AsyncIterator<string>;
 
@@ -19,9 +26,15 @@ beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'raftpad-socket-'));
   titles = [];
   const none = Object.fromEntries(Object.keys(methods).map((method) => [method, () => ({})])) as unknown as Handlers;
-  const handlers: Handlers = {
+  handlers = {
     ...none,
     'notes.list': () => ({ notes: titles.map((title) => ({ title })) }) as never,
+    // Answers only after the member has seen that the client closed its sending side.
+    sleep: async () => {
+      await finished(socket, { readable: false });
+      for (let turn = 0; turn < 5; turn += 1) await setImmediate();
+      return { closing: 'alone' };
+    },
     'notes.create': ({ title }) => {
       titles.push(title);
       return Promise.resolve({ note: '0'.repeat(32), index: 1 });
@@ -49,7 +62,7 @@ it('reads lines that arrive in arbitrary chunks, even within a character, and ig
     titles = [];
     for (let at = 0; at < bytes.length; at += size) {
       socket.write(bytes.subarray(at, at + size));
-      if (size > 1) await new Promise((resolve) => setImmediate(resolve));
+      if (size > 1) await setImmediate();
     }
     for (let count = 0; count < expected.length; count += 1) expect(await nextAnswer()).toHaveProperty('result');
     expect(titles).toEqual(expected);
@@ -70,10 +83,30 @@ it('rejects a line that is not JSON, and answers the next one', async () => {
   expect(await nextAnswer()).toMatchObject({ id: 1, result: { index: 1 } });
 });
 
+// A named pipe of Windows cannot be closed in one direction.
+it.skipIf(process.platform === 'win32')(
+  'answers a client that has closed its sending side, also its last line without a line break, and then closes',
+  async () => {
+    socket.end(`{"jsonrpc":"2.0","id":1,"method":"sleep"}\n${create(2, 'last')}`);
+    const both = [await nextAnswer(), await nextAnswer()];
+    expect(both).toContainEqual({ jsonrpc: '2.0', id: 1, result: { closing: 'alone' } });
+    expect(titles).toEqual(['last']);
+    expect(await answers.next()).toMatchObject({ done: true });
+  },
+);
+
+it('reports a name that is taken as an error of the socket, which the app survives', async () => {
+  // On Windows, the first server holds the name of the pipe. Elsewhere, a folder is in the way.
+  const taken = process.platform === 'win32' ? folder : join(folder, 'taken');
+  await mkdir(join(folder, 'taken', 'control.sock'), { recursive: true });
+  await expect(serveControlSocket(taken, handlers, () => () => undefined)).rejects.toThrow(ControlSocketError);
+});
+
 it('closes the connection if a line is too long', async () => {
   socket.write(`${create(1, 'first')}\n`);
   expect(await nextAnswer()).toMatchObject({ id: 1 });
   const closed = new Promise((resolve) => socket.on('error', () => undefined).once('close', resolve));
   socket.write(Buffer.alloc(9 * 1024 * 1024, 'x'));
+  expect(await nextAnswer()).toMatchObject({ error: { data: { code: 'too-large' } } });
   await closed;
 });

@@ -132,7 +132,19 @@ describe('The API', () => {
     expect(told).toHaveLength(2);
   });
 
-  it('does not answer a JSON-RPC notification', async () => {
-    expect(await answer(handlers({}), client, { jsonrpc: '2.0', method: 'status' })).toBeNull();
+  it('runs a JSON-RPC notification, and does not answer it, even after an error', async () => {
+    const names: string[] = [];
+    const some = handlers({ setName: ({ name }) => (names.push(name), Promise.resolve({})) });
+    const notify = (method: string, params: unknown): unknown =>
+      answer(some, client, { jsonrpc: '2.0', method, params });
+    expect(await notify('setName', { name: 'Bo' })).toBeNull();
+    expect(await notify('setName', { name: '' })).toBeNull();
+    expect(await notify('notes.format', {})).toBeNull();
+    expect(names).toEqual(['Bo']);
+  });
+
+  it('answers a request whose id is null', async () => {
+    const response = await answer(handlers({ wake: () => ({}) }), client, { jsonrpc: '2.0', id: null, method: 'wake' });
+    expect(response).toEqual({ jsonrpc: '2.0', id: null, result: {} });
   });
 });

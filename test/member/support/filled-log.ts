@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asSequence, type LogEntry } from '../../../src/raft/types.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
@@ -47,8 +48,8 @@ export async function fill(
   }
 }
 
-/** Commands of a newer version of Raftpad, after which the cluster uses feature level 2. */
+/** Commands of a newer version of Raftpad, after which the cluster uses a feature level that this version lacks. */
 export const withNewerApp = (self: string): readonly Command[] => [
-  { type: 'introduce-member', member: self, name: 'Ana', addresses: [], featureLevel: 2 },
-  { type: 'raise-feature-level', level: 2 },
+  { type: 'introduce-member', member: self, name: 'Ana', addresses: [], featureLevel: supportedFeatureLevel + 1 },
+  { type: 'raise-feature-level', level: supportedFeatureLevel + 1 },
 ];

@@ -16,9 +16,14 @@ import type {
   RpcNotification,
   RpcResponse,
 } from '../../../src/api/contract.ts';
+import { controlSocketPath } from '../../../src/member/server/control-socket.ts';
 
 /** The program of a member: from this checkout, or from the environment variable. */
 const memberBundle = process.env['RAFTPAD_MEMBER'] ?? join(import.meta.dirname, '../../../out/member.cjs');
+
+/** Windows has no signal for a graceful shutdown. There, the end of a member's input stands for SIGTERM. */
+const isWindows = process.platform === 'win32';
+const signalAtEndOfInput = `--import=data:text/javascript,process.stdin.on('end',()=>process.emit('SIGTERM')).resume()`;
 
 /** A failed call with its error code. */
 export class CallError extends Error {
@@ -51,7 +56,7 @@ export class ControlClient {
 
   /** @param place the data directory, or a TCP port that leads to the control socket */
   static async connect(place: string | number): Promise<ControlClient> {
-    const socket = typeof place === 'number' ? createConnection(place) : createConnection(join(place, 'control.sock'));
+    const socket = typeof place === 'number' ? createConnection(place) : createConnection(controlSocketPath(place));
     await once(socket, 'connect');
     return new ControlClient(socket);
   }
@@ -114,6 +119,8 @@ export interface MemberOptions {
   readonly digestCommands?: number;
   /** A voter that is silent for this long loses its vote. */
   readonly awaySeconds?: number;
+  /** The rule for votes that this member chooses if its cluster has none. */
+  readonly votes?: 'keep' | 'shrink';
   /** The command in `within` forwards this TCP port to the control socket, which this system cannot open. */
   readonly controlPort?: number;
   /** Serves metrics for Prometheus. 0: on any free port. */
@@ -144,6 +151,7 @@ export class MemberProcess {
     const [program = process.execPath, ...args] = [
       ...within,
       process.execPath,
+      ...(isWindows ? [signalAtEndOfInput] : []),
       this.options.bundle ?? memberBundle,
       '--data-dir',
       this.dataDirectory,
@@ -156,10 +164,11 @@ export class MemberProcess {
       ...(segmentBytes === undefined ? [] : ['--segment-bytes', String(segmentBytes)]),
       ...(digestCommands === undefined ? [] : ['--digest-commands', String(digestCommands)]),
       ...(awaySeconds === undefined ? [] : ['--away-seconds', String(awaySeconds)]),
+      ...(this.options.votes === undefined ? [] : ['--votes', this.options.votes]),
       ...(metricsPort === undefined ? [] : ['--metrics-port', String(metricsPort)]),
     ];
     const env = { ...process.env, XDG_STATE_HOME: this.options.stateHome ?? `${this.dataDirectory}.state` };
-    this.child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
+    this.child = spawn(program, args, { env, stdio: [isWindows ? 'pipe' : 'ignore', 'pipe', 'pipe'] });
     this.output = '';
     const ready = new Promise<void>((resolve, reject) => {
       const read = (chunk: Buffer): void => {
@@ -225,7 +234,8 @@ export class MemberProcess {
     if (this.child.exitCode !== null || this.child.signalCode !== null) return;
     this.client.close();
     const exited = once(this.child, 'exit');
-    this.child.kill(signal);
+    if (isWindows && signal === 'SIGTERM') this.child.stdin?.end();
+    else this.child.kill(signal);
     await exited;
   }
 
@@ -274,13 +284,14 @@ export class Laptops {
     await first.call('create', { clusterName: 'Field team' });
     if (others.length > 0) await joinAt(first, ...others);
     await everyoneVotes([first, ...others]);
+    await levelIsRaised([first, ...others]);
     return [first, ...others];
   }
 
   async close(): Promise<void> {
     await Promise.all(this.#members.map((member) => member.end('SIGKILL')));
     const all = this.#folders.flatMap((folder) => [folder, `${folder}.state`]);
-    await Promise.all(all.map((folder) => rm(folder, { recursive: true, force: true })));
+    await Promise.all(all.map((folder) => rm(folder, { recursive: true, force: true, maxRetries: 5 })));
   }
 }
 
@@ -319,6 +330,15 @@ export async function everyoneVotes(
       ),
     ),
   );
+}
+
+/** Members report their feature level and raise it by themselves. These commands would come between those of a test. */
+async function levelIsRaised(members: readonly MemberProcess[]): Promise<void> {
+  // A member of another version may keep the level down, or know no levels.
+  if (members.some(({ options }) => options.bundle !== undefined)) return;
+  const isRaised = ({ cluster }: MemberStatus): boolean =>
+    cluster !== null && cluster.featureLevel.current === cluster.featureLevel.supported;
+  await Promise.all(members.map((member) => member.until('the feature level is raised', isRaised)));
 }
 
 export function addressOf(member: MemberProcess): string {

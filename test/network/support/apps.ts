@@ -1,7 +1,7 @@
 /** Apps on loopback for tests. Each app records its events, and tests can wait for them. */
 import { generateKeyPair, privateKeyToProtobuf } from '@libp2p/crypto/keys';
-import { decodeTraceAsk } from '../../../src/member/trace/trace-codec.ts';
-import { ImageSender } from '../../../src/member/images/image-transfer.ts';
+import { decodeTraceAsk } from '../../../src/member/monitoring/trace/trace-codec.ts';
+import { ImageSender } from '../../../src/member/cluster/images/image-transfer.ts';
 import { createNetwork } from '../../../src/network/libp2p-network.ts';
 import type { Network } from '../../../src/network/network.ts';
 import type {
@@ -118,7 +118,8 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
       onJoinRequest: (...request) => app.onJoin(...request),
       onSnapshotOffer: (...offer) => app.onSnapshot(...offer),
       onWatched: (from) => app.onWatched(from),
-      onImagesWanted: () => new ImageSender({ read: () => Promise.resolve(null) }),
+      onImagesWanted: () =>
+        new ImageSender({ check: () => Promise.resolve(false), readRange: () => Promise.resolve(new Uint8Array()) }),
     },
     observer: {
       onNearby(peers) {

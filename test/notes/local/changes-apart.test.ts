@@ -5,6 +5,7 @@ import { note } from '../support/commands.ts';
 import { Random, seeds } from '../support/random.ts';
 
 const { historyLength } = limits;
+const apartMs = 4_000;
 beforeEach(
   () => void vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout'], now: new Date(2026, 2, 14, 9, 30) }),
 );
@@ -17,6 +18,7 @@ afterEach(() => {
 class TwoLaptops implements World {
   readonly random: Random;
   readonly log: Logged[];
+  readonly configuration = ['Ana', 'Bo'];
   readonly ana: TestMember;
   readonly bo: TestMember;
   /** All typed characters, which are unique, by the first word of their line. */
@@ -24,13 +26,18 @@ class TwoLaptops implements World {
   #proposals: Logged[] = [];
   #character = 0x4e00;
 
-  constructor(seed: number) {
+  constructor(seed: number, level = 2) {
     this.random = new Random(seed);
     const commands: Command[] = [
+      { type: 'raise-feature-level', level },
       { type: 'create-note', note, title: 'Plan' },
       { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, 'Ana:', 'Shared:', 'Bo:']] },
     ];
-    this.log = commands.map((command) => ({ command, member: 'setup' }));
+    const introductions = this.configuration.map((member): Logged => ({
+      command: { type: 'introduce-member', member, name: member, addresses: [], featureLevel: level },
+      member,
+    }));
+    this.log = [...introductions, ...commands.map((command) => ({ command, member: 'setup' }))];
     this.ana = new TestMember(this, 'Ana');
     this.bo = new TestMember(this, 'Bo');
     for (const member of [this.ana, this.bo]) new TestWindow(member, member.name);
@@ -39,6 +46,15 @@ class TwoLaptops implements World {
   propose(command: Command, member: string): void {
     this.#proposals.push({ command, member });
     if ('note' in command && this.random.chance(0.2)) this.#proposals.push({ command, member });
+  }
+
+  /** A laptop without a connection has not delivered its proposals. */
+  withdraw(command: Command): void {
+    this.#proposals = this.#proposals.filter((each) => each.command !== command || this.#arrives(each));
+  }
+
+  isProposing(name: string): boolean {
+    return this.#proposals.some(({ member }) => member === name);
   }
 
   /** Types at the end of the last line that contains `word`. */
@@ -88,15 +104,19 @@ class TwoLaptops implements World {
     await this.settle();
   }
 
-  /** Connects both laptops, gives each a turn to merge, and returns Bo's text. */
+  /** Connects both laptops, lets them merge, and returns Bo's text. */
   async meet(): Promise<string> {
     for (const member of [this.ana, this.bo]) member.isConnected = true;
     for (let turn = 0; turn < 3; turn += 1) await this.wait(1_000);
     return this.settle();
   }
 
+  #arrives({ member }: Logged): boolean {
+    return (member === 'Ana' ? this.ana : this.bo).isConnected;
+  }
+
   #commit(): boolean {
-    const arriving = this.#proposals.filter(({ member }) => (member === 'Ana' ? this.ana : this.bo).isConnected);
+    const arriving = this.#proposals.filter((each) => this.#arrives(each));
     if (arriving.length === 0) return false;
     const next = this.random.pick(arriving);
     this.#proposals = this.#proposals.filter((each) => each !== next);
@@ -105,18 +125,19 @@ class TwoLaptops implements World {
   }
 }
 
-it.each([
-  [59, 'Shared: ten eight'],
-  [61, 'Shared: ten\n> **Ana · 2026-03-14 09:30**\n> Shared: eight\n'],
-])('after %i s apart, two changes of one line become %j', async (seconds, expected) => {
-  const laptops = new TwoLaptops(1);
+it.each([1, 2])('at feature level %i, a few seconds apart keep two changes of one word whole', async (level) => {
+  const laptops = new TwoLaptops(1, level);
   const { ana, bo } = laptops;
   await laptops.settle();
+  laptops.type(ana, 'Shared', 'nine');
+  await laptops.settle();
   ana.isConnected = false;
-  laptops.type(ana, 'Shared', ' eight');
-  laptops.type(bo, 'Shared', ' ten');
-  await laptops.wait(seconds * 1_000);
-  expect(await laptops.meet()).toBe(`Ana:\n${expected}\nBo:`);
+  ana.windows[0]!.dispatch({ changes: { from: 12, to: 16, insert: 'eight' } });
+  bo.windows[0]!.dispatch({ changes: { from: 12, to: 16, insert: 'ten' } });
+  await laptops.wait(apartMs);
+  expect(await laptops.meet()).toMatch(
+    /^Ana:\nShared:(ten\n> \*\*Ana · 2026-03-14 09:30\*\*\n> Shared:eight|eight\n.*Bo.*\n> Shared:ten)\n\nBo:$/,
+  );
 });
 
 it.each(seeds(20))('two laptops that return together keep both versions whole (RAFTPAD_SEED=%i)', async (seed) => {
@@ -132,10 +153,8 @@ it.each(seeds(20))('two laptops that return together keep both versions whole (R
     if (random.chance(0.5)) laptops.type(member, member === ana ? 'Ana' : 'Bo');
     for (const letter of word) laptops.type(member, 'Shared', letter);
   }
-  await laptops.wait(61_000);
-  expect(await laptops.meet()).toMatch(
-    /^Ana:.?\nShared:(ten\n.*Ana.*\n> Shared:six|six\n.*Bo.*\n> Shared:ten)\n\nBo:.?$/,
-  );
+  await laptops.wait(apartMs);
+  expect((await laptops.meet()).match(/six|ten/g)?.sort()).toEqual(['six', 'ten']);
 });
 
 it.each(seeds(4))('two people who type over the same word get two versions (RAFTPAD_SEED=%i)', async (seed) => {
@@ -153,19 +172,19 @@ it.each(seeds(4))('two people who type over the same word get two versions (RAFT
     await laptops.settle();
     laptops.type(member, 'Shared', rest);
   }
-  await laptops.wait(61_000);
+  await laptops.wait(apartMs);
   expect((await laptops.meet()).match(/Shared:.*/g)?.sort()).toEqual(['Shared:six', 'Shared:ten']);
 });
 
-it('a person who types during the merge continues in the own version', async () => {
-  const laptops = new TwoLaptops(1);
+it('a person who types during a merge by line continues in the own version', async () => {
+  const laptops = new TwoLaptops(1, 1);
   const { ana, bo } = laptops;
   const window = ana.windows[0]!;
   await laptops.settle();
   ana.isConnected = false;
   window.dispatch({ changes: { from: 16, insert: ' eig' }, selection: { anchor: 20 } });
   laptops.type(bo, 'Bo', ' ten');
-  await laptops.wait(61_000);
+  await laptops.wait(apartMs);
   await laptops.meet();
   window.dispatch(window.state.replaceSelection('ht'));
   expect(await laptops.settle()).toMatch(/\nBo: ten\n.*\n> Bo: eight\n$/);
@@ -175,7 +194,8 @@ it.each(seeds(40))('each character arrives once, despite crashes and snapshots (
   // With a short history, the base of the waiting edits is gone at the return.
   const losesBase = seed % 2 === 0;
   Object.assign(limits, { historyLength: losesBase ? 30 : historyLength });
-  const laptops = new TwoLaptops(seed);
+  const level = seed % 4 < 2 ? 1 : 2;
+  const laptops = new TwoLaptops(seed, level);
   const { ana, bo, typed, random } = laptops;
   await laptops.settle();
   await laptops.run(random.below(100), []);
@@ -195,8 +215,10 @@ it.each(seeds(40))('each character arrives once, despite crashes and snapshots (
 
   const text = await laptops.meet();
   const sorted = (characters: string): string[] => [...(characters.match(/\p{sc=Han}/gu) ?? [])].sort();
-  expect(sorted(text), text).toEqual(sorted(Object.values(typed).join('')));
-  if (!isClosed) expect(text).toMatch(/^Ana:.*\nShared:.+\n> \*\*Ana · .*\*\*\n> Shared:.+\n\nBo:.*$/);
+  // Two versions of a line both contain what did merge.
+  const once = level === 1 ? sorted(text) : [...new Set(sorted(text))];
+  expect(once, text).toEqual(sorted(Object.values(typed).join('')));
+  if (!isClosed && level === 1) expect(text).toMatch(/^Ana:.*\nShared:.+\n> \*\*Ana · .*\*\*\n> Shared:.+\n\nBo:.*$/);
   expect(ana.windows[0]!.text).toBe(text);
   expect(ana.documents.waitingCount()).toBe(0);
   expect([...ana.outbox.keys()]).toEqual([note]);

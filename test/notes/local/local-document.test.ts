@@ -2,7 +2,7 @@ import { history, redo, undo } from '@codemirror/commands';
 import { ChangeSet, EditorState, Text } from '@codemirror/state';
 import type { StateCommand } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { confirmOwn, progressOf, receive, synchronization } from '../../../renderer/notes/synchronization.ts';
+import { confirmOwn, progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
 import { LocalDocument } from '../../../src/notes/local/local-document.ts';
 import type { LocalUpdate } from '../../../src/notes/local/local-document.ts';
 import { Random, seeds } from '../support/random.ts';
@@ -39,10 +39,15 @@ describe('the local text', () => {
     for (const changes of [null, [2], [3, [0, 'x\r']], [3, 'x']]) {
       expect(local.push(0, [good, { ...good, changes }])).toEqual({ type: 'refused', reason: 'bad-change' });
     }
-    for (const clientId of ['cluster', 'script'])
-      expect(local.push(0, [{ ...good, clientId }])).toMatchObject({ reason: 'bad-change' });
+    expect(local.push(0, [{ ...good, clientId: 'cluster' }])).toMatchObject({ reason: 'bad-change' });
     expect(local.text().toString()).toBe('ab');
     expect(local.version).toBe(0);
+  });
+
+  it('a script may push updates under the name of scripts', () => {
+    const local = document('ab');
+    local.push(0, [{ clientId: 'script', changes: [2, [0, 'c']], continues: false }]);
+    expect(local.text().toString()).toBe('abc');
   });
 
   it('updates that only together keep a surrogate pair complete become one edit', () => {

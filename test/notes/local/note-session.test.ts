@@ -1,6 +1,6 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import type { DocumentChange } from '../../../src/notes/local/note-session.ts';
+import type { DocumentChange } from '../../../src/notes/local/document-change.ts';
 import { NoteSession } from '../../../src/notes/local/note-session.ts';
 import { limits } from '../../../src/notes/types.ts';
 import type { Command, NotesEvent } from '../../../src/notes/types.ts';
@@ -279,12 +279,6 @@ describe('waiting edits', () => {
     expect(session.text.toString()).toBe(machine.text);
   });
 
-  it('are returned when the new note is rejected', () => {
-    const session = open(machineWithNote());
-    type(session, 0, 'unsent');
-    expect(session.rejected('too-many')).toEqual({ reason: 'too-many', text: 'unsent' });
-  });
-
   it('require that accepted edits are processed in order', () => {
     const waiting = new WaitingCommands(note, 'me', 3, 0);
     expect(() =>
@@ -340,7 +334,7 @@ describe('a session after a snapshot was installed', () => {
     if (result === 'rejected') commit(machine, null, sent);
 
     session.caughtUp(machine);
-    expect(session.canMerge(machine)).toBe(true);
+    expect(session.isApart).toBe(true);
     session.merge(machine, { name: 'Ana', time: '' }, 1);
     commit(machine, session, session.takeForSending());
 

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { ChangeSet } from '@codemirror/state';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { rulesOf } from '../../../src/notes/feature-levels.ts';
 import { earlierPassages, stepsBack } from '../../../src/notes/revisions/versions.ts';
 import type { StateCapture } from '../../../src/notes/state/state-capture.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
@@ -16,19 +17,16 @@ const commandsPerSeed = 60;
 const members = ['ann', 'ben', 'eve'];
 const imagesIn = (text: string): string[] => text.match(/attachments\/[0-9a-f]{64}\.png/g) ?? [];
 
-const usualLimits = { ...limits };
+const usualLimits = [limits, rulesOf(1), rulesOf(2)].map((each) => [each, { ...each }] as const);
 // A few dozen commands reach these limits.
-beforeAll(
-  () =>
-    void Object.assign(limits, {
-      noteRevisionBytes: 350,
-      revisionBytes: 600,
-      binBytes: 700,
-      historyLength: 8,
-      historySize: 600,
-    }),
-);
-afterAll(() => void Object.assign(limits, usualLimits));
+beforeAll(() => {
+  Object.assign(limits, { revisionBytes: 600, binBytes: 700, historyLength: 8, historySize: 600 });
+  Object.assign(rulesOf(1), { noteRevisionBytes: 350 });
+  Object.assign(rulesOf(2), { noteRevisionBytes: 500 });
+});
+afterAll(() => {
+  for (const [changed, usual] of usualLimits) Object.assign(changed, usual);
+});
 
 const seen = { versions: 0, droppedForOthers: 0, installs: 0, purged: 0, earlierImages: 0 };
 
@@ -66,6 +64,7 @@ class Replica {
 
   append(entry: Entry): ReturnType<NotesState['apply']> {
     this.log.push(entry);
+    this.state.configured(['ann']);
     return this.state.apply(entry.command, entry);
   }
 
@@ -76,6 +75,7 @@ class Replica {
 
   restart(): void {
     this.state = restoreState(this.snapshot.capture.chunks());
+    this.state.configured(['ann']);
     for (const entry of this.log) this.state.apply(entry.command, entry);
   }
 
@@ -112,7 +112,9 @@ class Run {
 
   finish(): void {
     const random = this.#random;
+    const riseIndex = random.below(commandsPerSeed / 2);
     while (this.#leader.index < commandsPerSeed) {
+      if (this.#leader.index === riseIndex) this.#raiseLevel();
       this.#step();
       if (random.chance(0.1)) random.pick([this.#leader, ...this.#followers]).compact();
       if (random.chance(0.03)) random.pick(this.#followers).restart();
@@ -123,6 +125,15 @@ class Run {
       assert.ok(snapshotOf(follower.state).equals(snapshotOf(this.#leader.state)));
     }
     for (const note of this.#notes) checkNote(random.pick(this.#followers).state, note);
+  }
+
+  #raiseLevel(): void {
+    const commands: Command[] = [
+      { type: 'introduce-member', member: 'ann', name: 'Ann', addresses: [], featureLevel: 2 },
+      { type: 'raise-feature-level', level: 2 },
+    ];
+    for (const command of commands) this.#leader.append({ index: this.#leader.index + 1, member: 'ann', command });
+    assert.equal(this.#leader.state.featureLevel, 2);
   }
 
   #step(): void {
@@ -149,7 +160,7 @@ class Run {
     if (command.type === 'edit-note') checkNewest(state, note);
 
     const sizes = this.#notes.map(({ id }) => state.past(id)!.revisions.encode().length);
-    assert.ok(Math.max(...sizes) <= limits.noteRevisionBytes);
+    assert.ok(Math.max(...sizes) <= state.rules.noteRevisionBytes);
     assert.ok(sizes.reduce((sum, size) => sum + size, 0) <= limits.revisionBytes);
     const binned = state.deletedNotes().map(({ bytes }) => bytes);
     // The last deleted note stays at any size, so that its deletion can be undone.
@@ -217,7 +228,8 @@ function checkNote(state: NotesState, note: ModelNote): void {
   for (const { revision, before } of stepsBack(past)) {
     assert.equal(before.toString(), textBefore(note, revision.index));
     const first = note.texts.find(({ index }) => index === revision.index);
-    if (!revision.isRestore) assert.equal(past.editors[revision.authors[0]!.editor], first?.by);
+    if (revision.kind === 'writing' && first !== undefined)
+      assert.equal(past.editors[revision.authors[0]!.editor], first.by);
     for (const image of imagesIn(before.toString())) images.add(image);
     seen.versions += 1;
   }

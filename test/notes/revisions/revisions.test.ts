@@ -4,7 +4,6 @@ import { NoteSession } from '../../../src/notes/local/note-session.ts';
 import { describeRevision } from '../../../src/notes/revisions/describe-revision.ts';
 import { stepsBack } from '../../../src/notes/revisions/versions.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
-import { limits } from '../../../src/notes/types.ts';
 import { type Machine, machineWithNote, note } from '../support/commands.ts';
 
 const startMs = Date.UTC(2026, 0);
@@ -85,12 +84,12 @@ it('a time in the far future or an invalid time does not affect later revisions'
   expect(versionsOf(machine).map(({ length }) => length)).toEqual([1, 2, 3, 5, 6]);
 });
 
-it('the oldest revisions of a note leave above 256 KiB', () => {
-  const machine = machineWithNote();
+it('at feature level 1, the oldest revisions of a note leave above 256 KiB', () => {
+  const machine = machineWithNote('Plan', 1);
   for (const [i, letter] of ['一', '二', '三', '四', '五'].entries())
     write(machine, 'ann', 10 * i, letter.repeat(30_000), machine.text);
   expect(stepsOf(machine).map(({ before }) => before.sliceString(0, 1))).toEqual(['三', '四']);
-  expect(machine.past(note)!.revisions.encode().length).toBeLessThan(limits.noteRevisionBytes);
+  expect(machine.past(note)!.revisions.encode().length).toBeLessThan(256 * 1024);
 });
 
 it('a restored version that waited for a merge by line keeps the replaced text', () => {
@@ -102,7 +101,7 @@ it('a restored version that waited for a merge by line keeps the replaced text',
   session.beginRevision(startMs);
   session.edit([{ from: 10, to: 15, insert: 'pegs' }], startMs);
   write(machine, 'ben', 1, 'ropes', 'boats');
-  session.setApartIfLate(startMs + 120_000);
+  session.setApart();
   session.merge(machine, { name: 'Ann', time: '' }, startMs + 120_000);
   for (let command = session.takeForSending(); command !== null; command = session.takeForSending()) {
     machine.run(command);

@@ -2,7 +2,8 @@ import { Text } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fold, unfoldRange } from '../../../src/notes/search/fold.ts';
-import { FoldedText, FoldedTexts } from '../../../src/notes/search/folded-texts.ts';
+import { FoldedText } from '../../../src/notes/search/folded-text.ts';
+import { SearchCache } from '../../../src/notes/search/search-cache.ts';
 import { finished } from '../../../src/notes/state/state-digest.ts';
 
 /** The part of a text that a word matches. */
@@ -68,14 +69,19 @@ it('finds the place in a long text that was folded in parts', () => {
   expect(text.slice(...folded.unfold([from, from + 8]))).toBe('umbrella');
 });
 
-it('folded texts follow edits and stay within their limit', () => {
-  const texts = new FoldedTexts(10);
-  const folded = (note: string, text: Text): string => finished(texts.get(note, text)).folded;
-  expect(folded('a', Text.of(['Tent']))).toBe('tent');
-  expect(folded('a', Text.of(['Boats']))).toBe('boats');
-  expect(texts.length).toBe(5);
-  expect(folded('b', Text.of(['Umbrella']))).toBe('umbrella');
-  expect(texts.length).toBe(5);
-  texts.retain(new Set(['b']));
-  expect(texts.length).toBe(0);
+it('the kept work follows edits and stays within its limit', () => {
+  const { sieves } = new SearchCache(10);
+  const has = (note: string, text: string, word: string): boolean =>
+    finished(sieves.get(note, Text.of([text]))).mayContain([word]);
+  expect(has('a', 'Tent', 'tent')).toBe(true);
+  expect(has('a', 'Boats', 'tent')).toBe(false);
+  expect(sieves.length).toBe(5);
+  expect(has('b', 'Umbrella', 'umbrella')).toBe(true);
+  expect(sieves.length).toBe(5);
+  sieves.retain(new Set(['b']));
+  expect(sieves.length).toBe(0);
+
+  const { texts } = new SearchCache(160);
+  for (const text of ['Tent', 'Boats', 'Map']) finished(texts.get(text, Text.of([text])));
+  expect(texts.length).toBe('BoatsMap'.length);
 });

@@ -1,9 +1,16 @@
 import { Text } from '@codemirror/state';
+import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FoldedTexts } from '../../../src/notes/search/folded-texts.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { fold } from '../../../src/notes/search/fold.ts';
+import { SearchCache } from '../../../src/notes/search/search-cache.ts';
+import { sieveParts, WordSieve } from '../../../src/notes/search/word-sieve.ts';
 import { searchNotes } from '../../../src/notes/search/search-notes.ts';
+import { SearchedText } from '../../../src/notes/search/searched-text.ts';
 import { excerptAround, searchWords, wordRanges } from '../../../src/notes/search/words.ts';
 import { finished } from '../../../src/notes/state/state-digest.ts';
+import { randomLine } from '../markdown/support/random-notes.ts';
 
 const filler = 'Nothing of interest here. '.repeat(20);
 
@@ -14,8 +21,10 @@ function search(query: string, notes: Readonly<Record<string, string>>, limit = 
     title,
     text: Text.of(text.split('\n')),
   }));
-  const found = finished(searchNotes(searchable, searchWords(query), limit, new FoldedTexts(1_000_000)));
-  return found.map(({ title, text, place }) => (place === null ? title : `${title}: ${text.sliceString(...place)}`));
+  const found = finished(searchNotes(searchable, searchWords(query), limit, new SearchCache(1_000_000)));
+  return found.map(({ title, text, match }) =>
+    match === null ? title : `${title}: ${text.sliceString(...match.place)}`,
+  );
 }
 
 it('titles come before texts, the beginning of a text before the rest, and new notes before old ones', () => {
@@ -52,6 +61,51 @@ it('all words must occur, in the title or in the text', () => {
     'Trip to Lisbon: budget',
   ]);
   expect(search('  ', notes)).toEqual([]);
+});
+
+it.each([
+  ['"red boat"', '**red**\nboat', 'red**\nboat'],
+  ['“boat red”', 'The red boat', null],
+  ['"the red b', 'The red boat', 'The red b'],
+  ['5"', 'a 5" nail', '5"'],
+  ["don't", 'We don’t', 'don’t'],
+  ['会议纪要', '请看会议**纪要**', '会议**纪要'],
+  ['会议纪要', '[[计划|会议]][纪](https://example.org)要', '会议]][纪](https://example.org)要'],
+  ['café', 'Caf&eacute; au lait', 'Caf&eacute;'],
+  ['2024', `![harbour](attachments/${'ab'.repeat(30)}2024.png)`, null],
+  ['example', '[map](https://example.org)', null],
+  ['example', '`[map](https://example.org)`', 'example'],
+  ['example.org', '[map](https://example.org)', 'example.org'],
+  ['"tents ropes"', '- tents\n+ ropes', 'tents\n+ ropes'],
+  ['[[plan]]', 'See [[Plan]]', '[[Plan]]'],
+])('the search for %s in %j finds %j', (query, text, found) => {
+  expect(search(query, { A: text })).toEqual(found === null ? [] : [`A: ${found}`]);
+});
+
+it('a sieve lets every shown word pass, also with marks in it', () => {
+  fc.assert(
+    fc.property(randomLine, ({ source }) => {
+      const text = `${source.replaceAll(' ', '')}\n\n[site]: /a\n[picture]: /b\n[^1]: c`;
+      const shown = fold(new ShownText(ParsedNote.of(text)).text);
+      const sieve = new WordSieve(fold(text));
+      expect(sieveParts([shown]).filter((word) => !sieve.mayContain([word]))).toEqual([]);
+    }),
+    { numRuns: 200 },
+  );
+});
+
+it('the shortcuts for texts without marks hide nothing that the grammar shows', () => {
+  fc.assert(
+    fc.property(randomLine, ({ source }) => {
+      const shown = fold(new ShownText(ParsedNote.of(source)).text)
+        .split(/\s+/)
+        .join(' ')
+        .trim();
+      const searched = finished(SearchedText.of(Text.of(source.split('\n'))));
+      expect(finished(searched.find([shown]))).not.toBeNull();
+    }),
+    { numRuns: 200 },
+  );
 });
 
 it('an excerpt shows the place in its line, without halves of words or characters', () => {

@@ -115,8 +115,8 @@ describe('the feature level', () => {
   it('is in the snapshot, which an older app rejects as newer', () => {
     const machine = cluster('ann');
     expect(restoreState(machine.capture().chunks()).featureLevel).toBe(1);
-    introduce(machine, entryOf('ann', { featureLevel: 2 }));
-    raise(machine, 2);
-    expect(() => restoreState(machine.capture().chunks())).toThrow(/feature level 2/);
+    introduce(machine, entryOf('ann', { featureLevel: 3 }));
+    raise(machine, 3);
+    expect(() => restoreState(machine.capture().chunks())).toThrow(/feature level 3/);
   });
 });

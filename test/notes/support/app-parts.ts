@@ -1,16 +1,17 @@
 /** The parts of an app without a screen, a disk and a network, for simulations. */
 import { EditorState } from '@codemirror/state';
 import type { Transaction, TransactionSpec } from '@codemirror/state';
-import { MemberError } from '../../../renderer/lib/rpc.ts';
-import type { Member } from '../../../renderer/lib/rpc.ts';
-import { DocumentSession } from '../../../renderer/notes/document-session.ts';
-import type { Editor } from '../../../renderer/notes/document-session.ts';
+import { MemberError } from '../../../renderer/client/rpc.ts';
+import type { Member } from '../../../renderer/client/rpc.ts';
+import { DocumentSession } from '../../../renderer/state/sync/document-session.ts';
+import type { Editor } from '../../../renderer/state/sync/document-session.ts';
 import type { Method, Params, Results } from '../../../src/api/contract.ts';
-import { Documents } from '../../../src/member/editing/documents.ts';
+import type { Documents } from '../../../src/member/cluster/editing/documents.ts';
 import { ApiError } from '../../../src/member/errors.ts';
-import type { AppliedCommand } from '../../../src/member/raft/proposals.ts';
+import { MemberEvents } from '../../../src/member/shared/member-events.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import type { Command } from '../../../src/notes/types.ts';
+import { testDocuments } from '../../member/support/documents.ts';
 import { note } from './commands.ts';
 import type { Random } from './random.ts';
 
@@ -23,7 +24,12 @@ export interface Logged {
 export interface World {
   readonly random: Random;
   readonly log: readonly Logged[];
+  /** The members, if the log raises the feature level. */
+  readonly configuration?: readonly string[];
   propose(command: Command, member: string): void;
+  withdraw?(command: Command): void;
+  /** True if a command of the member can still reach the log. */
+  isProposing?(member: string): boolean;
 }
 
 /** Messages that are delivered in order, at random times. */
@@ -54,11 +60,11 @@ export class TestMember {
   disk = new Queue();
   readonly outbox = new Map<string, Uint8Array>();
   #applied = 0;
-  /** False: this member receives no entries. */
-  isConnected = true;
-  /** The callbacks of the proposals of the current process. */
-  #proposals = new WeakMap<object, (result: AppliedCommand | ApiError) => void>();
+  #isConnected = true;
+  /** The waiting reads of the current process. */
+  #reads: (() => void)[] = [];
   #savedAppliedIndex: number;
+  readonly events = new MemberEvents();
   notes = new NotesState();
   documents: Documents;
 
@@ -67,7 +73,20 @@ export class TestMember {
     this.#world = world;
     this.name = name;
     this.#savedAppliedIndex = world.log.length;
+    this.events.documentChanged.listen((event) => {
+      for (const window of this.windows) window.toWindow.add(() => window.session.receive(event));
+    });
     this.documents = this.#start(world.log.length);
+  }
+
+  /** False: this member hears no leader, and receives no entries. */
+  get isConnected(): boolean {
+    return this.#isConnected;
+  }
+
+  set isConnected(isConnected: boolean) {
+    this.#isConnected = isConnected;
+    this.documents.leaderChanged(isConnected);
   }
 
   /** The number of applied log entries. */
@@ -79,27 +98,20 @@ export class TestMember {
     const logged = this.#world.log[this.#applied];
     if (logged === undefined || !this.isConnected) return false;
     const { command, member } = logged;
-    this.#applied += 1;
-    const { outcome, events } = this.notes.apply(command, { index: this.#applied, member });
-    for (const event of events)
-      if (event.type === 'note-edited') this.documents.committed.edited(note, event, this.#applied);
-    if (command.type === 'edit-note' && member === this.name)
-      this.documents.committed.settled(command, this.#applied, outcome.type === 'no-effect' ? outcome.reason : null);
-    this.#proposals.get(command)?.({ index: this.#applied, outcome });
+    const context = { index: ++this.#applied, member };
+    this.documents.applied(command, context, this.notes.apply(command, context));
     return true;
   }
 
   /** Applies the rest of the log at once, and durably. */
   installSnapshot(): void {
-    const covered = this.#world.log.slice(this.#applied);
     this.#skipTo(this.#world.log.length);
-    for (const { command } of covered) this.#proposals.get(command)?.(new ApiError('timeout', ''));
     this.#savedAppliedIndex = this.#applied;
-    this.documents.committed.snapshotInstalled(this.#applied);
+    this.documents.snapshotInstalled(this.#applied);
   }
 
   takeSome(): boolean {
-    return [this.disk.takeOne(), this.applyNext()].includes(true);
+    return [this.disk.takeOne(), this.applyNext(), this.#answerRead()].includes(true);
   }
 
   /** Crashes the process and starts a new one. The windows stay open. */
@@ -114,6 +126,13 @@ export class TestMember {
     for (const window of this.windows) window.reconnect();
   }
 
+  #answerRead(): boolean {
+    const isBehind = this.#applied < this.#world.log.length || this.#world.isProposing?.(this.name) === true;
+    const answer = isBehind || !this.isConnected ? undefined : this.#reads.shift();
+    answer?.();
+    return answer !== undefined;
+  }
+
   #skipTo(index: number): void {
     for (const { command, member } of this.#world.log.slice(this.#applied, index))
       this.notes.apply(command, { index: ++this.#applied, member });
@@ -121,7 +140,7 @@ export class TestMember {
 
   #start(known: number): Documents {
     this.disk = new Queue();
-    this.#proposals = new WeakMap();
+    this.#reads = [];
     const { disk } = this;
     const write = (change: () => void): Promise<void> =>
       new Promise((resolve) => {
@@ -130,42 +149,27 @@ export class TestMember {
           resolve();
         });
       });
-    const fail = (what: unknown): never => {
-      throw new Error(`${this.name}: ${JSON.stringify(what)}`);
-    };
-    const documents = new Documents({
+    const documents = testDocuments({
       editor: this.name,
       notes: this.notes,
-      outbox: {
-        entries: () => this.outbox,
-        put: (key, value) => write(() => this.outbox.set(key, value)),
-        delete: (key) => write(() => this.outbox.delete(key)),
-        close: () => Promise.resolve(),
+      outbox: this.outbox,
+      memberEvents: this.events,
+      write,
+      propose: (command) => this.#world.propose(command, this.name),
+      withdraw: (command) => this.#world.withdraw?.(command),
+      catchUp: () => new Promise((resolve) => this.#reads.push(resolve)),
+      commitIndexChange: () => {
+        const applied = this.#applied;
+        return () => (this.#savedAppliedIndex = Math.max(this.#savedAppliedIndex, applied));
       },
-      unsent: new Map(),
-      consensus: {
-        propose: (command, settled) => {
-          if (settled !== undefined) this.#proposals.set(command, settled);
-          this.#world.propose(command as Command, this.name);
-        },
-        persistCommitIndex: () => {
-          const applied = this.#applied;
-          return write(() => (this.#savedAppliedIndex = Math.max(this.#savedAppliedIndex, applied)));
-        },
+      notice: (notice) => {
+        if (!['two-versions', 'check-merge'].includes(notice.type))
+          throw new Error(`${this.name}: ${JSON.stringify(notice)}`);
       },
-      disk: { hasRoom: true, path: '' },
-      recovery: { lostMajority: () => null },
-      noteList: { changed: () => undefined, binChanged: () => undefined },
-      events: {
-        notice: (notice) => (notice.type === 'two-versions' ? undefined : fail(notice)),
-        updateCounters: () => undefined,
-        halt: fail,
-      },
-    });
-    documents.changed.listen((event) => {
-      for (const window of this.windows) window.toWindow.add(() => window.session.receive(event));
     });
     this.documents = documents;
+    documents.leaderChanged(this.isConnected);
+    this.notes.configured(this.#world.configuration ?? []);
     this.#skipTo(known);
     documents.restore();
     return documents;

@@ -1,4 +1,5 @@
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
+import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import type { Applied } from '../../../src/notes/state/applied.ts';
 import type { ChangeJson, Command, NoEffectReason } from '../../../src/notes/types.ts';
 
@@ -28,8 +29,17 @@ export class Machine extends NotesState {
   }
 }
 
-export function machineWithNote(title = 'Plan'): Machine {
+/** Raises the feature level as a cluster with the only member `ann` does. */
+export function raiseLevel(state: NotesState, level = supportedFeatureLevel): void {
+  const context = { index: 0, member: 'ann' };
+  state.configured(['ann']);
+  state.apply({ type: 'introduce-member', member: 'ann', name: 'Ann', addresses: [], featureLevel: level }, context);
+  state.apply({ type: 'raise-feature-level', level }, context);
+}
+
+export function machineWithNote(title = 'Plan', level = supportedFeatureLevel): Machine {
   const machine = new Machine();
+  if (level > 1) raiseLevel(machine, level);
   machine.run({ type: 'create-note', note, title });
   return machine;
 }

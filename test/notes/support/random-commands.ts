@@ -35,6 +35,16 @@ const other = fc.oneof(
   }),
   fc.record({ type: fc.constant('delete-note'), note: id, base: number, sequence: number }),
   fc.record({ type: fc.constantFrom('restore-note', 'begin-revision'), note: id, sequence: number }),
+  fc.record({
+    type: fc.constant('update-links'),
+    note: id,
+    base: number,
+    places: fc.array(number),
+    oldTitle: text,
+    newTitle: text,
+    target: id,
+    titledIndex: number,
+  }),
   fc.record({ type: fc.constant('empty-bin'), upTo: number }),
   fc.record({ type: fc.constant('set-register'), name: text, value: fc.oneof(bytes, anything) }),
   fc.record({

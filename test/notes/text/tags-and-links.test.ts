@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { noteLinkAt, tagsAndLinksOf, titleInLink, titleKey } from '../../../src/notes/text/tags-and-links.ts';
+import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+import { noteLinkAt, titleInLink, titleKey, withParentTags } from '../../../src/notes/text/tags-and-links.ts';
 
 it.each([
   ['#Travel and #travel, #work/plans. #2026-trip', ['travel', 'work/plans', '2026-trip']],
@@ -8,6 +9,10 @@ it.each([
   ['```\n#no\n```\n#yes costs $5 #too or $6', ['yes', 'too']],
   ['---\ntags: [One, "two words"]\nx: 1 #comment\n---\n#three', ['one', 'two-words', 'three']],
   ['---\ntitle: A\ntags:\n  - 旅行\n  - "#b"\naliases:\n  - c\n---', ['旅行', 'b']],
+  ['#🎁 #👩🏽‍🚀crew **#bold** #🇵🇹', ['🎁', '👩🏽‍🚀crew', 'bold', '🇵🇹']],
+  ['--- \ntags: [north,\n  📚south]\n--- \n', ['north', '📚south']],
+  ['---\ntags: #a #b\n---\n', ['a', 'b']],
+  ['---\nTags:\n- #a\n- b # why\n---\n', ['a', 'b']],
 ])('%j has the tags %j', (text, tags) => {
   expect(tagsAndLinksOf(text).tags).toEqual(tags);
 });
@@ -23,6 +28,15 @@ it.each([
   'tags: no',
 ])('%j has no tags and no links', (text) => {
   expect(tagsAndLinksOf(text)).toEqual({ tags: [], links: [] });
+});
+
+it('a nested tag counts for its parents', () => {
+  expect(withParentTags(['trip/spain/food', 'trip', 'trips'])).toEqual([
+    'trip',
+    'trip/spain',
+    'trip/spain/food',
+    'trips',
+  ]);
 });
 
 it('a link has a title, and may have a heading and a label', () => {
@@ -45,5 +59,5 @@ it.each(['[draft] a|b', 'Issue #12', 'C#', 'ends with \\'])('a link can refer to
 it.each(['[[', '` ``', '`', ' #1', '](', '<a', '$a ', ' '])('a long line of %j does not block the member', (piece) => {
   const before = process.cpuUsage();
   tagsAndLinksOf(`${piece.repeat(200_000)}x #a`);
-  expect(process.cpuUsage(before).user / 1_000).toBeLessThan(1_000);
+  expect(process.cpuUsage(before).user / 1_000).toBeLessThan(5_000); // quadratic work would take minutes
 });

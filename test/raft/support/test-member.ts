@@ -262,7 +262,10 @@ export function configurationOf(voters: readonly MemberId[], learners: readonly 
   return { voters, learners, votersOutgoing: [], demoted: [] };
 }
 
-export function changesOf(type: ConfigurationChange['type'], ...members: readonly MemberId[]): ConfigurationChange[] {
+export function changesOf(
+  type: Exclude<ConfigurationChange['type'], 'set-votes'>,
+  ...members: readonly MemberId[]
+): ConfigurationChange[] {
   return members.map((member) => ({ type, member }));
 }
 

@@ -1,49 +1,170 @@
 import { describe, expect, it } from 'vitest';
-import { htmlToMarkdown } from '../../../renderer/editor/html-to-markdown.ts';
+import type { Content } from '../../../renderer/editor/paste/html/content.ts';
+import { pictureFiles } from '../../../renderer/editor/paste/html/picture-files.ts';
+import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
 
-describe('web content becomes Markdown', () => {
+const read = (html: string): Content => readClipboardHtml(html) as Content;
+const markdownOf = (html: string): string => toMarkdown(read(html)).markdown;
+const converts = (_what: string, html: string, markdown: string): void => expect(markdownOf(html)).toBe(markdown);
+
+const docs = (html: string): string => `<b style="font-weight:normal" id="docs-internal-guid-7">${html}</b>`;
+const wordItem = (level: number, sign: string, text: string): string =>
+  `<p style='mso-list:l3 level${level} lfo2'><![if !supportLists]><span style='mso-list:Ignore'>${sign}&nbsp;&nbsp;</span><![endif]>${text}<o:p></o:p></p>`;
+
+describe('text', () => {
+  it.each([
+    ['tags', '<h2><b>Camp</b></h2><p>Bring <b>warm </b><i>clothes</i>.</p>', '## Camp\n\nBring **warm** *clothes*.'],
+    [
+      'the styles of Google Docs',
+      docs(
+        '<p><span style="font-weight:700">Go</span> on <span style="text-decoration:underline line-through">Monday</span> <span style="background-color:#ffff00">now</span></p>',
+      ),
+      '**Go** on ~~Monday~~ ==now==',
+    ],
+    ['a style of a class', '<style><!-- .xl7 {font-style:italic} --></style><p class=xl7>paid</p>', '*paid*'],
+    [
+      'the background of a page',
+      '<p style="background:#fff"><span style="background:#f6f8fa"><b>a</b></span>',
+      '**a**',
+    ],
+    ['powers', '10<sup>6</sup> H<span style="vertical-align:sub">2</span>O', '10<sup>6</sup> H<sub>2</sub>O'],
+    ['bold brackets within a word', 'a<b>(b)</b>c', 'a(**b**)c'],
+    ['harmless signs', '<p>2 * 3 [1] $5 a_b</p><p>a &lt; b</p>', '2 * 3 [1] $5 a_b\n\na < b'],
+    ['signs that would be marks', '<p>*a* and [[b]]</p><p>1. May</p>', '\\*a\\* and \\[\\[b\\]\\]\n\n1\\. May'],
+    ['the lines of a mail', '<div><b>Hi</b></div><div>you</div><div><br></div><div>Bo</div>', '**Hi**\nyou\n\nBo'],
+    [
+      'the paragraphs of Slack',
+      'one<br>two<span data-stringify-type="paragraph-break"></span><img alt=":tada:" src="https://example.org/a.png"><b>!</b>',
+      'one\ntwo\n\n:tada:**!**',
+    ],
+    ['a quote', '<blockquote><p>a</p><p>b</p></blockquote>', '> a\n>\n> b'],
+    [
+      'a link',
+      '<a href="https://example.org/a(b)">the <b>plan</b></a>',
+      '[the **plan**](https://example.org/a%28b%29)',
+    ],
+    ['hidden text', '<b>a</b><span style="display:none">b</span><span hidden>c</span>', '**a**'],
+  ])('keeps %s', converts);
+
+  it('keeps no scripts, and no addresses that could do something', () => {
+    const html = `<b>a</b><script>alert(1)</script> <a href="javascript:alert(1)">b</a> <a href="file:///etc/hosts">d</a>`;
+    expect(markdownOf(html)).toBe('**a** b d');
+  });
+
+  it.each([
+    '<meta charset="utf-8"><span style="font-size:14px"># Plan\n\n**Markdown** from a chat</span>',
+    '<div style="font-family:Consolas;white-space:pre"><div><span style="font-style:italic"># a_b</span></div></div>',
+  ])('is left to the plain text if nothing is formatted: %s', (html) => {
+    expect(readClipboardHtml(html)).toBe('unformatted');
+  });
+
+  it.each([
+    ['long', `<b>${'x'.repeat(9e6)}</b>`],
+    ['deep', '<div>'.repeat(200_000)],
+    ['wide', '<table><tr><td colspan=99999999>a<td>b</table>'],
+  ])('is left to the plain text if the HTML is too %s', (_what, html) => {
+    expect(readClipboardHtml(html)).toBe('too-large');
+  });
+});
+
+describe('lists', () => {
   it.each([
     [
-      'headings and emphasis',
-      '<h2>Camp</h2><p>Bring <b>warm</b> <i>clothes</i>.</p>',
-      '## Camp\n\nBring **warm** *clothes*.',
-    ],
-    [
-      'a list in a list',
+      'within an item',
       '<ul><li>food<ul><li>cheese</li></ul></li><li><p>tents</p></li></ul>',
       '- food\n  - cheese\n- tents',
     ],
-    ['a numbered list', '<ol start="3"><li>three</li><li>four</li></ol>', '3. three\n4. four'],
+    ['within a list', docs('<ol><li>Pack</li><ol><li>Tent</li></ol><li>Go</li></ol>'), '1. Pack\n   1. Tent\n2. Go'],
+    ['with a jump', '<ol start="3"><li>three</li><li value="7">seven</li></ol>', '3. three\n7) seven'],
     [
-      'tasks',
+      'of Word',
+      wordItem(1, '4.', 'Pack') + wordItem(2, 'o', 'Tent') + wordItem(1, '5.', 'Go') + wordItem(2, 'a)', 'East'),
+      '4. Pack\n   - Tent\n5. Go\n   1. East',
+    ],
+    [
+      'of Word for the web',
+      '<div><ul><li data-aria-level="1"><p>a</p></li></ul></div><div><ul><li data-aria-level="2"><p>b</p></li></ul></div>',
+      '- a\n  - b',
+    ],
+    [
+      'with boxes',
       '<ul><li><input type="checkbox" checked> hut</li><li><label><input type="checkbox"> food</label></li></ul>',
       '- [x] hut\n- [ ] food',
     ],
     [
-      'a table, with its first row as the header',
-      '<table><tbody>\n<tr>\n<td>What</td><td>a|b</td></tr><tr><td><p>Tent</p></td><td></td></tr></tbody></table>',
-      '| What | a\\|b |\n| --- | --- |\n| Tent |  |',
+      'with the ticks of Google Docs',
+      docs('<ul><li role="checkbox" aria-checked="true"><img alt="checked" src="data:,"><p>Rope</p></li></ul>'),
+      '- [x] Rope',
     ],
-    ['a table that only arranges text', '<table><tr><td><h1>Hi</h1><p>you</p></td></tr></table>', '# Hi\n\nyou'],
-    ['code', '<pre><code class="language-js">a_b = *c</code></pre>', '```js\na_b = *c\n```'],
+  ])('%s', converts);
+});
+
+describe('code and formulas', () => {
+  const code = 'if a:\n    # *b*\n\n    c';
+  const katex = (tex: string): string =>
+    `<span class="katex"><math><semantics><mi>x</mi><annotation encoding="application/x-tex">${tex}</annotation></semantics></math><span aria-hidden="true">x2</span></span>`;
+  it.each([
+    ['a bare block', `<pre>${code}\n</pre>`, `\`\`\`\n${code}\n\`\`\``],
     [
-      'a link with several lines',
-      '<a href="https://example.org/a(b)"><div>one</div><div>two</div></a>',
-      '[one two](https://example.org/a%28b%29)',
+      'a block in a frame',
+      `<pre><div>python<button>Copy</button></div><div><code class="language-py">${code}</code></div></pre>`,
+      `\`\`\`py\n${code}\n\`\`\``,
     ],
-    ['Google Docs', '<b style="font-weight:normal;"><p>snake_case</p></b>', 'snake_case'],
-  ])('%s', (_what, html, markdown) => {
-    expect(htmlToMarkdown(html)).toBe(markdown);
+    ['a fence in a block', '<pre><div>```</div><div><br></div><div>b</div></pre>', '````\n```\n\nb\n````'],
+    ['a backtick in a word', '<code>`a</code>', '`` `a ``'],
+    [
+      'KaTeX',
+      `So ${katex('x^2')}.<span class="katex-display">${katex('\\sum_i')}</span>`,
+      'So $x^2$.\n\n$$\n\\sum_i\n$$',
+    ],
+    ['MathML', '<math><mfrac><mi>a</mi><msup><mi>b</mi><mn>2</mn></msup></mfrac></math>', '$\\frac{a}{{b}^{2}}$'],
+  ])('keeps %s', converts);
+});
+
+describe('tables', () => {
+  it.each([
+    [
+      'with blocks in a cell',
+      '<table><tr><td>What<td>a|b<tr><td><p>Tent</p><ul><li>pegs</ul><td></table>',
+      '| What | a\\|b |\n| --- | --- |\n| Tent<br>• pegs |  |',
+    ],
+    [
+      'with merged cells',
+      '<table><tr><td>Team<td>Name<td>Hours<tr><td rowspan=2>N<td>Ana<td align=right>5<tr><td>Bo<td align=right>-7<tr><td colspan=2>Sum<td align=right>12</table>',
+      '| Team | Name | Hours |\n| --- | --- | ---: |\n| N | Ana | 5 |\n|  | Bo | -7 |\n| Sum |  | 12 |',
+    ],
+    [
+      'with a caption and a title',
+      '<table><caption>Prices</caption><tr><th colspan=2>May<tr><th>Item<th>Euro<tr><td>Boat<td>240</table>',
+      'Prices\n\nMay\n\n| Item | Euro |\n| --- | --- |\n| Boat | 240 |',
+    ],
+    ['that only arrange text', '<table><tr><td><h1>Hi</h1><p>you</p></td></tr></table>', '# Hi\n\nyou'],
+  ])('%s', converts);
+});
+
+describe('pictures', () => {
+  it('come from the HTML, or from the RTF of Word', () => {
+    const content = read('<p><img src="data:image/png;base64,AQI="><img alt="Map" src="file:///C:/clip_image001.png">');
+    const files = pictureFiles(content.pictures, '{\\pict\\pngblip\\bliptag-7{\\*\\blipuid ab}0a\r\nff}');
+    expect([...files.values()].map((bytes) => [...bytes]).sort()).toEqual([
+      [1, 2],
+      [10, 255],
+    ]);
+    const pasted = toMarkdown(content, new Map(content.pictures.map((each, at) => [each, `attachments/${at}.png`])));
+    expect([pasted.markdown, ...pasted.losses]).toEqual(['![](attachments/0.png)![Map](attachments/1.png)']);
   });
 
-  it('keeps no scripts, no data and no addresses that could do something', () => {
-    const html = `<b>a</b><script>alert(1)</script><a href="javascript:alert(1)">b</a>
-      <img src="data:image/png;base64,AAAA" alt="c"><img src="https://example.org/pixel.png"> <a href="file:///etc/passwd">d</a>`;
-    expect(htmlToMarkdown(html)).toBe('**a**b c d');
+  it('are not guessed if the RTF has another number of them', () => {
+    const { pictures } = read('<img src="file:///a.png"><img src="file:///b.png">');
+    expect(pictureFiles(pictures, '{\\pict\\jpegblip 0aff}').size).toBe(0);
   });
+});
 
-  it('leaves colours of a code editor and very long pages to the plain text', () => {
-    expect(htmlToMarkdown('<meta charset="utf-8"><div style="color: red"><span>a_b</span></div>')).toBeNull();
-    expect(htmlToMarkdown(`<b>${'x'.repeat(600_000)}</b>`)).toBeNull();
-  });
+it.each([
+  ['pictures', '<img src="file:///C:/clip_image001.png">'],
+  ['webPictures', '<img alt="Map" src="https://example.org/map.png">'],
+  ['media', '<video src="a.mp4"></video>'],
+  ['comments', '<div style="mso-element:comment-list"><p>Why?</p></div>'],
+])('%s that cannot come along are named', (loss, html) => {
+  expect([...toMarkdown(read(`<p>Route</p>${html}`)).losses]).toEqual([loss]);
 });

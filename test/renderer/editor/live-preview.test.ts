@@ -1,25 +1,17 @@
-import { ensureSyntaxTree } from '@codemirror/language';
-import { EditorState } from '@codemirror/state';
-import type { DecorationSet } from '@codemirror/view';
+import { EditorState, RangeSet } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { noteLanguage } from '../../../renderer/editor/markdown-language.ts';
-
-// The tests are checked without the types of a browser, which this module needs. So the compiler must not follow the import.
-const livePreview: string = '../../../renderer/editor/live-preview.ts';
-const { previewOf } = (await import(livePreview)) as { previewOf: (view: object) => { decorations: DecorationSet } };
+import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
+import { decorationsOf } from '../../notes/markdown/support/seen-text.ts';
 
 const stateOf = (doc: string, cursor = 0): EditorState =>
   EditorState.create({ doc, selection: { anchor: cursor }, extensions: noteLanguage() });
 
 /** Returns the text without its hidden parts. Formulas and boxes are hidden too. Fails if CodeMirror would refuse a decoration. */
 function shownText(state: EditorState): string {
-  ensureSyntaxTree(state, state.doc.length, 5_000);
-  const all = { from: 0, to: state.doc.length };
-  const { decorations } = previewOf({ state, dispatch: () => undefined, visibleRanges: [all], viewport: all });
   let shown = '';
   let end = 0;
-  decorations.between(0, state.doc.length, (from, to, { point }) => {
+  decorationsOf(state).between(0, state.doc.length, (from, to, { point }) => {
     if (!point) return;
     const line = state.doc.lineAt(from);
     if (from === to) expect(from).toBe(line.from);
@@ -35,9 +27,9 @@ function shownText(state: EditorState): string {
 it.each([
   ['a link', '\n[map](\nhttps://example.org\n"title")', '\nmap\n\n'],
   ['an image', '\n![map](https://example.org\n"title")', '\nmap\n'],
-  ['a reference', '\n[the map][the\nplace]', '\nthe map\n'],
+  ['a reference', '\n[the map][the\nplace]\n\n[the place]: /a', '\nthe map\n\n\n[the place]: /a'],
   ['two prices', '\nEggs $4\nTotal 9$', '\nEggs $4\nTotal 9$'],
-  ['a formula', '\n$a\nb$ $a\\\nb$', '\n$a\nb$ $a\\\nb$'],
+  ['a formula', '\n$a\nb$ $a\\\nb$', '\n$a\nb$ $a\nb$'],
 ])('keeps the line breaks of %s over two lines', (_what, text, expected) => {
   expect(shownText(stateOf(text))).toBe(expected);
 });
@@ -90,25 +82,58 @@ const pieces = fc.constantFrom(
     '| a | b |\n| --- | --- |\n| 1 | 2 |\n',
     '<div>\n',
     'שלום',
+    ...[
+      '==',
+      '%%',
+      '[^1]',
+      '[^1]: ',
+      '[!tip]',
+      '<br>',
+      '<sub>',
+      '</sub>',
+      '[[a|',
+      ']]',
+      '|20',
+      '^a',
+      'a: b\n',
+      '[a]: /b\n',
+    ],
   ],
 );
 
-it('random text with random edits never gets a decoration that CodeMirror refuses', () => {
+it('random text with random edits gets only decorations that CodeMirror accepts, and reused ones equal new ones', () => {
   const edit = fc.record({ at: fc.nat(), removed: fc.nat({ max: 8 }), insert: pieces });
   const text = fc.array(pieces, { maxLength: 40 }).map((all) => all.join(''));
   fc.assert(
     fc.property(text, fc.array(edit, { maxLength: 8 }), (start, edits) => {
       let state = stateOf(start);
       shownText(state);
+      const known = new WeakMap<object, unknown>();
+      decorationsOf(state, known);
       for (const { at, removed, insert } of edits) {
         const from = at % (state.doc.length + 1);
         const to = Math.min(state.doc.length, from + removed);
         state = state.update({ changes: { from, to, insert }, selection: { anchor: from } }).state;
         shownText(state);
+        expect(RangeSet.eq([decorationsOf(state, known)], [decorationsOf(state)])).toBe(true);
       }
     }),
     { numRuns: 500 },
   );
+});
+
+it('a change decorates only its own block again, and the blocks with references', () => {
+  const known = new WeakMap<object, unknown>();
+  const before = stateOf('[a]: /old\n\ntext\n\n[a]\n\n[b](/b)\n\nend');
+  const { state: after } = before.update({ changes: { from: 6, to: 9, insert: 'newer' } });
+  const [old, now] = [before, after].map((state) => {
+    const links = new Map<unknown, unknown>();
+    for (const each = decorationsOf(state, known).iter(); each.value !== null; each.next())
+      links.set(each.value.spec.attributes?.['data-address'], each.value);
+    return links;
+  });
+  expect([...now!.keys()]).toEqual([undefined, '/newer', '/b']);
+  expect(now!.get('/b')).toBe(old!.get('/b'));
 });
 
 it('words in brackets keep them', () => {

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { Raft, limits, recoverFromLostMajority } from '../../../src/raft/raft.ts';
 import { globalActions, linkActions, memberActions, messageActions } from '../../../src/simulation/lab/actions.ts';
 import { Lab } from '../../../src/simulation/lab/lab.ts';
-import { decodeMoment, encodeMoment } from '../../../src/simulation/lab/moment.ts';
+import { allExtensions, decodeMoment, encodeMoment, noExtensions } from '../../../src/simulation/lab/moment.ts';
 import { leaderIn } from '../../../src/simulation/lab/view.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import type { LabAction } from '../../../src/simulation/lab/actions.ts';
+import { drawAction } from './random-actions.ts';
 import type { LabEvent } from '../../../src/simulation/lab/view.ts';
 
 const core = { Raft, limits, recoverFromLostMajority };
@@ -21,30 +21,16 @@ function ledLab(): Lab {
 
 const typesAfter = (lab: Lab, ms: number): LabEvent['type'][] => lab.events(ms).map(({ type }) => type);
 
-/** Draws any action, possible or not. */
-function drawAction(random: Random, lab: Lab): LabAction {
-  const { members, messages } = lab.view();
-  const member = random.below(members.length);
-  const drawn = random.next();
-  if (drawn < 0.3) return { type: 'write', member, text: `text ${random.below(100)}` };
-  if (drawn < 0.6) {
-    const type = random.pick(memberActions);
-    return { type, member: type === 'add' ? random.below(members.length + 1) : member };
-  }
-  if (drawn < 0.8) return { type: random.pick(linkActions), from: member, to: random.below(members.length) };
-  if (drawn < 0.85 || messages.length === 0) return { type: random.pick(globalActions) };
-  return { type: random.pick(messageActions), message: random.pick(messages).id };
-}
-
 describe('The lab', () => {
   it('reaches the same moment again from a short text, whatever a person did', () => {
     const possible = new Set<string>();
     for (let seed = 1; seed <= 12; seed += 1) {
       const random = new Random(seed);
-      const lab = new Lab(core, { seed, members: random.pick([3, 5, 7, 9]), actions: [], atMs: 0 });
+      const options = seed % 3 === 0 ? ({ extensions: noExtensions, takesSnapshots: true } as const) : {};
+      const lab = new Lab(core, { seed, members: random.pick([3, 5, 7, 9]), ...options, actions: [], atMs: 0 });
       for (let turn = 0; turn < 80; turn += 1) {
         lab.advance(lab.nowMs + random.mostlySmall(0, 400));
-        const action = drawAction(random, lab);
+        const action = drawAction(random, lab.view());
         if (lab.act(action)) possible.add(action.type);
       }
       expect(lab.view().broken, `seed ${seed}`).toBe(null);
@@ -96,6 +82,7 @@ describe('The lab', () => {
     lab.act({ type: 'align-timers' });
     lab.advance(700);
     expect(lab.events(200)).toContainEqual(expect.objectContaining({ type: 'not-elected', candidates: [1, 2, 3, 4] }));
+    expect(typesAfter(lab, 200).filter((type) => type === 'not-elected')).toHaveLength(1);
     expect(leaderIn(lab.view())).not.toBe(null);
   });
 
@@ -113,6 +100,48 @@ describe('The lab', () => {
     );
     const texts = lab.view().members.map(({ log }) => log.flatMap(({ text }) => (text === '' ? [] : [text])));
     expect(texts).toEqual(Array(5).fill(['one stove', 'two stoves']));
+  });
+
+  it('tells of no split vote in a term that one of the candidates wins', () => {
+    const actions =
+      'time-out,0@1;write,0,rope@150;write,1,map@200;write,2,bread@250;stop,0@1055;align-timers@1055;start,0@1515;stop,2@1650;spread-timers@1664';
+    const events = new Lab(core, decodeMoment(`5;2;2100;${actions}`)!).events(1664);
+    const { term } = events.find((event) => event.type === 'elected')!;
+    expect(events.filter((event) => event.type === 'not-elected' && event.term === term)).toMatchObject([
+      { candidates: { length: 1 } },
+    ]);
+  });
+
+  it('shows the way of a command from the client to each state machine, and the fields of its messages', () => {
+    const lab = ledLab();
+    lab.act({ type: 'write', member: 0, text: 'tea' });
+    const { requests, messages, members } = lab.view();
+    expect(requests).toMatchObject([{ state: 'waiting', text: 'tea' }]);
+    expect(members[0]!.peers![0]).toEqual({ member: 1, nextIndex: 4, matchIndex: 2 });
+    const sent = messages.find(({ kind }) => kind === 'entries')!;
+    expect(sent.rpc!.fields).toMatchObject([
+      { name: 'term', value: 2 },
+      { name: 'leaderId', member: 0 },
+      { name: 'prevLogIndex', value: 2 },
+      { name: 'prevLogTerm', value: 2 },
+      { name: 'entries', entries: [{ index: 3, text: 'tea' }] },
+      { name: 'leaderCommit', value: 2 },
+    ]);
+    lab.advance(300);
+    expect(lab.messagesBetween(200, 300).find(({ id }) => id === sent.id)?.end?.outcome).toBe('entries-accepted');
+    expect(lab.view().requests).toMatchObject([{ state: 'answered', index: 3 }]);
+    expect(lab.view().members.map(({ applied }) => applied)).toEqual(Array(5).fill(['tea']));
+  });
+
+  it('restores the state machine from a snapshot that a member took by itself', () => {
+    const words = Array.from('abcdefghij');
+    const writes = words.map((text) => `write,0,${text}@150`).join(';');
+    const lab = new Lab(core, decodeMoment(`snapshots;3;2;500;time-out,0@1;${writes};stop,1@400;start,1@410`)!);
+    expect(lab.view(405).members[1]).toMatchObject({
+      applied: [],
+      snapshot: { lastTerm: 2, group: { voters: [0, 1, 2] } },
+    });
+    expect(lab.view().members[1]!.applied).toEqual(words);
   });
 
   it('delivers a held message only on request', () => {
@@ -145,8 +174,33 @@ describe('A shared moment', () => {
     '5;7;100;write,1,%E0@50',
     `5;7;100;write,1,${'x'.repeat(41)}@50`,
     '5;7;99999999999',
+    'paper,magic;5;7;100',
+    'figure-7;5;7;100',
   ])('is rejected if it is impossible: %s', (text) => {
     expect(decodeMoment(text)).toBe(null);
+  });
+
+  it('replays a link of the release with format version 2 as that release did', () => {
+    const actions =
+      'time-out,0@1;write,1,rope@150;hold,45@150;stop,0@180;lossy-link,1,2@300;write,2,map@400;start,0@700;erase,3@900;take-snapshot,1@1200';
+    const events = new Lab(core, decodeMoment(`5;16;1600;${actions}`)!).events(-1);
+    const times = events.filter(({ type }) => type === 'elected' || type === 'snapshot-taken').map(({ atMs }) => atMs);
+    expect(times).toEqual([63.04151061455719, 476.3284207356535, 1213.1329860165715]);
+  });
+
+  it('keeps its options', () => {
+    const extensions = { ...allExtensions, preVote: false };
+    const moment = {
+      bug: 'old-commit',
+      figure: 'figure-8',
+      takesSnapshots: true,
+      extensions,
+      seed: 7,
+      members: 5,
+      actions: [],
+      atMs: 0,
+    } as const;
+    expect(decodeMoment(encodeMoment(moment))).toEqual(moment);
   });
 
   it('is rejected if it is too long', () => {

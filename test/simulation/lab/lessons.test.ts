@@ -1,57 +1,86 @@
 import { describe, expect, it } from 'vitest';
-import { Raft, limits, recoverFromLostMajority } from '../../../src/raft/raft.ts';
-import { Lab } from '../../../src/simulation/lab/lab.ts';
-import { TaskProgress } from '../../../src/simulation/lab/lesson.ts';
+import { labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lesson.ts';
 import { lessons } from '../../../src/simulation/lab/lessons.ts';
-import { figure8 } from '../../../src/simulation/lab/lessons/set-ups.ts';
-import { slowMotion } from '../../../src/simulation/lab/view.ts';
-import { allMutations } from '../../../src/simulation/mutations/all.ts';
-import { loadCore } from '../load-core.ts';
-import { mutatedCore } from '../mutated-core.ts';
+import { lessonCores } from './cores.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
-import type { LessonTask } from '../../../src/simulation/lab/lesson.ts';
+import type { LabView } from '../../../src/simulation/lab/view.ts';
 
-const core = { Raft, limits, recoverFromLostMajority };
-/** A minute on the screen. */
-const patienceMs = 60_000 / slowMotion;
+const cores = await lessonCores();
+const tasks = lessons.flatMap((lesson) => lesson.tasks.map((task, position) => ({ lesson, task, position })));
+/** Half as long as the longest wait for a solution, and longer than any solution takes. */
+const waitMs = patienceMs / 2;
 
-/** Returns the statements that do not become true after these actions. */
-function openStatements(lab: Lab, task: LessonTask, actions: readonly LabAction[] = []): string[] {
-  const progress = new TaskProgress(task, lab);
-  for (const action of actions) expect(lab.act(action), JSON.stringify(action)).toBe(true);
-  const endMs = lab.nowMs + patienceMs;
-  while (!progress.isComplete && lab.nowMs < endMs) {
-    lab.advance(lab.nowMs + 1);
-    progress.update(lab);
-  }
-  return task.statements.slice(progress.done).map(({ id }) => id);
+/** Returns the number of statements that become true after these actions. */
+function doneAfter({ lesson, position }: (typeof tasks)[number], actions: readonly LabAction[]): number {
+  const lab = labForTask(cores, lesson, position);
+  const progress = new TaskProgress(lesson, position, lab);
+  for (const action of actions) lab.act(action);
+  progress.update(lab);
+  progress.run(lab, lab.nowMs + waitMs);
+  return progress.done;
 }
 
-describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('The lesson %s', (_, { begin, tasks }) => {
-  it.each([0, 1234])('is solved by the actions of its tasks, with a pause of %i ms before each', (pauseMs) => {
-    const lab = new Lab(core, begin);
-    for (const task of tasks) {
-      lab.advance(lab.nowMs + (task.id.startsWith('watch') ? 0 : pauseMs));
-      expect(openStatements(lab, task, task.solution(lab.view())), task.id).toEqual([]);
-    }
-    expect(lab.view().broken).toBe(null);
+describe.each(tasks)('The task $task.id of $lesson.id', (each) => {
+  const { lesson, task, position } = each;
+  const solution = task.solution?.(labForTask(cores, lesson, position).view()) ?? [];
+  // In figure 8, Eli's timeout also ends by itself.
+  const needsNoAction = task.id.startsWith('watch') || task.id === 'replace-entry';
+
+  it('is solved by its actions, and without them only if it is enough to watch', () => {
+    expect(doneAfter(each, solution)).toBe(task.statements.length);
+    expect(doneAfter(each, []) === task.statements.length).toBe(needsNoAction);
   });
 
-  it('has only statements that are false before, and stay false without an action unless the task says “watch”', () => {
-    const lab = new Lab(core, begin);
-    for (const task of tasks) {
-      const start = lab.view();
-      const ids = task.statements.map(({ id }) => id);
-      const areTrue = task.statements.filter(({ isTrue }) => isTrue({ start, now: start, events: [] }));
-      expect(areTrue.map(({ id }) => id)).toEqual([]);
-      expect(openStatements(lab.rewound(lab.nowMs), task)).toEqual(task.id.startsWith('watch') ? [] : ids);
-      openStatements(lab, task, task.solution(start));
-    }
+  // Anybody may write, and the first election has no favourite.
+  const named = solution.find((action) => action.type !== 'write' && ('member' in action || 'from' in action));
+  if (named === undefined || needsNoAction) return;
+  it('ticks nothing if a person does the same to another laptop', () => {
+    const own = 'member' in named ? named.member : 'from' in named ? named.from : 0;
+    const other = own === 3 ? 2 : 3;
+    const swap = (member: number): number => (member === own ? other : member === other ? own : member);
+    const actions = solution.map((action): LabAction => {
+      if ('from' in action) return { ...action, from: swap(action.from), to: swap(action.to) };
+      return 'member' in action ? { ...action, member: swap(action.member) } : action;
+    });
+    expect(doneAfter(each, actions)).toBe(0);
   });
 });
 
-it('The lesson older-term shows an entry that a leader without the rule would have committed', async () => {
-  const bug = 'a leader commits entries of older terms by counting';
-  await using mutated = await mutatedCore(allMutations.find(({ name }) => name === bug)!);
-  expect(new Lab(await loadCore(mutated.url), figure8).view().broken?.rule).toBe('current-term-commit');
+describe('The figures of the paper', () => {
+  const terms = ({ members }: LabView): string[] => members.map(({ log }) => log.map(({ term }) => term).join(''));
+  const lessonNamed = (name: string) => lessons.find(({ id }) => id === name)!;
+
+  it('figure 7 has its terms and lengths, and the leader wins term 8', () => {
+    const lesson = lessonNamed('different-logs');
+    const lab = labForTask(cores, lesson, 1);
+    expect(terms(lab.view())).toEqual([
+      '1114455666',
+      '111445566',
+      '1114',
+      '11144556666',
+      '111445566677',
+      '1114444',
+      '11122233333',
+    ]);
+    new TaskProgress(lesson, 1, lab).solve(lab);
+    expect(terms(lab.view())).toEqual(Array(7).fill('11144556668'));
+    lab.advance(lab.nowMs + 100);
+    lab.act({ type: 'read', member: 0 });
+    lab.advance(lab.nowMs + 100);
+    expect(lab.view().event).toMatchObject({ type: 'answered', text: 'tent' });
+  });
+
+  it('figure 8 has its parts (c), (d) and (e)', () => {
+    const lesson = lessonNamed('older-term');
+    const [replaced, committed] = [0, 1].map((position) => {
+      const lab = labForTask(cores, lesson, position);
+      expect(terms(lab.view())).toEqual(['124', '12', '12', '1', '13']);
+      new TaskProgress(lesson, position, lab).solve(lab);
+      return lab.view();
+    });
+    // Unlike in the figure, the new leader has appended a no-op.
+    expect(terms(replaced!).slice(1)).toEqual(['13', '13', expect.stringMatching(/^13?$/), '135']);
+    expect(terms(committed!)).toEqual(['124', '124', '124', '1', '13']);
+    expect(committed!.members[0]).toMatchObject({ commitIndex: 3, applied: ['rope'] });
+  });
 });

@@ -1,4 +1,4 @@
-import { checkEveryMs, mayStop, shutDown } from '../../../src/simulation/faults/closing.ts';
+import { checkEveryMs, mayStop, shutDown } from '../faults/closing.ts';
 import { violated } from '../../../src/simulation/shared/violation.ts';
 import { hasConverged, isVoterEverywhere, writes } from './progress.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
@@ -55,7 +55,7 @@ function loseMember(cluster: SimulatedCluster, random: Random, lost: SimulatedMe
 }
 
 /** Fisher and Yates. */
-function shuffled(members: readonly SimulatedMember[], random: Random): SimulatedMember[] {
+export function shuffled(members: readonly SimulatedMember[], random: Random): SimulatedMember[] {
   const order = [...members];
   for (let at = order.length - 1; at > 0; at -= 1) {
     const other = random.below(at + 1);

@@ -9,11 +9,7 @@ import type { Random } from '../../../src/simulation/shared/random.ts';
 
 /** All faults end. The members must reach the same state, and serve clients, even after one more loss of the leader. */
 export function checkRecoveryFromFaults(cluster: SimulatedCluster, random: Random): void {
-  cluster.endFaults(true);
-  for (const member of cluster.all) {
-    if (needsRestart(cluster, member)) member.crash(0);
-    member.start();
-  }
+  restartAll(cluster);
   if (!isQuorumWithout(cluster, null)) return;
   const { electionTimeoutMs } = cluster.settings;
   const convergenceMs = 100 * electionTimeoutMs;
@@ -43,6 +39,43 @@ export function checkRecoveryFromFaults(cluster: SimulatedCluster, random: Rando
   if (!cluster.runUntil(() => hasConverged(cluster), convergenceMs))
     violated('converges-after-faults', 'the members still differ after the last writes');
   checkStates(cluster);
+}
+
+/**
+ * The paper promises less: a removed member that still runs may depose every leader (dissertation §4.2.3), and a command may get
+ * lost. So removed members are switched off, and the client writes again.
+ */
+export function checkRecoveryWithoutExtensions(cluster: SimulatedCluster, random: Random): void {
+  restartAll(cluster);
+  if (!isQuorumWithout(cluster, null)) return;
+  const { electionTimeoutMs } = cluster.settings;
+  const isCalm = (): boolean => {
+    const members = cluster.invariants.configurationsInForce().flatMap(membersOf);
+    const current = cluster.leader()?.status;
+    const isSettled = current !== undefined && current !== null && current.configurationIndex <= current.commitIndex;
+    const needed = isSettled ? membersOf(current.configuration) : members;
+    for (const member of cluster.all) {
+      if (!needed.includes(member.id)) member.crash(0);
+      else if (isSettled) member.start();
+    }
+    return hasConverged(cluster);
+  };
+  if (!cluster.runUntil(isCalm, 100 * electionTimeoutMs))
+    violated('converges-after-faults', 'the members still differ long after the faults ended');
+  checkRead(cluster, random, 'after the faults');
+  checkStates(cluster);
+  const writers = cluster.all.filter((member) => member.run !== null && isVoterEverywhere(cluster, member));
+  const succeeds = (): boolean => writes(cluster, writers, 4 * electionTimeoutMs);
+  if (writers.length > 0 && !Array.from({ length: 10 }).some(succeeds))
+    violated('serves-after-faults', 'no write succeeds');
+}
+
+function restartAll(cluster: SimulatedCluster): void {
+  cluster.endFaults(true);
+  for (const member of cluster.all) {
+    if (needsRestart(cluster, member)) member.crash(0);
+    member.start();
+  }
 }
 
 function checkRead(cluster: SimulatedCluster, random: Random, when: string): void {

@@ -25,13 +25,21 @@ export function isQuorumWithout(cluster: SimulatedCluster, member: SimulatedMemb
 export function isQuorumEverywhere(cluster: SimulatedCluster, matches: (member: SimulatedMember) => boolean): boolean {
   const { invariants } = cluster;
   // A member of an older epoch may be in a configuration of the newest epoch, but ignores its messages.
-  const counts = (member: SimulatedMember): boolean => member.epoch === invariants.newestEpoch && matches(member);
+  const counts = (member: SimulatedMember): boolean =>
+    member.epoch === invariants.newestEpoch && mayVote(member) && matches(member);
   return invariants
     .configurationsInForce()
     .every((configuration) => isQuorum(configuration, (id) => counts(cluster.member(id))));
 }
 
+/** Under the rule `keep`, a member that lost its disk may have a vote before its new log allows it to use that vote. */
+function mayVote({ joinedAt, epoch, disk }: SimulatedMember): boolean {
+  return joinedAt?.epoch !== epoch || disk.lastIndex >= joinedAt.index;
+}
+
+/** True if the member votes in each configuration in force. Under the rule `keep`, an unreachable one may have a useless vote. */
 export function isVoterEverywhere(cluster: SimulatedCluster, { id }: SimulatedMember): boolean {
+  if (isUnreachable(cluster, id)) return false;
   return cluster.invariants
     .configurationsInForce()
     .every(

@@ -39,7 +39,7 @@ async function expectRefused(message: RegExp): Promise<void> {
 }
 
 describe('the identity of a laptop', () => {
-  it('is created once, and readable only by its owner', async () => {
+  it('is created once, and readable only by its owner', { tags: 'posix' }, async () => {
     expect(await loadIdentity(path, generate, anyKey)).toEqual(key);
     expect(statSync(path).mode & 0o777).toBe(0o600);
     expect(readdirSync(root)).toEqual(['identity.key']);
@@ -99,14 +99,14 @@ describe('the identity of a laptop', () => {
     await expect(loadIdentity(path, mustNotGenerate, anyKey)).rejects.toThrow(NewerFormatError);
   });
 
-  it('is closed to other accounts', async () => {
+  it('is closed to other accounts', { tags: 'posix' }, async () => {
     await loadIdentity(path, generate, anyKey);
     chmodSync(path, 0o644);
     expect(await loadIdentity(path, mustNotGenerate, anyKey)).toEqual(key);
     expect(statSync(path).mode & 0o777).toBe(0o600);
   });
 
-  it.runIf(process.getuid?.() === 0)('of another account is rejected if it is open to others', async () => {
+  it('of another account is rejected if it is open to others', { tags: 'root' }, async () => {
     await loadIdentity(path, generate, anyKey);
     chmodSync(path, 0o644);
     chownSync(path, 12345, 12345);
@@ -114,7 +114,7 @@ describe('the identity of a laptop', () => {
     expect(statSync(path).mode & 0o777).toBe(0o644);
   });
 
-  it('that is a broken link is not treated as missing', async () => {
+  it('that is a broken link is not treated as missing', { tags: 'posix' }, async () => {
     symlinkSync(join(root, 'elsewhere'), path);
     await expect(loadIdentity(path, mustNotGenerate, anyKey)).rejects.toThrow(IdentityDamagedError);
   });

@@ -34,7 +34,7 @@ describe('member.json', () => {
     expect(await readMemberFile(path)).toBeNull();
   });
 
-  it('is read as written, and readable only by its owner', async () => {
+  it('is read as written, and readable only by its owner', { tags: 'posix' }, async () => {
     await writeMemberFile(path, member);
     expect(await readMemberFile(path)).toEqual(member);
     expect(statSync(path).mode & 0o777).toBe(0o600);

@@ -64,7 +64,7 @@ describe('a log that is closed and opened again', () => {
       kind: 'configuration',
       index: asLogIndex(2),
       term: asTerm(1),
-      configuration: { voters: [a, b], learners: [c], votersOutgoing: [a], demoted: [c] },
+      configuration: { voters: [a, b], learners: [c], votersOutgoing: [a], demoted: [c], votes: 'keep' },
       changes: [
         ...(['create', 'recover', 'add-learner', 'promote', 'demote', 'remove'] as const).map((type) => ({
           type,
@@ -72,6 +72,7 @@ describe('a log that is closed and opened again', () => {
         })),
         { type: 'demote', member: c, because: 'resting' },
         { type: 'demote', member: a, because: 'silent' },
+        { type: 'set-votes', member: a, votes: 'keep' },
       ],
       requestedBy: a,
     };
@@ -117,7 +118,7 @@ describe('a log that is closed and opened again', () => {
     expect((await restored()).hardState.commitIndex).toBe(1);
   });
 
-  it('is readable only by its owner', async () => {
+  it('is readable only by its owner', { tags: 'posix' }, async () => {
     await writeAndClose([vote(1, 'A')]);
     expect(statSync(log).mode & 0o777).toBe(0o700);
     for (const name of readdirSync(log)) expect(statSync(path(name)).mode & 0o777).toBe(0o600);

@@ -1,4 +1,4 @@
-import { dirname } from 'node:path';
+import { dirname } from 'node:path/posix';
 import type { FileAccess, FileLayer, OpenFile } from '../../../src/storage/files/file-layer.ts';
 import { SimulatedFile, someSectors } from './simulated-file.ts';
 
@@ -141,13 +141,15 @@ export class SimulatedDisk implements FileLayer {
     return [...this.#names].flatMap(([path, inode]) => (inode === 'directory' ? [] : [path])).sort();
   }
 
-  async makeDirectory(path: string): Promise<void> {
+  async makeDirectory(given: string): Promise<void> {
+    const path = withSlashes(given);
     await this.#operate('makeDirectory', () => {
       if (!this.#names.has(path)) this.#changeNames(dirname(path), (names) => names.set(path, 'directory'));
     });
   }
 
-  async list(path: string): Promise<string[]> {
+  async list(given: string): Promise<string[]> {
+    const path = withSlashes(given);
     return this.#operate('list', () => {
       if (this.#names.get(path) !== 'directory') throw failure('ENOENT');
       return [...this.#names.keys()]
@@ -156,7 +158,8 @@ export class SimulatedDisk implements FileLayer {
     });
   }
 
-  async open(path: string, access: FileAccess): Promise<OpenFile> {
+  async open(given: string, access: FileAccess): Promise<OpenFile> {
+    const path = withSlashes(given);
     return this.#operate('open', () => {
       if (access === 'create') {
         if (this.#names.has(path)) throw failure('EEXIST');
@@ -168,7 +171,8 @@ export class SimulatedDisk implements FileLayer {
     });
   }
 
-  async rename(from: string, to: string): Promise<void> {
+  async rename(source: string, target: string): Promise<void> {
+    const [from, to] = [withSlashes(source), withSlashes(target)];
     await this.#operate('rename', () => {
       if (this.#names.get(from) === 'directory') return this.#renameDirectory(from, to);
       const inode = this.#file(from);
@@ -213,7 +217,8 @@ export class SimulatedDisk implements FileLayer {
     this.#changeNames(dirname(from), vanish);
   }
 
-  async remove(path: string): Promise<void> {
+  async remove(given: string): Promise<void> {
+    const path = withSlashes(given);
     await this.#operate('remove', () => {
       this.#spaceBytes += this.#file(path).content.length;
       this.#changeNames(dirname(path), (names) => names.delete(path));
@@ -232,7 +237,8 @@ export class SimulatedDisk implements FileLayer {
   }
 
   /** Removes each name separately, so that a power cut can restore any of them. */
-  async removeTree(path: string): Promise<void> {
+  async removeTree(given: string): Promise<void> {
+    const path = withSlashes(given);
     for (const name of [...this.#names.keys()]
       .filter((each) => each.startsWith(`${path}/`))
       .sort()
@@ -243,7 +249,8 @@ export class SimulatedDisk implements FileLayer {
     else if (this.#names.has(path)) await this.remove(path);
   }
 
-  async syncDirectory(path: string): Promise<void> {
+  async syncDirectory(given: string): Promise<void> {
+    const path = withSlashes(given);
     await this.#operate('syncDirectory', () => {
       for (const change of this.#unsyncedNames) if (change.directory === path) change.apply(this.#durableNames);
       this.#unsyncedNames = this.#unsyncedNames.filter(({ directory }) => directory !== path);
@@ -331,7 +338,7 @@ export class SimulatedDisk implements FileLayer {
   }
 
   #file(path: string): SimulatedFile {
-    const inode = this.#names.get(path);
+    const inode = this.#names.get(withSlashes(path));
     if (inode === undefined || inode === 'directory') throw failure('ENOENT');
     return inode;
   }
@@ -343,4 +350,9 @@ function forever(): Promise<never> {
 
 export function failure(code: string): Error {
   return Object.assign(new Error(`${code}: simulated`), { code });
+}
+
+/** On Windows, `join` separates the parts of a path with backslashes. */
+function withSlashes(path: string): string {
+  return path.replaceAll('\\', '/');
 }

@@ -1,50 +1,89 @@
 import { leaderIn } from '../view.ts';
 import type { TaskHistory } from '../lesson.ts';
-import type { EntryView, LabEvent, LabView, MemberView } from '../view.ts';
+import type { LabEvent, LabView, MemberView, MessageOutcome } from '../view.ts';
 
-export function has(events: readonly LabEvent[], type: LabEvent['type']): boolean {
-  return events.some((event) => event.type === type);
+type EventOf<Type> = Extract<LabEvent, { type: Type }>;
+
+/** Returns the events of one type, of this member or of all. */
+export function eventsOf<Type extends LabEvent['type']>(
+  { events }: TaskHistory,
+  type: Type,
+  member?: number,
+): EventOf<Type>[] {
+  return events.filter(
+    (event): event is EventOf<Type> =>
+      event.type === type && (member === undefined || ('member' in event && event.member === member)),
+  );
+}
+
+export function has(task: TaskHistory, type: LabEvent['type'], member?: number): boolean {
+  return eventsOf(task, type, member).length > 0;
+}
+
+/** A candidate counts its own vote, and sends its requests, once its new term is on the disk. */
+export function asksForVotes({ members }: LabView): boolean {
+  return members.some(({ role, votes }) => role === 'candidate' && votes.length > 0);
+}
+
+export function hasSplitVote(task: TaskHistory): boolean {
+  return eventsOf(task, 'not-elected').some(({ candidates }) => candidates.length > 1);
+}
+
+/** True if a member has refused a request of the candidate, because its own log is more up to date. */
+export function hasRefused(task: TaskHistory, voter: number, candidate: number): boolean {
+  return hasOutcome(task, candidate, voter, ['log-behind']);
+}
+
+export function hasOutcome(task: TaskHistory, from: number, to: number, outcomes: readonly MessageOutcome[]): boolean {
+  return task
+    .messages()
+    .some(
+      ({ end, ...message }) =>
+        message.from === from && message.to === to && end !== null && outcomes.includes(end.outcome),
+    );
+}
+
+export function leads({ members }: LabView, member: number): boolean {
+  return members[member]?.role === 'leader';
+}
+
+export function isOff({ members }: LabView, member: number): boolean {
+  return members[member]?.power === 'off';
+}
+
+export function isCutOff({ members, links }: LabView, member: number): boolean {
+  return links.filter(({ from, fault }) => from === member && fault === 'cut').length === members.length - 1;
 }
 
 export function leaderState(view: LabView): MemberView | undefined {
   return view.members[leaderIn(view) ?? -1];
 }
 
-/** True if another member leads than at the start of the task. */
-export function hasNewLeader({ start, now }: TaskHistory): boolean {
-  return leaderIn(now) !== null && leaderIn(now) !== leaderIn(start);
-}
-
-export function isOldLeaderOff({ start, now }: TaskHistory): boolean {
-  return now.members[leaderIn(start) ?? -1]?.power === 'off';
-}
-
 export function allFollowLeader(view: LabView): boolean {
   return leaderIn(view) !== null && view.members.every(({ leader }) => leader === leaderIn(view));
 }
 
-export function committed(view: LabView): readonly EntryView[] {
-  const commitIndex = Math.max(...view.members.map((member) => member.commitIndex));
-  return leaderState(view)?.log.filter(({ index }) => index <= commitIndex) ?? [];
-}
-
-/** True if each of these texts is in a committed entry. */
-export function areCommitted(view: LabView, texts: readonly string[]): boolean {
-  const entries = committed(view);
-  return texts.every((text) => entries.some((entry) => entry.text === text));
+/** Compares the last entries, which is enough (log matching). After a snapshot, the log may be empty. */
+export function hasLeadersLog(view: LabView, member: number): boolean {
+  const leader = leaderState(view);
+  const { lastIndex, log = [] } = view.members[member] ?? {};
+  return (
+    leader !== undefined && lastIndex === leader.lastIndex && (log.length === 0 || log.at(-1) === leader.log.at(-1))
+  );
 }
 
 export function allHaveLeadersLog(view: LabView): boolean {
-  return view.members.every((member) => hasLeadersLog(view, member));
+  return view.members.every((_, member) => hasLeadersLog(view, member));
 }
 
-/** Compares the last entries, which is enough (log matching). After a snapshot, the log may be empty. */
-function hasLeadersLog(view: LabView, { lastIndex, log }: MemberView): boolean {
-  const leader = leaderState(view);
-  return lastIndex === leader?.lastIndex && (log.length === 0 || log.at(-1) === leader.log.at(-1));
+export function hasApplied({ members }: LabView, member: number, text: string): boolean {
+  return members[member]?.applied?.includes(text) === true;
 }
 
-/** Returns the texts that a leader's log has replaced. */
-export function rolledBackTexts(events: readonly LabEvent[]): readonly string[] {
-  return events.flatMap((event) => (event.type === 'rolled-back' ? event.texts.filter((text) => text !== '') : []));
+export function hasRolledBack(task: TaskHistory, member: number, text: string): boolean {
+  return eventsOf(task, 'rolled-back', member).some(({ texts }) => texts.includes(text));
+}
+
+export function hasRequest({ requests = [] }: LabView, text: string, state: 'answered' | 'unanswered'): boolean {
+  return requests.some((request) => request.text === text && request.state === state);
 }

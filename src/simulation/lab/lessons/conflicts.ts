@@ -1,130 +1,133 @@
+import { leaderIn } from '../view.ts';
 import {
   allHaveLeadersLog,
-  areCommitted,
-  committed,
+  eventsOf,
   has,
-  hasNewLeader,
-  leaderState,
-  rolledBackTexts,
+  hasApplied,
+  hasOutcome,
+  hasRefused,
+  hasRequest,
+  hasRolledBack,
+  leads,
 } from './conditions.ts';
-import { figure7, figure8, firstMemberLeads } from './set-ups.ts';
-import { healLinks, startAll, stopLeader } from './solutions.ts';
-import { leaderIn } from '../view.ts';
-import type { Lesson, TaskHistory } from '../lesson.ts';
-import type { MemberView } from '../view.ts';
+import { ana, anaLeads, bo, chen, cuts, dee, eli, fay, gus, moment } from './set-ups.ts';
+import { doAt, healLinks } from './solutions.ts';
+import type { Lesson } from '../lesson.ts';
+import type { LabMoment } from '../moment.ts';
 
 export const partition = {
   id: 'partition',
-  // Members 0 and 1 lose the other three. Member 0 still leads, and appends “soup”.
-  begin: firstMemberLeads(
-    5,
-    1000,
-    ...['0,2', '0,3', '0,4', '1,2', '1,3', '1,4'].map((link) => `cut,${link}@450`),
-    'write,0,soup@450',
-  ),
   tasks: [
     {
       id: 'write-to-majority',
-      solution: (view) => [{ type: 'write', member: leaderIn(view) ?? 2, text: 'salt' }],
+      // Ana and Bo lose the other three, who elect Chen. Ana still leads, and appends “soup”.
+      begin: anaLeads(
+        'paper',
+        5,
+        700,
+        cuts(ana, [2, 3, 4], 450),
+        cuts(bo, [2, 3, 4], 450),
+        'write,0,soup@450;time-out,2@550',
+      ),
+      solution: () => [{ type: 'write', member: chen, text: 'salt' }],
       statements: [
-        { id: 'majority-commits', isTrue: ({ events }) => has(events, 'committed') },
-        { id: 'minority-waits', isTrue: ({ events, now }) => has(events, 'committed') && !areCommitted(now, ['soup']) },
+        {
+          id: 'majority-commits',
+          isTrue: (task) => has(task, 'committed', chen) && leads(task.now, ana) && !hasApplied(task.now, ana, 'soup'),
+        },
       ],
     },
     {
       id: 'heal-links',
+      prediction: 'no',
       solution: healLinks,
       statements: [
-        { id: 'conflict-rolled-back', isTrue: ({ events }) => rolledBackTexts(events).includes('soup') },
-        {
-          id: 'text-sent-again',
-          isTrue: ({ now }) => areCommitted(now, ['soup']) && allHaveLeadersLog(now),
-        },
+        { id: 'old-leader-steps-down', isTrue: (task) => has(task, 'stepped-down', ana) },
+        { id: 'conflict-rolled-back', isTrue: (task) => hasRolledBack(task, ana, 'soup') },
+        { id: 'client-unanswered', isTrue: ({ now }) => hasRequest(now, 'soup', 'unanswered') },
       ],
     },
   ],
 } as const satisfies Lesson;
+
+/** The connections are open by then. A member that connects later would get a second request. */
+const figure7 = moment('figure-7;paper;7;1;20');
 
 export const differentLogs = {
   id: 'different-logs',
-  begin: figure7,
   tasks: [
     {
-      id: 'start-all',
-      solution: startAll,
+      id: 'long-log-asks',
+      begin: figure7,
+      prediction: 'no',
+      solution: doAt(gus, 'time-out'),
       statements: [
-        { id: 'no-vote-for-older-log', isTrue: hasVotesOfOlderLogs },
         {
-          id: 'logs-repaired',
-          isTrue: ({ events, now }) => rolledBackTexts(events).length > 0 && allHaveLeadersLog(now),
-        },
-        {
-          id: 'no-text-lost',
-          isTrue: ({ start, now }) =>
-            areCommitted(
-              now,
-              start.members.flatMap(({ log }) => log.map(({ text }) => text)),
-            ),
+          id: 'all-refuse',
+          isTrue: (task) => [ana, bo, chen, dee, eli, fay].every((voter) => hasRefused(task, voter, gus)),
         },
       ],
     },
     {
-      id: 'stop-leader',
-      solution: stopLeader,
+      id: 'top-log-asks',
+      begin: figure7,
+      prediction: 'yes',
+      solution: doAt(ana, 'time-out'),
       statements: [
-        { id: 'nothing-to-repair', isTrue: (task) => hasNewLeader(task) && rolledBackTexts(task.events).length === 0 },
+        {
+          id: 'majority-is-enough',
+          isTrue: (task) => leads(task.now, ana) && hasRefused(task, dee, ana) && hasRefused(task, eli, ana),
+        },
+        { id: 'leader-steps-back', isTrue: (task) => hasOutcome(task, gus, ana, ['next-lowered']) },
+        { id: 'logs-repaired', isTrue: ({ now }) => leaderIn(now) === ana && allHaveLeadersLog(now) },
       ],
     },
   ],
 } as const satisfies Lesson;
+
+/**
+ * Part (c) of figure 8, from 123 ms on. Ana wins term 4, and Eli stops. Her entry 3 gets lost on the way to Bo and to Chen, and
+ * Chen gets “rope”.
+ */
+const figure8 = (atMs: number, ...later: readonly string[]): LabMoment =>
+  moment(`figure-8;paper;5;1;${atMs}`, 'time-out,0@1;stop,4@29;cut,0,3@29;drop,15@42;drop,26@99', ...later);
+
+/** Ana stops, together with her messages, and Eli is back. */
+const withoutAna = (atMs: number): LabMoment =>
+  figure8(atMs + 25, cuts(ana, [1, 2, 4], atMs), `stop,0@${atMs};heal-all@${atMs};start,4@${atMs}`);
 
 export const olderTerm = {
   id: 'older-term',
-  begin: figure8,
   tasks: [
     {
-      id: 'start-last-leader',
-      solution: () => [{ type: 'start', member: 4 }],
+      id: 'replace-entry',
+      begin: withoutAna(123),
+      prediction: 'yes',
+      solution: doAt(eli, 'time-out'),
       statements: [
-        { id: 'newer-log-wins', isTrue: (task) => leaderIn(task.now) === 4 && hasVotesOfOlderLogs(task) },
+        { id: 'newer-log-wins', isTrue: ({ now }) => leads(now, eli) },
         {
           id: 'majority-entry-replaced',
-          isTrue: ({ start, events }) =>
-            start.members.filter(({ log }) => log.some(({ text }) => text === 'rope')).length === 3 &&
-            rolledBackTexts(events).includes('rope'),
+          isTrue: (task) => leads(task.now, eli) && [bo, chen].every((member) => hasRolledBack(task, member, 'rope')),
         },
       ],
     },
     {
-      id: 'start-others',
-      solution: startAll,
+      id: 'watch-own-term',
+      begin: figure8(123),
       statements: [
         {
           id: 'commits-in-own-term',
-          isTrue: ({ now }) =>
-            committed(now).some(({ text, term }) => text === 'rope' && term === leaderState(now)?.term) &&
-            allHaveLeadersLog(now),
+          isTrue: (task) => eventsOf(task, 'committed', ana).some(({ text }) => text === 'rope'),
         },
       ],
     },
+    {
+      id: 'fail-to-replace',
+      begin: withoutAna(215),
+      prediction: 'no',
+      solution: doAt(eli, 'time-out'),
+      statements: [{ id: 'no-majority', isTrue: (task) => [bo, chen].every((voter) => hasRefused(task, voter, eli)) }],
+    },
   ],
 } as const satisfies Lesson;
-
-/** True if a majority voted for the leader, and none of these members had a newer log at the start (§5.4.1). */
-function hasVotesOfOlderLogs({ start, now }: TaskHistory): boolean {
-  const number = leaderIn(now) ?? -1;
-  const leader = start.members[number];
-  const term = leaderState(now)?.term;
-  if (leader === undefined) return false;
-  const voters = start.members.filter((_, member) => {
-    const voter = now.members[member];
-    return voter?.votedFor === number && voter.term === term;
-  });
-  return voters.length > start.members.length / 2 && voters.every((voter) => !isNewer(voter, leader));
-}
-
-/** Compares the logs by their last entries. */
-function isNewer(a: MemberView, b: MemberView): boolean {
-  const termOf = ({ log }: MemberView): number => log.at(-1)?.term ?? 0;
-  return termOf(a) === termOf(b) ? a.lastIndex > b.lastIndex : termOf(a) > termOf(b);
-}

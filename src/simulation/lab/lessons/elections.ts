@@ -1,125 +1,114 @@
 import { leaderIn } from '../view.ts';
-import { firstMemberLeads, moment } from './set-ups.ts';
-import { healLinks, startAll, stopLeader } from './solutions.ts';
-import { allFollowLeader, allHaveLeadersLog, committed, has, hasNewLeader, isOldLeaderOff } from './conditions.ts';
+import {
+  allFollowLeader,
+  asksForVotes,
+  eventsOf,
+  has,
+  hasLeadersLog,
+  hasSplitVote,
+  isOff,
+  leaderState,
+} from './conditions.ts';
+import { ana, anaLeads, bo, moment } from './set-ups.ts';
+import { doAt } from './solutions.ts';
 import type { Lesson, TaskHistory } from '../lesson.ts';
-import type { LabEvent } from '../view.ts';
 
 export const firstElection = {
   id: 'first-election',
-  // With this seed, the timeout of member 1 ends clearly before the others.
-  begin: moment('5;42;0'),
   tasks: [
     {
       id: 'watch-timeouts',
-      solution: () => [{ type: 'time-out', member: 1 }],
+      // With this seed, the timeout of Bo ends clearly before the others.
+      begin: moment('paper;5;42;0'),
+      solution: doAt(bo, 'time-out'),
       statements: [
-        { id: 'follower-asks', isTrue: ({ events }) => has(events, 'pre-vote') },
-        { id: 'majority-elects', isTrue: ({ events }) => has(events, 'elected') },
+        { id: 'follower-asks', isTrue: ({ now }) => asksForVotes(now) },
+        { id: 'majority-elects', isTrue: (task) => has(task, 'elected') },
         { id: 'heartbeats-reset-timeouts', isTrue: ({ now }) => allFollowLeader(now) },
       ],
     },
   ],
 } as const satisfies Lesson;
 
+/** A heartbeat on its way would restart the timers after they are aligned. */
+const betweenHeartbeats = anaLeads('paper', 2, 470);
+
 export const splitVote = {
   id: 'split-vote',
-  begin: firstMemberLeads(2),
   tasks: [
     {
       id: 'align-timeouts',
-      solution: (view) => [...stopLeader(view), { type: 'align-timers' }],
+      begin: betweenHeartbeats,
+      solution: () => [{ type: 'stop', member: ana }, { type: 'align-timers' }],
       holdsTime: waitsForTimers,
       statements: [
-        {
-          id: 'votes-are-split',
-          isTrue: ({ events }) => events.some((event) => event.type === 'not-elected' && event.candidates.length > 1),
-        },
-        { id: 'next-try-succeeds', isTrue: hasNewLeader },
+        { id: 'votes-are-split', isTrue: hasSplitVote },
+        { id: 'next-try-succeeds', isTrue: isWonAfterSplit },
       ],
     },
     {
       id: 'spread-timeouts',
-      solution: (view) => [...startAll(view), ...stopLeader(view), { type: 'spread-timers' }],
+      begin: betweenHeartbeats,
+      solution: () => [{ type: 'stop', member: ana }, { type: 'spread-timers' }],
       holdsTime: waitsForTimers,
-      statements: [
-        { id: 'only-one-asks', isTrue: ({ events }) => events.some((event) => isWonByFirst(event, events)) },
-      ],
+      statements: [{ id: 'only-one-asks', isTrue: isWonByFirst }],
     },
   ],
 } as const satisfies Lesson;
 
 export const leaderCrash = {
   id: 'leader-crash',
-  begin: firstMemberLeads(3),
   tasks: [
     {
       id: 'stop-leader',
-      solution: stopLeader,
+      begin: anaLeads('paper', 3),
+      solution: doAt(ana, 'stop'),
       statements: [
-        { id: 'heartbeats-missing', isTrue: (task) => isOldLeaderOff(task) && has(task.events, 'pre-vote') },
-        { id: 'majority-elects', isTrue: (task) => isOldLeaderOff(task) && leaderIn(task.now) !== null },
+        { id: 'heartbeats-missing', isTrue: ({ now }) => isOff(now, ana) && asksForVotes(now) },
+        { id: 'majority-elects', isTrue: ({ now }) => isOff(now, ana) && leaderIn(now) !== null },
         {
           id: 'committed-entries-kept',
-          isTrue: ({ start, now }) =>
-            committed(now).length > committed(start).length &&
-            committed(start).every(({ index, term }) =>
-              committed(now).some((entry) => entry.index === index && entry.term === term),
-            ),
+          isTrue: ({ start, now }) => {
+            const { log = [], commitIndex = 0, term } = leaderState(now) ?? {};
+            const before = leaderState(start)?.log ?? [];
+            const committed = log.filter(({ index }) => index <= commitIndex);
+            return (
+              leaderIn(now) !== ana &&
+              committed.at(-1)?.term === term &&
+              before.every((entry) => committed.some(({ index, text }) => index === entry.index && text === entry.text))
+            );
+          },
         },
       ],
     },
     {
       id: 'restart-old-leader',
-      solution: startAll,
+      prediction: 'no',
+      solution: doAt(ana, 'start'),
       statements: [
-        { id: 'follows-new-leader', isTrue: ({ now }) => allFollowLeader(now) },
-        { id: 'log-repaired', isTrue: ({ now }) => allHaveLeadersLog(now) },
+        { id: 'follows-new-leader', isTrue: ({ now }) => leaderIn(now) !== ana && allFollowLeader(now) },
+        { id: 'log-repaired', isTrue: ({ now }) => hasLeadersLog(now, ana) },
       ],
     },
   ],
 } as const satisfies Lesson;
 
-export const preVote = {
-  id: 'pre-vote',
-  begin: firstMemberLeads(4),
-  tasks: [
-    {
-      id: 'cut-off-follower',
-      solution: () => [0, 1, 2, 3].map((to) => ({ type: 'cut', from: 4, to })),
-      statements: [
-        { id: 'asks-first', isTrue: ({ events }) => has(events, 'pre-vote') },
-        {
-          id: 'term-stays',
-          isTrue: ({ start, now, events }) =>
-            events.filter(({ type }) => type === 'pre-vote').length > 1 &&
-            now.members.every(({ term }, member) => term === start.members[member]?.term),
-        },
-      ],
-    },
-    {
-      id: 'heal-links',
-      solution: healLinks,
-      statements: [
-        {
-          id: 'leader-stays',
-          isTrue: (task) => allFollowLeader(task.now) && !hasNewLeader(task) && !has(task.events, 'campaign'),
-        },
-      ],
-    },
-  ],
-} as const satisfies Lesson;
-
-/** True from the last heartbeat of a stopped leader until the person has changed the timers. */
+/** True from the last heartbeat of the stopped Ana until the person has changed the timers. */
 function waitsForTimers(task: TaskHistory): boolean {
-  const actions = task.events.flatMap((event) => (event.type === 'action' ? [event.action.type] : []));
+  const actions = eventsOf(task, 'action').map(({ action }) => action.type);
   const areChanged = actions.slice(actions.lastIndexOf('stop')).some((type) => type.endsWith('-timers'));
-  return isOldLeaderOff(task) && !areChanged && task.now.messages.every(({ from }) => from !== leaderIn(task.start));
+  return isOff(task.now, ana) && !areChanged && task.now.messages.every(({ from }) => from !== ana);
 }
 
-/** True if the event is the election of the first candidate in its term. */
-function isWonByFirst(event: LabEvent, events: readonly LabEvent[]): boolean {
-  if (event.type !== 'elected') return false;
-  const [first] = events.flatMap((each) => (each.type === 'campaign' && each.term === event.term ? [each.member] : []));
-  return first === event.member;
+function isWonAfterSplit(task: TaskHistory): boolean {
+  const split = eventsOf(task, 'not-elected').find(({ candidates }) => candidates.length > 1);
+  return eventsOf(task, 'elected').some(({ term }) => term > (split?.term ?? Infinity));
+}
+
+/** True if the first candidate of a term has won it. */
+function isWonByFirst(task: TaskHistory): boolean {
+  const campaigns = eventsOf(task, 'campaign');
+  return eventsOf(task, 'elected').some(
+    ({ term, member }) => campaigns.find((campaign) => campaign.term === term)?.member === member,
+  );
 }

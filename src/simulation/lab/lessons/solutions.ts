@@ -1,16 +1,14 @@
-import { leaderIn } from '../view.ts';
-import type { LabAction } from '../actions.ts';
+import type { LabAction, memberActions } from '../actions.ts';
 import type { LabView } from '../view.ts';
 
-export function stopLeader(view: LabView): readonly LabAction[] {
-  return [{ type: 'stop', member: leaderIn(view) ?? 0 }];
+type Solution = (view: LabView) => readonly LabAction[];
+
+export function doAt(member: number, type: (typeof memberActions)[number]): Solution {
+  return () => [{ type, member }];
 }
 
-/** Starts all laptops that are off. */
-export function startAll({ members }: LabView): readonly LabAction[] {
-  return members.flatMap(({ power }, member) => (power === 'off' ? [{ type: 'start', member }] : []));
+export function cutOff(member: number): Solution {
+  return ({ members }) => members.flatMap((_, to) => (to === member ? [] : [{ type: 'cut', from: member, to }]));
 }
 
-export function healLinks(): readonly LabAction[] {
-  return [{ type: 'heal-all' }];
-}
+export const healLinks: Solution = () => [{ type: 'heal-all' }];

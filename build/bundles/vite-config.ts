@@ -1,0 +1,100 @@
+/**
+ * Defines the bundles. Main, preload and member are single CommonJS files for Node 18, because the older runtime
+ * (registry-runtime.ts) contains Node 18 and a sandboxed preload script cannot import files.
+ */
+import { builtinModules } from 'node:module';
+import path from 'node:path';
+import { svelte } from '@sveltejs/vite-plugin-svelte';
+import type { InlineConfig, Plugin } from 'vite';
+import { labCores } from './lab-cores.ts';
+import { bundleLicences } from './licences.ts';
+import { appVersion, outputDirectory, pinnedElectronVersion, projectDirectory } from '../project.ts';
+
+export type Bundle = 'main' | 'preload' | 'member' | 'renderer' | 'lab' | 'command';
+
+export const bundleConfigs: Readonly<Record<Bundle, () => InlineConfig>> = {
+  main: () => nodeBundle('main', path.join(projectDirectory, 'electron', 'main.ts')),
+  preload: () => nodeBundle('preload', path.join(projectDirectory, 'electron', 'preload.ts')),
+  member: () => nodeBundle('member', path.join(projectDirectory, 'src', 'member', 'main.ts')),
+  renderer: rendererConfig,
+  lab: labPageConfig,
+  command: () => nodeBundle('command', path.join(projectDirectory, 'build', 'command.ts')),
+};
+
+function rendererConfig(): InlineConfig {
+  return {
+    ...shared,
+    root: path.join(projectDirectory, 'renderer'),
+    base: './',
+    plugins: [svelte({ configFile: false })],
+    worker: { plugins: () => [labCores()] },
+    build: {
+      outDir: path.join(outputDirectory, 'renderer'),
+      emptyOutDir: true,
+      license: { fileName: bundleLicences('renderer') },
+      target: 'chrome114',
+      sourcemap: true,
+      // The content security policy allows no inline scripts, no data: URLs and no requests.
+      modulePreload: { polyfill: false },
+      assetsInlineLimit: 0,
+      chunkSizeWarningLimit: 2000,
+    },
+  };
+}
+
+/** The practice lab as a web page. Browsers load no modules from disk, so the page has one classic script. */
+function labPageConfig(): InlineConfig {
+  const classicScript: Plugin = {
+    name: 'classic-script',
+    transformIndexHtml: (html) => html.replace('type="module"', 'defer').replaceAll(' crossorigin', ''),
+  };
+  const renderer = rendererConfig();
+  return {
+    ...renderer,
+    root: path.join(projectDirectory, 'renderer', 'lab-page'),
+    plugins: [renderer.plugins, classicScript],
+    build: {
+      ...renderer.build,
+      outDir: path.join(outputDirectory, 'lab'),
+      license: { fileName: 'licences.md' },
+      target: ['chrome114', 'firefox125', 'safari17'],
+      sourcemap: false,
+      cssCodeSplit: false,
+      rolldownOptions: { output: { format: 'iife' } },
+    },
+  };
+}
+
+const shared: InlineConfig = {
+  configFile: false,
+  mode: 'production',
+  logLevel: 'warn',
+  define: {
+    __APP_VERSION__: JSON.stringify(appVersion),
+    // The release workflow knows where it publishes the installers.
+    __RELEASE_PAGE__: JSON.stringify(process.env['RAFTPAD_RELEASE_PAGE'] ?? null),
+    __PINNED_ELECTRON_MAJOR__: String(Number(pinnedElectronVersion.split('.')[0])),
+  },
+};
+
+function nodeBundle(name: string, entry: string): InlineConfig {
+  return {
+    ...shared,
+    root: projectDirectory,
+    publicDir: false,
+    ssr: { noExternal: true, target: 'node' },
+    build: {
+      ssr: entry,
+      outDir: outputDirectory,
+      emptyOutDir: false,
+      license: { fileName: bundleLicences(name) },
+      target: 'node18',
+      sourcemap: true,
+      minify: false,
+      rolldownOptions: {
+        external: ['electron', ...builtinModules, /^node:/],
+        output: { format: 'cjs', entryFileNames: `${name}.cjs`, codeSplitting: false, comments: false },
+      },
+    },
+  };
+}

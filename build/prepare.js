@@ -1,0 +1,27 @@
+/**
+ * The script `prepare`: builds the bundles for `npm pack` and for an installation from git. This file is JavaScript, because
+ * it may run on the user's Node 20 before any package is installed.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+
+const project = fileURLToPath(new URL('..', import.meta.url));
+const { npm_command: command, npm_config_global: global, npm_config_location: location } = process.env;
+const isGlobal = global === 'true' || location === 'global';
+
+// npm also runs this script after it has installed the packages of a checkout. The other scripts build what they need.
+if (isGlobal || command === 'pack' || command === 'publish') {
+  // A global installation gets no devDependencies.
+  if (!existsSync(new URL('../node_modules/vite', import.meta.url))) npm('ci --include=dev --no-audit --no-fund');
+  npm('run build -- --if-needed --command');
+}
+
+function npm(line) {
+  // The options of the outer npm would apply to this one too.
+  const outer = /^npm_config_(global|location|prefix|global_prefix|local_prefix|dry_run|install_links)$/i;
+  const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !outer.test(name)));
+  // Scripts read the name of the packed file from standard output. On Windows, npm needs a shell.
+  const { status } = spawnSync(`npm ${line}`, { cwd: project, env, shell: true, stdio: ['ignore', 2, 2] });
+  if (status !== 0) process.exit(status ?? 1);
+}

@@ -1,0 +1,28 @@
+/** Finds a current Chromium for the tests of the editor and of the lab's web page. */
+import { existsSync, realpathSync } from 'node:fs';
+import path from 'node:path';
+import { ensureSystemPackages, isKnownToApt } from './system-packages.ts';
+
+/** Returns the executable, or null if this machine has none. On Debian, a missing one counts as a missing package. */
+export async function findBrowser(): Promise<string | null> {
+  // Ubuntu has no such package, only a snap.
+  if (installedBrowser() === null && (await isKnownToApt('chromium'))) await ensureSystemPackages(null, 'browser');
+  return installedBrowser();
+}
+
+function installedBrowser(): string | null {
+  const { PATH = '', ProgramFiles = '', 'ProgramFiles(x86)': programFiles32 = '' } = process.env;
+  const places: Partial<Record<NodeJS.Platform, readonly string[]>> = {
+    linux: ['chromium', 'google-chrome'].flatMap((name) => PATH.split(':').map((folder) => path.join(folder, name))),
+    darwin: ['Google Chrome', 'Chromium', 'Microsoft Edge'].map(
+      (name) => `/Applications/${name}.app/Contents/MacOS/${name}`,
+    ),
+    win32: [
+      path.join(ProgramFiles, 'Google/Chrome/Application/chrome.exe'),
+      path.join(programFiles32, 'Microsoft/Edge/Application/msedge.exe'),
+    ],
+  };
+  // A snap has its own temporary folder, so it cannot see the files of a test.
+  const isUsable = (file: string): boolean => existsSync(file) && path.basename(realpathSync(file)) !== 'snap';
+  return places[process.platform]?.find(isUsable) ?? null;
+}

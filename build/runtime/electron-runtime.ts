@@ -1,0 +1,115 @@
+/**
+ * Finds an Electron runtime to start, test and package the app. Uses the first of these:
+ *
+ * 1. the folder in `ELECTRON_OVERRIDE_DIST_PATH`, a variable of Electron;
+ * 2. the `electron` version of package.json, downloaded from its release page on first use;
+ * 3. an older runtime from the package registry (registry-runtime.ts), if the release page cannot be reached. Only for
+ *    tests and trials.
+ */
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import * as pinned from './pinned-runtime.ts';
+import { output, pinnedElectronVersion, ScriptError } from '../project.ts';
+import * as registry from './registry-runtime.ts';
+
+export interface ElectronRuntime {
+  readonly source: 'override' | 'pinned' | 'registry';
+  /** The runtime folder, which electron-builder calls `electronDist`. */
+  readonly directory: string;
+  readonly executable: string;
+  readonly version: string;
+  /** Says why this runtime was chosen. */
+  readonly reason: string;
+}
+
+/** Access to the machine. Tests replace it. */
+export interface RuntimeProbes {
+  readonly overrideDirectory: string | undefined;
+  readonly platform: NodeJS.Platform;
+  readonly arch: string;
+  /** Returns the version of an executable, or null if it does not run. */
+  versionOf(executable: string): Promise<string | null>;
+  readonly pinned: {
+    find(): string | null;
+    /** Returns the error of a download that failed a short time ago. No new download is tried then. */
+    recentFailure(): Promise<string | null>;
+    /** Returns null, or the error. */
+    download(): Promise<string | null>;
+  };
+  readonly registry: { find(): string | null; download(): Promise<string> };
+}
+
+/** @throws ScriptError with instructions if this machine has no runtime */
+export async function findElectronRuntime(probes: RuntimeProbes = machine): Promise<ElectronRuntime> {
+  if (probes.overrideDirectory !== undefined && probes.overrideDirectory !== '')
+    return override(probes, probes.overrideDirectory);
+
+  const found = probes.pinned.find();
+  if (found !== null) return pinnedRuntime(found, 'the version pinned in package.json');
+
+  const earlier = await probes.pinned.recentFailure();
+  const failure = earlier ?? (await probes.pinned.download());
+  const downloaded = failure === null ? probes.pinned.find() : null;
+  if (downloaded !== null) return pinnedRuntime(downloaded, 'the version pinned in package.json, just downloaded');
+  const why = `Electron ${pinnedElectronVersion} could not be downloaded (${failure ?? 'its installer left no executable'})`;
+
+  if (probes.platform !== 'linux' || probes.arch !== 'x64') {
+    throw new ScriptError(
+      `${why}, and the package registry has no other runtime for ${probes.platform} ${probes.arch}.\n` +
+        'Connect to the internet and start again, set ELECTRON_MIRROR to a mirror, or set\n' +
+        'ELECTRON_OVERRIDE_DIST_PATH to a folder with an unpacked Electron.',
+    );
+  }
+  const directory = probes.registry.find() ?? (await probes.registry.download());
+  return {
+    source: 'registry',
+    directory,
+    executable: path.join(directory, 'electron'),
+    version: registry.registryElectronVersion,
+    reason: `${why}. This version from the package registry is out of support. Use it only for tests and trials`,
+  };
+}
+
+export function describeRuntime(runtime: ElectronRuntime): string {
+  return `Electron ${runtime.version}: ${runtime.reason} (${runtime.directory})`;
+}
+
+async function override(probes: RuntimeProbes, directory: string): Promise<ElectronRuntime> {
+  const absolute = path.resolve(directory);
+  const executable = path.join(absolute, pinned.executableName(probes.platform));
+  const version = await probes.versionOf(executable);
+  if (version === null) {
+    throw new ScriptError(
+      `ELECTRON_OVERRIDE_DIST_PATH is set, but Electron does not run at ${executable}.\nCorrect or unset the variable.`,
+    );
+  }
+  return {
+    source: 'override',
+    directory: absolute,
+    executable,
+    version,
+    reason: 'set by ELECTRON_OVERRIDE_DIST_PATH',
+  };
+}
+
+function pinnedRuntime(directory: string, reason: string): ElectronRuntime {
+  const executable = path.join(directory, pinned.executableName(process.platform));
+  return { source: 'pinned', directory, executable, version: pinnedElectronVersion, reason };
+}
+
+const machine: RuntimeProbes = {
+  overrideDirectory: process.env['ELECTRON_OVERRIDE_DIST_PATH'],
+  platform: process.platform,
+  arch: process.arch,
+  versionOf: async (executable) => {
+    if (!existsSync(executable)) return null;
+    const env = { ...process.env, ELECTRON_RUN_AS_NODE: '1' };
+    return (await output(executable, ['-p', 'process.versions.electron'], { env }))?.trim() ?? null;
+  },
+  pinned: {
+    find: pinned.findPinned,
+    recentFailure: pinned.recentFailure,
+    download: pinned.downloadPinned,
+  },
+  registry: { find: registry.findRegistryRuntime, download: registry.downloadRegistryRuntime },
+};

@@ -1,0 +1,40 @@
+import { describeRuntime, findElectronRuntime } from './electron-runtime.ts';
+import { prepareLaunch } from './launch.ts';
+import { run, ScriptError } from '../project.ts';
+import { ensureSystemPackages } from './system-packages.ts';
+
+/** Opens the built app with the arguments of this process, and returns the exit status of the app. */
+export async function openApp(): Promise<number> {
+  const runtime = await findElectronRuntime();
+  console.log(describeRuntime(runtime));
+  await ensureSystemPackages(runtime.executable, 'window');
+  const launch = await prepareLaunch(runtime);
+  for (const warning of launch.warnings) console.log(warning);
+  // The arguments may be relative paths of backups or recordings.
+  const options = { cwd: process.cwd(), env: electronEnvironment() };
+  return await run(launch.executable, [...launch.args, ...process.argv.slice(2)], options);
+}
+
+/** @param commands the commands to propose: for a member without a window, and for the app */
+export function requireDisplay(commands: { readonly member: string; readonly app: string }): void {
+  if (process.platform !== 'linux') return;
+  if (isSet('DISPLAY') || isSet('WAYLAND_DISPLAY')) return;
+  throw new ScriptError(
+    'No window can open, because neither DISPLAY nor WAYLAND_DISPLAY is set.\n\n' +
+      'A member also works without a window:\n\n' +
+      `  ${commands.member}\n\n` +
+      `To open the window on an invisible display: xvfb-run -a ${commands.app}`,
+  );
+}
+
+function isSet(name: string): boolean {
+  const value = process.env[name];
+  return value !== undefined && value !== '';
+}
+
+/** Removes a variable that the terminals of some editors set, and that turns Electron into plain Node. */
+function electronEnvironment(): NodeJS.ProcessEnv {
+  const environment = { ...process.env };
+  delete environment['ELECTRON_RUN_AS_NODE'];
+  return environment;
+}

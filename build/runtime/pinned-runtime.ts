@@ -1,0 +1,139 @@
+/** Finds or downloads the `electron` version of package.json. */
+import { spawn } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { cacheDirectory, pinnedElectronVersion, projectDirectory, run } from '../project.ts';
+
+/** The download is stopped after this time without progress. A slow download continues. */
+const stallLimitMs = 20_000;
+/** No new download is tried for this time after a failure, so that later starts do not wait again. */
+const retryAfterMs = 60 * 60 * 1000;
+
+/** The npm package of Raftpad has no dependencies, and its folder may belong to root. It keeps Electron in the cache. */
+const isCheckout = existsSync(path.join(projectDirectory, 'node_modules', 'electron'));
+const packageRoot = isCheckout ? projectDirectory : path.join(cacheDirectory(), `electron-${pinnedElectronVersion}`);
+const packageDirectory = path.join(packageRoot, 'node_modules', 'electron');
+const distDirectory = path.join(packageDirectory, 'dist');
+
+export function executableName(platform: NodeJS.Platform): string {
+  if (platform === 'win32') return 'electron.exe';
+  return platform === 'darwin' ? 'Electron.app/Contents/MacOS/Electron' : 'electron';
+}
+
+/** Returns the runtime folder, or null if it is missing, incomplete or of another version. */
+export function findPinned(): string | null {
+  try {
+    // Electron's installer writes path.txt last. If it is missing, the installation was interrupted.
+    readFileSync(path.join(packageDirectory, 'path.txt'));
+    const version = readFileSync(path.join(distDirectory, 'version'), 'utf8').trim().replace(/^v/, '');
+    const complete = existsSync(path.join(distDirectory, executableName(process.platform)));
+    return version === pinnedElectronVersion && complete ? distDirectory : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the error of the last download if it failed less than `retryAfterMs` ago. */
+export async function recentFailure(): Promise<string | null> {
+  try {
+    const { mtimeMs } = await stat(failureFile());
+    const ageMs = Date.now() - mtimeMs;
+    if (ageMs < 0 || ageMs > retryAfterMs) return null;
+    const reason = await readFile(failureFile(), 'utf8');
+    return `${reason}, ${Math.ceil(ageMs / 60_000)} min ago; delete ${failureFile()} to retry now`;
+  } catch {
+    return null;
+  }
+}
+
+/** Runs Electron's installer. Returns null, or the error. */
+export async function downloadPinned(): Promise<string | null> {
+  console.error(`Downloading Electron ${pinnedElectronVersion}, once …`);
+  await mkdir(cacheDirectory(), { recursive: true });
+  const temporary = await mkdtemp(path.join(cacheDirectory(), 'download-'));
+  try {
+    const failure = (await fetchInstaller(temporary)) ?? (await install(temporary));
+    if (failure === null) await rm(failureFile(), { force: true });
+    else await writeFile(failureFile(), failure);
+    return failure;
+  } finally {
+    await rm(temporary, { recursive: true, force: true });
+  }
+}
+
+/** Installs the package `electron`, which contains only the installer and its checksums. Returns null, or the error. */
+async function fetchInstaller(temporary: string): Promise<string | null> {
+  if (existsSync(packageDirectory)) return null;
+  if (!process.features.require_module) return 'its installer needs Node 20.19, 22.12 or newer';
+  const folder = path.join(temporary, 'package');
+  await mkdir(folder);
+  const options = '--prefix . --global=false --ignore-scripts --no-audit --no-fund --loglevel=error --fetch-retries=1';
+  // On Windows, npm needs a shell.
+  const status = await run(`npm install ${options} electron@${pinnedElectronVersion}`, [], {
+    cwd: folder,
+    shell: true,
+  });
+  if (status !== 0) return 'npm could not fetch its installer';
+  await rename(folder, packageRoot).catch((error: unknown) => {
+    // Another start may have been faster.
+    if (!existsSync(packageDirectory)) throw error;
+  });
+  return null;
+}
+
+function install(temporary: string): Promise<string | null> {
+  return new Promise((resolve) => {
+    // The installer downloads into the temporary folder. Give it a separate one, whose size shows the progress.
+    const env = { ...process.env, TMPDIR: temporary, TEMP: temporary, TMP: temporary };
+    const child = spawn(process.execPath, [path.join(packageDirectory, 'install.js')], {
+      env,
+      stdio: ['ignore', 'ignore', 'pipe'],
+    });
+    let errors = '';
+    child.stderr.setEncoding('utf8').on('data', (chunk: string) => (errors = (errors + chunk).slice(-10_000)));
+
+    let lastBytes = 0;
+    let lastProgressMs = Date.now();
+    let settled = false;
+    const finish = (failure: string | null): void => {
+      if (settled) return;
+      settled = true;
+      clearInterval(watch);
+      resolve(failure);
+    };
+    const watch = setInterval(() => {
+      void Promise.all([bytesIn(temporary), bytesIn(distDirectory)]).then(([downloaded, unpacked]) => {
+        if (downloaded + unpacked !== lastBytes) lastProgressMs = Date.now();
+        lastBytes = downloaded + unpacked;
+        if (Date.now() - lastProgressMs < stallLimitMs) return;
+        child.kill('SIGKILL');
+        finish(`no data for ${stallLimitMs / 1000} s`);
+      });
+    }, 500);
+    child.once('error', (error) => finish(error.message));
+    child.once('close', (code) => finish(code === 0 ? null : errorMessage(errors)));
+  });
+}
+
+/** Extracts the error message from the installer's stack trace. */
+function errorMessage(stack: string): string {
+  if (stack.includes('fetch failed')) return 'the release page cannot be reached';
+  const line = stack.split('\n').find((text) => /^\w*Error\b/.test(text.trim()));
+  return line?.trim() ?? 'the installer failed';
+}
+
+async function bytesIn(directory: string): Promise<number> {
+  let bytes = 0;
+  for (const name of await readdir(directory, { recursive: true }).catch(() => [])) {
+    bytes += await stat(path.join(directory, name)).then(
+      (file) => file.size,
+      () => 0,
+    );
+  }
+  return bytes;
+}
+
+function failureFile(): string {
+  return path.join(cacheDirectory(), `electron-${pinnedElectronVersion}-unreachable`);
+}

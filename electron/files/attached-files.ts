@@ -1,0 +1,52 @@
+/** Gives people copies of attached files. Raftpad never opens such a file, and never asks the system to open one. */
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
+import { lstat, mkdir } from 'node:fs/promises';
+import path from 'node:path';
+import { app, shell, type BrowserWindow } from 'electron';
+import { attachmentAddress, savedFileName } from '../../src/api/attachments.ts';
+import type { AttachedFile } from '../../src/api/shell.ts';
+import { askWhereToSave } from './file-dialogs.ts';
+import { replaceFile } from './replace-file.ts';
+
+/** Returns the name of the saved file, or null if the person cancels. Throws system errors. */
+export async function saveAttachment(
+  window: BrowserWindow,
+  { name, label }: AttachedFile,
+  dataFolder: string,
+): Promise<string | null> {
+  const file = await askWhereToSave(window, savedFileName(name, label));
+  if (file === null) return null;
+  await copy(name, dataFolder, file);
+  return path.basename(file);
+}
+
+/**
+ * Shows a copy in the folder `Raftpad` of the downloads. The original has a hash as its name, and a program that saved it
+ * would damage it. An unchanged earlier copy is shown again, and a changed one stays. Throws system errors.
+ */
+export async function showAttachment({ name, label }: AttachedFile, dataFolder: string): Promise<void> {
+  const folder = path.join(app.getPath('downloads'), 'Raftpad');
+  await mkdir(folder, { recursive: true });
+  const { name: stem, ext } = path.parse(savedFileName(name, label));
+  for (let count = 1; ; count += 1) {
+    const file = path.join(folder, `${stem}${count === 1 ? '' : ` (${count})`}${ext}`);
+    const present = await lstat(file).catch(() => null);
+    if (present === null) await copy(name, dataFolder, file);
+    else if (!present.isFile() || !name.startsWith(await hashOfFile(file))) continue;
+    return shell.showItemInFolder(file);
+  }
+}
+
+function copy(name: string, dataFolder: string, file: string): Promise<void> {
+  async function* content(): AsyncGenerator<Uint8Array> {
+    yield* createReadStream(path.join(dataFolder, attachmentAddress(name)));
+  }
+  return replaceFile(file, content());
+}
+
+async function hashOfFile(file: string): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const piece of createReadStream(file)) hash.update(piece as Buffer);
+  return hash.digest('hex');
+}

@@ -1,0 +1,84 @@
+/** File dialogs of the system. The member gets the chosen path. The page gets only the file name. */
+import path from 'node:path';
+import { app, dialog, type BrowserWindow, type FileFilter } from 'electron';
+import { proposedFileName } from '../../src/api/file-names.ts';
+import type { FileChoice, PageExport } from '../../src/api/shell.ts';
+import type { Messages } from '../messages.ts';
+
+export const backupExtension = 'raftpad';
+
+/** Asks the user for a file or a folder. Returns null if the user cancels. */
+export async function askForFile(
+  window: BrowserWindow,
+  { purpose, name }: FileChoice,
+  messages: Messages,
+): Promise<string | null> {
+  const documents = app.getPath('documents');
+  const backups: FileFilter = { name: messages.backupFiles, extensions: [backupExtension] };
+  switch (purpose) {
+    case 'save-backup': {
+      const { canceled, filePath } = await dialog.showSaveDialog(window, {
+        title: messages.saveBackup,
+        defaultPath: path.join(documents, proposedFileName(name, backupExtension)),
+        filters: [backups],
+        properties: ['createDirectory', 'showOverwriteConfirmation'],
+      });
+      return canceled || filePath === '' ? null : filePath;
+    }
+    case 'open-backup':
+      return firstOf(
+        await dialog.showOpenDialog(window, {
+          title: messages.openBackup,
+          defaultPath: documents,
+          filters: [backups, { name: messages.allFiles, extensions: ['*'] }],
+          properties: ['openFile'],
+        }),
+      );
+    // Windows and Linux have no dialog for both files and folders.
+    case 'import-archive':
+      return firstOf(
+        await dialog.showOpenDialog(window, {
+          title: messages.importArchive,
+          defaultPath: app.getPath('downloads'),
+          filters: [{ name: 'ZIP', extensions: ['zip', 'bear2bk', 'textpack'] }],
+          properties: ['openFile'],
+        }),
+      );
+    case 'import-notes':
+    case 'mirror-notes':
+    case 'export-notes':
+      return firstOf(
+        await dialog.showOpenDialog(window, {
+          title: purpose === 'import-notes' ? messages.importNotes : messages.exportNotes,
+          defaultPath: documents,
+          properties: ['openDirectory', 'createDirectory'],
+        }),
+      );
+    default:
+      purpose satisfies never;
+      return null;
+  }
+}
+
+/** Asks where to save an HTML or PDF file. Returns null if the user cancels. */
+export async function askForPageFile(window: BrowserWindow, { name, format }: PageExport): Promise<string | null> {
+  const { canceled, filePath } = await dialog.showSaveDialog(window, {
+    defaultPath: path.join(app.getPath('documents'), proposedFileName(name, format)),
+    filters: [{ name: format.toUpperCase(), extensions: [format] }],
+    properties: ['createDirectory', 'showOverwriteConfirmation'],
+  });
+  return canceled || filePath === '' ? null : filePath;
+}
+
+/** Asks where to save an attached file. Returns null if the user cancels. */
+export async function askWhereToSave(window: BrowserWindow, fileName: string): Promise<string | null> {
+  const { canceled, filePath } = await dialog.showSaveDialog(window, {
+    defaultPath: path.join(app.getPath('downloads'), fileName),
+    properties: ['createDirectory', 'showOverwriteConfirmation'],
+  });
+  return canceled || filePath === '' ? null : filePath;
+}
+
+function firstOf({ canceled, filePaths }: { canceled: boolean; filePaths: string[] }): string | null {
+  return canceled ? null : (filePaths[0] ?? null);
+}

@@ -1,0 +1,67 @@
+/** Reads and writes recordings of the live view. Only the sandboxed page interprets their bytes, and it sees no path. */
+import { readFile, stat } from 'node:fs/promises';
+import path from 'node:path';
+import { app, dialog, type BrowserWindow } from 'electron';
+import { proposedFileName } from '../../src/api/file-names.ts';
+import type { RecordingFile, ShellParams } from '../../src/api/shell.ts';
+import { maxRecordingBytes } from '../../src/api/trace.ts';
+import type { Messages } from '../messages.ts';
+import { replaceFile } from './replace-file.ts';
+
+export const recordingExtension = 'raftrec';
+
+export class RecordingFiles {
+  readonly #onOpened: () => void;
+  #opened: string | null = null;
+
+  constructor(onOpened: () => void) {
+    this.#onOpened = onOpened;
+  }
+
+  open(file: string): void {
+    this.#opened = file;
+    this.#onOpened();
+  }
+
+  async choose(window: BrowserWindow, messages: Messages): Promise<void> {
+    const { filePaths } = await dialog.showOpenDialog(window, {
+      defaultPath: app.getPath('documents'),
+      filters: [
+        { name: messages.recordingFiles, extensions: [recordingExtension] },
+        { name: messages.allFiles, extensions: ['*'] },
+      ],
+      properties: ['openFile'],
+    });
+    if (filePaths[0] !== undefined) this.open(filePaths[0]);
+  }
+
+  async take(): Promise<RecordingFile | null> {
+    const file = this.#opened;
+    if (file === null) return null;
+    this.#opened = null;
+    return { name: path.parse(file).name, bytes: await read(file).catch(() => null) };
+  }
+
+  /** Returns false if the user cancels. Rejects if the file cannot be written. */
+  async save(
+    window: BrowserWindow,
+    { name, bytes }: ShellParams<'saveRecording'>,
+    messages: Messages,
+  ): Promise<boolean> {
+    const { canceled, filePath } = await dialog.showSaveDialog(window, {
+      defaultPath: path.join(app.getPath('documents'), proposedFileName(name, recordingExtension)),
+      filters: [{ name: messages.recordingFiles, extensions: [recordingExtension] }],
+      properties: ['createDirectory', 'showOverwriteConfirmation'],
+    });
+    if (canceled || filePath === '') return false;
+    await replaceFile(filePath, new Uint8Array(bytes));
+    return true;
+  }
+}
+
+async function read(file: string): Promise<ArrayBuffer | null> {
+  const found = await stat(file);
+  // A pipe or a device may never end.
+  if (!found.isFile() || found.size > maxRecordingBytes) return null;
+  return new Uint8Array(await readFile(file)).buffer;
+}

@@ -1,0 +1,282 @@
+/**
+ * Runs the member in a separate process and restarts it after a crash. The page and the member communicate over a
+ * direct port, not through the main process.
+ */
+import { randomBytes } from 'node:crypto';
+import { createInterface } from 'node:readline';
+import { MessageChannelMain, utilityProcess, type UtilityProcess, type WebContents } from 'electron';
+import { z } from 'zod';
+import { memberSummarySchema, type MemberSummary } from '../../src/api/member-summary.ts';
+import { newerVersionSchema } from '../../src/api/newer-version.ts';
+import type { MemberProcessState } from '../../src/api/shell.ts';
+import { channels } from '../channels.ts';
+import { logEnding } from '../diagnostics/crashes.ts';
+import type { LogFile } from '../diagnostics/log-file.ts';
+import type { Messages } from '../messages.ts';
+import { RestartPolicy } from './restart-policy.ts';
+
+const serviceName = 'Raftpad member';
+/** A member that does not answer within this time hangs. */
+const diagnosticsLimitMs = 5_000;
+/** Longer than a graceful shutdown of the member takes. */
+const stopLimitMs = 4_000;
+/** The member's exit status for invalid arguments. A restart would fail in the same way. */
+const exitUsage = 64;
+/** The end of the member's error output explains a crash. */
+const errorOutputLength = 2_000;
+
+/** Messages from the member process. */
+const messageSchema = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('ready') }),
+  z.object({ type: z.literal('fatal'), message: z.string().max(10_000), newer: newerVersionSchema.optional() }),
+  z.object({ type: z.literal('chosen-file-known'), ticket: z.string().max(100) }),
+  z.object({ type: z.literal('summary'), summary: memberSummarySchema }),
+  z.object({ type: z.literal('diagnostics'), diagnostics: z.unknown() }),
+]);
+
+export interface MemberProcessOptions {
+  readonly script: string;
+  readonly args: readonly string[];
+  readonly messages: () => Messages;
+  readonly log: Pick<LogFile, 'write'>;
+  readonly onState: (state: MemberProcessState) => void;
+  readonly onSummary: (summary: MemberSummary) => void;
+}
+
+export class MemberProcess {
+  readonly #options: MemberProcessOptions;
+  readonly #restarts = new RestartPolicy();
+  #state: MemberProcessState = { type: 'starting' };
+  #child: UtilityProcess | null = null;
+  #restartTimer: NodeJS.Timeout | null = null;
+  #stopping: Promise<void> | null = null;
+  #killNow: (() => void) | null = null;
+  /** Tickets for chosen files that the member has not confirmed yet. */
+  readonly #unconfirmedTickets = new Map<
+    string,
+    { readonly resolve: () => void; readonly reject: (error: Error) => void }
+  >();
+  readonly #diagnosticsReaders: ((diagnostics: unknown) => void)[] = [];
+  /** The page that gets a new port after each restart of the member. */
+  #page: WebContents | null = null;
+
+  constructor(options: MemberProcessOptions) {
+    this.#options = options;
+  }
+
+  get state(): MemberProcessState {
+    return this.#state;
+  }
+
+  get isStopping(): boolean {
+    return this.#stopping !== null;
+  }
+
+  start(): void {
+    if (this.#child !== null || this.#stopping !== null) return;
+    this.#cancelRestart();
+    this.#setState({ type: 'starting' });
+    const child = utilityProcess.fork(this.#options.script, [...this.#options.args], {
+      serviceName,
+      env: memberEnvironment(process.env),
+      execArgv: [],
+      stdio: 'pipe',
+    });
+    this.#child = child;
+    let errorOutput = '';
+    let isOutOfMemory = false;
+    const readError = (line: string): void => {
+      process.stderr.write(`${line}\n`);
+      this.#options.log.write('member', 'error', line);
+      errorOutput = `${errorOutput}${line}\n`.slice(-errorOutputLength);
+      // Chromium reports a full JavaScript heap as an ordinary crash. Only these words of V8 tell the difference.
+      isOutOfMemory ||= /heap out of memory|Last few GCs|\bOOM\b/.test(line);
+    };
+    child.stdout?.pipe(process.stdout, { end: false });
+    forEachLine(child.stdout, (line) => this.#options.log.write('member', 'info', line));
+    forEachLine(child.stderr, readError);
+    // Without a listener, this event would throw in the main process.
+    child.on('error', (type, location) => readError(`${type}: ${location}`));
+    let fatal: string | null = null;
+    child.on('message', (message: unknown) => {
+      const report = messageSchema.safeParse(message);
+      if (this.#child !== child || !report.success) return;
+      switch (report.data.type) {
+        case 'fatal':
+          fatal = report.data.message;
+          // The member answers no more calls. Show the reason now, before its process has ended.
+          if (report.data.newer !== undefined) this.#setState({ type: 'outdated', newer: report.data.newer });
+          return;
+        case 'chosen-file-known':
+          this.#unconfirmedTickets.get(report.data.ticket)?.resolve();
+          return;
+        case 'summary':
+          return this.#options.onSummary(report.data.summary);
+        case 'diagnostics':
+          for (const read of this.#diagnosticsReaders.splice(0)) read(report.data.diagnostics);
+          return;
+        case 'ready':
+          if (this.#state.type === 'outdated') return;
+          this.#setState({ type: 'running' });
+          this.#sendPorts();
+          return;
+        default:
+          report.data satisfies never;
+      }
+    });
+    child.once('exit', (code) => {
+      if (this.#child !== child) return;
+      this.#child = null;
+      for (const { reject } of this.#unconfirmedTickets.values())
+        reject(new Error(this.#options.messages().memberAway));
+      if (isOutOfMemory) {
+        logEnding(serviceName, { reason: 'oom', exitCode: code });
+        fatal = this.#options.messages().outOfMemory;
+      }
+      if (this.#stopping === null && this.#state.type !== 'outdated')
+        this.#crashed(code, fatal ?? crashReason(errorOutput));
+    });
+  }
+
+  /** Starts the member at the user's request and resets the restart delay. */
+  restart(): void {
+    this.#restarts.reset();
+    this.start();
+  }
+
+  /** Sends the page a port as soon as the member runs, and a new one after each restart. */
+  connect(page: WebContents): void {
+    this.#page = page;
+    if (this.#state.type === 'running') this.#sendPorts();
+  }
+
+  /** Allows the member to read or write a file that the user chose. Returns the ticket that names the file in API calls. */
+  async allow(file: string, use: 'read' | 'write'): Promise<string> {
+    const child = this.#child;
+    if (child === null || this.#state.type !== 'running') throw new Error(this.#options.messages().memberAway);
+    const ticket = randomBytes(16).toString('hex');
+    try {
+      await new Promise<void>((resolve, reject) => {
+        this.#unconfirmedTickets.set(ticket, { resolve, reject });
+        child.postMessage({ type: 'chosen-file', ticket, path: file, use });
+      });
+    } finally {
+      this.#unconfirmedTickets.delete(ticket);
+    }
+    return ticket;
+  }
+
+  /** Returns the member's part of a report. Null: the member does not run or does not answer. */
+  diagnostics(): Promise<unknown> {
+    if (this.#state.type !== 'running') return Promise.resolve(null);
+    return new Promise((resolve) => {
+      this.#diagnosticsReaders.push(resolve);
+      setTimeout(() => resolve(null), diagnosticsLimitMs);
+      this.#child?.postMessage({ type: 'diagnose' });
+    });
+  }
+
+  /** Call this when the page is gone or reloads. A new page calls `connect` again. */
+  disconnect(page: WebContents): void {
+    if (this.#page === page) this.#page = null;
+  }
+
+  /** Tells the member that the laptop is about to sleep, so that it can give up its vote. */
+  sleep(): void {
+    this.#child?.postMessage({ type: 'sleep' });
+  }
+
+  wake(): void {
+    this.#child?.postMessage({ type: 'wake' });
+  }
+
+  /** Asks the member to shut down, and kills it after `stopLimitMs`. */
+  stop(): Promise<void> {
+    this.#cancelRestart();
+    this.#stopping ??= this.#stopChild();
+    return this.#stopping;
+  }
+
+  /** Kills a member that is shutting down. Saved data is safe, and the other members notice its absence. */
+  killNow(): void {
+    this.#killNow?.();
+  }
+
+  #stopChild(): Promise<void> {
+    const child = this.#child;
+    if (child === null) return Promise.resolve();
+    return new Promise((resolve) => {
+      const kill = (): void => {
+        clearTimeout(timeout);
+        // A process that hangs ignores SIGTERM.
+        if (child.pid !== undefined) process.kill(child.pid, 'SIGKILL');
+        resolve();
+      };
+      const timeout = setTimeout(() => {
+        console.warn(`The member did not stop within ${stopLimitMs / 1000} s and was killed.`);
+        kill();
+      }, stopLimitMs);
+      this.#killNow = kill;
+      child.once('exit', () => {
+        clearTimeout(timeout);
+        this.#killNow = null;
+        resolve();
+      });
+      child.postMessage({ type: 'stop' });
+    });
+  }
+
+  #crashed(code: number, reasonFromMember: string | null): void {
+    const messages = this.#options.messages();
+    const reason = reasonFromMember ?? messages.exitCode(code);
+    const delayMs = code === exitUsage ? null : this.#restarts.delayAfterCrash(Date.now());
+    if (delayMs === null) {
+      this.#setState({ type: 'failed', detail: messages.memberFailed(reason) });
+      return;
+    }
+    this.#setState({ type: 'restarting', detail: messages.memberStopped(reason), delayMs });
+    this.#restartTimer = setTimeout(() => this.start(), delayMs);
+  }
+
+  #sendPorts(): void {
+    if (this.#child === null || this.#page === null || this.#page.isDestroyed()) return;
+    const { port1, port2 } = new MessageChannelMain();
+    this.#child.postMessage({ type: 'client-port' }, [port1]);
+    this.#page.postMessage(channels.memberPort, null, [port2]);
+  }
+
+  #cancelRestart(): void {
+    if (this.#restartTimer !== null) clearTimeout(this.#restartTimer);
+    this.#restartTimer = null;
+  }
+
+  #setState(state: MemberProcessState): void {
+    this.#state = state;
+    this.#options.log.write('shell', 'info', `State of the process ${serviceName}: ${state.type}`);
+    this.#options.onState(state);
+  }
+}
+
+/** Keeps only variables for folders, language and time zone. Node options and secrets of the user's shell are left out. */
+export function memberEnvironment(environment: NodeJS.ProcessEnv): Record<string, string> {
+  const kept =
+    /^(PATH|HOME|USER|LOGNAME|USERPROFILE|APPDATA|LOCALAPPDATA|SYSTEMROOT|WINDIR|TMPDIR|TEMP|TMP|TZ|LANG|LC_\w+|XDG_\w+)$/i;
+  const result: Record<string, string> = {};
+  for (const [name, value] of Object.entries(environment))
+    if (value !== undefined && kept.test(name)) result[name] = value;
+  return result;
+}
+
+function forEachLine(input: NodeJS.ReadableStream | null, read: (line: string) => void): void {
+  if (input !== null) createInterface({ input }).on('line', read);
+}
+
+/** Finds the line that explains a crash: the error message, or else the last line that is not part of a stack trace. */
+function crashReason(errorOutput: string): string | null {
+  const lines = errorOutput
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+  const messages = lines.filter((line) => !/^(at |Node\.js v|\^|\}|throw )/.test(line));
+  return lines.find((line) => /^(?:Uncaught )?\w*Error\b.*:/.test(line)) ?? messages[messages.length - 1] ?? null;
+}

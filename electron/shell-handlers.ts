@@ -1,0 +1,128 @@
+/** Implements the calls of `src/api/shell.ts`. */
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { clipboard, ipcMain, shell } from 'electron';
+import type { LicenceLine, ShellInfo } from '../src/api/shell.ts';
+import type { loginItem } from './background/login-item.ts';
+import { channels } from './channels.ts';
+import { saveAttachment, showAttachment } from './files/attached-files.ts';
+import { askForFile, askForPageFile } from './files/file-dialogs.ts';
+import type { InviteLinks } from './files/invite-links.ts';
+import { NotePages } from './files/note-pages.ts';
+import type { RecordingFiles } from './files/recording-files.ts';
+import { answerCall, type ShellHandlers } from './ipc.ts';
+import type { MemberProcess } from './member/member-process.ts';
+import type { Messages } from './messages.ts';
+import type { SettingsStore } from './settings.ts';
+import { releasePage } from './updates/release-page.ts';
+import type { Updates } from './updates/updates.ts';
+import { showEditMenu } from './window/context-menu.ts';
+import type { MainWindow } from './window/main-window.ts';
+import { isOwn } from './window/restrictions.ts';
+
+/** Electron supports its latest three major versions. */
+const supportedMajors = 3;
+
+/** The backup that a person opened with the app, until the window takes it. */
+export interface OpenedBackup {
+  file: string | null;
+}
+
+interface ShellParts {
+  readonly profile: string | null;
+  readonly defaultName: string;
+  readonly dataFolder: string;
+  readonly window: MainWindow;
+  readonly member: MemberProcess;
+  readonly settings: SettingsStore;
+  readonly messages: () => Messages;
+  readonly links: InviteLinks;
+  readonly backup: OpenedBackup;
+  readonly recordings: RecordingFiles;
+  readonly updates: Updates;
+  readonly login: ReturnType<typeof loginItem>;
+  readonly applySettings: () => void;
+  readonly saveReport: () => Promise<string | null>;
+}
+
+/** Answers the calls of the app's own page, and rejects those of any other page or frame. */
+export function answerWindow(parts: ShellParts): void {
+  const handlers = shellHandlers(parts);
+  ipcMain.handle(channels.call, (event, method: unknown, params: unknown) => {
+    const frame = event.senderFrame;
+    if (frame === null || frame.parent !== null || !isOwn(frame.url))
+      throw new Error('Only the window itself may call main.');
+    return answerCall(handlers, method, params);
+  });
+}
+
+function shellHandlers(parts: ShellParts): ShellHandlers {
+  const { dataFolder, window, member, settings, messages, links, backup, recordings, updates, login } = parts;
+  const pages = new NotePages(dataFolder);
+  return {
+    info: () => shellInfo(parts),
+    getSettings: () => settings.current,
+    setSettings: (changes) => {
+      const changed = settings.change(changes);
+      parts.applySettings();
+      window.send('settings', changed);
+      return changed;
+    },
+    memberState: () => member.state,
+    connectMember: () => window.connectMember(),
+    restartMember: () => member.restart(),
+    openLink: (address) => shell.openExternal(address),
+    showEditMenu: (labels) => showEditMenu(labels, messages()),
+    copyText: (text) => clipboard.writeText(text),
+    chooseFile: async (choice) => {
+      if (window.current === null) return null;
+      const file = await askForFile(window.current, choice, messages());
+      if (file === null) return null;
+      const use = ['open-backup', 'import-notes', 'import-archive'].includes(choice.purpose) ? 'read' : 'write';
+      return { ticket: await member.allow(file, use), name: path.basename(file) };
+    },
+    savePage: async (page) => {
+      const file = window.current === null ? null : await askForPageFile(window.current, page);
+      return file === null ? null : { name: path.basename(file), missingImages: await pages.save(page, file) };
+    },
+    printPage: (html) => pages.print(html),
+    saveAttachment: (file) => (window.current === null ? null : saveAttachment(window.current, file, dataFolder)),
+    showAttachment: (file) => showAttachment(file, dataFolder),
+    showDataFolder: async () => {
+      const failure = await shell.openPath(dataFolder);
+      if (failure !== '') throw new Error(`${dataFolder}: ${failure}`);
+    },
+    takeInviteLink: () => links.take(),
+    takeOpenedBackup: async () => {
+      const { file } = backup;
+      // The page asks again when the member runs.
+      if (file === null || member.state.type !== 'running') return null;
+      backup.file = null;
+      return { ticket: await member.allow(file, 'read'), name: path.basename(file) };
+    },
+    saveRecording: (recording) => window.current !== null && recordings.save(window.current, recording, messages()),
+    chooseRecording: async () => {
+      if (window.current !== null) await recordings.choose(window.current, messages());
+    },
+    takeOpenedRecording: () => recordings.take(),
+    closing: (answer) => window.answerClosing(answer),
+    startsAtLogin: () => login.isOn(),
+    setStartAtLogin: (isOn) => login.set(isOn),
+    saveReport: parts.saveReport,
+    licences: async () => JSON.parse(await readFile(path.join(__dirname, 'licences.json'), 'utf8')) as LicenceLine[],
+    update: () => updates.current,
+    dismissUpdate: () => updates.dismiss(),
+  };
+}
+
+function shellInfo({ profile, defaultName }: ShellParts): ShellInfo {
+  const { electron, node, chrome } = process.versions;
+  const major = Number(electron.split('.')[0]);
+  return {
+    profile,
+    defaultName,
+    versions: { app: __APP_VERSION__, electron, node, chrome },
+    runtimeOutOfSupport: major <= __PINNED_ELECTRON_MAJOR__ - supportedMajors,
+    releasePage,
+  };
+}

@@ -1,0 +1,85 @@
+/** The answers of the scheme `app://raftpad/`: only the built renderer and images, under a strict content security policy. */
+import { randomBytes } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { attachmentAddress, imageAt } from '../../src/api/attachments.ts';
+import { imageForScreen } from './upright-images.ts';
+
+export const appOrigin = 'app://raftpad';
+
+export function answerRequest(url: string, rendererDirectory: string, dataDirectory: string): Promise<Response> {
+  const image = url.startsWith(`${appOrigin}/`) ? imageAt(url.slice(appOrigin.length + 1)) : null;
+  return image === null ? answer(url, rendererDirectory) : answerImage(image, dataDirectory);
+}
+
+/** The files come from other laptops. The fixed type and the policy keep them from running as a script or a page. */
+async function answerImage(name: string, dataDirectory: string): Promise<Response> {
+  const stored = await readFile(path.join(dataDirectory, attachmentAddress(name))).catch(() => null);
+  if (stored === null) return new Response('Not found', { status: 404 });
+  const { type, bytes } = await imageForScreen(name, stored);
+  const headers = { 'Content-Type': type, 'Content-Security-Policy': "default-src 'none'; sandbox", ...fixedHeaders };
+  return new Response(bytes, { headers });
+}
+
+async function answer(url: string, rendererDirectory: string): Promise<Response> {
+  const file = fileFor(url, rendererDirectory);
+  const type = file === null ? undefined : contentTypes[path.extname(file)];
+  if (file === null || type === undefined) return new Response('Not found', { status: 404 });
+  const nonce = randomBytes(16).toString('base64');
+  const headers = { 'Content-Type': type, 'Content-Security-Policy': contentSecurityPolicy(nonce), ...fixedHeaders };
+  try {
+    const body = await readFile(file);
+    // The editor creates styles at run time. The page gives the editor this nonce, so that the policy allows them.
+    return new Response(type.startsWith('text/html') ? body.toString('utf8').replaceAll('%CSP_NONCE%', nonce) : body, {
+      headers,
+    });
+  } catch {
+    return new Response('Not found', { status: 404 });
+  }
+}
+
+/** Returns the file for a URL, or null if the URL leads out of the folder. */
+export function fileFor(url: string, rendererDirectory: string): string | null {
+  let pathname: string;
+  try {
+    const parsed = new URL(url);
+    if (parsed.host !== 'raftpad') return null;
+    pathname = decodeURIComponent(parsed.pathname);
+  } catch {
+    return null;
+  }
+  if (pathname.includes('\0')) return null;
+  const file = path.join(rendererDirectory, pathname === '/' ? 'index.html' : pathname);
+  const relative = path.relative(rendererDirectory, file);
+  return relative === '' || relative.startsWith('..') || path.isAbsolute(relative) ? null : file;
+}
+
+function contentSecurityPolicy(nonce: string): string {
+  return [
+    "default-src 'none'",
+    "script-src 'self'",
+    `style-src 'self' 'nonce-${nonce}'`,
+    "font-src 'self'",
+    "img-src 'self'",
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+  ].join('; ');
+}
+
+const fixedHeaders = {
+  'X-Content-Type-Options': 'nosniff',
+  'Cross-Origin-Opener-Policy': 'same-origin',
+  'Cache-Control': 'no-store',
+};
+
+const contentTypes: Readonly<Record<string, string>> = {
+  '.html': 'text/html; charset=utf-8',
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.json': 'application/json; charset=utf-8',
+  '.map': 'application/json; charset=utf-8',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+};

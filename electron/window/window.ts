@@ -1,0 +1,96 @@
+import path from 'node:path';
+import { BrowserWindow, nativeTheme, screen, type Rectangle } from 'electron';
+import { z } from 'zod';
+import { startPage } from './app-protocol.ts';
+import { readJsonFile, writeJsonFile } from '../json-file.ts';
+
+const minimum = { width: 900, height: 600 };
+const initial = { width: 1200, height: 780 };
+
+const coordinate = z.number().int().min(-100_000).max(100_000);
+const windowStateSchema = z.strictObject({
+  bounds: z.strictObject({ x: coordinate, y: coordinate, width: coordinate, height: coordinate }),
+  maximized: z.boolean(),
+});
+
+export interface WindowOptions {
+  readonly title: string;
+  /** Stores the bounds between two starts. */
+  readonly stateFile: string;
+  readonly preload: string;
+  readonly iconFile: string;
+}
+
+/** Opens the window where it was last time, and shows it once the page has painted or loaded. */
+export function openWindow(options: WindowOptions): BrowserWindow {
+  const found = readJsonFile(options.stateFile, windowStateSchema);
+  const state = found.type === 'read' ? found.value : null;
+  const window = new BrowserWindow({
+    ...(state === null ? initial : visibleBounds(state.bounds)),
+    minWidth: minimum.width,
+    minHeight: minimum.height,
+    title: options.title,
+    icon: options.iconFile,
+    backgroundColor: background(),
+    show: false,
+    autoHideMenuBar: true,
+    webPreferences: {
+      preload: path.resolve(options.preload),
+      sandbox: true,
+      contextIsolation: true,
+      nodeIntegration: false,
+      webSecurity: true,
+      navigateOnDragDrop: false,
+      spellcheck: process.platform === 'darwin',
+    },
+  });
+  if (state?.maximized === true) window.maximize();
+
+  let wasShown = false;
+  const showOnce = (): void => {
+    if (!wasShown && !window.isDestroyed()) window.show();
+    wasShown = true;
+  };
+  window.once('ready-to-show', showOnce);
+  // Keep the title with the profile name.
+  window.on('page-title-updated', (event) => event.preventDefault());
+  const repaint = (): void => window.setBackgroundColor(background());
+  nativeTheme.on('updated', repaint);
+  window.once('closed', () => nativeTheme.off('updated', repaint));
+
+  void window
+    .loadURL(startPage)
+    .catch((error: unknown) => console.error(`The window's page did not load: ${String(error)}`))
+    // On Wayland, a hidden window may never get `ready-to-show` (electron/electron#48859).
+    .then(showOnce);
+  return window;
+}
+
+/** Saves the position for the next `openWindow`, and closes the window without further questions. */
+export function destroyWindow(window: BrowserWindow, { stateFile }: WindowOptions): void {
+  if (window.isDestroyed()) return;
+  try {
+    writeJsonFile(stateFile, { bounds: window.getNormalBounds(), maximized: window.isMaximized() });
+  } catch (error) {
+    console.warn(`The position of the window could not be saved: ${String(error)}`);
+  }
+  window.destroy();
+}
+
+/** The colour of the window until the page has painted. */
+function background(): string {
+  return nativeTheme.shouldUseDarkColors ? '#17181a' : '#faf8f4';
+}
+
+/** Returns the saved bounds, or only the size (Electron then centres the window) if they are not on any display. */
+function visibleBounds(bounds: Rectangle): Partial<Rectangle> {
+  const area = screen.getDisplayMatching(bounds).workArea;
+  const width = Math.max(minimum.width, Math.min(bounds.width, area.width));
+  const height = Math.max(minimum.height, Math.min(bounds.height, area.height));
+  const inside =
+    bounds.x >= area.x - 20 &&
+    bounds.y >= area.y - 20 &&
+    bounds.x + width <= area.x + area.width + 20 &&
+    bounds.y + height <= area.y + area.height + 20;
+  return inside ? { x: bounds.x, y: bounds.y, width, height } : { width, height };
+}

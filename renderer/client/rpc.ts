@@ -1,0 +1,190 @@
+/**
+ * The window's end of the member's API: JSON-RPC 2.0 objects over a message port, typed by the contract. The port may
+ * be replaced at any time, because a restarted member comes with a fresh one; calls that were open then fail with
+ * `disconnected`, and whoever listens with `onConnected` asks again.
+ */
+import type {
+  ErrorCode,
+  Events,
+  EventTopic,
+  Method,
+  Params,
+  Results,
+  RpcRequest,
+  TraceReceipt,
+} from '../../src/api/contract.ts';
+import { eventTopics } from '../../src/api/events.ts';
+
+/** The part of a `MessagePort` that this client needs. */
+export interface Port {
+  /** Starts to receive; called once. */
+  listen(take: (message: unknown) => void): void;
+  send(message: RpcRequest | TraceReceipt): void;
+  close(): void;
+}
+
+/**
+ * - `disconnected`: the member's process is away; whether the call was carried out is not known.
+ * - `page-too-long`: the notes do not fit into one exported or printed document.
+ */
+export type FailureCode = ErrorCode | 'disconnected' | 'page-too-long';
+
+/** A call that the member answered with an error, or could not answer. `message` is English, for logs. */
+export class MemberError extends Error {
+  readonly code: FailureCode;
+
+  constructor(code: FailureCode, message: string) {
+    super(message);
+    this.name = 'MemberError';
+    this.code = code;
+  }
+}
+
+/** The part of the connection that the interface needs. */
+export interface Member {
+  call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]>;
+}
+
+/** Without a majority, the member would let these calls wait until their time is over. */
+const majorityMethods: ReadonlySet<Method> = new Set<Method>([
+  'createInvite',
+  'revokeInvite',
+  'approve',
+  'refuse',
+  'remove',
+  'leave',
+  'handOver',
+  'bin.empty',
+  'found.add',
+  'notes.import',
+  'backup.import',
+]);
+
+export class MemberConnection implements Member {
+  /** While true, calls that need a majority fail at once with `no-majority`, unless they are forced. */
+  hasLostMajority = false;
+  #port: Port | null = null;
+  #nextId = 1;
+  readonly #calls = new Map<number, OpenCall>();
+  readonly #connected = new Set<() => void>();
+  readonly #disconnected = new Set<() => void>();
+  readonly #listeners = Object.fromEntries(eventTopics.map((topic) => [topic, new Set()])) as Listeners;
+
+  /** Takes a port into use in place of the one before, and subscribes on it. */
+  connect(port: Port): void {
+    this.disconnect();
+    this.#port = port;
+    port.listen((message) => {
+      if (this.#port === port) this.#receive(message);
+    });
+    // Subscribing comes first on the wire, so nothing changes unseen between the listeners' first reads and it.
+    this.#subscribe();
+    for (const listener of this.#connected) listener();
+  }
+
+  /** Lets go of the port: the member's process is gone. Open calls fail with `disconnected`. */
+  disconnect(): void {
+    if (this.#port === null) return;
+    this.#port.close();
+    this.#port = null;
+    const calls = [...this.#calls.values()];
+    this.#calls.clear();
+    for (const call of calls) call.reject(new MemberError('disconnected', 'the member went away'));
+    for (const listener of this.#disconnected) listener();
+  }
+
+  #subscribe(): void {
+    const topics = eventTopics.filter((topic) => !isOnDemand(topic) || this.#listeners[topic].size > 0);
+    this.call('subscribe', { topics }).catch(() => {
+      // Without events the window would stand still: let the listeners' own calls tell what is wrong.
+    });
+  }
+
+  /** Rejects with a `MemberError`, and nothing else. */
+  call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]> {
+    const port = this.#port;
+    if (port === null) return Promise.reject(new MemberError('disconnected', 'no member is connected'));
+    if (this.hasLostMajority && majorityMethods.has(method) && !('force' in params)) {
+      return Promise.reject(new MemberError('no-majority', 'too few laptops are here'));
+    }
+    return new Promise((resolve, reject) => {
+      const id = this.#nextId++;
+      // The one place where an answer gets its type: the member is built from the same contract.
+      this.#calls.set(id, { resolve: (result) => resolve(result as Results[M]), reject });
+      port.send({ jsonrpc: '2.0', id, method, params });
+    });
+  }
+
+  /** Hears each event of a topic, over all reconnections; returns what stops it. */
+  on<T extends EventTopic>(topic: T, listener: (event: Events[T]) => void): () => void {
+    const listeners: Set<(event: Events[T]) => void> = this.#listeners[topic];
+    listeners.add(listener);
+    if (isOnDemand(topic) && listeners.size === 1) this.#subscribe();
+    return () => {
+      const wasListening = listeners.delete(listener);
+      if (isOnDemand(topic) && wasListening && listeners.size === 0) this.#subscribe();
+    };
+  }
+
+  /** Hears each new connection: the moment to read everything afresh. */
+  onConnected(listener: () => void): () => void {
+    this.#connected.add(listener);
+    return () => this.#connected.delete(listener);
+  }
+
+  onDisconnected(listener: () => void): () => void {
+    this.#disconnected.add(listener);
+    return () => this.#disconnected.delete(listener);
+  }
+
+  #receive(message: unknown): void {
+    if (isNotification(message)) this.#emit(message);
+    else if (isResponse(message)) this.#settle(message);
+  }
+
+  #emit<T extends EventTopic>(notification: Notification<T>): void {
+    const listeners: Set<(event: Events[T]) => void> = this.#listeners[notification.method];
+    for (const listener of [...listeners]) listener(notification.params);
+    if (notification.method === 'trace') this.#port?.send({ jsonrpc: '2.0', method: 'trace' });
+  }
+
+  #settle(response: Response): void {
+    const call = this.#calls.get(response.id);
+    if (call === undefined) return;
+    this.#calls.delete(response.id);
+    if (response.error === undefined) call.resolve(response.result);
+    else call.reject(new MemberError(response.error.data?.code ?? 'internal', response.error.message ?? ''));
+  }
+}
+
+interface OpenCall {
+  resolve(result: unknown): void;
+  reject(error: MemberError): void;
+}
+type Listeners = { readonly [T in EventTopic]: Set<(event: Events[T]) => void> };
+type Notification<T extends EventTopic = EventTopic> = {
+  [K in T]: { readonly method: K; readonly params: Events[K] };
+}[T];
+interface Response {
+  readonly id: number;
+  readonly result?: unknown;
+  readonly error?: { readonly message?: string; readonly data?: { readonly code?: ErrorCode } };
+}
+
+const isTopic = (method: unknown): boolean => eventTopics.some((topic) => topic === method);
+/** These topics cause work for each command, so the window subscribes only while somebody listens. */
+const isOnDemand = (topic: EventTopic): boolean => topic === 'trace' || topic === 'log';
+
+function isNotification(message: unknown): message is Notification {
+  return (
+    isObject(message) && !('id' in message) && 'params' in message && 'method' in message && isTopic(message.method)
+  );
+}
+
+function isResponse(message: unknown): message is Response {
+  return isObject(message) && 'id' in message && typeof message.id === 'number' && !('method' in message);
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}

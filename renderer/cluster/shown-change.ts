@@ -1,6 +1,0 @@
-import type { ConfigurationLine } from '../../src/api/contract.ts';
-
-/** A change of membership. An automatic demotion appears as its cause. */
-export type ShownChange = ConfigurationLine['change'] | NonNullable<ConfigurationLine['because']>;
-/** A change that takes effect when its joint configuration ends. */
-export type ShownDeparture = Exclude<ShownChange, 'create' | 'recover' | 'add-learner' | 'promote'>;

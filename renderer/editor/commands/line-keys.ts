@@ -1,0 +1,171 @@
+/** Enter and Backspace at the marks of lists, quotes and headings. `marks/keep-marks.ts` looks after the marks within the text. */
+import type { EditorState, TransactionSpec } from '@codemirror/state';
+import type { Command, EditorView, KeyBinding } from '@codemirror/view';
+import { contentOf, frameAt } from '../marks/frames.ts';
+import {
+  asIndentation,
+  blankLineOf,
+  continuationOf,
+  isBlank,
+  itemAround,
+  lineMarksAt,
+  nextItemOf,
+  type LineMarks,
+} from '../marks/line-marks.ts';
+import { isInCode, nodeAround } from '../marks/nodes.ts';
+import { outsideOfPairs, pairsAt, textOf } from '../marks/pairs.ts';
+import { isJustTyped } from '../marks/typing-state.ts';
+
+/**
+ * Continues the list or quote in the next line. In an empty item, ends it. `isSoft`: the next line belongs to the same item.
+ *
+ * The usual command of CodeMirror also renumbers the items below. If two people did that at the same time, merging would make
+ * one number of two.
+ */
+const newLine =
+  (isSoft: boolean): Command =>
+  (view) => {
+    const { state } = view;
+    if (state.readOnly) return false;
+    const { main } = state.selection;
+    const marks = lineMarksAt(state, main.from);
+    const { line, textFrom, box, heading } = marks;
+    const text = state.sliceDoc(textFrom, line.to);
+    const from = Math.max(textFrom, main.empty ? outsideOfPairs(state, main.from) : main.from);
+    const spaces = state.sliceDoc(textFrom, from).search(/\S|$/);
+    if (!main.empty && frameAt(state, from)?.name === 'Table') return insert(view, from, main.to, '');
+    if (isInCode(state, from) || frameAt(state, from)?.name === 'Comment') {
+      return insert(view, from, Math.max(from, main.to), `\n${continuationOf(marks)}${text.slice(0, spaces)}`);
+    }
+    if (main.empty && !isSoft && textFrom > line.from && text.trim() === '' && !heading.startsWith('['))
+      return change(view, withoutMark(state, marks));
+    if (main.empty && from === textFrom && text !== '' && heading + box !== '')
+      return change(view, withLineAbove(marks));
+    const start =
+      isSoft && from > textFrom ? continuationOf(marks) : startOfNextLine(state, marks, Math.max(from, main.to));
+    const underline = from === line.to ? nodeAround(state, from, -1, /^SetextHeading/) : null;
+    if (main.empty && underline !== null) return insert(view, underline.to, underline.to, `\n${start}`);
+    const to = Math.max(from, main.to);
+    const end = to + state.sliceDoc(to, state.doc.lineAt(to).to).search(/\S|$/);
+    // Indented text keeps its indentation, and a line of spaces loses it.
+    if (text.trim() === '') return insert(view, textFrom, end, `\n${start}`);
+    return insert(
+      view,
+      from,
+      end,
+      `\n${start}${marks.marker + heading === '' && spaces < 4 ? text.slice(0, spaces) : ''}`,
+    );
+  };
+
+/** Behind the text of an item with sub-items, the new item is the first of these. Otherwise, it would take them away. */
+function startOfNextLine(state: EditorState, marks: LineMarks, end: number): string {
+  const item = itemAround(state, marks.line);
+  if (item === null) return continuationOf(marks);
+  const own = lineMarksAt(state, item.getChild('ListMark')?.from ?? item.from);
+  const next = end === marks.line.to && end < item.to ? lineMarksAt(state, end + 1) : null;
+  if (next === null || next.marker === '') return nextItemOf(own);
+  return asIndentation(next.outer) + next.marker + (next.box && '[ ] ');
+}
+
+/** A heading and a tick stay with their text. */
+function withLineAbove(marks: LineMarks): TransactionSpec {
+  const { line, outer, marker, box, heading, textFrom } = marks;
+  if (heading.startsWith('[')) return { changes: { from: line.from, insert: '\n' } };
+  const from = line.from + outer.length;
+  const insert = `${marker}${box && '[ ] '}\n${asIndentation(outer)}`;
+  return { changes: { from, insert }, selection: { anchor: textFrom + insert.length } };
+}
+
+/** Takes the innermost mark from a line. An inner list item becomes an item of the outer list. */
+function withoutMark(state: EditorState, marks: LineMarks): TransactionSpec {
+  const { line, outer, marker, heading, textFrom } = marks;
+  if (heading !== '') return { changes: { from: textFrom - heading.length, to: textFrom } };
+  const parent = marker === '' ? null : itemAround(state, line)?.parent?.parent;
+  const parentMark = parent?.name === 'ListItem' ? parent.getChild('ListMark') : null;
+  let start = marker === '' ? outer.replace(/> *$|(?<!>) +$/, '') : outer.replace(/(?<=^|> ) +$/, '');
+  if (parentMark !== null && parentMark.from < line.from) start = nextItemOf(lineMarksAt(state, parentMark.from));
+  else if (line.number > 1 && !/[^\s>]/.test(start) && isInItemOrQuote(state, line.from - 1)) {
+    // Markdown continues an item or a quote with the next line, unless a blank line is between them.
+    start = `${blankLineOf({ ...marks, outer: start })}\n${start}`;
+  }
+  return { changes: { from: line.from, to: textFrom, insert: start }, selection: { anchor: line.from + start.length } };
+}
+
+function isInItemOrQuote(state: EditorState, end: number): boolean {
+  return !isBlank(state.doc.lineAt(end)) && nodeAround(state, end, -1, /^(?:ListItem|Blockquote)$/) !== null;
+}
+
+/** At the start of the text, removes the mark before the cursor. A later line of an item joins the line above instead. */
+export const deleteLineMark: Command = (view) => {
+  const { state } = view;
+  const { empty, head } = state.selection.main;
+  const marks = lineMarksAt(state, head);
+  if (!empty || state.readOnly || head !== marks.textFrom || frameAt(state, head) !== null || isInCode(state, head))
+    return false;
+  return (marks.marker + marks.heading !== '' || /> ?$/.test(marks.outer)) && change(view, withoutMark(state, marks));
+};
+
+/** Removes a rule beside the cursor, and an empty block of code around it. From outside, the cursor enters a block. */
+export const deleteFrame =
+  (direction: 1 | -1): Command =>
+  (view) => {
+    const { state } = view;
+    const { empty, head } = state.selection.main;
+    const { line, textFrom } = lineMarksAt(state, head);
+    const beside = direction === 1 ? line.to + 1 : line.from - 1;
+    const isAtEdge = head === (direction === 1 ? line.to : textFrom) && beside >= 0 && beside <= state.doc.length;
+    const own = frameAt(state, head);
+    const frame = own ?? (isAtEdge && !isBlank(line) ? frameAt(state, beside) : null);
+    if (!empty || state.readOnly || frame === null || frame.name === 'Table') return false;
+    const content = contentOf(state, frame);
+    const isInContent = content !== null && head >= content.from && head <= content.to;
+    const isEmpty = content === null || content.from === content.to;
+    if (!isInContent && isJustTyped(state, head)) return false;
+    const isAtLanguage =
+      head <= frame.first.to &&
+      /[^\s`~]/.test(state.sliceDoc(...(direction === 1 ? [head, line.to] : [frame.from, head])));
+    if (own !== null && frame.name === 'FencedCode' && isAtLanguage) return false;
+    if (isEmpty) {
+      const changes = state.changes({ from: frame.from, to: frame.last.to });
+      return change(view, { changes, selection: { anchor: changes.mapPos(head) } });
+    }
+    const isEntering = direction === 1 ? head < content.from : head > content.to;
+    if (isEntering) view.dispatch({ selection: { anchor: direction === 1 ? content.from : content.to } });
+    return isEntering;
+  };
+
+/** Moves the cursor over the marks beside it to the letter that people want to delete. Returns false, so that the key goes on. */
+export const enterPairs =
+  (direction: 1 | -1): Command =>
+  (view) => {
+    const { state } = view;
+    const { empty, head } = state.selection.main;
+    if (!empty || (direction === -1 && isJustTyped(state, head))) return false;
+    let anchor = head;
+    for (;;) {
+      const at = anchor;
+      const pair = pairsAt(state, { from: at, to: at }).find(({ from, to }) => at === (direction === 1 ? from : to));
+      if (pair === undefined) break;
+      const text = textOf(pair);
+      if (text.from === text.to) {
+        view.dispatch({ changes: { from: pair.from, to: pair.to }, userEvent: 'delete.selection' });
+        return true;
+      }
+      anchor = direction === 1 ? text.from : text.to;
+    }
+    if (anchor !== head) view.dispatch({ selection: { anchor } });
+    return false;
+  };
+
+export const enterKeys: readonly KeyBinding[] = [{ key: 'Enter', run: newLine(false), shift: newLine(true) }];
+
+function insert(view: EditorView, from: number, to: number, text: string): boolean {
+  const selection = { anchor: from + text.length };
+  view.dispatch({ changes: { from, to, insert: text }, selection, scrollIntoView: true, userEvent: 'input' });
+  return true;
+}
+
+function change(view: EditorView, spec: TransactionSpec): boolean {
+  view.dispatch({ ...spec, scrollIntoView: true, userEvent: 'input.line' });
+  return true;
+}

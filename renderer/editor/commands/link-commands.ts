@@ -1,0 +1,54 @@
+import { syntaxTree } from '@codemirror/language';
+import type { EditorState, TransactionSpec } from '@codemirror/state';
+import type { EditorView } from '@codemirror/view';
+import type { SyntaxNode } from '@lezer/common';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { escapeAddress, isAddress } from '../syntax/addresses.ts';
+import { pairsAt } from '../marks/pairs.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from './inline-text.ts';
+
+/** The address of the selected link, or a selected address. */
+export function addressToEdit(state: EditorState): string {
+  const { from, to } = selectedAddress(state) ?? state.selection.main;
+  const text = state.sliceDoc(from, to);
+  return isAddress(text) || selectedAddress(state) !== null ? text : '';
+}
+
+/**
+ * Makes a link of the selection or of the word at the cursor, or changes the address of the link that is there.
+ * `selects`: the text of the link is selected afterwards. Otherwise, the cursor is behind the link.
+ */
+export function linkTo(view: EditorView, address: string, selects = !view.state.selection.main.empty): void {
+  const change = changeFor(view.state, escapeAddress(address), selects);
+  view.dispatch({ ...change, userEvent: 'input.format', scrollIntoView: true });
+}
+
+function changeFor(state: EditorState, address: string, selects: boolean): TransactionSpec {
+  const present = selectedAddress(state);
+  if (present !== null) return { changes: { from: present.from, to: present.to, insert: address } };
+  const { main } = state.selection;
+  const text = main.empty ? state.wordAt(main.head) : linkable(state, main);
+  const { from, to: end } = text ?? { from: main.head, to: main.head };
+  if (from === end) return { changes: { from, insert: address }, selection: { anchor: from + address.length } };
+  const changes = [
+    { from, insert: '[' },
+    { from: end, insert: `](${address})` },
+  ];
+  return { changes, selection: selects ? { anchor: from + 1, head: end + 1 } : { anchor: end + address.length + 4 } };
+}
+
+/** A link cannot contain the end of a paragraph, a list item or a cell, nor half of a pair of marks. */
+function linkable(state: EditorState, selection: SourceRange): SourceRange | undefined {
+  const [text] = inlineTexts(state, selection);
+  if (text === undefined) return undefined;
+  const pairs = pairsAt(state, text);
+  return nestedParts(withWholeUnits(text, pairs), pairs)[0];
+}
+
+/** The address of the link around the selection. */
+function selectedAddress(state: EditorState): SyntaxNode | null {
+  const { from, to } = state.selection.main;
+  let node: SyntaxNode | null = syntaxTree(state).resolveInner(from, 1);
+  while (node !== null && node.name !== 'Link') node = node.parent;
+  return node !== null && node.to >= to ? node.getChild('URL') : null;
+}

@@ -1,0 +1,155 @@
+/** Alt+Up and Alt+Down. An item takes its sub-items along, and nothing enters or leaves a table, a block of code or an outer item. */
+import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
+import type { Command, KeyBinding } from '@codemirror/view';
+import type { SyntaxNode } from '@lezer/common';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { frameAt } from '../marks/frames.ts';
+import { endsWithHardBreak } from '../marks/hard-breaks.ts';
+import { asIndentation, blankLineOf, isBlank, itemAround, lineMarksAt, neighbourOf } from '../marks/line-marks.ts';
+import { contains, nodeAround } from '../marks/nodes.ts';
+import { pairsAround } from '../marks/pairs.ts';
+import { editorKeys } from './editor-keys.ts';
+
+type Direction = 1 | -1;
+
+/** Only the moved lines are written anew. So a colleague who types in the neighbour is not disturbed. */
+const move =
+  (direction: Direction): Command =>
+  (view) => {
+    const { state } = view;
+    const found = state.readOnly ? null : exchangeOf(state, direction);
+    if (found === null) return true;
+    const [own, other] = found;
+    const [upper, lower] = direction === 1 ? [own, other] : [other, own];
+    const gap = state.sliceDoc(upper.to, lower.from);
+    // The first number of a list is its start, so numbers keep their places.
+    const [ownNumber, otherNumber] = [numberAt(state, own.from), numberAt(state, other.from)];
+    const swapsNumbers =
+      ownNumber !== null && otherNumber !== null && ownNumber.text.length === otherNumber.text.length;
+    let text = state.sliceDoc(own.from, own.to - (endsWithHardBreak(state, own.to) ? 1 : 0));
+    if (swapsNumbers) text = text.replace(ownNumber.text, otherNumber.text);
+    const blankLine = blankLineAbove(state, own, direction === 1 ? upper.to + 1 : other.from - 1);
+    text = blankLine + text;
+    const changes: ChangeSpec[] = [
+      direction === 1 ? { from: own.from, to: other.from } : { from: other.to, to: own.to },
+      direction === 1 ? { from: other.to, insert: gap + text } : { from: other.from, insert: text + gap },
+      swapsNumbers ? { from: otherNumber.from, to: otherNumber.to, insert: ownNumber.text } : [],
+    ];
+    const distance = direction === 1 ? other.to - own.to : other.from - own.from;
+    const { newLength } = state.changes(changes);
+    const moved = (position: number): number => Math.min(newLength, position + distance + blankLine.length);
+    const { anchor, head } = state.selection.main;
+    view.dispatch({
+      changes,
+      selection: { anchor: moved(anchor), head: moved(head) },
+      userEvent: 'move.line',
+      scrollIntoView: true,
+    });
+    return true;
+  };
+
+export const moveKeys: readonly KeyBinding[] = [
+  { key: editorKeys.moveUp, run: move(-1) },
+  { key: editorKeys.moveDown, run: move(1) },
+];
+
+/** `above` is in the line that will be above the moved lines. */
+function blankLineAbove(state: EditorState, own: SourceRange, above: number): string {
+  if (above < 0 || isBlank(state.doc.lineAt(above)) || !needsBlankLine(state, own)) return '';
+  return `${blankLineOf(lineMarksAt(state, own.from))}\n`;
+}
+
+/** An underlined heading, a table and a whole numbered list would continue the text directly above them. */
+function needsBlankLine(state: EditorState, lines: SourceRange): boolean {
+  const { marker, line } = lineMarksAt(state, lines.from);
+  const block = nodeAround(state, line.to, -1, marker === '' ? /^(?:SetextHeading\d|Table)$/ : /^OrderedList$/);
+  return block !== null && contains(lines, wholeLines(state, block));
+}
+
+/** Returns the selected lines and the lines with which they change places. */
+function exchangeOf(state: EditorState, direction: Direction): readonly [own: SourceRange, other: SourceRange] | null {
+  const { doc } = state;
+  const { from, to } = state.selection.main;
+  const [first, last] = [doc.lineAt(from), doc.lineAt(to > from && to === doc.lineAt(to).from ? to - 1 : to)];
+  const lines = { from: first.from, to: last.to };
+  const beside = ({ from: start, to: end }: SourceRange): Line | null => {
+    const at = direction === 1 ? end + 1 : start - 1;
+    return at < 0 || at > doc.length ? null : doc.lineAt(at);
+  };
+  const frame = frameAt(state, from);
+  if (frame !== null && frame.first.from < frame.last.from && last.to <= frame.last.to) {
+    const isTable = frame.name === 'Table';
+    const head = isTable ? doc.lineAt(frame.first.to + 1) : frame.first;
+    const body = { from: head.to + 1, to: isTable ? frame.last.to : frame.last.from - 1 };
+    const other = beside(lines);
+    return other !== null && contains(body, lines) && contains(body, other) ? [lines, other] : null;
+  }
+  const items = selectedItems(state, first, last);
+  if (items !== null) {
+    const other = neighbourOf(items[direction === 1 ? 1 : 0], direction);
+    // In `- - a`, the inner item has no line of its own.
+    const isWhole = ({ from: start }: SourceRange): boolean => !/[^\s>]/.test(lineMarksAt(state, start).outer);
+    if (other === null || !isWhole(other) || !isWhole(items[0])) return null;
+    return [wholeLines(state, { from: items[0].from, to: items[1].to }), wholeLines(state, other)];
+  }
+  const quotes = quotesOf(state, first);
+  const own = { from: blockOf(state, first, quotes).from, to: blockOf(state, last, quotes).to };
+  let other = beside(own);
+  while (other !== null && isBlank(other) && needsBlankLine(state, own)) other = beside(other);
+  if (
+    other === null ||
+    !quotesOf(state, other).startsWith(quotes) ||
+    frameAt(state, other.from)?.name === 'FrontMatter'
+  )
+    return null;
+  const isTitle = (line: Line): boolean => quotes !== '' && lineMarksAt(state, line.from).heading.startsWith('[');
+  const block = blockOf(state, other, quotes);
+  return isTitle(first) || isTitle(other) || (block.from <= own.to && block.to >= own.from) ? null : [own, block];
+}
+
+/** The first and the last selected item of one list. */
+function selectedItems(state: EditorState, first: Line, last: Line): readonly [SyntaxNode, SyntaxNode] | null {
+  for (let item = itemAround(state, first); item !== null; item = item.parent) {
+    if (item.name !== 'ListItem' || (item.parent?.to ?? 0) < last.from) continue;
+    let end = item;
+    for (let next = neighbourOf(end, 1); next !== null && next.from <= last.to; next = neighbourOf(end, 1)) end = next;
+    return [item, end];
+  }
+  return null;
+}
+
+/** The outermost block around a line that another line must not enter, within the given quotes. */
+function blockOf(state: EditorState, line: Line, quotes: string): SourceRange {
+  const names =
+    /^(?:\w+List|Blockquote|Callout|Table|FencedCode|CodeBlock|BlockFormula|Comment|SetextHeading\d|FootnoteDefinition)$/;
+  const blocks: SyntaxNode[] = [];
+  let node = nodeAround(state, line.from + line.text.trimEnd().length, -1, names);
+  for (; node !== null; node = node.parent) if (names.test(node.name)) blocks.unshift(node);
+  const ownQuote = blocks.filter(({ name }) => name === 'Blockquote')[quotes.length - 1];
+  const block = blocks[ownQuote === undefined ? 0 : blocks.indexOf(ownQuote) + 1];
+  return block === undefined ? withWholePairs(state, line) : wholeLines(state, block);
+}
+
+/** Lines that share a pair of marks stay together. */
+function withWholePairs(state: EditorState, { from, to }: SourceRange): SourceRange {
+  const [first, last] = [pairsAround(state, from)[0], pairsAround(state, to)[0]];
+  if (first === undefined && last === undefined) return { from, to };
+  return withWholePairs(state, wholeLines(state, { from: first?.from ?? from, to: last?.to ?? to }));
+}
+
+const quotesOf = (state: EditorState, { from }: Line): string =>
+  asIndentation(lineMarksAt(state, from).outer).replace(/\s/g, '');
+
+/** An item in a quote can end with a blank line of the quote. */
+function wholeLines({ doc }: EditorState, { from, to }: SourceRange): SourceRange {
+  let last = doc.lineAt(to);
+  while (isBlank(last) && last.from > from) last = doc.lineAt(last.from - 1);
+  return { from: doc.lineAt(from).from, to: last.to };
+}
+
+function numberAt(state: EditorState, position: number): (SourceRange & { readonly text: string }) | null {
+  const { line, outer, marker } = lineMarksAt(state, position);
+  const text = /^\d+/.exec(marker)?.[0];
+  const from = line.from + outer.length;
+  return text === undefined ? null : { from, to: from + text.length, text };
+}

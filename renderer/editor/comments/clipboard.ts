@@ -1,0 +1,124 @@
+/** The clipboard never has comments, because people paste into other apps too. A thread that was cut returns with its passage. */
+import { EditorState, Prec } from '@codemirror/state';
+import type { ChangeSpec, Extension, Transaction, TransactionSpec } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { criticMarksBetween } from '../../../src/notes/markdown/note-comments.ts';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { marksOfPlace, type ThreadPlace } from '../../../src/notes/text/comment-threads.ts';
+import { withoutCriticMarks, type CriticMark } from '../../../src/notes/text/critic-marks.ts';
+import { inlineTexts } from '../commands/inline-text.ts';
+import { isInCode, without } from '../marks/nodes.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { isBareCopy } from './bare-copy.ts';
+import { runsInLines } from './runs.ts';
+import { threadsField, threadsIn } from './threads.ts';
+
+/** Finds a place in the cut text again. A paste may change the indentation and the marks of its lines. */
+interface Anchor {
+  readonly words: string;
+  /** The number of times that the cut text has these words before. */
+  readonly earlier: number;
+}
+
+interface CutThread {
+  readonly start: string;
+  readonly tail: string;
+  readonly first: Anchor;
+  readonly last: Anchor;
+}
+
+/** All notes share the clipboard. */
+let cutThreads: readonly CutThread[] = [];
+let copiedLetters = '';
+
+const withoutComments = EditorView.clipboardOutputFilter.of((text, state) => {
+  cutThreads = [];
+  const { main } = state.selection;
+  const marks = runsInLines(state, main).flatMap((run) => run.marks);
+  const copied = marks.filter(({ from, to }) => main.empty || (from >= main.from && to <= main.to));
+  const bare = copied.reduce((rest, { source }) => rest.replace(source, ''), text);
+  copiedLetters = lettersOf(bare);
+  return bare;
+});
+
+/** Leaves out all that a paste may add or drop: markers, ticks, line breaks in cells, and the addresses of divided links. */
+const lettersOf = (text: string): string => text.replace(/<br>|\[[xX]\]|\]\([^)]*\)|\P{L}/gu, '');
+
+/** Another app may have filled the clipboard since the cut. */
+function pastesCopy(transaction: Transaction): boolean {
+  let text = '';
+  transaction.changes.iterChanges((_fromA, _toA, _fromB, _toB, inserted) => (text += inserted.toString()));
+  return transaction.isUserEvent('input.paste') && lettersOf(text) === copiedLetters;
+}
+
+const moveThreads = EditorState.transactionFilter.of((transaction) => {
+  if (!transaction.docChanged || isBareCopy(transaction.startState)) return transaction;
+  const isDrag = transaction.isUserEvent('move.drop');
+  const specs: TransactionSpec[] = [];
+  if (isDrag || transaction.isUserEvent('delete.cut')) specs.push({ changes: cut(transaction), sequential: true });
+  if (cutThreads.length > 0 && (isDrag || pastesCopy(transaction))) {
+    const { state, changes } = transaction;
+    const removal = state.changes(specs[0]?.changes);
+    const present = isDrag ? [] : threadsIn(state).flatMap(({ comments }) => comments.map(({ source }) => source));
+    const threads = cutThreads.filter(({ tail }) => !present.some((source) => tail.includes(source)));
+    const marks: ChangeSpec[] = [];
+    changes.iterChangedRanges((_from, _to, from, to) => marks.push(pasted(state, { from, to }, threads)));
+    if (isDrag) cutThreads = [];
+    // A drop that cannot take the threads leaves them where they are.
+    if (isDrag && state.changes(marks).empty) return transaction;
+    const insertion = state.changes(marks).map(removal);
+    specs.push({ changes: insertion, selection: state.selection.map(removal).map(insertion, 1), sequential: true });
+  }
+  return specs.length === 0 ? transaction : [transaction, ...specs];
+});
+
+/** Remembers the threads whose whole passage is cut. Returns the removal of their marks from the new text. */
+function cut({ startState: state, changes }: Transaction): ChangeSpec {
+  if (state.field(threadsField) === null) return [];
+  const removed: SourceRange[] = [];
+  changes.iterChangedRanges((from, to) => void (from < to && removed.push({ from, to })));
+  const marksIn = (range: SourceRange): CriticMark[] => criticMarksBetween(parsedNoteOf(state), range);
+  const places = threadsIn(state)
+    .flatMap((thread) => thread.places)
+    .filter((place) => {
+      const texts = inlineTexts(state, place).flatMap((text) => without(text, marksIn(text)));
+      return texts.length > 0 && texts.every((text) => without(text, removed).length === 0);
+    });
+  cutThreads = places.map((place) => cutThread(state, place, removed[0]?.from ?? 0));
+  return places
+    .flatMap(marksOfPlace)
+    .flatMap((mark) => without(mark, removed))
+    .map(({ from, to }) => ({ from: changes.mapPos(from, 1), to: changes.mapPos(to, -1) }));
+}
+
+function cutThread(state: EditorState, place: ThreadPlace, cutFrom: number): CutThread {
+  const textOf = (from: number, to: number): string => withoutCriticMarks(state.sliceDoc(Math.min(from, to), to));
+  const anchorOf = ({ from, to }: SourceRange = place): Anchor => {
+    const words = textOf(from, to).trim();
+    return { words, earlier: textOf(cutFrom, from).split(words).length - 1 };
+  };
+  const texts = inlineTexts(state, place);
+  const tail = place.tail.map(({ source }) => source).join('');
+  return { start: place.start?.source ?? '', tail, first: anchorOf(texts[0]), last: anchorOf(texts.at(-1)) };
+}
+
+function pasted(state: EditorState, range: SourceRange, threads: readonly CutThread[]): ChangeSpec {
+  const text = state.sliceDoc(range.from, range.to);
+  const find = ({ words, earlier }: Anchor): number | null => {
+    const parts = text.split(words);
+    return parts.length <= earlier + 1 ? null : range.from + parts.slice(0, earlier + 1).join(words).length;
+  };
+  const found = threads.flatMap((thread) => {
+    const [from, last] = [find(thread.first), find(thread.last)];
+    if (from === null || last === null || isInCode(state, from)) return [];
+    return { ...thread, from, to: last + thread.last.words.length };
+  });
+  // One passage ends before the next one starts, and an outer one starts first.
+  return [
+    found.map(({ to, tail }) => ({ from: to, insert: tail })),
+    found.reverse().map(({ from, start }) => ({ from, insert: start })),
+  ];
+}
+
+/** Both run after the filters of `marks/`. */
+export const commentsOnClipboard: Extension = [Prec.lowest(withoutComments), Prec.high(moveThreads)];

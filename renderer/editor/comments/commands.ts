@@ -1,0 +1,106 @@
+/** Adds, answers and resolves comments. Each of these only inserts or deletes whole marks, and is one step of undo. */
+import { isolateHistory } from '@codemirror/commands';
+import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
+import { EditorView, type Command } from '@codemirror/view';
+import { marksOfPlace, type CommentThread } from '../../../src/notes/text/comment-threads.ts';
+import {
+  mayHaveCriticMarks,
+  newThreadId,
+  passageEnd,
+  passageStart,
+  writeComment,
+  type CommentSignature,
+} from '../../../src/notes/text/critic-marks.ts';
+import { passageIn, placeNear } from './passages.ts';
+import { outsideOfMarks } from './runs.ts';
+import { activate, activeField, cardsOf, draftsField, dropDraft, setDraft, threadAt, threadsIn } from './threads.ts';
+import type { CommentCard, CommentDraft } from './threads.ts';
+
+/**
+ * Opens the field for a comment on the selection. Without a selection, takes the thread at the cursor, or else the word or the line.
+ * Returns false if there is no text for a comment.
+ */
+export function beginComment(view: EditorView, random = Math.random): boolean {
+  const { state } = view;
+  const { main } = state.selection;
+  if (state.readOnly) return false;
+  const thread = main.empty ? threadAt(state, main.head) : undefined;
+  if (thread !== undefined) {
+    view.dispatch({ effects: activate.of({ key: thread.key, wantsFocus: true }) });
+    return true;
+  }
+  const passage = passageIn(state, main.empty ? (state.wordAt(main.head) ?? state.doc.lineAt(main.head)) : main);
+  if (passage === null) return false;
+  const key = newThreadId(random);
+  const draft = { ...passage, key, text: '', earlier: [] };
+  const effects = [setDraft.of(draft), activate.of({ key, wantsFocus: true }), EditorView.scrollIntoView(passage.to)];
+  view.dispatch({ effects, selection: { anchor: passage.to } });
+  return true;
+}
+
+/** Turns to the thread after the active one, or after the cursor. */
+export const nextComment: Command = (view) => {
+  const { state } = view;
+  const cards = cardsOf(state);
+  const active = cards.findIndex(({ key }) => key === state.field(activeField));
+  const card = (active < 0 ? cards.find(({ to }) => to >= state.selection.main.head) : cards[active + 1]) ?? cards[0];
+  if (card === undefined) return false;
+  const anchor = outsideOfMarks(state, card.to);
+  const effects = [
+    activate.of({ key: card.key, wantsFocus: true }),
+    EditorView.scrollIntoView(anchor, { y: 'center' }),
+  ];
+  view.dispatch({ selection: { anchor }, effects });
+  return true;
+};
+
+export function editDraft({ key, from, to, comments, status }: CommentCard, text: string): TransactionSpec {
+  const isGone = text === '' && status === 'open';
+  return { effects: isGone ? dropDraft.of(key) : setDraft.of({ key, from, to, text, earlier: comments }) };
+}
+
+/** Writes a draft into the note. The draft stays until `dropDraft`, because the note may be too long for it. */
+export function sendDraft(state: EditorState, key: string, author: Omit<CommentSignature, 'thread'>): TransactionSpec {
+  const draft = state.field(draftsField).find((each) => each.key === key);
+  if (draft === undefined || draft.text.trim() === '') return {};
+  const isForeign = draft.earlier[0]?.signature === null;
+  const id = isForeign ? newThreadId(Math.random) : key;
+  const comment = writeComment({ ...author, thread: id }, draft.text.trim());
+  const thread = threadsIn(state).find((each) => each.key === key);
+  return step(state, thread ? reply(thread, comment) : newThread(state, draft, isForeign ? null : id, comment));
+}
+
+export function resolveThread(state: EditorState, key: string): TransactionSpec {
+  const places = threadsIn(state).find((thread) => thread.key === key)?.places ?? [];
+  const marks = places.flatMap(marksOfPlace).map(({ from, to }) => ({ from, to }));
+  return { ...step(state, marks), effects: dropDraft.of(key) };
+}
+
+/** Each version of a line gets the reply, so that no choice between them drops it. */
+function reply({ comments, places }: CommentThread, insert: string): ChangeSpec {
+  return places
+    .filter(({ tail }) => tail.some(({ source }) => source === comments[0]?.source))
+    .map(({ tail, to }) => ({ from: tail.at(-1)?.to ?? to, insert }));
+}
+
+/** Someone may have deleted the passage while the person was writing. */
+function newThread(state: EditorState, draft: CommentDraft, id: string | null, comment: string): ChangeSpec {
+  const comments = [...draft.earlier.map(({ source }) => source), comment].join('');
+  const passage = passageIn(state, draft);
+  if (passage === null) {
+    const from = placeNear(state, draft.to);
+    return from === null ? { from: state.doc.length, insert: `\n\n${comments}` } : { from, insert: comments };
+  }
+  const text = state.sliceDoc(passage.from, passage.to);
+  const needsLabel = text.includes('\n') || mayHaveCriticMarks(text);
+  return [
+    { from: passage.from, insert: passageStart(needsLabel ? id : null) },
+    { from: passage.to, insert: passageEnd + comments },
+  ];
+}
+
+function step(state: EditorState, spec: ChangeSpec): TransactionSpec {
+  const changes = state.changes(state.readOnly ? [] : spec);
+  const selection = state.selection.map(changes, 1);
+  return { changes, selection, userEvent: 'comment', annotations: isolateHistory.of('full') };
+}

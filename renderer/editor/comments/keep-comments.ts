@@ -1,0 +1,63 @@
+/** Makes keys act as if the marks of comments were not there. */
+import { EditorSelection, EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
+import { Direction, keymap, type EditorView } from '@codemirror/view';
+import { BareCopy, editsOf, isBareCopy } from './bare-copy.ts';
+import { outsideOfMarks, runAt, runsInLines } from './runs.ts';
+import { threadsField } from './threads.ts';
+
+const textEvents = /^(?:input(?:\.type|\.paste|\.drop|\.replace(?:\.all)?)?|delete(?:\.\w+)?|move\.drop)$/;
+
+const aroundMarks = EditorState.transactionFilter.of((transaction) => {
+  const { startState: state, docChanged } = transaction;
+  if (!docChanged || state.field(threadsField) === null || isBareCopy(state)) return transaction;
+  const event = transaction.annotation(Transaction.userEvent) ?? '';
+  const edits = textEvents.test(event) ? editsOf(transaction.changes) : [];
+  const [first, last] = [edits[0], edits.at(-1)];
+  const runs = first && last ? runsInLines(state, { from: first.from, to: last.to }) : [];
+  // A command that rewrites a part of the note, such as a table, brings the marks along.
+  const isRewrite = runs.some((run) =>
+    edits.some(
+      ({ from, to, text }) => from < run.to && run.from < to && text.includes(state.sliceDoc(run.from, run.to)),
+    ),
+  );
+  return runs.length === 0 || isRewrite ? transaction : new BareCopy(state, runs).repeat(transaction, event);
+});
+
+/** A click or an arrow key leaves the cursor outside of the passages at its place. No selection ends within a mark. */
+const cursorOutside = EditorState.transactionFilter.of((transaction) => {
+  const { startState: state, selection, docChanged } = transaction;
+  if (docChanged || selection === undefined || state.field(threadsField) === null) return transaction;
+  const { main } = selection;
+  const isPlaced = main.empty && transaction.isUserEvent('select');
+  const [anchor = 0, head = 0] = [main.anchor, main.head].map((at) => {
+    const isInMark = runAt(state, at)?.marks.some(({ from, to }) => from < at && at < to) === true;
+    return isPlaced || isInMark ? outsideOfMarks(state, at) : at;
+  });
+  if (anchor === main.anchor && head === main.head) return transaction;
+  const range = main.empty
+    ? EditorSelection.cursor(head, main.assoc, undefined, main.goalColumn)
+    : EditorSelection.range(anchor, head, main.goalColumn);
+  return [transaction, { selection: EditorSelection.create([range]) }];
+});
+
+/** Moves the cursor over the marks in the direction of a key. Returns false, so that the key goes on. */
+function passMarks(view: EditorView, { key, shiftKey }: { key: string; shiftKey: boolean }): boolean {
+  const isArrow = key === 'ArrowLeft' || key === 'ArrowRight';
+  if (!isArrow && key !== 'Backspace' && key !== 'Delete') return false;
+  const { empty, anchor, head } = view.state.selection.main;
+  const run = empty || (isArrow && shiftKey) ? runAt(view.state, head) : undefined;
+  if (run === undefined) return false;
+  const isForward = isArrow
+    ? (key === 'ArrowRight') === (view.textDirectionAt(head) === Direction.LTR)
+    : key === 'Delete';
+  const edge = isForward ? run.to : run.from;
+  if (edge !== head) view.dispatch({ selection: { anchor: empty ? edge : anchor, head: edge } });
+  return false;
+}
+
+/** Filters with a lower precedence run earlier. */
+export const keepComments: Extension = [
+  Prec.lowest(aroundMarks),
+  Prec.high(cursorOutside),
+  Prec.highest(keymap.of([{ any: passMarks }])),
+];

@@ -1,0 +1,47 @@
+/** Marks that touch each other are a run. People see one place for the cursor, although a run has several. */
+import type { EditorState } from '@codemirror/state';
+import { criticMarksBetween } from '../../../src/notes/markdown/note-comments.ts';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import type { CriticMark } from '../../../src/notes/text/critic-marks.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { threadsField } from './threads.ts';
+
+export interface MarkRun extends SourceRange {
+  readonly marks: readonly CriticMark[];
+}
+
+/** Returns the runs in the lines of a range. */
+export function runsInLines(state: EditorState, { from, to }: SourceRange): MarkRun[] {
+  if (!state.field(threadsField, false)) return [];
+  const lines = { from: state.doc.lineAt(from).from, to: state.doc.lineAt(to).to };
+  const runs: { from: number; to: number; marks: CriticMark[] }[] = [];
+  for (const mark of criticMarksBetween(parsedNoteOf(state), lines)) {
+    const last = runs.at(-1);
+    if (last?.to === mark.from) {
+      last.marks.push(mark);
+      last.to = mark.to;
+    } else runs.push({ from: mark.from, to: mark.to, marks: [mark] });
+  }
+  return runs;
+}
+
+export function runAt(state: EditorState, position: number): MarkRun | undefined {
+  return runsInLines(state, { from: position, to: position }).find(
+    ({ from, to }) => from <= position && position <= to,
+  );
+}
+
+/** Returns the place in a run that lies behind the passages that end, and before those that start. */
+export function betweenPassages({ from, marks }: MarkRun): number {
+  return marks.filter(({ type }) => type !== 'start').at(-1)?.to ?? from;
+}
+
+export function outsideOfMarks(state: EditorState, position: number): number {
+  const run = runAt(state, position);
+  return run === undefined ? position : betweenPassages(run);
+}
+
+/** Returns false for a hit of the find bar in a hidden mark. Replacing it would destroy the mark. */
+export function isShownHit(_match: string, state: EditorState, from: number, to: number): boolean {
+  return runsInLines(state, { from, to }).every((run) => run.to <= from || to <= run.from);
+}

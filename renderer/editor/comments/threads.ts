@@ -1,0 +1,113 @@
+/** The threads of the open note, and the comments that the person has begun to write. */
+import { syntaxTree } from '@codemirror/language';
+import { StateEffect, StateField } from '@codemirror/state';
+import type { EditorState, Text, Transaction } from '@codemirror/state';
+import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/notes/text/comment-threads.ts';
+import { mayHaveCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
+
+/** Null until the note has a mark. A keystroke then costs only a look at the typed text. */
+export const threadsField = StateField.define<CommentThreads | null>({
+  create: (state) => (hasMarks(state.doc) ? read(state) : null),
+  update(threads, transaction) {
+    if (threads === null) return addsMarks(transaction) ? read(transaction.state) : null;
+    const { docChanged, startState, state } = transaction;
+    return docChanged || syntaxTree(startState) !== syntaxTree(state) ? read(state) : threads;
+  },
+});
+
+const read = (state: EditorState): CommentThreads => threadsOf(criticMarksOf(parsedNoteOf(state)));
+
+function hasMarks(doc: Text): boolean {
+  for (const line of doc.iterLines()) if (mayHaveCriticMarks(line)) return true;
+  return false;
+}
+
+function addsMarks(transaction: Transaction): boolean {
+  let found = false;
+  transaction.changes.iterChangedRanges((_from, _to, from, to) => {
+    found ||= mayHaveCriticMarks(transaction.newDoc.sliceString(Math.max(0, from - 2), to + 2));
+  });
+  return found;
+}
+
+export const threadsIn = (state: EditorState): readonly CommentThread[] => state.field(threadsField)?.threads ?? [];
+
+/** Returns the thread with the shortest passage around a position. */
+export function threadAt(state: EditorState, position: number): CommentThread | undefined {
+  const around = threadsIn(state).flatMap((thread) =>
+    thread.places
+      .filter(({ start, from, tail }) => (start?.from ?? from) <= position && position <= (tail.at(-1)?.to ?? 0))
+      .map(({ from, to }) => ({ thread, length: to - from })),
+  );
+  return around.sort((a, b) => a.length - b.length)[0]?.thread;
+}
+
+/** An unsent comment. The range is its passage. */
+export interface CommentDraft extends SourceRange {
+  /** The key of the thread, or the ID of a new one. */
+  readonly key: string;
+  readonly text: string;
+  /** The comments that the person answers. They return with the reply if someone resolves the thread meanwhile. */
+  readonly earlier: readonly NoteComment[];
+}
+
+export const setDraft = StateEffect.define<CommentDraft>();
+/** Has the key of the draft. */
+export const dropDraft = StateEffect.define<string>();
+
+export const draftsField = StateField.define<readonly CommentDraft[]>({
+  create: () => [],
+  update(drafts, transaction) {
+    const { changes, docChanged, effects } = transaction;
+    if (docChanged && drafts.length > 0)
+      drafts = drafts.map((draft) => {
+        const thread = threadsIn(transaction.state).find(({ key }) => key === draft.key);
+        const [from, to] = [changes.mapPos(draft.from, 1), changes.mapPos(draft.to, -1)];
+        const range = thread?.places[0] ?? { from: Math.min(from, to), to: Math.max(from, to) };
+        return { ...draft, from: range.from, to: range.to, earlier: thread?.comments ?? draft.earlier };
+      });
+    for (const effect of effects) {
+      if (effect.is(dropDraft)) drafts = drafts.filter(({ key }) => key !== effect.value);
+      if (effect.is(setDraft)) drafts = [...drafts.filter(({ key }) => key !== effect.value.key), effect.value];
+    }
+    return drafts;
+  },
+});
+
+/** `wantsFocus`: the next input belongs to the field of this thread. */
+export const activate = StateEffect.define<{ readonly key: string; readonly wantsFocus: boolean }>();
+
+/** The key of the thread at the cursor, or of the one that the person has turned to. */
+export const activeField = StateField.define<string | null>({
+  create: () => null,
+  update(key, transaction) {
+    const chosen = transaction.effects.find((effect) => effect.is(activate));
+    if (chosen !== undefined) return chosen.value.key;
+    if (!transaction.isUserEvent('select')) return key;
+    return threadAt(transaction.state, transaction.newSelection.main.head)?.key ?? null;
+  },
+});
+
+/** A thread or a draft, as the window shows it. The range is its passage. */
+export interface CommentCard extends SourceRange {
+  readonly key: string;
+  readonly comments: readonly NoteComment[];
+  readonly draft: string;
+  /** `resolved`: only the draft keeps the thread in sight. */
+  readonly status: 'new' | 'open' | 'resolved';
+}
+
+/** Returns the cards in the order of their passages. */
+export function cardsOf(state: EditorState): CommentCard[] {
+  const cards = new Map<string, CommentCard>();
+  for (const { key, comments, places } of threadsIn(state))
+    cards.set(key, { key, comments, from: places[0].from, to: places[0].to, draft: '', status: 'open' });
+  for (const { key, from, to, text, earlier } of state.field(draftsField)) {
+    const status = earlier.length === 0 ? 'new' : 'resolved';
+    cards.set(key, { ...(cards.get(key) ?? { key, from, to, comments: earlier, status }), draft: text });
+  }
+  return [...cards.values()].sort((a, b) => a.from - b.from);
+}

@@ -1,0 +1,48 @@
+import { syntaxTree } from '@codemirror/language';
+import type { EditorState, Extension } from '@codemirror/state';
+import { ViewPlugin } from '@codemirror/view';
+import type { SyntaxNode } from '@lezer/common';
+
+/** In characters. Formatting more would hold up the window for a second. */
+const longest = 500_000;
+
+/**
+ * Adds formatted text to what the editor copies or cuts, for mail and word processors. The plain text stays Markdown, and the type
+ * `text/markdown` tells a paste in Raftpad to use it.
+ *
+ * The clipboard must be filled at once, so `loadRenderer` is called when the window first has time.
+ */
+export function formattedCopy(loadRenderer: () => Promise<(markdown: string) => string>): Extension {
+  return ViewPlugin.define((view) => {
+    let render: ((markdown: string) => string) | undefined;
+    let isCode = false;
+    const idle = requestIdleCallback(() => void loadRenderer().then((loaded) => (render = loaded)), { timeout: 1_000 });
+    const listening = new AbortController();
+    const { signal } = listening;
+    const addFormats = ({ clipboardData, defaultPrevented }: ClipboardEvent): void => {
+      const markdown = defaultPrevented ? (clipboardData?.getData('text/plain') ?? '') : '';
+      if (markdown === '' || markdown.length > longest || isCode || render === undefined) return;
+      clipboardData?.setData('text/markdown', markdown);
+      clipboardData?.setData('text/html', render(markdown));
+    };
+    for (const type of ['copy', 'cut'] as const) {
+      // CodeMirror's handler runs between these two. It removes the selection of a cut, and empties the clipboard.
+      view.dom.addEventListener(type, () => (isCode = isWithinCode(view.state)), { signal, capture: true });
+      view.dom.addEventListener(type, addFormats, { signal });
+    }
+    return {
+      destroy() {
+        cancelIdleCallback(idle);
+        listening.abort();
+      },
+    };
+  });
+}
+
+/** Without its fences, a piece of code would be read as Markdown. */
+function isWithinCode(state: EditorState): boolean {
+  const { from, to } = state.selection.main;
+  let node: SyntaxNode | null = syntaxTree(state).resolveInner(from, 1);
+  while (node !== null && !node.name.endsWith('Code')) node = node.parent;
+  return node !== null && from > node.from && to <= node.to;
+}

@@ -1,0 +1,39 @@
+import type { EditorState, Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { frameAt } from './frames.ts';
+import { lineMarksAt } from './line-marks.ts';
+import { clamp, contains, without } from './nodes.ts';
+import { marksOf, pairsAround, textOf, type Pair } from './pairs.ts';
+import { Rewrite } from './rewrite.ts';
+
+/**
+ * Returns the selection as Markdown of its own. A pair that the selection cuts gets its missing mark, and several lines begin
+ * with the marks of the first one. A text within one pair, such as a word of code, comes without marks.
+ */
+export function copiedText(state: EditorState): string {
+  const { main } = state.selection;
+  const [first, last] = [lineMarksAt(state, main.from), lineMarksAt(state, main.to)];
+  const hasLines = first.line.from < last.line.from && frameAt(state, main.from) === null;
+  let from = hasLines && main.from <= first.textFrom ? first.line.from : main.from;
+  let to = hasLines && main.to <= last.textFrom && main.to < last.line.to ? last.line.from : main.to;
+  const cutAt = (at: number): Pair[] =>
+    pairsAround(state, at).filter((pair) => pair.kind !== 'sign' && !contains(pair, main));
+  const [opened, closed] = [cutAt(from), cutAt(to)];
+  if (opened.length + closed.length === 0) return state.sliceDoc(from, to);
+  for (const pair of opened) from = clamp(from, textOf(pair));
+  for (const pair of closed) to = clamp(to, textOf(pair));
+  const rewrite = new Rewrite(state, [...opened, ...closed]);
+  const marks = (pairs: Pair[], side: 0 | 1): SourceRange[] => pairs.map((pair) => marksOf(pair)[side]);
+  rewrite.change([
+    without({ from: 0, to: from }, marks(opened, 0)),
+    without({ from: to, to: state.doc.length }, marks(closed, 1)),
+  ]);
+  rewrite.tidy();
+  return rewrite.doc.toString();
+}
+
+export const wholeMarksOnClipboard: Extension = EditorView.clipboardOutputFilter.of((text, state) => {
+  const { from, to, empty } = state.selection.main;
+  return empty || text !== state.sliceDoc(from, to) ? text : copiedText(state);
+});

@@ -1,0 +1,170 @@
+/**
+ * In Markdown, the kind of a line depends on the lines above it. A letter above a rule makes a heading, text behind a table is a
+ * row, and an item without its parent is code. So a key that would change the kind of the next line also adds a blank line, or
+ * takes away the indentation, if the parser agrees that this helps. The underline of a heading goes with the heading.
+ */
+import { EditorState, Transaction } from '@codemirror/state';
+import type { ChangeDesc, ChangeSpec, Extension, Line, TransactionSpec } from '@codemirror/state';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { frameAt, underlineOf } from './frames.ts';
+import { blankLineOf, isBlank, lineMarksAt } from './line-marks.ts';
+import { continuesWord, isParsed, isTextKey, nodeAround } from './nodes.ts';
+
+const blocks = /^(?:Paragraph|Task|Table|FencedCode|CodeBlock|HorizontalRule|LinkReference|\w+Heading\d)$/;
+const fenced = /^(?:BlockFormula|Comment)$/;
+
+/** The number of lines below a change that are checked at most. */
+const reach = 100;
+/** Each attempt to repair a line parses the text again. */
+const maxFailures = 3;
+
+export const keepKinds: Extension = EditorState.transactionFilter.of((transaction) => {
+  if (!isTextKey(transaction) || continuesWord(transaction)) return transaction;
+  const { startState, changes } = transaction;
+  const specs: TransactionSpec[] = [];
+  let { state } = transaction;
+  let mapping = changes;
+  let failures = 0;
+  for (const line of linesAfterChanges(transaction)) {
+    const isKept = checkOf(transaction, line);
+    if (isKept(state, mapping)) continue;
+    const underline = underlineOf(startState, line);
+    const repair =
+      underline === null
+        ? repairsOf(startState, line, state, mapping).find((each) =>
+            isKept(each.state, mapping.composeDesc(each.changes)),
+          )
+        : withoutLine(state, mapping.mapPos(underline.from, 1));
+    if (repair === undefined) {
+      failures += 1;
+      if (failures === maxFailures) break;
+      continue;
+    }
+    specs.push({ changes: repair.changes, sequential: true });
+    ({ state } = repair);
+    mapping = mapping.compose(repair.changes);
+  }
+  if (specs.length === 0) return transaction;
+  if (!state.doc.eq(startState.doc)) return [transaction, ...specs];
+  // The deleted line was needed. The cursor passes it.
+  return { selection: transaction.newSelection, scrollIntoView: true };
+});
+
+/** The first line with text behind each change, and the next ones if these may have other parents. Their marks have stayed. */
+function linesAfterChanges(transaction: Transaction): Line[] {
+  const { startState, changes } = transaction;
+  const { doc } = startState;
+  const ranges: (SourceRange & { readonly lines: number })[] = [];
+  changes.iterChanges((from, to, _from, _to, { lines }) => ranges.push({ from, to, lines }));
+  const found = new Map<number, Line>();
+  // A command that changes many lines knows their kinds, so only the lines below them count.
+  const all = ranges.slice(-1).map((last) => ({ ...last, from: ranges[0]?.from ?? last.from }));
+  for (const { from, to, lines } of ranges.length > 4 ? all : ranges) {
+    const { line: first, marker, textFrom } = lineMarksAt(startState, to);
+    const isTypedInItem = from === to && marker !== '';
+    let isAffected = lines > 1 || (from <= textFrom && !isTypedInItem);
+    let isFirst = true;
+    const last = Math.min(doc.lines, first.number + reach);
+    for (let { number } = first; number <= last && (isFirst || isAffected); number += 1) {
+      const line = doc.line(number);
+      if (line.to <= to || isBlank(line)) continue;
+      if (hasItsMarks(transaction, line, to)) found.set(number, line);
+      else if (line.from <= to) continue;
+      // Below a blank line, a line without indentation ends all items and quotes.
+      isAffected &&= isFirst || /^\s/.test(line.text) || doc.line(number - 1).length > 0;
+      isFirst &&= changes.touchesRange(line.from, line.to) !== false;
+    }
+  }
+  return [...found.values()].sort((one, other) => one.from - other.from);
+}
+
+/** True if the marks of a line lie behind `position` and are still there after the transaction. */
+function hasItsMarks({ startState, changes, newDoc }: Transaction, line: Line, position: number): boolean {
+  const underline = underlineOf(startState, line);
+  const { from, to } = underline ?? {
+    from: line.from,
+    to: Math.max(lineMarksAt(startState, line.from).textFrom, line.from + 1),
+  };
+  const start = changes.mapPos(from, 1);
+  if (from < position || start >= changes.mapPos(line.to, -1)) return false;
+  const isAtStart = underline !== null || newDoc.lineAt(start).from === start;
+  return isAtStart && newDoc.sliceString(start, start + to - from) === startState.sliceDoc(from, to);
+}
+
+/** Returns a test of whether a line before the transaction has the same kind in a later state. */
+function checkOf(transaction: Transaction, line: Line): (state: EditorState, mapping: ChangeDesc) => boolean {
+  const { startState } = transaction;
+  // Deleting the blank line above a paragraph is the first step to join the paragraph to the item above.
+  const mayJoin = /^delete\.(?:back|for)ward$/.test(transaction.annotation(Transaction.userEvent) ?? '');
+  const isStrict = !mayJoin && blockOf(startState, line)?.from === line.from;
+  const kind = kindOf(startState, line, isStrict);
+  const underline = underlineOf(startState, line);
+  return (state, mapping) => {
+    const moved = state.doc.lineAt(mapping.mapPos((underline ?? line).from, 1));
+    if (!isParsed(startState, line.to) || !isParsed(state, moved.to)) return true;
+    if (kindOf(state, moved, isStrict) !== kind) return false;
+    // An underline directly below a table would make a heading of all its rows.
+    const heading = underline === null ? null : blockOf(state, moved);
+    return heading === null || frameAt(startState, mapping.invertedDesc.mapPos(heading.from, 1))?.name !== 'Table';
+  };
+}
+
+/** The changes that may give a line its kind back, the smallest first. A table or a block of code is repaired at its start. */
+function repairsOf(before: EditorState, line: Line, state: EditorState, mapping: ChangeDesc): Transaction[] {
+  const first = frameAt(before, line.from)?.first ?? line;
+  const start = mapping.mapPos(first.from, 1);
+  if (state.doc.lineAt(start).from !== start) return [];
+  const blankLine = { from: start, insert: `${blankLineOf(lineMarksAt(before, first.from))}\n` };
+  const [belowText, atMargin] = [outdent(state, start, depthAbove(state, start)), outdent(state, start, 0)];
+  return [belowText, blankLine, [blankLine, belowText], atMargin, [blankLine, atMargin]]
+    .map((changes) => state.update({ changes, filter: false }))
+    .filter(({ docChanged }) => docChanged);
+}
+
+function withoutLine(state: EditorState, position: number): Transaction {
+  const { from, to } = state.doc.lineAt(position);
+  return state.update({ changes: { from: Math.max(0, from - 1), to }, filter: false });
+}
+
+/** A formula or a comment in the text of a line is no block. */
+function blockOf(state: EditorState, { from, text }: Line): ReturnType<typeof nodeAround> {
+  const isFenced = fenced.test(frameAt(state, from)?.name ?? '');
+  return nodeAround(state, from + text.trimEnd().length, -1, isFenced ? fenced : blocks);
+}
+
+/** `isStrict`: a line without marks also differs if it continues an item or a quote. */
+function kindOf(state: EditorState, line: Line, isStrict: boolean): string {
+  const { marker } = lineMarksAt(state, line.from);
+  const block = blockOf(state, line);
+  const isInside = isStrict && /^(?:ListItem|Blockquote)$/.test(block?.parent?.name ?? '');
+  const name = block?.name.replace('Task', 'Paragraph') ?? '';
+  // Tables and headings must not take in the lines above, and a heading would show the box of a task.
+  const isStart = block !== null && /^(?:Table|Setext)/.test(name) && block.from >= line.from;
+  const showsBox =
+    name.startsWith('Setext') && /^\[[ xX]\]\s/.test(state.sliceDoc(block?.from, (block?.from ?? 0) + 4));
+  return `${marker !== ''} ${name} ${isStart} ${showsBox} ${isInside}`;
+}
+
+const depthOf = ({ text }: Line): number => text.search(/[^\s>]|$/);
+
+/** The indentation of the text above the line at `start`. */
+function depthAbove({ doc }: EditorState, start: number): number {
+  let above = doc.lineAt(start).number - 1;
+  while (above > 0 && isBlank(doc.line(above))) above -= 1;
+  return above > 0 ? depthOf(doc.line(above)) : 0;
+}
+
+/** Moves the line at `start`, and the lines that are at least as deep, to the indentation `depth`. */
+function outdent({ doc }: EditorState, start: number, depth: number): ChangeSpec {
+  const first = doc.lineAt(start);
+  const to = depthOf(first);
+  const from = Math.max(/^[\s>]*> ?|^/.exec(first.text)?.[0].length ?? 0, depth);
+  const changes: ChangeSpec[] = [];
+  for (let { number } = first; number <= doc.lines && from < to; number += 1) {
+    const line = doc.line(number);
+    if (isBlank(line)) continue;
+    if (depthOf(line) < to || line.text.slice(from, to).trim() !== '') break;
+    changes.push({ from: line.from + from, to: line.from + to });
+  }
+  return changes;
+}

@@ -1,0 +1,92 @@
+/** The marks at the start of a line: quotes, indentation, the marker and box of a list item, and the level of a heading. */
+import { syntaxTree } from '@codemirror/language';
+import type { EditorState, Line } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import { nodeAround } from './nodes.ts';
+
+export interface LineMarks {
+  readonly line: Line;
+  /** The marks of the quotes and items around the innermost item. Without an item, all marks before a heading. */
+  readonly outer: string;
+  /** `- ` or `12. `. Empty unless the line begins an item. */
+  readonly marker: string;
+  /** `[ ] `, `[x] ` or empty. */
+  readonly box: string;
+  /** `## `, the `[!note] ` of a callout, the `[^1]: ` of a footnote, or empty. */
+  readonly heading: string;
+  /** The position behind all these marks. */
+  readonly textFrom: number;
+}
+
+/** Matches a marker and a box at the start of a text that is not part of the note yet. */
+export const itemStart = /^ *((?:[-+*]|\d{1,9}[.)]) )(\[[ xX]\] )?/;
+
+/** A marker counts only with its space, because `*` and `#` also begin bold text and tags. */
+export function lineMarksAt(state: EditorState, position: number): LineMarks {
+  const line = state.doc.lineAt(position);
+  let end = 0;
+  const take = (pattern: RegExp, node?: RegExp): string => {
+    const [mark = ''] = pattern.exec(line.text.slice(end)) ?? [];
+    if (mark === '') return '';
+    const start = line.from + end + mark.search(/\S|$/);
+    if (node !== undefined && !node.test(syntaxTree(state).resolveInner(start, 1).name)) return '';
+    end += mark.length;
+    return mark;
+  };
+  let marker = '';
+  for (;;) {
+    const item = take(/^\s*(?:[-+*]|\d+[.)])\s/, /^ListMark$/);
+    if (item === '' && take(/^\s*> ?/, /^QuoteMark$/) === '') break;
+    marker = item.trimStart();
+  }
+  if (marker === '') end += indentationOfItem(state, line, end);
+  if (marker === '') take(/^ +(?=\[[!^])/, /^(?:CalloutMark|FootnoteLabel)$/);
+  const outer = line.text.slice(0, end - marker.length);
+  const box = marker === '' ? '' : take(/^\[[ xX]\]\s/, /^TaskMarker$/);
+  const heading =
+    take(/^ *#{1,6}\s/, /^HeaderMark$/) || take(/^\[[!^][^\]]+\][-+:]? /, /^(?:CalloutMark|FootnoteLabel)$/);
+  return { line, outer, marker, box, heading, textFrom: line.from + end };
+}
+
+/** The number of spaces behind `column` that only place a later line of an item below the item's text. */
+function indentationOfItem(state: EditorState, line: Line, column: number): number {
+  const spaces = line.text.slice(column).search(/\S|$/);
+  const mark = spaces === 0 ? null : itemAround(state, line)?.getChild('ListMark');
+  if (mark === null || mark === undefined) return 0;
+  return Math.max(0, Math.min(spaces, mark.to + 1 - state.doc.lineAt(mark.from).from - column));
+}
+
+/** The innermost list item of a line. Null if there is none, or if a quote lies within the item. */
+export function itemAround(state: EditorState, line: Line): SyntaxNode | null {
+  const container = nodeAround(state, line.from + line.text.trimEnd().length, -1, /^(?:ListItem|Blockquote)$/);
+  return container?.name === 'ListItem' && line.text !== '' ? container : null;
+}
+
+/** Replaces the markers of items by spaces. The result keeps a further line in the same quotes and items. */
+export const asIndentation = (marks: string): string => marks.replace(/[^\s>]/g, ' ');
+
+/** The start of a further line of the same item or quote. */
+export const continuationOf = ({ outer, marker }: LineMarks): string => asIndentation(outer + marker);
+
+/** The start of the item after this one. */
+export function nextItemOf({ outer, marker, box }: LineMarks): string {
+  return asIndentation(outer) + marker.replace(/^\d+/, (number) => String(Number(number) + 1)) + (box && '[ ] ');
+}
+
+/** A blank line within the same quotes. */
+export const blankLineOf = ({ outer }: LineMarks): string => asIndentation(outer).trimEnd();
+
+export const isBlank = ({ text }: Line): boolean => !/[^\s>]/.test(text);
+
+export function linesBetween({ doc }: EditorState, from: number, to: number): Line[] {
+  const first = doc.lineAt(from).number;
+  return Array.from({ length: doc.lineAt(to).number - first + 1 }, (_, index) => doc.line(first + index));
+}
+
+/** The item before or after an item in its list. */
+export function neighbourOf(item: SyntaxNode, direction: 1 | -1): SyntaxNode | null {
+  let node: SyntaxNode | null = item;
+  do node = direction === 1 ? node.nextSibling : node.prevSibling;
+  while (node !== null && node.name !== 'ListItem');
+  return node;
+}

@@ -1,0 +1,60 @@
+import { syntaxTree } from '@codemirror/language';
+import type { EditorState, Transaction } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+
+/** Returns the innermost node at a position whose name matches. */
+export function nodeAround(state: EditorState, position: number, side: -1 | 0 | 1, name: RegExp): SyntaxNode | null {
+  return closest(syntaxTree(state).resolveInner(position, side), name);
+}
+
+export function closest(node: SyntaxNode | null, name: RegExp): SyntaxNode | null {
+  while (node !== null && !name.test(node.name)) node = node.parent;
+  return node;
+}
+
+/** A long note is parsed bit by bit. Marks are hidden only in the parsed part. */
+export const isParsed = (state: EditorState, position: number): boolean => syntaxTree(state).length >= position;
+
+export const contains = (outer: SourceRange, { from, to }: SourceRange): boolean =>
+  outer.from <= from && to <= outer.to;
+
+export const clamp = (position: number, { from, to }: SourceRange): number => Math.max(from, Math.min(to, position));
+
+/** Returns the parts of `spans` that lie in `range`. */
+export function within(range: SourceRange, spans: readonly SourceRange[]): SourceRange[] {
+  return spans
+    .map(({ from, to }) => ({ from: Math.max(from, range.from), to: Math.min(to, range.to) }))
+    .filter(({ from, to }) => from < to);
+}
+
+/** Returns the parts of `range` that lie in none of `holes`. */
+export function without(range: SourceRange, holes: readonly SourceRange[]): SourceRange[] {
+  const parts: SourceRange[] = [];
+  let { from } = range;
+  for (const hole of within(range, holes).sort((one, other) => one.from - other.from)) {
+    if (from < hole.from) parts.push({ from, to: hole.from });
+    from = Math.max(from, hole.to);
+  }
+  return from < range.to ? [...parts, { from, to: range.to }] : parts;
+}
+
+export const isTextKey = (transaction: Transaction): boolean =>
+  transaction.docChanged && ['input', 'delete', 'move'].some((event) => transaction.isUserEvent(event));
+
+/** True if a key only adds a letter to a word of plain text. Most keys do, and they can change no mark and no kind of a line. */
+export function continuesWord({ startState: state, changes, newDoc }: Transaction): boolean {
+  const { head } = state.selection.main;
+  if (changes.newLength !== changes.length + 1 || !/^\p{L}{2}[\p{L}\s]?$/u.test(newDoc.sliceString(head - 1, head + 2)))
+    return false;
+  const places: number[] = [];
+  changes.iterChangedRanges((from, to) => places.push(from, to));
+  const isAtCursor = places.every((place) => place === head);
+  return isAtCursor && /^(?:Paragraph|Task|ATXHeading\d)$/.test(syntaxTree(state).resolveInner(head, -1).name);
+}
+
+/** True in blocks whose lines are not Markdown. */
+export function isInCode(state: EditorState, position: number): boolean {
+  const names = /^(?:FencedCode|CodeBlock|BlockFormula|FrontMatter)$/;
+  return (nodeAround(state, position, -1, names) ?? nodeAround(state, position, 1, names)) !== null;
+}

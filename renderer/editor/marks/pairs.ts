@@ -1,0 +1,135 @@
+/** The marks within a line. They come in pairs around a text, such as `**` and `**`, or `[` and `](address)`. */
+import type { EditorState } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
+import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
+
+/**
+ * - `style`: bold, italic and the like. The marks count only if no space lies on their inner side.
+ * - `wrapper`: a link, a comment or a pair of tags. Like a style, it can contain other pairs.
+ * - `code`: contains no other pairs.
+ * - `unit`: like code, but two halves of it would mean something else. A formula is an example.
+ * - `sign`: has no text, such as `\*`, `<br>` or `[^1]`. All of it is `open`.
+ */
+type PairKind = 'style' | 'wrapper' | 'code' | 'unit' | 'sign';
+
+export interface Pair extends SourceRange {
+  readonly kind: PairKind;
+  readonly open: string;
+  readonly close: string;
+  /** The text of `[label]`, which also names its definition. */
+  readonly label?: string;
+}
+
+const kinds: Readonly<Record<string, PairKind>> = {
+  Emphasis: 'style',
+  StrongEmphasis: 'style',
+  Strikethrough: 'style',
+  Highlight: 'style',
+  Link: 'wrapper',
+  Reference: 'wrapper',
+  Subscript: 'wrapper',
+  Superscript: 'wrapper',
+  Comment: 'wrapper',
+  InlineCode: 'code',
+  Autolink: 'unit',
+  Image: 'unit',
+  InlineFormula: 'unit',
+  NoteLink: 'unit',
+  ImageReference: 'unit',
+  BlockFormula: 'unit',
+  InlineFootnote: 'unit',
+  FootnoteReference: 'sign',
+  Escape: 'sign',
+  Entity: 'sign',
+  LineBreak: 'sign',
+};
+
+export const textOf = ({ from, to, open, close }: Pair): SourceRange => ({
+  from: from + open.length,
+  to: to - close.length,
+});
+
+export function marksOf(pair: Pair): [SourceRange, SourceRange] {
+  const text = textOf(pair);
+  return [
+    { from: pair.from, to: text.from },
+    { from: text.to, to: pair.to },
+  ];
+}
+
+/** Names the pairs that allow no space on the inner side of their marks: styles and formulas. `__` and `**` are the same. */
+export const styleOf = ({ kind, open }: Pair): string | null =>
+  kind === 'style' || open === '$' ? open.replaceAll('_', '*') : null;
+
+/** Returns the pairs that touch a range, the outer ones first. */
+export const pairsAt = (state: EditorState, range: SourceRange): Pair[] => pairsIn(parsedNoteOf(state), range);
+
+/** Returns the pairs that have a position between their ends, the outer ones first. */
+export const pairsAround = (state: EditorState, at: number): Pair[] =>
+  pairsAt(state, { from: at, to: at }).filter(({ from, to }) => from < at && at < to);
+
+/** Returns the pairs that touch a range or each other. If one of them loses its marks, the next one has a letter beside it. */
+export function chainAt(state: EditorState, range: SourceRange): Pair[] {
+  for (;;) {
+    const pairs = pairsAt(state, range);
+    const from = Math.min(range.from, pairs[0]?.from ?? Infinity);
+    const to = pairs.reduce((end, pair) => Math.max(end, pair.to), range.to);
+    if (from === range.from && to === range.to) return pairs;
+    range = { from, to };
+  }
+}
+
+export function pairsIn(note: ParsedNote, range: SourceRange): Pair[] {
+  const pairs: Pair[] = [];
+  note.tree.iterate({
+    from: range.from,
+    to: range.to,
+    enter(node) {
+      const { name, from, to } = node;
+      const kind = kinds[name];
+      // The marks of a comment are visible. But without one of them, an export would show the text.
+      if (kind !== undefined && name === 'Comment' && !isCommentBlock(node.node, note))
+        pairs.push({ kind, from, to, open: '%%', close: '%%' });
+      const marks = kind === undefined ? [] : hiddenMarksOf(node, note);
+      const [first, last] = [marks[0], marks.at(-1)];
+      if (kind === undefined || first === undefined || last === undefined) return;
+      if (kind === 'sign') pairs.push({ kind, from, to, open: note.textOf(node), close: '' });
+      else if (name === 'InlineFootnote') pairs.push({ kind, from, to, open: '^[', close: ']' });
+      else if (name !== 'BlockFormula' || !note.textOf(node).includes('\n')) {
+        const [open, close] = [note.textOf(first), note.textOf(last)];
+        // The text of `[label]` and of `[](address)` says where the link leads.
+        const isLabel = /^\](?:\[\])?$/.test(close);
+        const pair = { kind: isLabel || open.includes('](') ? 'unit' : kind, from, to, open, close } as const;
+        pairs.push(isLabel ? { ...pair, label: note.textOf(textOf(pair)) } : pair);
+      }
+    },
+  });
+  return pairs;
+}
+
+/** True if a `Comment` fills several lines. It can then contain blank lines, and keys treat its marks like the fences of code. */
+export function isCommentBlock(comment: SyntaxNode, note: ParsedNote): boolean {
+  const paragraph = comment.parent;
+  if (paragraph?.name !== 'Paragraph' || paragraph.from < comment.from) return false;
+  return note.slice(comment.to, paragraph.to).trim() === '' && note.textOf(comment).includes('\n');
+}
+
+/** The part of a pair's marks that people edit as text: the address of a link, or the title of a linked note. */
+export function addressOf(pair: Pair): SourceRange | null {
+  const text = textOf(pair);
+  const start = /^(?:\][([]|\|)/.exec(pair.close)?.[0];
+  if (start !== undefined) return { from: text.to + start.length, to: pair.to - 1 };
+  return pair.open.endsWith('|') ? { from: pair.from + pair.open.indexOf('[') + 2, to: text.from - 1 } : null;
+}
+
+/** Moves a position out of the pairs at whose edge it is, and behind a pair that cannot be split. */
+export function outsideOfPairs(state: EditorState, position: number): number {
+  for (const pair of pairsAround(state, position).reverse()) {
+    const text = textOf(pair);
+    if (position <= text.from && pair.kind !== 'sign') position = pair.from;
+    else if (position >= text.to || pair.kind === 'unit') position = pair.to;
+  }
+  return position;
+}

@@ -1,0 +1,102 @@
+import { codeFolding, syntaxTree } from '@codemirror/language';
+import type { Extension, Line } from '@codemirror/state';
+import { EditorView, ViewPlugin } from '@codemirror/view';
+import { foldAfter, toggleFoldOfLine } from './folding.ts';
+import { rangeBelow } from './sections.ts';
+
+/** In pixels. */
+const size = 32;
+
+/**
+ * A mark that stands for folded text, and a button in the margin that folds the line under the pointer. One button follows the
+ * pointer, so typing costs nothing.
+ */
+export function foldControls(words: () => Readonly<Record<'fold' | 'unfold', string>>): Extension {
+  const plugin = ViewPlugin.define((view) => {
+    const { scrollDOM, contentDOM } = view;
+    const handle = document.createElement('button');
+    Object.assign(handle, { type: 'button', className: 'cm-fold-handle', tabIndex: -1, hidden: true });
+    handle.dataset['testid'] = 'fold-handle';
+    let line: Line | null = null;
+
+    const hide = (): void => {
+      if (line !== null) handle.hidden = true;
+      line = null;
+    };
+    const follow = ({ clientY }: MouseEvent): void => {
+      const { state } = view;
+      const pointed = state.doc.lineAt(view.lineBlockAtHeight(clientY - view.documentTop).from);
+      if (pointed.from === line?.from) return;
+      line = pointed;
+      const isFolded = foldAfter(state, line) !== null;
+      const canFold = isFolded || rangeBelow(syntaxTree(state), state.doc, line) !== null;
+      const letters = canFold ? view.coordsAtPos(line.from) : null;
+      handle.hidden = letters === null;
+      if (letters === null) return;
+      const top = (letters.top + letters.bottom - size) / 2 - scrollDOM.getBoundingClientRect().top;
+      handle.style.top = `${top + scrollDOM.scrollTop}px`;
+      handle.style.left = `${parseFloat(getComputedStyle(contentDOM).paddingLeft) - size - 2}px`;
+      handle.title = words()[isFolded ? 'unfold' : 'fold'];
+      handle.setAttribute('aria-expanded', String(!isFolded));
+    };
+    // The text keeps the focus.
+    handle.onmousedown = (event) => event.preventDefault();
+    handle.onclick = (event) => {
+      if (line !== null) toggleFoldOfLine(view, line);
+      hide();
+      follow(event);
+    };
+    scrollDOM.append(handle);
+    scrollDOM.addEventListener('mousemove', follow, { passive: true });
+    scrollDOM.addEventListener('mouseleave', hide);
+    return {
+      update: ({ docChanged, selectionSet }) => void ((docChanged || selectionSet) && hide()),
+      destroy() {
+        handle.remove();
+        scrollDOM.removeEventListener('mousemove', follow);
+        scrollDOM.removeEventListener('mouseleave', hide);
+      },
+    };
+  });
+  const mark = codeFolding({
+    placeholderDOM: (_view, onclick) =>
+      Object.assign(document.createElement('span'), {
+        className: 'cm-folded',
+        textContent: '…',
+        title: words().unfold,
+        onclick,
+      }),
+  });
+  return [plugin, mark, style];
+}
+
+const style = EditorView.theme({
+  '.cm-fold-handle': {
+    position: 'absolute',
+    width: `${size}px`,
+    height: `${size}px`,
+    padding: '8px',
+    border: '0',
+    borderRadius: '8px',
+    background: 'none',
+  },
+  '.cm-fold-handle:hover': { background: 'var(--hover)' },
+  '.cm-fold-handle::before': {
+    content: '""',
+    display: 'block',
+    height: '16px',
+    background: 'var(--ink-3)',
+    clipPath: 'polygon(16% 38%, 24% 30%, 50% 56%, 76% 30%, 84% 38%, 50% 72%)',
+  },
+  '.cm-fold-handle[aria-expanded=false]::before': { rotate: '-90deg' },
+  '.cm-folded': {
+    marginInlineStart: '8px',
+    padding: '0 7px 2px',
+    borderRadius: '6px',
+    background: 'var(--paper-3)',
+    color: 'var(--ink-2)',
+    font: '600 13px var(--sans)',
+    verticalAlign: '2px',
+    cursor: 'pointer',
+  },
+});

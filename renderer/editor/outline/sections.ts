@@ -1,0 +1,66 @@
+/** The headings of a note, and the text that belongs to a heading or to an item of a list. */
+import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
+import type { EditorState, Line, Text } from '@codemirror/state';
+import type { SyntaxNode, Tree } from '@lezer/common';
+
+export interface Heading {
+  readonly level: number;
+  readonly node: SyntaxNode;
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface FoldRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The editor parses only a little beyond the screen. The longest note takes about two seconds. */
+export function wholeTree(state: EditorState): Tree {
+  return ensureSyntaxTree(state, state.doc.length, 10_000) ?? syntaxTree(state);
+}
+
+/** Yields the headings that begin at `start` or later. Headings in quotes and lists do not divide the note. */
+export function* headingsOf(tree: Tree, start = 0): Generator<Heading> {
+  const cursor = tree.cursor();
+  while (cursor.next(cursor.type.isTop || (cursor.name === 'Section' && cursor.to > start))) {
+    const level = /^(?:ATX|Setext)Heading(\d)$/.exec(cursor.name)?.[1];
+    const { from, to } = cursor;
+    if (level !== undefined && from >= start) yield { level: Number(level), node: cursor.node, from, to };
+  }
+}
+
+/** Returns the text below the heading or the item that begins in this line. Null: the line has nothing to fold. */
+export function rangeBelow(tree: Tree, doc: Text, line: Line): FoldRange | null {
+  const range = sectionBelow(tree, doc, line) ?? { from: line.to, to: itemAt(tree, line)?.to ?? line.to };
+  return /\S/.test(doc.sliceString(range.from, Math.min(range.to, range.from + 1_000))) ? range : null;
+}
+
+/** Returns the innermost range around a position, or below its line. */
+export function rangeAround(tree: Tree, doc: Text, position: number): FoldRange | null {
+  const line = doc.lineAt(position);
+  const items = [];
+  for (let node: SyntaxNode | null = tree.resolveInner(line.to, -1); node !== null; node = node.parent)
+    if (node.name === 'ListItem') items.push(node);
+  const headings = [...headingsOf(tree)].filter(({ from }) => from <= line.to).reverse();
+  for (const { from } of [...items, ...headings]) {
+    const range = rangeBelow(tree, doc, doc.lineAt(from));
+    if (range !== null && range.to >= position) return range;
+  }
+  return null;
+}
+
+function sectionBelow(tree: Tree, doc: Text, line: Line): FoldRange | null {
+  const headings = headingsOf(tree, line.from);
+  const own = headings.next();
+  if (own.done === true || own.value.from > line.to) return null;
+  const from = doc.lineAt(own.value.to).to;
+  for (const next of headings) if (next.level <= own.value.level) return { from, to: doc.lineAt(next.from).from - 1 };
+  return { from, to: doc.length };
+}
+
+function itemAt(tree: Tree, line: Line): SyntaxNode | null {
+  let node: SyntaxNode | null = tree.resolveInner(line.to, -1);
+  while (node !== null && node.name !== 'ListItem') node = node.parent;
+  return node !== null && node.from >= line.from ? node : null;
+}

@@ -1,0 +1,133 @@
+import { Facet, Prec } from '@codemirror/state';
+import type { EditorState, Extension } from '@codemirror/state';
+import { dropCursor, EditorView } from '@codemirror/view';
+import type { Command } from '@codemirror/view';
+import {
+  attachmentLimits,
+  attachmentMarkdown,
+  attachmentTypes,
+  fileMarkdown,
+  isImageName,
+} from '../../../src/api/attachments.ts';
+import { failureCode } from '../../client/failure.ts';
+import type { FailureCode } from '../../client/rpc.ts';
+import { isAddress } from '../syntax/addresses.ts';
+import { attachmentHost, leaveLabel } from '../preview/attachments.ts';
+import { cellAt } from '../tables/table-cells.ts';
+import { insertText, replacingSelection } from './insertion.ts';
+import { problems, setProblems } from './problems.ts';
+import { decodeText } from '../../../src/api/text-encoding.ts';
+
+export interface DroppedFileWords {
+  readonly unreadable: (file: string) => string;
+  readonly notInserted: (file: string) => string;
+  readonly noteLeft: string;
+  readonly close: string;
+}
+
+interface FileWords extends DroppedFileWords {
+  readonly failures: Readonly<Record<FailureCode, string>>;
+  /** Shows a message after the editor has closed. */
+  notify(message: string): void;
+}
+
+const fileWords = Facet.define<FileWords>();
+
+/** A dropped or pasted file of this kind and size becomes text of the note. */
+const textEnding = /\.(?:txt|text|md|markdown)$/i;
+const largestTextBytes = 1_000_000;
+
+/** Inserts dropped and pasted images and files, or explains why a file cannot go into a note. */
+export function droppedFiles(words: FileWords): Extension {
+  const handlers = EditorView.domEventHandlers({
+    drop(event, view) {
+      const files = Array.from(event.dataTransfer?.files ?? []);
+      if (files.length === 0) return false;
+      // The selection moves along if others write while the files are read.
+      view.dispatch({ selection: { anchor: view.posAtCoords(event, false) } });
+      void insertFiles(view, files, true);
+      return true;
+    },
+    paste({ clipboardData: data }, view) {
+      if (data === null || data.files.length === 0) return false;
+      // Office programs add a picture to copied text. Browsers may add the address to a copied picture.
+      const text = data.getData('text/plain').trim();
+      if (data.types.includes('text/html') && text !== '' && !isAddress(text)) return false;
+      void insertFiles(view, Array.from(data.files), true);
+      return true;
+    },
+  });
+  return [dropCursor(), fileWords.of(words), problems(words.close), Prec.high(handlers)];
+}
+
+/** Opens the file dialog of the system, and inserts the chosen images. */
+export const chooseImages: Command = (view) => choose(view, Object.values(attachmentTypes).join());
+
+/** Opens the file dialog of the system, and attaches the chosen files. Text files are attached too. */
+export const chooseFiles: Command = (view) => choose(view, '');
+
+function choose(view: EditorView, accept: string): boolean {
+  const input = document.createElement('input');
+  input.type = 'file';
+  input.multiple = true;
+  input.accept = accept;
+  input.addEventListener('change', () => void insertFiles(view, Array.from(input.files ?? []), false));
+  input.click();
+  return true;
+}
+
+interface Converted {
+  readonly type: 'attachment' | 'text' | 'problem';
+  readonly text: string;
+}
+
+async function insertFiles(view: EditorView, files: readonly File[], insertsText: boolean): Promise<void> {
+  const [words] = view.state.facet(fileWords);
+  if (words === undefined || view.state.readOnly) return;
+  view.focus();
+  const keepNewSelection = replacingSelection(view);
+  const results: Converted[] = [];
+  for (const file of files) results.push(await convert(file, insertsText, view.state, words));
+  if (!view.dom.isConnected) {
+    return words.notify(`${words.notInserted(files.map(({ name }) => name).join(', '))} ${words.noteLeft}`);
+  }
+  keepNewSelection();
+  const inserted = results.filter(({ type }) => type !== 'problem');
+  if (inserted.length > 0) insertConverted(view, inserted);
+  const messages = results.filter(({ type }) => type === 'problem').map(({ text }) => text);
+  if (messages.length > 0) view.dispatch({ effects: setProblems.of(messages) });
+}
+
+/** An attachment gets a line of its own, and the cursor continues below. A line break would end a table. */
+function insertConverted(view: EditorView, parts: readonly Converted[]): void {
+  leaveLabel(view);
+  const { from } = view.state.selection.main;
+  const gap = cellAt(view.state, from) === null ? '\n' : ' ';
+  const before = parts[0]?.type === 'attachment' && from > view.state.doc.lineAt(from).from ? gap : '';
+  const after = parts.at(-1)?.type === 'attachment' ? gap : '';
+  insertText(view, before + parts.map(({ text }) => text).join(gap) + after, 'input.drop');
+}
+
+async function convert(file: File, insertsText: boolean, state: EditorState, words: FileWords): Promise<Converted> {
+  const problem = (text: string): Converted => ({ type: 'problem', text });
+  const failed = (code: FailureCode): Converted => problem(`${words.notInserted(file.name)} ${words.failures[code]}`);
+  if (file.size > attachmentLimits.fileBytes) return failed('file-too-large');
+  // A folder cannot be read at all.
+  const buffer = await file.arrayBuffer().catch(() => null);
+  if (buffer === null) return problem(words.unreadable(file.name));
+  const content = new Uint8Array(buffer);
+  const text = insertsText && textEnding.test(file.name) && file.size <= largestTextBytes ? decodeText(content) : null;
+  if (text !== null) return { type: 'text', text };
+  try {
+    // The member recognises images by their content.
+    const name = await state.facet(attachmentHost)?.add(content, file.name);
+    if (name === undefined) return failed('internal');
+    const isImage = isImageName(name);
+    return {
+      type: 'attachment',
+      text: isImage ? attachmentMarkdown(name, file.name.replace(/\.\w+$/, '')) : fileMarkdown(name, file.name),
+    };
+  } catch (error) {
+    return failed(failureCode(error));
+  }
+}

@@ -1,0 +1,77 @@
+import { lineBreak, type Block, type Look, type Run } from './content.ts';
+
+/** Mail programs write each line as a `div`. Such lines form one paragraph. */
+export type Border = 'paragraph' | 'line';
+
+interface TextContext extends Look {
+  readonly isCode: boolean;
+  readonly keepsSpaces: boolean;
+}
+
+/** Collects text into lines and paragraphs, and collapses white space as a browser does. */
+export class Flow {
+  readonly #blocks: Block[] = [];
+  #runs: Run[] = [];
+  #border: Border = 'line';
+  /** The runs of the last paragraph, while a line can join it. */
+  #open: Run[] | null = null;
+
+  text(source: string, { marks, link, isCode, keepsSpaces }: TextContext): void {
+    const lines = keepsSpaces ? source.split('\n') : [source.replace(/[ \t\n\r\f]+/g, ' ')];
+    for (const [index, line] of lines.entries()) {
+      if (index > 0) this.lineBreak();
+      const last = this.#runs.at(-1);
+      const isAfterSpace = last === undefined || (last.type !== 'picture' && /[ \n]/.test(last.text.slice(-1)));
+      const text = (isAfterSpace && !keepsSpaces ? line.replace(/^ /, '') : line).replace(/[\u00ad\ufeff]/g, '');
+      if (text !== '') this.run({ type: isCode ? 'code' : 'text', text, marks, link });
+    }
+  }
+
+  lineBreak(): void {
+    this.run(lineBreak);
+  }
+
+  run(run: Run): void {
+    this.#runs.push(run);
+  }
+
+  add(...blocks: readonly Block[]): void {
+    this.#endRuns();
+    this.#open = null;
+    this.#blocks.push(...blocks);
+  }
+
+  /** Enters an element. Null: it lies within a line. Returns a value for `finish`. */
+  begin(border: Border | null): Border {
+    const outer = this.#border;
+    if (border !== null) this.#endRuns();
+    if (border === 'paragraph') this.#open = null;
+    this.#border = border ?? outer;
+    return outer;
+  }
+
+  finish(border: Border | null, outer: Border): void {
+    if (border !== null) this.#endRuns();
+    if (border === 'paragraph') this.#open = null;
+    this.#border = outer;
+  }
+
+  end(): Block[] {
+    this.#endRuns();
+    return this.#blocks;
+  }
+
+  #endRuns(): void {
+    const runs = this.#runs;
+    this.#runs = [];
+    if (runs.length === 0) return;
+    if (runs.every((run) => run.type !== 'picture' && run.text.trim() === '')) this.#open = null;
+    else if (this.#open !== null) {
+      if (this.#open.at(-1) !== lineBreak) this.#open.push(lineBreak);
+      for (const run of runs) this.#open.push(run);
+    } else {
+      this.#blocks.push({ type: 'paragraph', runs });
+      this.#open = this.#border === 'line' ? runs : null;
+    }
+  }
+}

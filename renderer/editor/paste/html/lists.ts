@@ -1,0 +1,88 @@
+/** Reads the marks of list items, which each program writes in its own way. */
+import type { Block, Item } from './content.ts';
+import { attribute, childrenOf, classesOf, find, integer, textOf, type HtmlElement } from './elements.ts';
+import type { Style } from './styles.ts';
+
+type Marker = Pick<Item, 'number' | 'isTicked' | 'level'>;
+
+/** Counts the items of one `ul` or `ol`. */
+export class ListCounter {
+  readonly level: number;
+  readonly #isNumbered: boolean;
+  readonly #step: 1 | -1;
+  #next: number;
+
+  /** `outer` is a list that contains this one directly, without an item between them. */
+  constructor(list: HtmlElement, outer: ListCounter | null) {
+    this.level = integer(list, 'data-indent') ?? (outer === null ? 0 : outer.level + 1);
+    this.#isNumbered = list.tagName === 'ol';
+    this.#step = attribute(list, 'reversed') === null ? 1 : -1;
+    this.#next = integer(list, 'start') ?? (this.#step === 1 ? 1 : childrenOf(list, 'li').length);
+  }
+
+  markerOf(item: HtmlElement): Marker {
+    const number = integer(item, 'value') ?? this.#next;
+    this.#next = number + this.#step;
+    const named = integer(item, 'data-aria-level') ?? integer(item, 'aria-level');
+    const indent = Number(/\bql-indent-(\d)/.exec(classesOf(item))?.[1] ?? 0);
+    const isNumbered = this.#isNumbered && (attribute(item, 'data-list') ?? 'ordered') === 'ordered';
+    const level = named === null ? this.level + indent : named - 1;
+    return { number: isNumbered ? number : null, isTicked: tickOf(item), level };
+  }
+}
+
+export function tickOf(item: HtmlElement): boolean | null {
+  const state = ['aria-checked', 'data-checked', 'data-list'].map((name) => attribute(item, name)).join(' ');
+  if (/\b(?:true|checked|false|unchecked)\b/.test(state)) return /\b(?:true|checked)\b/.test(state);
+  const box = ownCheckbox(item);
+  return box === null ? null : attribute(box, 'checked') !== null;
+}
+
+function ownCheckbox(element: HtmlElement): HtmlElement | null {
+  for (const child of childrenOf(element)) {
+    if (child.tagName === 'input' && attribute(child, 'type') === 'checkbox') return child;
+    const box = /^(?:ul|ol|table)$/.test(child.tagName) ? null : ownCheckbox(child);
+    if (box !== null) return box;
+  }
+  return null;
+}
+
+/** Word writes an item as a paragraph that begins with its bullet or number. */
+export class WordLists {
+  /** The last number of each level, by list. Markdown has no letters and no Roman numbers, so they are counted. */
+  readonly #counts = new Map<string, number[]>();
+
+  /** Returns null if the element is no item. */
+  markerOf(paragraph: HtmlElement, style: Style): Marker | null {
+    const [, list, depth] = /^(l\d+) +level(\d)/.exec(style.get('mso-list') ?? '') ?? [];
+    if (list === undefined || paragraph.tagName !== 'p') return null;
+    const label = find(paragraph, (each) => /mso-list:\s*ignore/i.test(attribute(each, 'style') ?? ''));
+    if (label === null) return null;
+    const sign = textOf(label).trim();
+    const level = Math.max(0, Number(depth) - 1);
+    const counts = (this.#counts.get(list) ?? []).slice(0, level + 1);
+    counts[level] = Number(/(\d{1,9})\D*$/.exec(sign)?.[1] ?? (counts[level] ?? 0) + 1);
+    this.#counts.set(list, counts);
+    const isNumbered = /\d|\p{L}[.)、）]/u.test(sign);
+    return { number: isNumbered ? counts[level] : null, isTicked: /[☐☑☒]/.test(sign) ? sign !== '☐' : null, level };
+  }
+}
+
+/** Moves each item with a higher level into the item before it. */
+export function nestItems(blocks: readonly Block[]): Block[] {
+  const nested: Block[] = [];
+  let open: { readonly level: number; readonly blocks: Block[] }[] = [];
+  for (const block of blocks) {
+    open = block.type === 'item' ? open.filter(({ level }) => level < block.level) : [];
+    const siblings = open.at(-1)?.blocks ?? nested;
+    if (block.type !== 'item') siblings.push(block);
+    else {
+      const item = { ...block, level: Math.min(block.level, deepestLevel), blocks: [...block.blocks] };
+      siblings.push(item);
+      if (item.level < deepestLevel) open.push(item);
+    }
+  }
+  return nested;
+}
+
+const deepestLevel = 20;

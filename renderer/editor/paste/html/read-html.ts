@@ -1,0 +1,204 @@
+/** Reads the HTML of a clipboard as a browser would show it. */
+import { codeOf } from './code.ts';
+import type { Block, Content, Look, Loss, Picture, Run } from './content.ts';
+import { attribute, childrenOf, classesOf, integer, isElement, parseHtml, textOf } from './elements.ts';
+import type { HtmlElement, HtmlNode } from './elements.ts';
+import { Flow, type Border } from './flow.ts';
+import { formulaOf } from './formulas.ts';
+import { ListCounter, nestItems, tickOf, WordLists } from './lists.ts';
+import { isHidden, keepsSpaces, looksLikeCode, marksIn, StyleSheet, type Style } from './styles.ts';
+import { isLayout, tableOf, withoutTitle } from './tables.ts';
+
+/** Throws RangeError if the HTML is too large or too deep. */
+export function readHtml(html: string): Content {
+  const roots = parseHtml(html);
+  const reader = new Reader(new StyleSheet(roots));
+  const blocks = reader.blocksOf(roots, {
+    marks: [],
+    link: null,
+    isCode: false,
+    keepsSpaces: false,
+    list: null,
+    isInHeading: false,
+  });
+  const { pictures, losses } = reader;
+  // Word can name a picture only in its own language for drawings.
+  if (pictures.length === 0 && html.includes('<v:imagedata')) losses.add('pictures');
+  return { blocks, pictures, losses };
+}
+
+/** All that an element inherits. */
+interface Context extends Look {
+  readonly isCode: boolean;
+  readonly keepsSpaces: boolean;
+  readonly isInHeading: boolean;
+  readonly list: ListCounter | null;
+}
+
+const unseen = /^(?:head|title|style|script|noscript|template|rp|select|o:documentproperties|xml)$/;
+const media = /^(?:video|audio|iframe|object|embed|canvas)$/;
+const paragraphs = /^(?:p|figure|figcaption|caption|dl|details|address|section|article|table|fieldset)$/;
+const lines = /^(?:div|dt|dd|summary|tr|td|th|header|footer|main|nav|aside|form|center|legend)$/;
+/** In pixels. A picture of this size is an icon, or counts the readers of a mail. */
+const iconSize = 24;
+
+class Reader {
+  readonly pictures: Picture[] = [];
+  readonly losses = new Set<Loss>();
+  readonly #sheet: StyleSheet;
+  readonly #wordLists = new WordLists();
+
+  constructor(sheet: StyleSheet) {
+    this.#sheet = sheet;
+  }
+
+  blocksOf(nodes: readonly HtmlNode[], context: Context): Block[] {
+    const flow = new Flow();
+    for (const node of nodes) this.#read(node, context, flow);
+    return nestItems(flow.end());
+  }
+
+  #read(node: HtmlNode, outer: Context, flow: Flow): void {
+    if (!isElement(node)) return flow.text(textOf(node), outer);
+    const style = this.#sheet.styleOf(node);
+    if (this.#isLeftOut(node, style, outer)) return;
+    const context = this.#contextIn(node, style, outer);
+    if (!this.#readWhole(node, style, context, flow)) this.#readAround(node, style, context, flow);
+  }
+
+  #isLeftOut(element: HtmlElement, style: Style, { isInHeading }: Context): boolean {
+    const { tagName } = element;
+    if (isHidden(element, style) || unseen.test(tagName)) return true;
+    const loss = lossOf(element, style);
+    if (loss !== null) this.losses.add(loss);
+    // The number of a heading is part of its text.
+    const isControl = !isInHeading && (tagName === 'button' || style.get('mso-list') === 'ignore');
+    return loss !== null || isControl || tagName === 'svg' || /\bMsoCommentReference\b/.test(classesOf(element));
+  }
+
+  #contextIn(element: HtmlElement, style: Style, outer: Context): Context {
+    return {
+      ...outer,
+      marks: marksIn(element, style, outer.marks),
+      link: element.tagName === 'a' ? openableAddress(attribute(element, 'href') ?? '') : outer.link,
+      isCode: outer.isCode || /^(?:code|kbd|samp|tt)$/.test(element.tagName),
+      keepsSpaces: keepsSpaces(style, outer.keepsSpaces),
+    };
+  }
+
+  /** Reads an element that becomes a run or a block of its own. Returns false for all others. */
+  #readWhole(element: HtmlElement, style: Style, context: Context, flow: Flow): boolean {
+    const { tagName } = element;
+    const inner = (changes: Partial<Context> = {}): Block[] =>
+      this.blocksOf(element.childNodes, { ...context, list: null, ...changes });
+    const formula = formulaOf(element);
+    const level = headingLevel(element);
+    const marker = tagName === 'li' ? markerOf(element, context.list) : this.#wordLists.markerOf(element, style);
+    if (formula?.isBlock === true) flow.add({ type: 'formula', text: formula.text });
+    else if (formula !== null) flow.run({ type: 'formula', text: formula.text, ...lookOf(context) });
+    else if (tagName === 'br') flow.lineBreak();
+    else if (tagName === 'hr') flow.add({ type: 'rule' });
+    else if (tagName === 'img') this.#readPicture(element, style, context, flow);
+    else if (tagName === 'input') flow.text(valueOf(element), context);
+    else if (tagName === 'pre' || (tagName === 'div' && looksLikeCode(style))) flow.add(codeOf(element));
+    else if (tagName === 'blockquote') flow.add({ type: 'quote', blocks: inner() });
+    else if (marker !== null) flow.add({ type: 'item', ...marker, blocks: inner() });
+    else if (level !== null) flow.add(...asHeading(level, inner({ isInHeading: true })));
+    else if (tagName === 'table' && !isLayout(element)) flow.add(...this.#table(element, context));
+    else return false;
+    return true;
+  }
+
+  /** Reads an element whose content joins the content around it. */
+  #readAround(element: HtmlElement, style: Style, outer: Context, flow: Flow): void {
+    const { tagName } = element;
+    const isList = /^(?:ul|ol|menu)$/.test(tagName);
+    const context = isList ? { ...outer, list: new ListCounter(element, outer.list) } : outer;
+    const border = borderOf(element, style);
+    const before = flow.begin(border);
+    // The reading of a Chinese or Japanese word stands above it.
+    if (tagName === 'rt') flow.text('(', context);
+    for (const node of element.childNodes) this.#read(node, context, flow);
+    if (tagName === 'rt') flow.text(')', context);
+    flow.finish(border, before);
+  }
+
+  #readPicture(element: HtmlElement, style: Style, context: Context, flow: Flow): void {
+    const description = (attribute(element, 'alt') ?? '').replace(/\s+/g, ' ').trim();
+    const source = (attribute(element, 'src') ?? '').trim();
+    const width = integer(element, 'width') ?? Number(/^([\d.]+)px$/.exec(style.get('width') ?? '')?.[1] ?? Infinity);
+    // Chat apps draw emoji as pictures, and Google Docs draws the box of a task.
+    if (
+      /^(?::[\w+-]+:|[\p{Extended_Pictographic}\p{Emoji_Component}]+)$/u.test(description) &&
+      !/^\d+$/.test(description)
+    )
+      return flow.text(description, context);
+    if (/^(?:un)?checked$/.test(description) || (width <= iconSize && description === '')) return;
+    const picture = { description, source };
+    this.pictures.push(picture);
+    flow.run({ type: 'picture', picture, ...lookOf(context) });
+  }
+
+  #table(table: HtmlElement, outer: Context): Block[] {
+    const context = { ...outer, list: null };
+    const caption = this.blocksOf(childrenOf(table, 'caption'), context);
+    const grid = tableOf(table, {
+      isHidden: (element) => isHidden(element, this.#sheet.styleOf(element)),
+      read: (cell, row) => {
+        const blocks = this.blocksOf([cell], this.#contextIn(row, this.#sheet.styleOf(row), context));
+        return { blocks, alignment: this.#sheet.styleOf(cell).get('text-align') ?? attribute(cell, 'align') ?? '' };
+      },
+    });
+    return [...caption, ...withoutTitle(grid, table)];
+  }
+}
+
+const lookOf = ({ marks, link }: Look): Look => ({ marks, link });
+
+const markerOf = (item: HtmlElement, list: ListCounter | null): ReturnType<ListCounter['markerOf']> =>
+  list?.markerOf(item) ?? { number: null, isTicked: tickOf(item), level: 0 };
+
+function lossOf(element: HtmlElement, style: Style): Loss | null {
+  if (style.get('mso-element') === 'comment-list') return 'comments';
+  if (element.tagName === 'svg') return (integer(element, 'width') ?? 0) > 2 * iconSize ? 'pictures' : null;
+  return media.test(element.tagName) ? 'media' : null;
+}
+
+function headingLevel(element: HtmlElement): number | null {
+  const named = attribute(element, 'role') === 'heading' ? (integer(element, 'aria-level') ?? 2) : null;
+  const level = Number(/^h([1-6])$/.exec(element.tagName)?.[1] ?? named ?? (classesOf(element) === 'MsoTitle' ? 1 : 0));
+  return level > 0 ? Math.min(level, 6) : null;
+}
+
+/** A heading is bold anyway. */
+function asHeading(level: number, blocks: readonly Block[]): Block[] {
+  const plain = (run: Run): Run => ({ ...run, marks: run.marks.filter((mark) => mark !== 'bold') });
+  return blocks.map((block) => ('runs' in block ? { type: 'heading', level, runs: block.runs.map(plain) } : block));
+}
+
+function borderOf(element: HtmlElement, style: Style): Border | null {
+  const display = style.get('display') ?? '';
+  if (display.startsWith('inline')) return null;
+  if (paragraphs.test(element.tagName) || attribute(element, 'data-stringify-type') === 'paragraph-break')
+    return 'paragraph';
+  const isLine = lines.test(element.tagName) || /^(?:ul|ol|menu)$/.test(element.tagName);
+  return isLine || /^(?:block|flex|grid|table|list-item)/.test(display) ? 'line' : null;
+}
+
+/** The box of a task belongs to the marker of its item. */
+function valueOf(input: HtmlElement): string {
+  const type = attribute(input, 'type') ?? 'text';
+  if (type !== 'checkbox') return /^(?:text|number|date|email)$/.test(type) ? (attribute(input, 'value') ?? '') : '';
+  let outer = input.parentNode;
+  while (outer !== null && 'tagName' in outer && !/^(?:li|table)$/.test(outer.tagName)) outer = outer.parentNode;
+  if (outer?.nodeName === 'li') return '';
+  return attribute(input, 'checked') === null ? '☐ ' : '☑ ';
+}
+
+/** Returns only addresses that the app can open. */
+export function openableAddress(address: string): string | null {
+  if (!/^\s*(?:https?:\/\/|mailto:)/i.test(address)) return null;
+  const encoded = (sign: string): string =>
+    /[()]/.test(sign) ? `%${sign.charCodeAt(0).toString(16)}` : encodeURIComponent(sign);
+  return address.trim().replace(/[\s()<>|\\`]/g, encoded);
+}

@@ -1,0 +1,54 @@
+/** Pastes cells into a table as a spreadsheet does: from the cell at the cursor on, with more rows and columns if needed. */
+import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
+import type { EditorView } from '@codemirror/view';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { continuationOf, lineMarksAt, linesBetween } from '../marks/line-marks.ts';
+import { cellAt, cellsOf, type Place } from '../tables/table-cells.ts';
+
+type Cells = readonly (readonly string[])[];
+
+/** Reads a table of Markdown, or values with tabs between them. Returns null for all other text. */
+export function cellsInText(text: string): Cells | null {
+  const lines = text.replace(/\r?\n$/, '').split(/\r?\n/);
+  if (lines.every((line) => line.includes('\t')) && /\S\t/.test(text))
+    return lines.map((line) => line.split('\t').map((value) => value.trim().replaceAll('|', '\\|')));
+  const note = ParsedNote.of(text.trim());
+  const table = note.tree.topNode.firstChild?.getChild('Table');
+  if (table?.from !== 0 || table.to !== text.trim().length) return null;
+  const rows = [...table.getChildren('TableHeader'), ...table.getChildren('TableRow')];
+  return rows.map((row) => row.getChildren('TableCell').map((cell) => note.textOf(cell)));
+}
+
+/** Returns false if the selection is in no table, or the clipboard has no cells. */
+export function pasteCells(view: EditorView, read: () => Cells | null): boolean {
+  const { from, to } = view.state.selection.main;
+  const place = cellAt(view.state, from);
+  const cells = place !== null && to <= place.table.to ? read() : null;
+  if (place !== null && cells !== null) view.dispatch(fillCells(view.state, place, cells));
+  return cells !== null;
+}
+
+function fillCells(state: EditorState, { table, rows, row, column, cell }: Place, cells: Cells): TransactionSpec {
+  const columns = cells.reduce((most, { length }) => Math.max(most, column + length), rows[0]?.length ?? 0);
+  const valueAt = (rowAt: number, columnAt: number): string | undefined => cells[rowAt - row]?.[columnAt - column];
+  const written = (from: number, value: (columnAt: number) => string | undefined): string =>
+    Array.from({ length: columns - from }, (_, at) => ` ${value(from + at) ?? ''} |`).join('');
+  const changes: ChangeSpec[] = linesBetween(state, table.from, table.to).map((line, index) => {
+    const value = (at: number): string | undefined => (index === 1 ? undefined : valueAt(Math.max(0, index - 1), at));
+    const own = cellsOf(state, line);
+    const replaced = own.flatMap(({ between }, at) =>
+      value(at) === undefined ? [] : { ...between, insert: ` ${value(at) ?? ''} ` },
+    );
+    const isClosed = (own.at(-1)?.between.to ?? 0) < line.to;
+    const added = written(Math.min(own.length, columns), index === 1 ? () => '---' : value);
+    return added === '' ? replaced : [...replaced, { from: line.to, insert: isClosed ? added : ` |${added}` }];
+  });
+  const start = `\n${continuationOf(lineMarksAt(state, table.from))}|`;
+  for (let at = rows.length; at < row + cells.length; at += 1)
+    changes.push({
+      from: state.doc.lineAt(table.to).to,
+      insert: start + written(0, (columnAt) => valueAt(at, columnAt)),
+    });
+  const anchor = state.changes(changes).mapPos(cell.between.from, -1) + 1 + (cells[0]?.[0]?.length ?? 0);
+  return { changes, selection: { anchor }, userEvent: 'input.table', scrollIntoView: true };
+}

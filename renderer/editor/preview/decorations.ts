@@ -1,0 +1,134 @@
+/** The look of each kind of Markdown node. */
+import { Decoration } from '@codemirror/view';
+import type { SyntaxNodeRef } from '@lezer/common';
+import { isFirstBlock } from '../../../src/notes/markdown/parsed-note.ts';
+import { highlightCode } from './code-highlighting.ts';
+import { decorateFormula } from './formulas.ts';
+import { decorateImage } from './images.ts';
+import { decorateListItem } from './list-items.ts';
+import { decorateLink } from './links.ts';
+import type { Nesting } from './nesting.ts';
+import { decorateFootnote, decorateNoteLink, decorateTag } from './note-links.ts';
+import type { Preview } from './preview.ts';
+import { decorateTable } from '../tables/tables.ts';
+
+const line = (name: string): Decoration => Decoration.line({ class: name });
+const mark = (name: string): Decoration => Decoration.mark({ class: name });
+
+const headings = [1, 2, 3, 4, 5, 6].map((level) =>
+  Decoration.line({ class: `cm-heading cm-h${level}`, attributes: { role: 'heading', 'aria-level': String(level) } }),
+);
+
+/** The style of all lines of a node. */
+const lineStyles: Readonly<Partial<Record<string, Decoration>>> = {
+  ...Object.fromEntries(headings.map((heading, index) => [`ATXHeading${index + 1}`, heading])),
+  HorizontalRule: line('cm-rule'),
+  FencedCode: line('cm-code'),
+  CodeBlock: line('cm-code'),
+  FrontMatter: line('cm-front-matter'),
+  FrontMatterMark: line('cm-front-matter-edge'),
+  FootnoteDefinition: line('cm-footnote-text'),
+};
+
+/** The style of the text of a node. `markdown-language.ts` has the styles that need no element of their own. */
+const textStyles: Readonly<Partial<Record<string, Decoration>>> = {
+  Highlight: mark('cm-highlight'),
+  Subscript: mark('cm-subscript'),
+  Superscript: mark('cm-superscript'),
+  Comment: mark('cm-comment'),
+  BlockId: mark('cm-aside'),
+  InlineFootnote: mark('cm-aside'),
+  LinkReference: mark('cm-aside'),
+  FootnoteLabel: mark('cm-footnote'),
+  CodeInfo: mark('cm-code-label'),
+};
+
+const underline = line('cm-underline');
+const firstOfBox = line('cm-code-first');
+const lastOfBox = line('cm-code-last');
+const calloutType = mark('cm-callout-type');
+
+/** Decorates a node. Returns false if the nodes within it are decorated too. */
+export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting): boolean | undefined {
+  const { name, from, to } = node;
+  if (name === 'Document' || name === 'Section' || !preview.isFirstVisit(name, from, to)) return undefined;
+  const [lineStyle, textStyle] = [lineStyles[name], textStyles[name]];
+  if (lineStyle !== undefined) preview.eachLine(from, to, (each) => preview.add(lineStyle, each.from));
+  if (textStyle !== undefined) preview.add(textStyle, from, to);
+  switch (name) {
+    case 'SetextHeading1':
+    case 'SetextHeading2':
+      return decorateUnderlined(node, preview);
+    case 'HeaderMark':
+    case 'QuoteMark':
+    case 'HorizontalRule':
+      return void preview.hideMarks(node, preview.doc.lineAt(from));
+    case 'FrontMatterMark':
+      // A note opens with the cursor at 0, which should not reveal the marks.
+      return void preview.hideMarks(node, { from: Math.max(from, 1), to });
+    case 'Image':
+    case 'ImageReference':
+      return void (decorateImage(node.node, preview) || decorateLink(node.node, preview));
+    case 'Link':
+    case 'Reference':
+    case 'Autolink':
+    case 'URL':
+      return decorateLink(node.node, preview);
+    case 'NoteLink':
+      return decorateNoteLink(node.node, preview);
+    case 'NoteTag':
+      return decorateTag(node.node, preview);
+    case 'FootnoteReference':
+      return decorateFootnote(node.node, preview);
+    // Unlike other marks, these stay hidden at the cursor.
+    case 'PassageMark':
+    case 'CriticComment':
+      return void preview.hide(from, to);
+    case 'Blockquote':
+      return void nesting.addQuote(node.node);
+    case 'CalloutTitle':
+      return decorateCalloutTitle(node, preview);
+    case 'ListItem':
+      return decorateListItem(node.node, preview, nesting);
+    case 'FencedCode':
+    case 'CodeBlock':
+    case 'FrontMatter':
+      return decorateBox(node, preview);
+    case 'CodeText':
+      return void nesting.addCode(node.node);
+    case 'InlineFormula':
+    case 'BlockFormula':
+      return decorateFormula(node, preview);
+    case 'Table':
+      return decorateTable(node.node, preview);
+    // The item or the table has replaced these marks.
+    case 'ListMark':
+    case 'Task':
+    case 'TableDelimiter':
+      return undefined;
+    default:
+      return void preview.hideMarks(node);
+  }
+}
+
+/** The underline is a low line, which is empty away from the cursor. */
+function decorateUnderlined({ name, from, to }: SyntaxNodeRef, preview: Preview): undefined {
+  const heading = headings[name === 'SetextHeading1' ? 0 : 1];
+  preview.eachLine(from, to, (each) => {
+    if (heading !== undefined) preview.add(each.to < to ? heading : underline, each.from);
+  });
+}
+
+function decorateCalloutTitle({ node }: SyntaxNodeRef, preview: Preview): undefined {
+  const type = node.firstChild;
+  if (type === null || !isFirstBlock(node) || preview.isLineTouched(node.from)) return;
+  preview.add(calloutType, type.from, type.to);
+  preview.hideMarks(node);
+}
+
+function decorateBox(node: SyntaxNodeRef, preview: Preview): undefined {
+  preview.add(firstOfBox, preview.doc.lineAt(node.from).from);
+  preview.add(lastOfBox, preview.doc.lineAt(node.to).from);
+  preview.hideMarks(node);
+  highlightCode(node.node, preview);
+}

@@ -1,0 +1,76 @@
+import type { EditorView } from '@codemirror/view';
+import { Decoration, WidgetType } from '@codemirror/view';
+import type { SyntaxNodeRef } from '@lezer/common';
+import type { KatexOptions } from 'katex';
+import { formulaLimits, isDrawable } from '../syntax/formula-limits.ts';
+import type { Preview } from './preview.ts';
+
+const collapsed = Decoration.line({ class: 'cm-collapsed', attributes: { 'aria-hidden': 'true' } });
+
+/** Draws formulas that the cursor does not touch. */
+export function decorateFormula({ name, from, to, node }: SyntaxNodeRef, preview: Preview): false {
+  if (preview.isTouched(from, to)) return false;
+  const widget = new Formula(preview.note.formulaOf(node), name === 'BlockFormula');
+  preview.hide(from, to, Decoration.replace({ widget }));
+  // The first line shows the formula and the others have no height. A block widget would need the whole text.
+  preview.eachLine(from, to, (line) => {
+    const hasOtherText = line.from <= from || preview.note.slice(to, Math.max(to, line.to)).trim() !== '';
+    if (!hasOtherText) preview.add(collapsed, line.from);
+  });
+  preview.skip(from, to);
+  return false;
+}
+
+type Render = (source: string, element: HTMLElement, options: KatexOptions) => void;
+let render: Render | null = null;
+let loading: Promise<void> | null = null;
+
+/** KaTeX is loaded with the first formula. */
+function load(): Promise<void> {
+  loading ??= Promise.all([import('katex'), import('katex/dist/katex.css')]).then(([{ default: katex }]) => {
+    render = (source, element, options) => katex.render(source, element, options);
+  });
+  return loading;
+}
+
+class Formula extends WidgetType {
+  readonly text: string;
+  readonly #isBlock: boolean;
+
+  constructor(source: string, isBlock: boolean) {
+    super();
+    this.text = source;
+    this.#isBlock = isBlock;
+  }
+
+  override eq(other: Formula): boolean {
+    return other.text === this.text && other.#isBlock === this.#isBlock;
+  }
+
+  toDOM(view: EditorView): HTMLElement {
+    const element = document.createElement('span');
+    element.className = this.#isBlock ? 'cm-formula cm-formula-block' : 'cm-formula';
+    if (render !== null) this.#draw(element, render);
+    else {
+      element.textContent = this.text;
+      void load().then(() => {
+        if (render !== null) this.#draw(element, render);
+        view.requestMeasure();
+      });
+    }
+    return element;
+  }
+
+  #draw(element: HTMLElement, draw: Render): void {
+    try {
+      if (isDrawable(this.text)) return draw(this.text, element, { displayMode: this.#isBlock, ...formulaLimits });
+    } catch {
+      // Deep nesting without braces overflows the stack.
+    }
+    element.textContent = this.text;
+  }
+
+  override ignoreEvent(): boolean {
+    return false;
+  }
+}

@@ -1,0 +1,35 @@
+/** Shows `![plan](attachments/…)` as a picture. Its label is the caption, which ends with the state of the image. */
+import { Decoration, EditorView } from '@codemirror/view';
+import type { SyntaxNode } from '@lezer/common';
+import { attachmentOf, AttachmentWidget } from './attachments.ts';
+import type { Preview } from './preview.ts';
+
+const caption = Decoration.mark({ class: 'cm-caption' });
+
+/** Returns false, and adds nothing, if the node does not show an attached image. */
+export function decorateImage(node: SyntaxNode, preview: Preview): boolean {
+  const image = attachmentOf(node, preview.note);
+  if (image?.isPicture !== true) return false;
+  const { name, from, labelFrom, labelTo, to } = image;
+  const picture = new AttachmentWidget({ part: 'picture', name, width: preview.note.widthOf(node) });
+  preview.hide(from, labelFrom, Decoration.replace({ widget: picture }));
+  if (labelFrom < labelTo) preview.add(caption, labelFrom, labelTo);
+  preview.hide(labelTo, to, Decoration.replace({ widget: new AttachmentWidget({ part: 'state', name }) }));
+  return true;
+}
+
+export const pictureStyle = EditorView.theme({
+  '.cm-attachment-picture': {
+    display: 'inline-block',
+    width: '100%',
+    padding: '8px 0 2px',
+    verticalAlign: 'bottom',
+    cursor: 'default',
+  },
+  // The frame has the width of the image as its own style.
+  '.cm-image-sized > *': { width: 'var(--width) !important' },
+  '.cm-caption, .cm-attachment-state': { color: 'var(--ink-3)', fontSize: '12.5px' },
+  '.cm-attachment-state': { display: 'inline-block' },
+  '.cm-caption span': { color: 'inherit' },
+  '.cm-caption ~ .cm-attachment-state::before': { content: '" · "' },
+});

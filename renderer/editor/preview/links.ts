@@ -1,0 +1,59 @@
+import type { EditorState, Extension } from '@codemirror/state';
+import { Decoration, EditorView, keymap } from '@codemirror/view';
+import type { SyntaxNode } from '@lezer/common';
+import { completeAddress, isOpenable } from '../syntax/addresses.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { decorateFile } from './file-chips.ts';
+import type { Preview } from './preview.ts';
+import { editorKeys } from '../commands/editor-keys.ts';
+
+/** Shows the text of a link without its address. A remote image appears as a link too: loading it would reveal the reader. */
+export function decorateLink(node: SyntaxNode, preview: Preview): undefined {
+  const destination = preview.note.destinationOf(node);
+  if (destination === null || decorateFile(node, preview)) return;
+  const address = completeAddress(destination.address);
+  const title = [destination.title, address].join('\n').trim();
+  const link = Decoration.mark({
+    class: address.startsWith('#') ? 'cm-link cm-note-link' : 'cm-link',
+    attributes: { title, 'data-address': address },
+  });
+  preview.add(link, node.from, node.to);
+  preview.hideMarks(node);
+}
+
+/** Returns the nodes at a position, the innermost first. The nodes behind the position come before those in front of it. */
+export function nodesAt(state: EditorState, position: number): SyntaxNode[] {
+  const nodes: SyntaxNode[] = [];
+  for (const side of [1, -1] as const) {
+    const { tree } = parsedNoteOf(state);
+    for (let node: SyntaxNode | null = tree.resolveInner(position, side); node !== null; node = node.parent)
+      nodes.push(node);
+  }
+  return nodes;
+}
+
+/** The address of the link at a position. Null: there is none that may be opened. */
+export function linkAt(state: EditorState, position: number): string | null {
+  // The link around an image comes before the address of the image.
+  const nodes = nodesAt(state, position).sort(
+    (a, b) => Number(a.name.startsWith('Image')) - Number(b.name.startsWith('Image')),
+  );
+  const addresses = nodes.map((node) => parsedNoteOf(state).destinationOf(node)?.address ?? '');
+  return addresses.map(completeAddress).find(isOpenable) ?? null;
+}
+
+/** Opens links in the browser with Alt+Enter and Ctrl+click, or Cmd+click on macOS. */
+export function openLinks(open: (address: string) => void): Extension {
+  const openAt = (state: EditorState, position: number | null): boolean => {
+    const address = position === null ? null : linkAt(state, position);
+    if (address !== null) open(address);
+    return address !== null;
+  };
+  return [
+    keymap.of([{ key: editorKeys.openLink, run: ({ state }) => openAt(state, state.selection.main.head) }]),
+    EditorView.domEventHandlers({
+      mousedown: (event, view) =>
+        event.button === 0 && (event.ctrlKey || event.metaKey) && openAt(view.state, view.posAtCoords(event)),
+    }),
+  ];
+}

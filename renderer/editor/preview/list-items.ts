@@ -1,0 +1,90 @@
+import type { EditorView } from '@codemirror/view';
+import { Decoration, WidgetType } from '@codemirror/view';
+import type { SyntaxNode } from '@lezer/common';
+import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
+import type { Nesting } from './nesting.ts';
+import type { Preview } from './preview.ts';
+import { textInPlace } from './text-in-place.ts';
+
+const done = Decoration.line({ class: 'cm-done' });
+const marker = Decoration.mark({ class: 'cm-marker' });
+const bullet = textInPlace('•', 'cm-marker');
+
+/** A bullet, a number or a box hangs in front of the text. */
+export function decorateListItem(item: SyntaxNode, preview: Preview, nesting: Nesting): undefined {
+  const { doc, note } = preview;
+  nesting.addItem(item);
+  const listMark = item.getChild('ListMark');
+  const [mark] = listMark === null ? [] : hiddenMarksOf(listMark, note);
+  if (listMark === null || mark === undefined) return;
+  const task = listMark.nextSibling;
+  const line = doc.lineAt(mark.from);
+  const [box] = task?.name === 'Task' ? hiddenMarksOf(task, note) : [];
+  const isNumbered = mark.shown !== '';
+  const replacesBullet = box !== undefined && !isNumbered && box.to <= line.to;
+  if (box !== undefined) {
+    const boxLine = doc.lineAt(box.from);
+    const isDone = note.slice(box.from + 1, box.from + 2) !== ' ';
+    if (isDone) preview.add(done, boxLine.from);
+    const widget = new TaskBox(isDone, note.slice(box.to, boxLine.to));
+    preview.hide(replacesBullet ? mark.from : box.from, box.to, Decoration.replace({ widget }));
+  }
+  if (replacesBullet) return;
+  if (preview.isTouched(listMark.from, listMark.to) || mark.shown === note.textOf(mark))
+    preview.add(marker, mark.from, mark.to);
+  else preview.hide(mark.from, mark.to, isNumbered ? textInPlace(mark.shown, 'cm-marker') : bullet);
+}
+
+class TaskBox extends WidgetType {
+  readonly #isDone: boolean;
+  readonly #label: string;
+
+  constructor(isDone: boolean, label: string) {
+    super();
+    this.#isDone = isDone;
+    this.#label = label;
+  }
+
+  override eq(other: TaskBox): boolean {
+    return other.#isDone === this.#isDone && other.#label === this.#label;
+  }
+
+  toDOM(view: EditorView): HTMLElement {
+    const element = document.createElement('span');
+    element.className = 'cm-marker';
+    const box = document.createElement('input');
+    box.type = 'checkbox';
+    box.tabIndex = -1;
+    element.append(box);
+    this.updateDOM(element);
+    box.addEventListener('mousedown', (event) => event.preventDefault());
+    // The position is looked up at the click, because other people may have written above the task since.
+    box.addEventListener('click', (event) => {
+      // Preventing the default restores the old tick after this listener, also if the text has changed.
+      if (!toggleTask(view, view.posAtDOM(element))) event.preventDefault();
+    });
+    return element;
+  }
+
+  override updateDOM(element: HTMLElement): boolean {
+    const box = element.querySelector('input');
+    if (box === null) return false;
+    box.checked = this.#isDone;
+    box.setAttribute('aria-label', this.#label);
+    return true;
+  }
+
+  override ignoreEvent(): boolean {
+    return true;
+  }
+}
+
+/** Ticks the task in the line at `position`, or unticks it. Returns false if the line has no task. */
+export function toggleTask(view: EditorView, position: number): boolean {
+  const line = view.state.doc.lineAt(position);
+  const match = /^(?:[\s>]*(?:[-+*]|\d+[.)])\s)+\s*\[([ xX])\]/.exec(line.text);
+  if (match === null || view.state.readOnly) return false;
+  const at = line.from + match[0].length - 2;
+  view.dispatch({ changes: { from: at, to: at + 1, insert: match[1] === ' ' ? 'x' : ' ' }, userEvent: 'input.toggle' });
+  return true;
+}

@@ -1,0 +1,77 @@
+/** `#tags`, and links to notes, headings and footnotes: their look, and the ways to open them. */
+import type { EditorState, Extension } from '@codemirror/state';
+import { Decoration, EditorView, keymap } from '@codemirror/view';
+import type { SyntaxNode } from '@lezer/common';
+import { isTag } from '../../../src/notes/markdown/parsed-note.ts';
+import { placeInAddress } from '../../../src/notes/markdown/places.ts';
+import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { nodesAt } from './links.ts';
+import type { Preview } from './preview.ts';
+import { editorKeys } from '../commands/editor-keys.ts';
+
+/** The notes and tags of the group. */
+export interface LinkTargets {
+  /** The last changed note comes first. */
+  titles(): readonly string[];
+  tags(): Promise<readonly string[]>;
+  openLink(link: Pick<NoteLink, 'title' | 'heading'>): void;
+  openTag(tag: string): void;
+}
+
+const tagMark = Decoration.mark({ class: 'cm-tag' });
+const linkMark = Decoration.mark({ class: 'cm-link cm-note-link' });
+const footnoteMark = Decoration.mark({ class: 'cm-footnote cm-note-link' });
+
+export function decorateTag(node: SyntaxNode, preview: Preview): undefined {
+  if (isTag(node)) preview.add(tagMark, node.from, node.to);
+}
+
+export function decorateNoteLink(node: SyntaxNode, preview: Preview): undefined {
+  preview.add(linkMark, node.from, node.to);
+  preview.hideMarks(node);
+}
+
+export function decorateFootnote(node: SyntaxNode, preview: Preview): undefined {
+  if (preview.note.definitionOf(node) !== null) preview.add(footnoteMark, node.from, node.to);
+  preview.hideMarks(node);
+}
+
+/** A click opens a link or a tag, unless the cursor is in it to edit it. Ctrl+click and Alt+Enter always do. */
+export function openNoteLinks(targets: LinkTargets): Extension {
+  const open = (state: EditorState, node: SyntaxNode | undefined): boolean => {
+    if (node === undefined) return false;
+    const link = linkOf(state, node);
+    if (link === null) targets.openTag(tagKey(state.sliceDoc(node.from + 1, node.to)));
+    else targets.openLink(link);
+    return true;
+  };
+  return [
+    keymap.of([
+      { key: editorKeys.openLink, run: ({ state }) => open(state, nodeAt(state, state.selection.main.head)) },
+    ]),
+    EditorView.domEventHandlers({
+      mousedown({ target, button, shiftKey, ctrlKey, metaKey }, view) {
+        const element = target instanceof Element ? target.closest('.cm-tag, .cm-note-link') : null;
+        if (element === null || button !== 0 || shiftKey) return false;
+        const node = nodeAt(view.state, view.posAtDOM(element));
+        const isEdited = view.hasFocus && nodeAt(view.state, view.state.selection.main.head)?.from === node?.from;
+        return (ctrlKey || metaKey || !isEdited) && open(view.state, node);
+      },
+    }),
+  ];
+}
+
+function nodeAt(state: EditorState, position: number): SyntaxNode | undefined {
+  return nodesAt(state, position).find((node) =>
+    node.name === 'NoteTag' ? isTag(node) : linkOf(state, node) !== null,
+  );
+}
+
+function linkOf(state: EditorState, node: SyntaxNode): Pick<NoteLink, 'title' | 'heading'> | null {
+  const note = parsedNoteOf(state);
+  if (node.name === 'NoteLink') return note.noteLinkOf(node);
+  const isFootnote = node.name === 'FootnoteReference' && note.definitionOf(node) !== null;
+  const heading = isFootnote ? note.textOf(node) : placeInAddress(note.destinationOf(node)?.address ?? '');
+  return heading === null ? null : { title: '', heading };
+}

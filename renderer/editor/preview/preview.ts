@@ -1,0 +1,158 @@
+import { RangeSet, StateEffect } from '@codemirror/state';
+import type { Line, Range, RangeValue, SelectionRange, Text } from '@codemirror/state';
+import { Decoration } from '@codemirror/view';
+import type { BlockWrapper, DecorationSet, EditorView } from '@codemirror/view';
+import type { SyntaxNodeRef } from '@lezer/common';
+import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
+import type { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { textInPlace } from './text-in-place.ts';
+
+const hidden = Decoration.replace({});
+const directionOfText = Decoration.line({ class: 'cm-own-direction', attributes: { dir: 'auto' } });
+const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
+
+export const repeatPreview = StateEffect.define();
+
+/** The decorations of one block. `start` was its position when they were made. */
+export interface BlockLook {
+  readonly start: number;
+  readonly decorations: readonly Range<Decoration>[];
+  readonly hidden: readonly Range<Decoration>[];
+  readonly tables: readonly Range<BlockWrapper>[];
+}
+
+/** Collects the decorations of the visible text. */
+export class Preview {
+  readonly doc: Text;
+  readonly note: ParsedNote;
+  readonly #view: EditorView;
+  readonly #touching: readonly SelectionRange[];
+  readonly #decorations: Range<Decoration>[] = [];
+  readonly #hidden: Range<Decoration>[] = [];
+  readonly #tables: Range<BlockWrapper>[] = [];
+  /** Nodes at the border of two visible ranges are visited twice. */
+  readonly #done = new Set<string>();
+  readonly #awaited = new Set<Promise<unknown>>();
+
+  /** `touching`: the selections that show the marks at them. */
+  constructor(view: EditorView, touching: readonly SelectionRange[]) {
+    this.#view = view;
+    this.#touching = touching;
+    this.doc = view.state.doc;
+    this.note = parsedNoteOf(view.state);
+  }
+
+  /** True if the cursor or a selection touches this part of the text. */
+  isTouched(from: number, to: number): boolean {
+    return this.#touching.some((range) => range.from <= to && range.to >= from);
+  }
+
+  isLineTouched(position: number): boolean {
+    const { from, to } = this.doc.lineAt(position);
+    return this.isTouched(from, to);
+  }
+
+  add(decoration: Decoration, from: number, to = from): void {
+    this.#decorations.push(decoration.range(from, to));
+  }
+
+  /**
+   * Hides text, or shows `replacement` in its place. The cursor passes it in one step.
+   *
+   * Line breaks stay: CodeMirror throws in the middle of its update if a plugin replaces one, and then scrambles the text.
+   */
+  hide(from: number, to: number, replacement = hidden): void {
+    for (let at = from; at < to;) {
+      const end = Math.min(to, this.doc.lineAt(at).to);
+      if (at < end) {
+        this.#decorations.push((at === from ? replacement : hidden).range(at, end));
+        this.#hidden.push(hidden.range(at, end));
+      }
+      at = end + 1;
+    }
+  }
+
+  /** Hides the marks that readers do not see, unless the cursor touches `range`. */
+  hideMarks(node: SyntaxNodeRef, range: Pick<Line, 'from' | 'to'> = node): void {
+    if (this.isTouched(range.from, range.to)) return;
+    for (const { from, to, shown } of hiddenMarksOf(node, this.note))
+      this.hide(from, to, shown === '' ? hidden : textInPlace(shown));
+  }
+
+  /** The cursor passes this text in one step, although it is not a single decoration. */
+  skip(from: number, to: number): void {
+    this.#hidden.push(hidden.range(from, to));
+  }
+
+  wrap(wrapper: BlockWrapper, from: number, to: number): void {
+    this.#tables.push(wrapper.range(from, to));
+  }
+
+  /** Decorates the text again when a missing part has loaded. If loading fails, the text stays as it is. */
+  repeatAfter(loading: Promise<unknown>): void {
+    if (this.#awaited.has(loading)) return;
+    this.#awaited.add(loading);
+    loading.then(
+      () => this.#view.dispatch({ effects: repeatPreview.of(null) }),
+      () => undefined,
+    );
+  }
+
+  /** Calls `visit` for each visible line between two positions. */
+  eachLine(from: number, to: number, visit: (line: Line) => void): void {
+    const { viewport } = this.#view;
+    const end = Math.min(to, viewport.to);
+    for (let at = Math.max(from, viewport.from); at <= end;) {
+      const line = this.doc.lineAt(at);
+      visit(line);
+      at = line.to + 1;
+    }
+  }
+
+  /** Returns false if this part was decorated before. */
+  isFirstVisit(name: string, from: number, to: number): boolean {
+    const key = `${name} ${from} ${to}`;
+    if (this.#done.has(key)) return false;
+    this.#done.add(key);
+    return true;
+  }
+
+  /** Returns the decorations that `decorate` adds to the block at `start`. */
+  record(start: number, decorate: () => void): BlockLook {
+    const [decorations, hidden, tables] = [this.#decorations.length, this.#hidden.length, this.#tables.length];
+    decorate();
+    return {
+      start,
+      decorations: this.#decorations.slice(decorations),
+      hidden: this.#hidden.slice(hidden),
+      tables: this.#tables.slice(tables),
+    };
+  }
+
+  /** Adds recorded decorations to their block, which is at `start` now. */
+  replay(start: number, look: BlockLook): void {
+    const distance = start - look.start;
+    const copy = <Value extends RangeValue>(ranges: readonly Range<Value>[], target: Range<Value>[]): void => {
+      for (const { from, to, value } of ranges) target.push(value.range(from + distance, to + distance));
+    };
+    copy(look.decorations, this.#decorations);
+    copy(look.hidden, this.#hidden);
+    copy(look.tables, this.#tables);
+  }
+
+  /** Lines with Hebrew or Arabic letters have the direction of their own text. */
+  markDirection(from: number, to: number): void {
+    this.eachLine(from, to, (line) => {
+      if (rightToLeft.test(line.text)) this.add(directionOfText, line.from);
+    });
+  }
+
+  finish(): { decorations: DecorationSet; hidden: DecorationSet; tables: RangeSet<BlockWrapper> } {
+    return {
+      decorations: Decoration.set(this.#decorations, true),
+      hidden: Decoration.set(this.#hidden, true),
+      tables: RangeSet.of(this.#tables, true),
+    };
+  }
+}

@@ -1,0 +1,125 @@
+/**
+ * An editor's part of writing together: which of its changes the member has not confirmed, and how a confirmed change
+ * goes into the text. `@codemirror/collab` does the same with another merging rule, which tears words apart.
+ */
+import { isolateHistory } from '@codemirror/commands';
+import { Annotation, EditorSelection, StateField, Transaction } from '@codemirror/state';
+import type { AnnotationType, ChangeSet, EditorState, Extension } from '@codemirror/state';
+import { OwnText } from '../../src/notes/text/own-text.ts';
+import { rebaseAll } from '../../src/notes/text/rebase.ts';
+import type { Edit } from '../../src/notes/text/rebase.ts';
+import { inMovedLine } from '../../src/notes/text/selections.ts';
+import { tableOf } from './tables/table-cells.ts';
+
+interface Progress {
+  /** The version of the member's text that the editor has received. */
+  readonly version: number;
+  /** Changes made here on top of that version, in order. */
+  readonly unconfirmed: readonly Edit[];
+}
+
+/** Makes an editor whose text is the member's at `version`. */
+export function synchronization(version: number): Extension {
+  return field.init(() => ({ version, unconfirmed: [], ownText: OwnText.empty }));
+}
+
+export function progressOf(state: EditorState): Progress {
+  return state.field(field);
+}
+
+/** The position behind the text that this editor wrote last; null: there is none. */
+export function endOfOwnText(state: EditorState): number | null {
+  return state.field(field).ownText.end;
+}
+
+/** The member's text moves on to the next version by a change of this editor. */
+export function confirmOwn(state: EditorState): Transaction {
+  const { version, unconfirmed } = state.field(field);
+  return state.update({ annotations: progress.of({ version: version + 1, unconfirmed: unconfirmed.slice(1) }) });
+}
+
+interface Origin {
+  /** See `author`. */
+  readonly by?: string | undefined;
+  /** True if the member made the change for the person at this editor, who can therefore undo it. */
+  readonly isUndoable?: boolean;
+}
+
+/** The member's text moves on to the next version by a change from outside of this editor. */
+export function receive(state: EditorState, edit: Edit, origin: Origin = {}): Transaction {
+  const { version, unconfirmed } = state.field(field);
+  return changeFromOutside(state, edit, { version: version + 1, unconfirmed }, origin);
+}
+
+/**
+ * The editor goes on with another text of the member, at `version`. `difference` leads there from the text that
+ * `unconfirmed` was made on.
+ */
+export function restart(
+  state: EditorState,
+  { version, unconfirmed, difference }: Progress & { readonly difference: ChangeSet },
+): Transaction {
+  return changeFromOutside(state, { changes: difference, continues: false }, { version, unconfirmed });
+}
+
+function changeFromOutside(
+  state: EditorState,
+  edit: Edit,
+  { version, unconfirmed }: Progress,
+  { by, isUndoable = false }: Origin = {},
+): Transaction {
+  const { edits, accepted } = rebaseAll(unconfirmed, edit);
+  return state.update({
+    changes: accepted.changes,
+    selection: selectionAfter(state, accepted.changes),
+    annotations: [
+      progress.of({ version, unconfirmed: edits }),
+      Transaction.remote.of(true),
+      ...(by === undefined ? [] : [author.of(by)]),
+      // Undo takes back one's own changes only.
+      isUndoable ? isolateHistory.of('full') : Transaction.addToHistory.of(false),
+    ],
+    filter: false,
+  });
+}
+
+/**
+ * A cursor stays joined to the letter that its person typed last. Elsewhere it moves along with text that someone else
+ * types at the same position, within the line: what its person types next must not part a word of someone else. If its line is moved, the
+ * cursor follows.
+ */
+function selectionAfter(state: EditorState, changes: ChangeSet): EditorSelection {
+  const { selection } = state;
+  const { ownText } = state.field(field);
+  const endOfWriting = new Map<number, number>();
+  changes.iterChanges((fromA, toA, fromB, _toB, inserted) => {
+    const line = state.doc.lineAt(fromA);
+    // In a row without a closing bar, a new last column begins at the end of the cell.
+    const isNewCell = fromA === line.to && inserted.line(1).text.startsWith(' |') && tableOf(state, line) !== null;
+    if (fromA === toA && !isNewCell) endOfWriting.set(fromA, fromB + inserted.line(1).length);
+  }, true);
+  const ranges = selection.ranges.map((range) => {
+    if (!range.empty) return range.map(changes);
+    const end = ownText.isContinuedAt(range.head) ? undefined : endOfWriting.get(range.head);
+    const head = inMovedLine(range.head, changes, state.doc) ?? end;
+    return head === undefined ? range.map(changes) : EditorSelection.cursor(head);
+  });
+  return EditorSelection.create(ranges, selection.mainIndex);
+}
+
+/** The other member that made a change. */
+export const author: AnnotationType<string> = Annotation.define<string>();
+
+const progress = Annotation.define<Progress>();
+
+const field = StateField.define<Progress & { readonly ownText: OwnText }>({
+  create: () => ({ version: 0, unconfirmed: [], ownText: OwnText.empty }),
+  update(value, transaction) {
+    const { changes } = transaction;
+    const next = transaction.annotation(progress);
+    if (next !== undefined) return { ...next, ownText: value.ownText.afterOther(changes) };
+    if (!transaction.docChanged) return value;
+    const edit: Edit = { changes, continues: value.ownText.isContinuedBy(changes) };
+    return { ...value, unconfirmed: [...value.unconfirmed, edit], ownText: value.ownText.afterOwn(changes) };
+  },
+});

@@ -1,0 +1,18 @@
+/** Adds the protocol that people leave out: `example.com` is a web page and `ana@example.com` a mailbox. */
+export function completeAddress(text: string): string {
+  const address = text.trim();
+  if (/^(?:mailto:)?[^\s:/?#]+@[^\s:/?#]+$/i.test(address)) return address.replace(/^(?:mailto:)?/i, 'mailto:');
+  // A port looks like a protocol: `localhost:3000`. Other addresses are places in the same text or folder.
+  const isComplete = /^[a-z][a-z\d+.-]*:(?!\d)/i.test(address);
+  return address === '' || isComplete || /^(?:[./?#]|attachments\/)/.test(address) ? address : `https://${address}`;
+}
+
+/** Other addresses, such as `javascript:` and `file:`, never open. */
+export const isOpenable = (address: string): boolean => /^(?:https?:\/\/|mailto:)/i.test(address);
+
+/** True for text that can only be an address. */
+export const isAddress = (text: string): boolean => /^(?:https?:\/\/|mailto:|www\.)\S+$/i.test(text);
+
+/** Changes the characters that would end an address in Markdown or a cell of a table. */
+export const escapeAddress = (address: string): string =>
+  address.replace(/[\s<>()|\\]/g, (char) => ({ '(': '%28', ')': '%29' })[char] ?? encodeURI(char));

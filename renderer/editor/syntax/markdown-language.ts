@@ -1,0 +1,65 @@
+import {
+  defineLanguageFacet,
+  forceParsing,
+  HighlightStyle,
+  indentNodeProp,
+  Language,
+  syntaxHighlighting,
+  syntaxTree,
+} from '@codemirror/language';
+import type { EditorState, Extension } from '@codemirror/state';
+import { ViewPlugin } from '@codemirror/view';
+import { styleTags, tags } from '@lezer/highlight';
+import { bodyParser } from '../../../src/notes/markdown/grammar/note-parser.ts';
+import { SectionedParser } from '../../../src/notes/markdown/grammar/sectioned-parser.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+
+const styledParser = bodyParser.configure({
+  props: [
+    // A new line keeps the indentation of the line above.
+    indentNodeProp.add({ Document: () => null }),
+    styleTags({
+      'Strikethrough/...': tags.strikethrough,
+      'InlineFormula BlockFormula': tags.monospace,
+      'StrikethroughMark HighlightMark ScriptMark FormulaMark TableDelimiter': tags.processingInstruction,
+      'ImageSize LineBreak FrontMatterMark PropertyName': tags.processingInstruction,
+      // Most of these brackets are text.
+      'Reference/LinkMark Reference/LinkLabel ImageReference/LinkMark ImageReference/LinkLabel': tags.content,
+    }),
+  ],
+});
+
+/** The grammar of notes, fast in long notes. `@codemirror/lang-markdown` would also load parsers for HTML, CSS and JavaScript. */
+export function noteLanguage(): Extension {
+  const language = new Language(defineLanguageFacet(), new SectionedParser(styledParser), [], 'markdown');
+  return [language, syntaxHighlighting(textStyle), farDefinitions];
+}
+
+const parsedNotes = new WeakMap<EditorState, ParsedNote>();
+
+/** Returns the text of the editor with its syntax tree. In a long note, the tree may end some screens below the visible part. */
+export function parsedNoteOf(state: EditorState): ParsedNote {
+  const note = parsedNotes.get(state) ?? new ParsedNote(syntaxTree(state), state.doc);
+  parsedNotes.set(state, note);
+  return note;
+}
+
+/** Parses a long note to its end if links or footnotes may be defined there. */
+const farDefinitions = ViewPlugin.define((view) => {
+  const [sliceMs, pauseMs] = [5, 20];
+  const parse = (): void => {
+    if (!forceParsing(view, view.state.doc.length, sliceMs)) waiting = setTimeout(parse, pauseMs);
+  };
+  let waiting = setTimeout(() => {
+    if (view.state.sliceDoc(syntaxTree(view.state).length).includes(']:')) parse();
+  }, pauseMs);
+  return { destroy: () => clearTimeout(waiting) };
+});
+
+const textStyle = HighlightStyle.define([
+  { tag: tags.strong, fontWeight: '650' },
+  { tag: tags.emphasis, fontStyle: 'italic' },
+  { tag: tags.strikethrough, textDecoration: 'line-through' },
+  { tag: tags.monospace, fontFamily: 'var(--mono)', fontSize: '.9em' },
+  { tag: [tags.processingInstruction, tags.contentSeparator, tags.url, tags.labelName], color: 'var(--ink-3)' },
+]);

@@ -1,0 +1,17 @@
+import { count } from './grammar.ts';
+
+export const commentsEn = {
+  thread: 'Comments on a passage',
+  count: (threads: number) => `${count(threads, 'open comment', 'open comments')}.`,
+  write: 'Add a comment',
+  send: 'Comment',
+  reply: 'Reply',
+  resolve: 'Resolve',
+  resolved: (undoKey: string) => `Resolved. ${undoKey} brings the comments back.`,
+  resolvedMeanwhile: 'These comments were resolved meanwhile. Your reply opens them again.',
+  unsigned: 'Without a name',
+  unseen: 'New comments',
+  needsText: 'Select some text first. Code blocks and properties take no comments.',
+  inExport: 'Include comments',
+  heading: 'Comments',
+};

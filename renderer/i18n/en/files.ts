@@ -1,0 +1,133 @@
+/** Backups, attached files, imports and exports. */
+import type { ImportRemarkKind } from '../../../src/api/contract.ts';
+import { count, number } from './grammar.ts';
+
+export const filesEn = {
+  backup: {
+    title: 'Backups',
+    hint: 'A backup is one file with all notes, their images, files and history. Keep it on another disk.',
+    save: 'Save a backup…',
+    import: 'Import from a backup…',
+    export: 'Export as text files…',
+    saved: (file: string, notes: number): string => `Saved ${count(notes, 'note', 'notes')} as ${file}.`,
+    savedWaiting: 'Your latest changes are not in it, because most laptops do not have them yet.',
+    imported: (notes: number): string => `${count(notes, 'note was', 'notes were')} imported.`,
+    skipped: (notes: number): string => `${count(notes, 'note was', 'notes were')} here already.`,
+    exported: (notes: number, folder: string): string =>
+      `${count(notes, 'note is', 'notes are')} in the new folder ${folder}.`,
+    saving: 'Saving the backup…',
+    reading: 'Reading the backup…',
+    readingPart: (percent: number): string => `Reading the backup: ${percent} %`,
+    importing: (done: number, total: number): string => `Importing notes: ${number(done)} of ${number(total)}`,
+    exporting: (done: number, total: number): string => `Writing text files: ${number(done)} of ${number(total)}`,
+    importTitle: (group: string): string => `Import the notes of ${group}?`,
+    importText: (group: string): string =>
+      `Everyone in ${group} gets them as new notes. Notes that are here already are left out.`,
+    importAction: 'Import',
+    /** Follows the title of an imported note if another text with this title exists. */
+    mark: ' (imported)',
+    restore: 'Choose a backup…',
+    restoreAsk: (group: string): string => `Start ${group} from this backup?`,
+    restoreText: 'This laptop starts a new group with these notes and their history. The others can ask to join it.',
+    restoreName: 'Name of the new group',
+    restoreAction: 'Start',
+    cluster: 'Group',
+    members: 'Laptops',
+    savedAt: 'Saved',
+    savedBy: (time: string, laptop: string): string => `${time}, on ${laptop}`,
+    contents: 'Contains',
+    notes: (notes: number): string => count(notes, 'note', 'notes'),
+    missing: 'This backup was saved from damaged files. Something may be missing.',
+  },
+
+  /** Attached files in a note. */
+  chips: {
+    save: 'Save…',
+    show: 'Show in folder',
+    arriving: 'on its way',
+    missing: 'arrives when a laptop that has it is here',
+    notHere: 'This laptop does not have the file yet.',
+    damaged: 'The file is damaged on this laptop. It comes again from a laptop that has it.',
+    count: (files: number): string => count(files, 'file', 'files'),
+  },
+
+  files: {
+    title: 'Import and export',
+    hint: 'Bring in Markdown files from Obsidian, Logseq, Joplin, Notion or Bear, as a folder or a ZIP file.',
+    reading: (source: string): string => `Reading ${source}…`,
+    previewTitle: (notes: number, source: string): string => `Import ${count(notes, 'note', 'notes')} from ${source}?`,
+    previewFiles: (files: number): string =>
+      `Of ${count(files, 'other file', 'other files')}, only those that a note refers to come along.`,
+    previewNotes: 'Notes',
+    folderTags: 'Turn folders into tags',
+    folderTagsHint: (tags: string): string => `Raftpad has no folders. Each note gets a tag instead: ${tags}`,
+    badArchive: 'This is not a ZIP file, or it is damaged. Export or download it again.',
+    largeArchive: 'This ZIP file contains too much, so nothing was imported. Unpack it, and import a part of it.',
+    stop: 'Stop',
+    continue: 'Continue',
+    showReport: 'Show the report',
+    importCancelled: 'You stopped the import. Continue now, or import the same files later: no note comes twice.',
+    importing: (folder: string): string => `Importing ${folder}…`,
+    importStopped: 'The import stopped',
+    importAgain: 'Notes that were imported already are kept, and are not imported twice.',
+    imported: (notes: number, images: number, files: number): string =>
+      notes === 0
+        ? 'No notes were imported'
+        : `Imported ${count(notes, 'note', 'notes')}${images === 0 ? '' : `${files === 0 ? ' and' : ','} ${count(images, 'image', 'images')}`}${files === 0 ? '' : ` and ${count(files, 'file', 'files')}`}`,
+    noMarkdown: 'No readable Markdown files were found. For a ZIP file, choose “Import a ZIP file…”.',
+    newNotes: 'New notes',
+    remarks: {
+      renamed: 'Renamed, because the title was in use',
+      converted: 'Changed: links, images, tags or the text format were converted',
+      'other-encoding': 'Not UTF-8: check special characters',
+      'damaged-text': 'Damaged characters became “\ufffd”, first in this line',
+      'bad-properties': 'Properties count as text: not valid YAML, or not in the first line',
+      'unclear-date': 'Unclear date: the note has the date of its file',
+      folder: 'Folders that did not become tags',
+      'missing-target': 'Links to files that are not in the folder',
+      unreadable: 'Left out: could not be read',
+      'not-text': 'Left out: not text',
+      'too-long': 'Left out: over a million characters',
+      'image-rejected': 'Left out: images over 100 MB',
+      'file-too-large': 'Left out: files over 100 MB',
+      'laptops-outdated': 'Left out: such files need a newer Raftpad on all laptops of the group',
+      'images-full': 'Left out: the group’s space for images and files is full',
+      'other-file': 'Left out: files that no note refers to',
+      'symbolic-link': 'Left out: symbolic links',
+      'unsafe-path': 'Left out: the path in the ZIP file is not allowed',
+      encrypted: 'Left out: protected by a password',
+      hidden: 'Left out: hidden files, deleted notes and backups',
+    } satisfies Record<ImportRemarkKind, string>,
+    omitted: (entries: number): string => `These lists are shortened by ${count(entries, 'entry', 'entries')}.`,
+
+    export: 'Export…',
+    exportNoteTitle: (title: string): string => `Export “${title}”`,
+    exportAllTitle: 'Export all notes',
+    format: 'Format',
+    formats: {
+      markdown: 'A new folder with text files and attachments, for other note apps',
+      html: 'One web page that includes its images and files',
+      pdf: 'One document, ready to send or print',
+    },
+    preparing: 'Preparing the notes…',
+    saved: (file: string): string => `Saved as ${file}.`,
+    missingImages: (images: number): string =>
+      `Images and files that this laptop does not have yet are missing: ${number(images)}.`,
+    printAll: 'Print all notes…',
+    printFailed: 'Nothing was printed. Check the printer, or export a PDF.',
+
+    mirror: 'Mirror',
+    mirrorHint:
+      'Keeps a folder up to date with all notes as Markdown files, for grep, git and backups. Changes in the folder do not come back.',
+    mirrorStart: 'Choose a folder…',
+    mirrorStop: 'Stop mirroring',
+    mirrorChecking: 'Updating the folder…',
+    mirrorCurrent: 'Up to date',
+    mirrorFailing:
+      'The folder is missing, full or read-only. The mirror continues as soon as it can. If you emptied the folder, stop mirroring and choose it again.',
+    mirrorTaken: 'That folder contains the mirror of another laptop. Choose an empty folder.',
+    mirrorChanged: (files: number): string =>
+      `Up to date, except for ${count(files, 'file', 'files')} that someone changed`,
+    mirrorChangedHint: 'Raftpad leaves these files alone. Move or delete a file to get the current note again.',
+  },
+};

@@ -1,0 +1,169 @@
+/** The frame of the window: the sidebar, the palette, the help and the notices. */
+export const frameEn = {
+  app: {
+    loading: 'Starting Raftpad…',
+    navigation: 'Screens',
+    notes: 'Notes',
+    back: 'Back',
+    cancel: 'Cancel',
+    close: 'Close',
+    copy: 'Copy',
+    copied: 'Copied',
+    tryAgain: 'Try again',
+    loadingShort: 'Loading…',
+    details: 'Technical details',
+  },
+
+  /** The sidebar, the bar above a note, the bin, and short messages. */
+  window: {
+    here: (reachable: number, members: number): string => {
+      if (members === 1) return 'Only you';
+      return reachable === members ? `All ${members} here` : `${reachable} of ${members} here`;
+    },
+    leads: (name: string | null, term: number): string =>
+      name === null ? `No leader, term ${term}` : `${name} leads, term ${term}`,
+    now: 'now',
+
+    edited: (time: string | null, by: string | null): string =>
+      `Edited ${time === null ? 'just now' : time} by ${by ?? 'you'}`,
+    more: 'More',
+    savedHere: 'Saved here',
+    savedOnAll: (members: number): string => (members === 2 ? 'Saved on both' : `Saved on all ${members}`),
+    savedOn: (holders: number, members: number): string => `Saved on ${holders} of ${members}`,
+    savedOnlyHere: 'Saved on this laptop only',
+    draftOn: (holders: number, members: number): string => `Saved on ${holders} of ${members} laptops`,
+    waitingHint: 'Everyone who is here can go on writing. The text is safe once enough laptops of the group have it.',
+    safeHint: 'The group has agreed on this text.',
+    /** Follows the state of the changes. */
+    upToEntry: (index: number): string => `, entry ${index}`,
+    sending: 'Saved here, sending…',
+    /** No majority is here. A banner says who is away. */
+    waiting: 'Saved here',
+    reconnecting: 'Reconnecting…',
+    unkept: 'Your last changes are not saved yet',
+
+    openHint: (shortcut: string): string => `Choose one on the left, or search with ${shortcut}.`,
+
+    deleted: (title: string): string => `Deleted “${title}”`,
+    undo: 'Undo',
+    bin: {
+      title: 'Bin',
+      lead: 'Anyone in the group can restore a note, with its history.',
+      empty: 'The bin is empty',
+      emptyHint: 'Deleted notes stay here until 32 MB are full.',
+      deletedBy: (by: string | null, time: string | null): string =>
+        `${by ?? 'You'} deleted it ${time === null ? 'just now' : `on ${time}`}`,
+      restore: 'Restore',
+      restoreNamed: (title: string): string => `Restore ${title}`,
+      clear: 'Empty the bin…',
+      clearTitle: 'Empty the bin?',
+      clearText: 'Its notes are deleted on all laptops. Nobody can restore them.',
+      clearAction: 'Delete them',
+    },
+  },
+
+  /** The names of the commands are in `src/api/app-commands.ts`. */
+  search: {
+    title: 'Search',
+    placeholder: 'Search notes, or type what to do',
+    results: 'Notes and commands',
+    notes: 'Notes',
+    recent: 'Last changed',
+    commands: 'Do',
+    found: (notes: number): string => (notes === 1 ? '1 note' : `${notes} notes`),
+    none: (query: string): string => `No note contains “${query}”.`,
+    choose: 'choose',
+    open: 'open',
+    newNoteTitled: (title: string): string => `New note “${title}”`,
+  },
+
+  help: {
+    title: 'Help',
+    needsGroup: 'Start or join a group first.',
+    inWindow: 'In the window',
+    inText: 'In the text of a note',
+    inLab: 'In Practice and in the live view, press ? for more keys.',
+    keys: {
+      tick: 'Tick a task, or leave a table',
+      openLink: 'Open the link or tag at the cursor, or save the file',
+      showFile: 'Show the file at the cursor in a folder',
+      moveUp: 'Move the line, item or row up',
+      moveDown: 'Move the line, item or row down',
+      lineBreak: 'New line in the same item or cell',
+      indent: 'Indent, or next cell',
+      outdent: 'Outdent, or previous cell',
+      undo: 'Undo your last change',
+      redo: 'Redo',
+      pasteText: 'Paste without formatting',
+    },
+  },
+
+  /** Messages that appear once, in a corner of the window. */
+  notices: {
+    region: 'Messages',
+    editLost: (title: string): string => `A change to “${title}” could not be added`,
+    editLostText: (reason: string): string => `It is not in the note (${reason}). This is its text:`,
+    copyText: 'Copy the text',
+    peerMisbehaves: (peer: string): string => `${peer} sends invalid messages`,
+    peerMisbehavesText: 'Nothing is lost. Update Raftpad there if it has another version.',
+    approved: (name: string, by: string): string => `${by} let ${name} in`,
+    refused: (name: string, by: string): string => `${by} refused ${name}`,
+    withdrawn: (name: string): string => `${name} no longer asks to join`,
+    notesDiffer: (name: string): string => `The notes on ${name} differed from the others`,
+    notesDifferText: 'That laptop is getting them again. Your notes are fine.',
+    ownNotesDiffer: 'The notes on this laptop differed from the others',
+    ownNotesDifferText: 'It is getting them again. Your own changes are kept.',
+    ownNotesReloaded: 'This laptop has the same notes as the others again',
+    notesDisputed: 'The laptops have different notes',
+    notesDisputedText: 'Compare them with each other, and copy what matters before you go on.',
+    storageFailed: 'This laptop’s disk cannot save anything',
+    storageFailedText: (detail: string): string =>
+      `Free some space or check the disk, then start Raftpad again. (${detail})`,
+    left: 'This laptop has left the group',
+    leftText: 'Its notes stay here, under “Notes of groups that you left”.',
+    startedAnew: 'The new group has all notes that could be read',
+    startedAnewText: 'The damaged files stay in the data folder.',
+    failed: 'That did not work',
+    repaired: 'This laptop is repaired',
+    repairedText: 'It has all notes again. The damaged files stay in the data folder.',
+    setAside: {
+      outbox: 'Some of your changes are damaged',
+      snapshot: 'A damaged file was replaced',
+    },
+    setAsideText: {
+      outbox: (folder: string): string =>
+        `Changes that the others did not have yet may be missing. The rest is in ${folder}`,
+      snapshot: (folder: string): string => `Nothing is lost. The damaged file is in ${folder}`,
+    },
+  },
+
+  closing: {
+    title: 'Closing…',
+    others: 'The others are taking over.',
+    alone: 'Raftpad is closing its files.',
+    nowText: 'This takes a few seconds. Your notes are safe.',
+    now: 'Close now',
+    unkept: (notes: number): string =>
+      notes === 1 ? 'Your last changes to a note are not saved' : 'Your last changes to some notes are not saved',
+    unkeptText: 'This laptop’s disk did not take them. Free some space, or copy the text before you close Raftpad.',
+    stay: 'Keep open',
+    closeAnyway: 'Close without them',
+  },
+
+  process: {
+    starting: 'Raftpad is starting',
+    restarting: 'Raftpad is restarting in the background',
+    failed: 'Raftpad keeps stopping',
+    kept: 'Your notes are safe on this laptop.',
+    restart: 'Start again',
+  },
+
+  outdated: {
+    title: 'Update Raftpad on this laptop',
+    cluster: 'The others use a newer Raftpad, with features that this one does not have.',
+    file: 'The notes on this laptop were saved by a newer Raftpad.',
+    kept: 'Nothing is lost: your notes and changes stay here until you have updated.',
+    version: 'Version',
+    found: 'What was found',
+  },
+};

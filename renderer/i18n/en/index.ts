@@ -1,0 +1,32 @@
+/** The English texts. Their type defines the texts of every other language. */
+import { commentsEn } from './comments.ts';
+import { failuresEn } from './failures.ts';
+import { filesEn } from './files.ts';
+import { frameEn } from './frame.ts';
+import { groupEn } from './group.ts';
+import { labEn } from './lab.ts';
+import { liveEn } from './live.ts';
+import { navigationEn } from './navigation.ts';
+import { networkEn } from './network.ts';
+import { notesEn } from './notes.ts';
+import { settingsEn } from './settings.ts';
+import { stageEn } from './stage.ts';
+import { welcomeEn } from './welcome.ts';
+
+export const en = {
+  ...frameEn,
+  ...notesEn,
+  ...navigationEn,
+  ...welcomeEn,
+  ...groupEn,
+  ...filesEn,
+  ...settingsEn,
+  comments: commentsEn,
+  network: networkEn,
+  lab: labEn,
+  stage: stageEn,
+  live: liveEn,
+  failures: failuresEn,
+};
+
+export type Messages = typeof en;

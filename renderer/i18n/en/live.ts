@@ -1,0 +1,61 @@
+import { number, verb } from './grammar.ts';
+
+/** The terms of Raft use all parameters. */
+interface StandingWords {
+  readonly leads: (name: string, term: number) => string;
+  readonly noLeader: (term: number) => string;
+}
+const standing: StandingWords = {
+  leads: (name) => `${name} leads.`,
+  noLeader: () => 'No leader is known.',
+};
+
+/** A sentence has no room for the names of a class. */
+const few = (names: readonly string[], one: string, other: string): string =>
+  names.length > 4 ? `${number(names.length)} laptops ${other}` : verb(names, one, other);
+
+/** The live view and its recordings. The texts that they share with the practice are in `lab.ts`. */
+export const liveEn = {
+  ...standing,
+  sentences: (first: string, second: string): string => `${first} ${second}`,
+  upToDate: 'Everyone is up to date.',
+  alone: 'No other laptop is in the group.',
+  away: (names: readonly string[]): string => few(names, 'is out of reach.', 'are out of reach.'),
+  behind: (names: readonly string[]): string => few(names, 'catches up.', 'catch up.'),
+  back: (name: string): string => `${name} is back.`,
+  outOfReach: 'out of reach',
+  formerLaptop: 'Former laptop',
+
+  silent: 'No events arrive. Your notes are not affected. Close other programs that watch this laptop.',
+  hint: 'The dots are real messages, in slow motion',
+  stillHint: 'Pause to see the messages',
+  entries: 'The latest changes',
+  noLogs: 'Logs are recorded only while somebody watches.',
+  noTexts: 'A recording contains no text of any note.',
+  entry: 'A change',
+  now: 'live',
+  toNow: 'Back to now',
+  unplug: 'Disconnect this laptop for 20 seconds',
+  unplugged: (seconds: number): string => `Disconnected. Back in ${seconds} s`,
+
+  charts: {
+    majority: 'Time to a majority',
+    commands: 'Changes per second',
+    elections: 'Elections',
+    disk: 'Time to save on disk',
+    ms: (ms: string): string => `${ms} ms`,
+    mean: 'on average',
+    peak: 'at most',
+    total: 'in this time',
+    empty: 'No change in this time',
+  },
+
+  file: {
+    save: 'Save a recording…',
+    saved: 'Saved. The recording contains the names of the laptops, but no notes.',
+    notSaved: 'The recording could not be saved. Choose another folder, or free some disk space.',
+    invalid: 'This file cannot be opened',
+    invalidText: 'It is damaged, or is no recording. Nothing was changed.',
+    newerText: 'A newer Raftpad saved it. Update Raftpad on this laptop.',
+  },
+};

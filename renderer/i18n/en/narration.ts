@@ -1,0 +1,199 @@
+import type { Harm, MessageOutcome, StepDownReason } from '../../../src/simulation/lab/view.ts';
+import { count, list, number } from './grammar.ts';
+
+const quoted = (texts: readonly string[]): string => list(texts.map((text) => `“${text}”`));
+/** The live view knows no texts. */
+const change = (text: string, index: number): string => (text === '' ? `change ${number(index)}` : `“${text}”`);
+
+/** The terms of Raft use all parameters. A number is null if nobody counted. */
+interface EventWords {
+  readonly preVote: (name: string, term: number) => string;
+  readonly campaign: (name: string, term: number) => string;
+  readonly preVoteRefused: (name: string) => string;
+  readonly hearsLeader: (name: string, leader: string) => string;
+  readonly notElected: (name: string, term: number) => string;
+  readonly splitVote: (names: readonly string[], term: number) => string;
+  readonly elected: (name: string, term: number, votes: number | null, voters: number) => string;
+  readonly steppedDown: Readonly<Record<StepDownReason, (name: string, term: number) => string>>;
+  readonly appended: (name: string, text: string, index: number) => string;
+  readonly committed: (name: string, text: string, index: number, stored: number | null, voters: number) => string;
+  readonly answered: (name: string, text: string) => string;
+  readonly unanswered: (name: string) => string;
+  readonly rolledBack: (name: string, texts: readonly string[], from: number) => string;
+  readonly groupChanges: string;
+  readonly groupChanged: (voters: number, learners: number) => string;
+  readonly transfer: (name: string, to: string) => string;
+  readonly snapshotSent: (name: string, to: string, index: number) => string;
+  readonly snapshotTaken: (name: string, index: number) => string;
+  readonly snapshotInstalled: (name: string, index: number) => string;
+}
+
+type HarmWords = Readonly<Record<Harm['kind'], (names: readonly string[], harm: Harm) => string>>;
+
+/** The sentences and labels about what happens in a cluster, simulated or real. */
+export const narrationEn = {
+  role: {
+    leader: 'leads',
+    candidate: 'asks for votes',
+    'pre-candidate': 'asks if it may',
+    follower: 'follows',
+    learner: 'has no vote yet',
+    outside: 'not in the group',
+    paused: 'asleep',
+    off: 'off',
+    erased: 'disk erased',
+    removed: 'removed',
+  },
+
+  begin: ((laptops) => `${count(laptops, 'laptop', 'laptops')}, just switched on. Nobody leads yet.`) as (
+    laptops: number,
+    term: number,
+  ) => string,
+  nobodyLeads: 'Nobody leads. Your turn.',
+  yourTurn: (leader: string): string => `${leader} leads. Your turn.`,
+  twoLead: (leader: string, deposed: string): string =>
+    `${leader} leads, and ${deposed} still leads an earlier term. Your turn.`,
+
+  /** One sentence for each event. */
+  event: {
+    preVote: (name) => `${name} stops waiting, and asks if the others would vote for it.`,
+    campaign: (name) => `${name} starts an election, and asks for votes.`,
+    preVoteRefused: (name) => `${name} starts no election, and waits again.`,
+    hearsLeader: (name, leader) => `${name} hears ${leader}, and follows.`,
+    notElected: (name) => `Too many have said no, so ${name} gives up.`,
+    splitVote: (names) => `${list(names)} asked at once, so nobody can get enough votes.`,
+    elected: (name) => `${name} has won the election, and leads.`,
+    steppedDown: {
+      'newer-term': (name) => `${name} hears of a newer election, and stops leading.`,
+      'no-quorum': (name) => `${name} hears too few laptops, and stops leading.`,
+      'disk-stalled': (name) => `The disk of ${name} is too slow for a leader.`,
+      removed: (name) => `${name} has no vote any more, and stops leading.`,
+    },
+    appended: (name, text, index) => `${name} leads, and adds ${change(text, index)} to its log.`,
+    committed: (name, text, index) => `${name} lets ${change(text, index)} count.`,
+    answered: (name, text) =>
+      text === ''
+        ? `${name} answers that nobody has written yet.`
+        : `${name} answers that the latest text is “${text}”.`,
+    unanswered: (name) => `The client of ${name} got no answer, and gives up.`,
+    rolledBack: (name, texts) =>
+      texts.length === 0 ? `${name} drops the end of its log.` : `${name} drops ${quoted(texts)} from its log.`,
+    groupChanges: 'The group changes. Meanwhile, it needs a majority of both the old and the new one.',
+    groupChanged: (voters, learners) =>
+      `The group now has ${count(voters, 'laptop', 'laptops')} with a vote${learners > 0 ? `, and ${learners} without` : ''}.`,
+    transfer: (name, to) => `${name} wants ${to} to lead.`,
+    snapshotSent: (name, to) => `${to} missed too much: ${name} sends all notes in one piece.`,
+    snapshotTaken: (name) => `${name} saves all notes in one piece, and can forget old changes.`,
+    snapshotInstalled: (name) => `${name} takes over the notes in one piece.`,
+  } as EventWords,
+
+  /** One sentence for each action of the person. */
+  did: {
+    stop: (name: string): string => `${name} is switched off.`,
+    start: (name: string): string => `${name} is on again.`,
+    pause: (name: string): string => `${name} sleeps.`,
+    resume: (name: string): string => `${name} is awake again.`,
+    erase: (name: string): string => `${name} lost its disk. The others have to remove it, and let it in again.`,
+    'time-out': (name: string): string => `${name} has no patience left.`,
+    'slow-disk': (name: string): string => `The disk of ${name} is slow now.`,
+    'full-disk': (name: string): string => `The disk of ${name} is full.`,
+    'normal-disk': (name: string): string => `The disk of ${name} works normally.`,
+    'take-snapshot': (name: string): string => `${name} is asked to save all notes in one piece.`,
+    add: (name: string): string => `${name} wants to join.`,
+    remove: (name: string): string => `The leader is asked to remove ${name}.`,
+    transfer: (name: string): string => `${name} is asked to lead.`,
+    read: (name: string): string => `${name} is asked for the latest text.`,
+    write: (name: string, text: string): string => `A client writes “${text}” on the laptop of ${name}.`,
+    cut: (from: string, to: string): string => `The line between ${from} and ${to} is cut.`,
+    'cut-one-way': (from: string, to: string): string => `${to} no longer hears ${from}.`,
+    'slow-link': (from: string, to: string): string => `The line between ${from} and ${to} is slow.`,
+    'lossy-link': (from: string, to: string): string =>
+      `The line between ${from} and ${to} loses half of the messages.`,
+    heal: (from: string, to: string): string => `The line between ${from} and ${to} works again.`,
+    drop: 'A message gets lost.',
+    hold: 'A message has to wait.',
+    duplicate: 'A message is sent twice.',
+    deliver: 'A message arrives at once.',
+    'align-timers': 'All lose their patience at the same moment.',
+    'spread-timers': 'Each loses its patience at another moment.',
+    'heal-all': 'All lines work again.',
+  },
+
+  request: {
+    write: {
+      waiting: (text: string): string => `Writes “${text}”, and waits`,
+      answered: (text: string): string => `Answer: “${text}” is saved`,
+      unanswered: (text: string): string => `No answer: “${text}” may or may not be saved`,
+    },
+    read: {
+      waiting: (): string => 'Asks for the latest text, and waits',
+      answered: (text: string): string => (text === '' ? 'Answer: nothing is written yet' : `Answer: “${text}”`),
+      unanswered: (): string => 'No answer to its question',
+    },
+  },
+
+  /** The rule by which the receiver treated a message. The names are those of the fields. */
+  outcome: {
+    lost: 'The message got lost.',
+    waits: 'The message waits until the laptop wakes.',
+    'stale-term': 'Refused: term is lower than the receiver’s currentTerm (§5.1).',
+    'newer-term': 'term is higher than currentTerm, so the receiver adopts it, and is a follower (§5.1).',
+    'newer-term-ignored':
+      'Ignored despite its higher term: with CheckQuorum, not every message may end a term (dissertation §4.2.3).',
+    impossible: 'Ignored: no correct member sends this, for example against a committed entry.',
+    'not-needed': 'The receiver no longer needs this answer.',
+    handled: 'Received. Figure 2 of the paper has no rule for this message.',
+    'vote-granted':
+      'Vote granted: the receiver finds nothing against it in term, votedFor and the end of the log (§5.2, §5.4.1).',
+    'pre-vote-granted':
+      'The receiver would vote for the sender. Its currentTerm and votedFor stay (dissertation §9.6).',
+    'term-not-newer': 'Refused: the receiver has already reached this term (dissertation §9.6).',
+    'already-voted': 'Refused: votedFor already names another candidate in this term (§5.2).',
+    'has-leader': 'Refused: the receiver has a leader.',
+    'not-caught-up': 'Refused: the receiver has just joined, and votes only once its log has caught up.',
+    'log-behind': 'Refused: by lastLogTerm and lastLogIndex, the receiver finds its own log more up to date (§5.4.1).',
+    'answer-counted': 'The candidate counts this answer. It needs the votes of a majority (§5.2).',
+    'heartbeat-accepted':
+      'Accepted: the receiver restarts its election timer, and raises its commitIndex if leaderCommit allows (§5.2, §5.3).',
+    'entries-accepted':
+      'Accepted: the check of prevLogIndex passes, so the receiver appends the entries that it lacks (§5.3).',
+    'log-truncated':
+      'Accepted: the receiver deletes the end of its log, and appends the leader’s entries, if any (§5.3).',
+    'disk-full': 'The receiver’s disk is full, so it stores no new command.',
+    'entry-missing': 'Refused: the receiver’s log has no entry at prevLogIndex (§5.3).',
+    'term-differs': 'Refused: the receiver’s entry at prevLogIndex has another term than prevLogTerm (§5.3).',
+    'match-raised': 'The leader raises matchIndex for this member, and checks whether it can commit (§5.3).',
+    'still-follows': 'The leader learns that this member still follows. matchIndex stays.',
+    'next-lowered': 'The leader lowers nextIndex for this member, and tries again (§5.3).',
+    'snapshot-needed': 'Accepted: the receiver lacks these entries, and waits for the data of the snapshot (§7).',
+    'snapshot-known': 'The receiver already has these entries, and needs no snapshot (§7).',
+  } as Readonly<Record<MessageOutcome, string>>,
+
+  harm: {
+    'two-leaders': (names, { term }) => `${list(names)} have both won term ${term}.`,
+    'logs-differ': (names, { index }) =>
+      `${list(names)} have the same entry ${index}, but different entries before it.`,
+    'incomplete-leader': (names, { index }) => `${list(names)} became leader without the committed entry ${index}.`,
+    'different-commits': (names, { index }) =>
+      `${list([...new Set(names)])} committed different entries at index ${index}.`,
+    'applied-twice': (names, { text }) => `“${text}” was written once, but ${list(names)} has applied it twice.`,
+    'stale-read': (names, { text }) => `${list(names)} answered a read without “${text}”, which was committed before.`,
+    'no-election': (names) => `${list(names)} has heard no leader for two full timeouts, and still starts no election.`,
+  } as HarmWords,
+
+  safety: {
+    title: 'What Raft promises',
+    holds: 'All rules hold',
+    hint: 'Raft keeps these promises about the notes. Click to read them.',
+    broken: 'A rule is broken',
+    stopped: 'A check in the program has failed, and stopped the run.',
+    'election-safety': 'Never two leaders in one election',
+    'leader-append-only': 'A leader only adds to its own log',
+    'log-matching': 'The same entry means the same log before it',
+    'leader-completeness': 'A new leader has everything that counted in earlier terms',
+    'state-machine-safety': 'All laptops make the same changes in the same order',
+    'exactly-once': 'No change is made twice',
+    'linearizable-reads': 'A reader gets the latest text',
+    progress: 'Without a leader, an election starts',
+  },
+};

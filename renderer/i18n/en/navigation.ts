@@ -1,0 +1,25 @@
+/** The ways through a long note, and the page with the people of the group. */
+export const navigationEn = {
+  outline: {
+    empty: 'No headings yet. Begin a line with # to make one.',
+    fold: 'Fold',
+    unfold: 'Unfold',
+  },
+
+  findBar: {
+    count: (current: number | null, hits: string): string =>
+      current === null ? `${hits} found` : `${current} of ${hits}`,
+    none: 'Not found',
+    invalid: 'Incomplete',
+    showReplace: 'Replace…',
+  },
+
+  people: {
+    lead: 'Everyone here can read and change all notes.',
+    you: 'You',
+    here: 'Here',
+    away: 'Away',
+    inNote: (title: string): string => `In “${title}”`,
+    laptops: 'See the laptops work together, remove one, or leave',
+  },
+};

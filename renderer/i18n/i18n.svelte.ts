@@ -1,0 +1,141 @@
+import type { Language } from '../../src/api/languages.ts';
+import type { Settings } from '../../src/api/shell.ts';
+import { list as listEn } from './en/grammar.ts';
+import { en } from './en/index.ts';
+import type { Messages } from './en/index.ts';
+import { raftTerms } from './terms/index.ts';
+import { list as listZhCN } from './zh-CN/grammar.ts';
+import { zhCN } from './zh-CN/index.ts';
+import { withTerms } from './vocabulary.ts';
+
+const plain: { readonly [L in Language]: Messages } = { en, 'zh-CN': zhCN };
+const catalogues: { readonly [W in Settings['words']]: typeof plain } = {
+  plain,
+  raft: { en: withTerms(en, raftTerms.en), 'zh-CN': withTerms(zhCN, raftTerms['zh-CN']) },
+};
+const lists: { readonly [L in Language]: typeof listEn } = { en: listEn, 'zh-CN': listZhCN };
+
+const minuteMs = 60_000;
+const dayMs = 24 * 60 * minuteMs;
+
+/** Counts the days since 1970 in the local time zone. */
+const dayNumber = (atMs: number): number => Math.floor((atMs - new Date(atMs).getTimezoneOffset() * minuteMs) / dayMs);
+
+class I18n {
+  #language = $state<Language>(navigator.language.startsWith('zh') ? 'zh-CN' : 'en');
+  #words = $state<Settings['words']>('plain');
+  #missing = $state.raw<readonly string[]>([]);
+  readonly #messages = $derived.by((): Messages => {
+    const messages = catalogues[this.#words][this.#language];
+    if (this.#missing.length === 0) return messages;
+    return withTerms(messages, { failures: { 'no-majority': messages.recovery.needsMajority(this.#missing) } });
+  });
+  /** Moves on every half minute, so that “just now” does not stay. */
+  #nowMs = $state(Date.now());
+  /** The language with the user's region, which decides between 14:30 and 2:30 PM. */
+  readonly #region = $derived(navigator.languages.find((each) => each.startsWith(this.#language)) ?? this.#language);
+  readonly #time = $derived(new Intl.DateTimeFormat(this.#region, { dateStyle: 'medium', timeStyle: 'short' }));
+  readonly #timeOfDay = $derived(new Intl.DateTimeFormat(this.#region, { timeStyle: 'short' }));
+  readonly #date = $derived(new Intl.DateTimeFormat(this.#region, { dateStyle: 'long' }));
+  readonly #relative = $derived(new Intl.RelativeTimeFormat(this.#language, { numeric: 'auto' }));
+  readonly #exactTime = $derived(
+    new Intl.DateTimeFormat(this.#language, {
+      hour: '2-digit',
+      minute: '2-digit',
+      second: '2-digit',
+      fractionalSecondDigits: 3,
+      hourCycle: 'h23',
+    }),
+  );
+  readonly #number = $derived(new Intl.NumberFormat(this.#language));
+
+  get language(): Language {
+    return this.#language;
+  }
+
+  constructor() {
+    setInterval(() => (this.#nowMs = Date.now()), minuteMs / 2);
+  }
+
+  get messages(): Messages {
+    return this.#messages;
+  }
+
+  /** The laptops that are missing for a majority. The message of the failure `no-majority` names them. */
+  nameMissing(names: readonly string[]): void {
+    if (names.join('\n') !== this.#missing.join('\n')) this.#missing = names;
+  }
+
+  /** True if the window shows the terms of Raft, and details that only they explain. */
+  get isTechnical(): boolean {
+    return this.#words === 'raft';
+  }
+
+  use(language: Language, words: Settings['words']): void {
+    this.#language = language;
+    this.#words = words;
+    document.documentElement.lang = language;
+  }
+
+  number(value: number): string {
+    return this.#number.format(value);
+  }
+
+  /** Returns a rounded size in kilobytes, megabytes or gigabytes. Anything but nothing is at least 1 kB. */
+  bytes(count: number): string {
+    const [unit, size] =
+      count >= 999.5e6
+        ? ['gigabyte', count / 1e9]
+        : count >= 999e3
+          ? ['megabyte', count / 1e6]
+          : ['kilobyte', Math.ceil(count / 1e3)];
+    const maximumFractionDigits = unit === 'gigabyte' || size < 10 ? 1 : 0;
+    return new Intl.NumberFormat(this.#language, { style: 'unit', unit, maximumFractionDigits }).format(size);
+  }
+
+  /** `atMs`: milliseconds since 1970. */
+  time(atMs: number): string {
+    return this.#time.format(atMs);
+  }
+
+  timeOfDay(atMs: number): string {
+    return this.#timeOfDay.format(atMs);
+  }
+
+  /** Returns “today”, “yesterday” or the date. */
+  day(atMs: number): string {
+    const days = dayNumber(atMs) - dayNumber(this.#nowMs);
+    return days < -1 ? this.#date.format(atMs) : this.#relative.format(Math.min(0, days), 'day');
+  }
+
+  /** For example 14:30:05.250. */
+  exactTime(atMs: number): string {
+    return this.#exactTime.format(atMs);
+  }
+
+  /** A short form for lists: the time of today, the weekday of the last week, else the date. */
+  shortTime(atMs: number): string {
+    const at = new Date(atMs);
+    const isToday = at.toDateString() === new Date(this.#nowMs).toDateString();
+    const isThisYear = at.getFullYear() === new Date(this.#nowMs).getFullYear();
+    const format: Intl.DateTimeFormatOptions = isToday
+      ? { hour: 'numeric', minute: '2-digit' }
+      : this.#nowMs - atMs < 6 * dayMs
+        ? { weekday: 'short' }
+        : { day: 'numeric', month: 'short', ...(isThisYear ? {} : { year: 'numeric' }) };
+    return new Intl.DateTimeFormat(this.#region, format).format(at);
+  }
+
+  /** True for the last minute, which people call “just now”. */
+  isJustNow(atMs: number): boolean {
+    return this.#nowMs - atMs < minuteMs;
+  }
+
+  list(names: readonly string[]): string {
+    return lists[this.#language](names);
+  }
+}
+
+/** The texts of the window. Read them in markup or a `$derived`, because the language may change. */
+export const i18n = new I18n();
+document.documentElement.lang = i18n.language;

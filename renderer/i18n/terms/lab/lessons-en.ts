@@ -1,0 +1,334 @@
+import type { AllLessonWords } from '../../en/lessons.ts';
+import type { Terms } from '../../vocabulary.ts';
+
+export const lessonTermsEn: Terms<AllLessonWords> = {
+  'first-election': {
+    title: 'First election',
+    tasks: {
+      'watch-timeouts': {
+        text: 'Five followers start in term 1. Entry 1 of each log is the first configuration. Each follower has a random election timeout: its thin ring shows the time that is left (§5.2).',
+        solve: 'End Bo’s timeout',
+        statements: {
+          'follower-asks': 'A timeout ends: that follower raises its term, votes for itself, and is a candidate',
+          'majority-elects': 'Three of five votes make it leader. It appends a no-op (★) in the colour of its term',
+          'heartbeats-reset-timeouts': 'Each AppendEntries of the leader restarts the timer of its receiver',
+        },
+      },
+    },
+  },
+  'split-vote': {
+    title: 'Split vote',
+    tasks: {
+      'align-timeouts': {
+        text: 'Ana leads. Crash her. Time then stands still, so that you can align the election timeouts.',
+        waiting: 'Ana has crashed. Now open the marked “⋯”, and choose “Align election timeouts”.',
+        solve: 'Crash Ana, align timeouts',
+        statements: {
+          'votes-are-split': 'Several candidates vote for themselves, and none can get a majority',
+          'next-try-succeeds': 'The candidates’ timers run on with new random timeouts, and one wins a later term',
+        },
+      },
+      'spread-timeouts': {
+        text: 'Ana leads again. Crash her. This time, spread the election timeouts.',
+        waiting: 'Ana has crashed. Now open the marked “⋯”, and choose “Spread election timeouts”.',
+        solve: 'Crash Ana, spread timeouts',
+        statements: {
+          'only-one-asks': 'The first candidate of the term wins. That is why timeouts are random',
+        },
+      },
+    },
+  },
+  replication: {
+    title: 'Log replication',
+    tasks: {
+      write: {
+        text: 'Ana leads. Click her, and choose “Propose an example entry”. A client then sends her a command, and waits. Click a message to see its fields (§5.3).',
+        solve: 'Send Ana a command',
+        statements: {
+          'leader-appends': 'Ana appends the entry, and sends AppendEntries',
+          'majority-commits': 'A majority has it: Ana raises her commitIndex',
+          'client-answered': 'Ana applies it to her state machine, and the client gets its answer',
+          'followers-apply': 'The followers learn it from leaderCommit in the next AppendEntries, and apply it too',
+        },
+      },
+      'write-without-one': {
+        text: 'Crash Dee. Then send Ana another command.',
+        question: 'Will Ana commit it without Dee?',
+        solve: 'Crash Dee, and send it',
+        statements: {
+          'commits-without-one': 'It is committed, because a majority is enough',
+        },
+      },
+      'restart-follower': {
+        text: 'Dee has missed an entry. Click Ana to see Dee’s matchIndex, and then restart Dee.',
+        solve: 'Restart Dee',
+        statements: {
+          'leader-retries': 'Ana retries until Dee’s log matches hers',
+        },
+      },
+    },
+  },
+  'leader-crash': {
+    title: 'Leader crash',
+    tasks: {
+      'stop-leader': {
+        text: 'Ana leads term 2. Crash her.',
+        solve: 'Crash Ana',
+        statements: {
+          'heartbeats-missing': 'Without heartbeats, a follower times out, and is a candidate',
+          'majority-elects': 'A majority elects a leader for a new term',
+          'committed-entries-kept': 'The new leader commits its no-op, and has all committed entries (§5.4)',
+        },
+      },
+      'restart-old-leader': {
+        text: 'Restart Ana. Her disk still has term 2.',
+        solve: 'Restart Ana',
+        statements: {
+          'follows-new-leader': 'Ana sees the higher term, and follows the new leader',
+          'log-repaired': 'She gets the entries that she missed',
+        },
+      },
+    },
+  },
+  partition: {
+    title: 'Partition',
+    tasks: {
+      'write-to-majority': {
+        text: 'Ana and Bo are cut off from the others. Ana still leads term 2, and has appended “soup”. Chen leads term 3. Send Chen a command.',
+        solve: 'Send Chen a command',
+        statements: {
+          'majority-commits': 'Chen commits with three of five. Ana cannot commit “soup” with two',
+        },
+      },
+      'heal-links': {
+        text: 'The two sides have different entries at index 6. Open “⋯”, and repair everything.',
+        question: 'Will “soup” be committed in the end?',
+        solve: 'Heal the partition',
+        statements: {
+          'old-leader-steps-down': 'Ana sees a higher term, and steps down (§5.1)',
+          'conflict-rolled-back': 'Chen’s entries replace her uncommitted “soup” (§5.3)',
+          'client-unanswered': 'Her client gets no answer. Raft does not send “soup” again: that is up to the client',
+        },
+      },
+    },
+  },
+  'different-logs': {
+    title: 'Figure 7: different logs',
+    tasks: {
+      'long-log-asks': {
+        text: 'These are the logs of figure 7: Ana has the one at the top, and Bo to Gus have (a) to (f). Gus has 11 entries. Click him, choose “More…”, and end his election timeout.',
+        solve: 'End Gus’s timeout',
+        statements: {
+          'all-refuse': 'All refuse: his lastLogTerm 3 is lower than theirs, so length does not matter (§5.4.1)',
+        },
+      },
+      'top-log-asks': {
+        text: 'Here is figure 7 again. The logs of Dee and Eli are more up to date than Ana’s. End Ana’s election timeout.',
+        solve: 'End Ana’s timeout',
+        statements: {
+          'majority-is-enough': 'Dee and Eli refuse, but four of seven votes win term 8',
+          'leader-steps-back':
+            'Gus’s log check fails, so Ana lowers his nextIndex. His answer lets her skip several entries at once',
+          'logs-repaired': 'All logs match Ana’s. Only uncommitted entries were deleted',
+        },
+      },
+    },
+  },
+  'older-term': {
+    title: 'Figure 8: older terms',
+    tasks: {
+      'replace-entry': {
+        text: 'Figure 8 (c), with Ana to Eli as S1 to S5: “rope” of term 2 is on three disks. Ana led term 4, did not commit it, and has crashed. Eli has “map” of term 3. End his election timeout (in “More…”).',
+        solve: 'End Eli’s timeout',
+        statements: {
+          'newer-log-wins': 'Eli wins term 5: his lastLogTerm 3 is higher than that of his voters',
+          'majority-entry-replaced':
+            'Part (d): “map” replaces “rope” at Bo and Chen. A majority does not commit an entry of an earlier term',
+        },
+      },
+      'watch-own-term': {
+        text: 'Back to part (c), before the crash. This time, let Ana go on, and watch her no-op of term 4.',
+        statements: {
+          'commits-in-own-term':
+            'Part (e): an entry of her own term is on a majority. She commits it, and with it “rope” (§5.4.2)',
+        },
+      },
+      'fail-to-replace': {
+        text: 'Only now has Ana crashed, and Eli is back. No disk records her commitIndex. End Eli’s election timeout again.',
+        solve: 'End Eli’s timeout',
+        statements: {
+          'no-majority': 'Bo and Chen refuse, because their logs end with term 4. No leader can lack “rope” now',
+        },
+      },
+    },
+  },
+  snapshot: {
+    title: 'Snapshots',
+    tasks: {
+      'take-snapshot': {
+        text: 'Eli has crashed, and missed four entries. Each member takes a snapshot by itself after ten applied entries (§7). Send Ana one more command.',
+        solve: 'Send Ana a command',
+        statements: {
+          'old-entries-deleted':
+            'Ana’s snapshot keeps its last index, last term and members. She deletes entries that Eli still needs',
+        },
+      },
+      'start-lagging-member': {
+        text: 'Restart Eli.',
+        question: 'Does he catch up with AppendEntries alone?',
+        solve: 'Restart Eli',
+        statements: {
+          'snapshot-sent': 'The entry at his nextIndex is gone, so Ana sends InstallSnapshot',
+          'snapshot-installed': 'Eli replaces his log and his state machine with it',
+        },
+      },
+    },
+  },
+  'latest-text': {
+    title: 'Reads: ReadIndex',
+    tasks: {
+      'ask-careless-leader': {
+        text: 'Ana is cut off, and still leads term 2. Bo leads term 3, and has committed “soup”. In this core, a leader answers reads at once. Choose a read in Ana’s “More…”.',
+        solve: 'Read at Ana',
+        statements: {
+          'old-answer': 'Ana answers “bread”: a stale read',
+        },
+      },
+      'ask-cut-off-laptop': {
+        text: 'The same moment with ReadIndex: before it answers, a leader confirms that it still leads (§8). Read at Ana again.',
+        solve: 'Read at Ana',
+        statements: {
+          'no-old-answer': 'No majority answers her heartbeats, so the client gets no answer',
+        },
+      },
+      'ask-new-leader': {
+        text: 'Now read at Bo.',
+        solve: 'Read at Bo',
+        statements: {
+          'sends-round': 'Bo notes his commitIndex, and sends a new round of heartbeats',
+          'latest-answer': 'A majority confirms him, so he answers “soup”, without a new entry',
+        },
+      },
+    },
+  },
+  'pre-vote': {
+    title: 'PreVote',
+    tasks: {
+      'cut-off-without': {
+        text: 'Raftpad has four extensions. Each lesson first shows the run without one. Click Eli, and cut all his lines.',
+        statements: {
+          'term-grows': 'Eli campaigns again and again, and raises his term each time',
+        },
+      },
+      'heal-without': {
+        statements: {
+          'leader-deposed': 'Eli’s higher term deposes Ana, although she did nothing wrong',
+        },
+      },
+      'cut-off-follower': {
+        text: 'Now the same run with PreVote (dissertation §9.6). Cut all of Eli’s lines again.',
+        statements: {
+          'asks-first': 'Eli becomes a pre-candidate, and only asks for pre-votes',
+        },
+      },
+    },
+  },
+  'check-quorum': {
+    title: 'CheckQuorum',
+    tasks: {
+      'cut-off-without': {
+        question: 'Does Ana step down by herself?',
+        statements: {
+          'two-leaders': 'Two members lead, in different terms. That is safe, but Ana’s clients would wait in vain',
+        },
+      },
+      'cut-off-with': {
+        text: 'Now the same run with CheckQuorum: a leader counts who still answers (dissertation §6.2). Cut all of Ana’s lines again.',
+        statements: {
+          'leader-steps-down': 'No majority answers for an election timeout, so Ana steps down by herself',
+        },
+      },
+    },
+  },
+  'early-retries': {
+    title: 'Early retries',
+    tasks: {
+      'split-without': {
+        text: 'Ana has crashed. Choose “Align election timeouts” in “⋯”, and watch how long the split vote lasts.',
+        solve: 'Align election timeouts',
+        statements: {
+          'candidates-wait': 'Nobody can win, but the next term starts only after a full election timeout',
+        },
+      },
+      'split-with': {
+        text: 'Now the same run with early retries, which Raftpad uses shortly after the loss of a leader. Align the timeouts again.',
+        solve: 'Align election timeouts',
+        statements: {
+          'retries-soon': 'Refusals show that the vote is split, and the next term starts before any timeout would end',
+        },
+      },
+    },
+  },
+  resending: {
+    title: 'Resending commands',
+    tasks: {
+      'lose-without': {
+        text: 'A client has sent “soup” to Bo, who forwards it to the leader Ana. Click that proposal on its way, and lose it.',
+        question: 'Will “soup” still be committed?',
+        statements: {
+          'client-gives-up': '“soup” reached no log, so Raft knows nothing of it. The client gives up',
+        },
+      },
+      'lose-with': {
+        text: 'In Raftpad, a member keeps each command until it is applied. This is the client’s job, and no rule of Raft. Lose the proposal again.',
+        statements: {
+          'sent-again': 'After a timeout, Bo sends “soup” again, with the same serial number',
+          'applied-once': 'The client gets its answer. Thanks to the number, no copy is applied twice (§8)',
+        },
+      },
+    },
+  },
+  'new-members': {
+    title: 'Joint consensus',
+    tasks: {
+      'free-disk': {
+        text: 'Ana, Bo and Chen are voters. The learners Dee and Eli have caught up. But the disks of Bo and Chen are full, so nothing commits. Give Bo a normal disk (§6).',
+        statements: {
+          'both-majorities':
+            'Two voters join at once, so Ana appends C_old,new. It needs two of the old three and three of the new five',
+          'joint-committed': 'Both majorities have it, so Ana commits it, and appends C_new',
+          'new-majority': 'C_new is committed. Three of five are a quorum',
+        },
+      },
+      'add-another': {
+        text: 'Choose “Add a member” in “⋯”.',
+        solve: 'Add Fay',
+        statements: {
+          'learns-first': 'Her log is empty, so Ana adds her as a learner',
+          'votes-later': 'She has caught up, and Ana promotes her. One new voter needs no joint configuration',
+        },
+      },
+    },
+  },
+  'removed-leader': {
+    title: 'Removing the leader',
+    tasks: {
+      'remove-leader': {
+        text: 'Ana leads. Click her, choose “More…”, and remove her from the cluster (§6).',
+        statements: {
+          'leads-without-vote': 'Ana leads until the new configuration is committed, but does not count herself',
+          'successor-leads-at-once':
+            'Then she stepped down, and named a successor, who won without waiting for a timeout',
+        },
+      },
+      'add-again': {
+        text: 'Click Ana, choose “More…”, and add her again.',
+        solve: 'Add Ana',
+        statements: {
+          'learns-first': 'She starts with an empty disk, and the leader adds her as a learner',
+          'votes-again': 'She has caught up, so the leader promotes her',
+        },
+      },
+    },
+  },
+};

@@ -1,0 +1,81 @@
+import type { Messages } from '../en/index.ts';
+import type { Terms } from '../vocabulary.ts';
+import { labTermsZhCN } from './lab/zh-CN.ts';
+
+export const termsZhCN: Terms<Messages> = {
+  welcome: {
+    nearby: { cannotFind: '找不到你的集群？', none: '附近还没有集群' },
+    create: { title: '新建集群', term: '（这台电脑是第一个投票者）', name: '集群名称' },
+    kept: '已退出的集群的笔记',
+  },
+  invite: {
+    text: '第一台打开链接的电脑会直接成为成员，无需批准。请只交给要邀请的那个人。',
+    reason: {
+      'no-majority': () => '集群缺少法定多数，无法让任何电脑加入。邀请稍后仍然有效。',
+      'cluster-full': () => '集群的成员数已达上限，要先有一个退出。',
+    },
+  },
+  window: {
+    savedHere: '在这个成员上',
+    savedOnAll: (members) => `在全部 ${members} 个成员上`,
+    savedOn: (holders, members) => `在 ${members} 个成员中的 ${holders} 个上`,
+    draftOn: (holders, members) => `草稿在 ${members} 个成员中的 ${holders} 个上，未提交`,
+    waitingHint: '相连的成员共享一份草稿。有法定多数时，任何一个成员都可以把它写入日志。',
+    safeHint: '这些文字已提交。',
+    sending: '尚未提交',
+    waiting: '未提交：没有法定多数',
+  },
+  lab: labTermsZhCN,
+  live: {
+    leads: (name, term) => `${name}是任期 ${term} 的领导者。`,
+    upToDate: '所有成员都有已提交的条目。',
+    noLeader: (term) => `任期 ${term} 没有已知的领导者。`,
+    alone: '集群没有其他成员。',
+    outOfReach: '不可达',
+    entries: '最近的条目',
+    entry: '一个条目',
+    charts: { majority: '提交延迟', commands: '每秒命令数', disk: '磁盘延迟' },
+  },
+  cluster: {
+    members: '成员',
+    leave: '退出集群',
+    noVote: '学习者',
+    match: (matched, last) => `条目 ${matched} / ${last}`,
+    sendingSnapshot: (percent) => `正在向它发送快照：${percent} %`,
+    receivingSnapshot: (percent) => `正在接收快照：${percent} %`,
+  },
+  log: {
+    jointBegins: (what) => `联合配置：${what}`,
+    jointEnds: (what) => `联合配置结束：${what}`,
+  },
+  repair: {
+    what: {
+      log: '这台电脑上的日志损坏了。',
+      snapshot: '这台电脑上的快照损坏了。',
+      notes: '这台电脑的状态机与其他电脑不一致。',
+    },
+    meanwhile: '在其他电脑重新送来日志之前，它不参与投票。未提交的修改随后再送出。',
+  },
+  progress: {
+    noMajority: (by) => `${by}有回应，但没有法定多数。请在其他投票者上打开 Raftpad，之后会自动继续。`,
+  },
+  condition: { otherDisksFullText: '没有法定多数能存下新的日志条目。在那之前，你的修改保留在这里。' },
+  recovery: {
+    lost: (missing) => (missing.length === 0 ? '没有法定多数' : `没有法定多数：${missing.join('、')}不在`),
+    lostText: '现在无法提交任何内容。你的修改保留在这里，直到有法定多数。',
+    lostTogether: '现在无法提交任何内容。在有法定多数之前，相连的成员共享草稿。',
+    goneText: '这台电脑可以用它现有的日志，作为唯一的投票者开始集群的新纪元。',
+    complete: '又有法定多数了',
+    completeText: '你的修改正在提交。',
+  },
+  copies: {
+    waiting: (notes) => `有 ${notes} 篇笔记里的修改还没有提交，用下划线标出。`,
+    hasWaiting: '未提交',
+  },
+  failures: {
+    'no-majority': '没有法定多数，因此没有提交任何更改。等更多投票者在场后再试。',
+    'not-a-voter': '那台电脑还没有投票权，不能领导。它的日志要先补齐。',
+    'successor-behind': '那台电脑的日志还落后。请稍后再试。',
+    'not-elected': '那台电脑没能及时赢得选举。请再试一次，或另选一台。',
+  },
+};

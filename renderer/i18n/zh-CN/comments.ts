@@ -1,0 +1,17 @@
+import type { commentsEn } from '../en/comments.ts';
+
+export const commentsZhCN: typeof commentsEn = {
+  thread: '这段文字的评论',
+  count: (threads) => `${threads} 条未解决的评论。`,
+  write: '添加评论',
+  send: '评论',
+  reply: '回复',
+  resolve: '标记为已解决',
+  resolved: (undoKey) => `已解决。按 ${undoKey} 可恢复评论。`,
+  resolvedMeanwhile: '这些评论刚被标记为已解决。回复后会重新打开。',
+  unsigned: '未署名',
+  unseen: '有新评论',
+  needsText: '请先选择一些文字。代码块和属性不能添加评论。',
+  inExport: '包含评论',
+  heading: '评论',
+};

@@ -1,0 +1,31 @@
+/** 简体中文界面的全部文字。术语：成员、投票者、学习者、领导者、跟随者、候选者、任期、日志条目、索引、提交索引、法定多数、提案。 */
+import type { Messages } from '../en/index.ts';
+import { commentsZhCN } from './comments.ts';
+import { failuresZhCN } from './failures.ts';
+import { filesZhCN } from './files.ts';
+import { frameZhCN } from './frame.ts';
+import { groupZhCN } from './group.ts';
+import { labZhCN } from './lab.ts';
+import { liveZhCN } from './live.ts';
+import { navigationZhCN } from './navigation.ts';
+import { networkZhCN } from './network.ts';
+import { notesZhCN } from './notes.ts';
+import { settingsZhCN } from './settings.ts';
+import { stageZhCN } from './stage.ts';
+import { welcomeZhCN } from './welcome.ts';
+
+export const zhCN: Messages = {
+  ...frameZhCN,
+  ...notesZhCN,
+  ...navigationZhCN,
+  ...welcomeZhCN,
+  ...groupZhCN,
+  ...filesZhCN,
+  ...settingsZhCN,
+  comments: commentsZhCN,
+  network: networkZhCN,
+  lab: labZhCN,
+  stage: stageZhCN,
+  live: liveZhCN,
+  failures: failuresZhCN,
+};

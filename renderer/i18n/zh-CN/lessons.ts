@@ -1,0 +1,357 @@
+import type { AllLessonWords } from '../en/lessons.ts';
+
+export const lessonsZhCN: AllLessonWords = {
+  'first-election': {
+    title: '选出领导者',
+    tasks: {
+      'watch-timeouts': {
+        text: '即使有电脑出故障，Raft 也能让所有电脑上的笔记保持一致。领导者把修改排好顺序，一格一格写进日志，第一格记录小组里有谁。每台电脑都随机等待领导者一段时间：细环表示还剩多少耐心。',
+        solve: '不等了',
+        statements: {
+          'follower-asks': '有一台等够了：它开始下一个任期，请求投票',
+          'majority-elects': '得到五票中的三票，它成为领导者，并添上一格 ★，颜色代表它的任期',
+          'heartbeats-reset-timeouts': '它的每条消息都表示“我在”，其他电脑于是重新开始等待',
+        },
+      },
+    },
+  },
+  'split-vote': {
+    title: '大家同时参选',
+    tasks: {
+      'align-timeouts': {
+        text: '安娜是领导者。点击她的电脑，把它关机。随后时间会停住，你可以让其他电脑的等待同时结束。',
+        waiting: '安娜关机了。现在打开标出的“⋯”，选择“让等待同时结束”。',
+        solve: '关掉安娜，让等待同时结束',
+        statements: {
+          'votes-are-split': '好几台都投给自己，谁也得不到三票：这叫选票瓜分',
+          'next-try-succeeds': '每台又随机等了一段时间，其中一台赢得了之后的任期',
+        },
+      },
+      'spread-timeouts': {
+        text: '安娜又是领导者了。把她关机。这一次，在“⋯”里选择“让等待先后结束”。',
+        waiting: '安娜关机了。现在打开标出的“⋯”，选择“让等待先后结束”。',
+        solve: '关掉安娜，让等待先后结束',
+        statements: {
+          'only-one-asks': '有一台抢先请求投票，赢得了选举',
+        },
+      },
+    },
+  },
+  replication: {
+    title: '一处修改的旅程',
+    tasks: {
+      write: {
+        text: '安娜是领导者。点击她的电脑，选择“写一个示例词”。客户端会把这个词发给她，然后等待回答。点击圆点可以查看消息。',
+        solve: '在安娜的电脑上写',
+        statements: {
+          'leader-appends': '安娜把它写进日志，再发给其他电脑',
+          'majority-commits': '五台里有三台存好了：现在它算数了，Raft 称之为“已提交”',
+          'client-answered': '这个词进入了安娜的结果，客户端得到回答',
+          'followers-apply': '安娜的下一条消息告诉其他电脑：它算数了',
+        },
+      },
+      'write-without-one': {
+        text: '把迪娜关机，然后在安娜的电脑上写一个词。',
+        question: '没有迪娜，这个词会算数吗？',
+        solve: '关掉迪娜，再写一个词',
+        statements: {
+          'commits-without-one': '它算数了，因为多数就够了',
+        },
+      },
+      'restart-follower': {
+        text: '迪娜错过了一个词。让她重新开机。',
+        solve: '让迪娜开机',
+        statements: {
+          'leader-retries': '安娜补发了迪娜错过的内容',
+        },
+      },
+    },
+  },
+  'leader-crash': {
+    title: '领导者不见了',
+    tasks: {
+      'stop-leader': {
+        text: '安娜是领导者。点击她的电脑，把它关机。',
+        solve: '关掉安娜',
+        statements: {
+          'heartbeats-missing': '听不到她的“我在”，有一台开始请求投票',
+          'majority-elects': '五台里的三台选出了新的领导者',
+          'committed-entries-kept': '它的 ★ 格算数了，之前算数的修改也都还在',
+        },
+      },
+      'restart-old-leader': {
+        text: '让安娜重新开机。',
+        question: '她会重新成为领导者吗？',
+        solve: '让安娜开机',
+        statements: {
+          'follows-new-leader': '安娜听到了新的领导者，开始跟随',
+          'log-repaired': '她补上了错过的内容',
+        },
+      },
+    },
+  },
+  partition: {
+    title: '网络断成两半',
+    tasks: {
+      'write-to-majority': {
+        text: '安娜和博雅联系不上另外三台，那三台已经选出了晨光。安娜并不知情，所以现在有两个领导者。她的客户端写了“汤”。请在晨光的电脑上写一个词。',
+        solve: '在晨光的电脑上写',
+        statements: {
+          'majority-commits': '晨光的词算数了。“汤”不算数，因为五台里的两台太少',
+        },
+      },
+      'heal-links': {
+        text: '两边的日志不一样。谁的修改会留下？打开“⋯”，全部修好。',
+        question: '“汤”最终会算数吗？',
+        solve: '修好所有线',
+        statements: {
+          'old-leader-steps-down': '安娜听说了更新的任期，不再领导',
+          'conflict-rolled-back': '她删掉“汤”，改用晨光的日志',
+          'client-unanswered': '她的客户端等不到回答，放弃了。从来没有人告诉它“汤”已保存',
+        },
+      },
+    },
+  },
+  'different-logs': {
+    title: '七份不同的日志',
+    tasks: {
+      'long-log-asks': {
+        text: '经历多次故障之后，有的电脑缺少修改，有的留着从未算数的修改。每一格的颜色和数字表示任期。高远的日志很长。点击他，选择“更多…”，让他不再等待。',
+        question: '高远会当选吗？',
+        solve: '让高远不再等待',
+        statements: {
+          'all-refuse': '大家都拒绝了：他的日志止于任期 3，其他日志的任期都更晚',
+        },
+      },
+      'top-log-asks': {
+        text: '还是同样的日志。迪娜和伊莱的日志比安娜的新。让安娜不再等待。',
+        question: '安娜会当选吗？',
+        solve: '让安娜不再等待',
+        statements: {
+          'majority-is-enough': '迪娜和伊莱拒绝了，但七票中有四票就够了',
+          'leader-steps-back': '高远说他的日志不一样，安娜于是退回到两份日志一致的地方',
+          'logs-repaired': '所有电脑都有了安娜的日志，删掉的只是从未算数的修改',
+        },
+      },
+    },
+  },
+  'older-term': {
+    title: '有多数，但太旧',
+    tasks: {
+      'replace-entry': {
+        text: '安娜、博雅和晨光都有任期 2 的“绳子”。安娜领导过任期 4，却没有让“绳子”算数，现在她关机了。伊莱有任期 3 的“地图”。点击伊莱，选择“更多…”，让他不再等待。',
+        question: '五台里有三台存着“绳子”。它还会被替换吗？',
+        solve: '让伊莱不再等待',
+        statements: {
+          'newer-log-wins': '伊莱当选，因为他的日志末尾的任期比投票给他的电脑更晚',
+          'majority-entry-replaced': '在博雅和晨光那里，“地图”替换了“绳子”。可见安娜等待是对的',
+        },
+      },
+      'watch-own-term': {
+        text: '回到安娜关机之前。这一次让她继续，留意她在任期 4 的 ★ 格。',
+        solve: '让安娜继续',
+        statements: {
+          'commits-in-own-term': '五台里有三台存好了她本任期的那一格。它算数了，前面的“绳子”也随之算数',
+        },
+      },
+      'fail-to-replace': {
+        text: '这一次安娜到现在才关机，伊莱回来了。只有安娜知道“绳子”已经算数。再次让伊莱不再等待。',
+        question: '伊莱会当选吗？',
+        solve: '让伊莱不再等待',
+        statements: {
+          'no-majority': '博雅和晨光拒绝了，因为他们的日志止于任期 4。“绳子”安全了',
+        },
+      },
+    },
+  },
+  snapshot: {
+    title: '休息之后补上进度',
+    tasks: {
+      'take-snapshot': {
+        text: '伊莱关机了，错过了四个词。每满十格，每台电脑都会把全部笔记存成一份，这叫快照。在安娜的电脑上再写一个词。',
+        solve: '在安娜的电脑上写',
+        statements: {
+          'old-entries-deleted': '安娜存下快照，忘掉了旧的格子，其中有些正是伊莱错过的',
+        },
+      },
+      'start-lagging-member': {
+        text: '让伊莱开机。',
+        question: '他会一格一格地收到错过的内容吗？',
+        solve: '让伊莱开机',
+        statements: {
+          'snapshot-sent': '安娜已经没有全部的格子了，于是发送自己的快照',
+          'snapshot-installed': '伊莱接收了快照，结果和安娜的一样了',
+        },
+      },
+    },
+  },
+  'latest-text': {
+    title: '读到最新的文字',
+    tasks: {
+      'ask-careless-leader': {
+        text: '安娜被隔离了，却仍以为自己是领导者。其他电脑已选出博雅，并写入了“汤”。假设领导者被问到就直接回答。点击安娜，选择“更多…”，询问最新的文字。',
+        question: '客户端会得到“汤”吗？',
+        solve: '问安娜',
+        statements: {
+          'old-answer': '安娜回答“面包”，这已经过时了',
+        },
+      },
+      'ask-cut-off-laptop': {
+        text: '还是同一时刻，但现在领导者会先确认自己仍在领导。再问安娜一次。',
+        solve: '问安娜',
+        statements: {
+          'no-old-answer': '没有电脑回应她的“我在”，所以她不回答客户端',
+        },
+      },
+      'ask-new-leader': {
+        text: '现在向博雅询问最新的文字。',
+        solve: '问博雅',
+        statements: {
+          'sends-round': '博雅让客户端等着，先向所有电脑发出“我在”',
+          'latest-answer': '多数电脑仍在跟随他，于是他回答“汤”',
+        },
+      },
+    },
+  },
+  'pre-vote': {
+    title: '选举之前先问一问',
+    tasks: {
+      'cut-off-without': {
+        text: 'Raftpad 在论文之外加了四条规则。先看看没有这一条会怎样。点击伊莱，切断他的所有线。',
+        solve: '隔离伊莱',
+        statements: {
+          'term-grows': '伊莱一次又一次发起选举，任期不断增加',
+        },
+      },
+      'heal-without': {
+        text: '修好伊莱的线。安娜一直都有多数的支持。',
+        question: '安娜会不受打扰地继续领导吗？',
+        solve: '修好他的线',
+        statements: {
+          'leader-deposed': '安娜听说了伊莱更大的任期，只好不再领导',
+        },
+      },
+      'cut-off-follower': {
+        text: '现在启用 PreVote 再来一次：电脑发起选举之前先问一问。再次切断伊莱的所有线。',
+        solve: '隔离伊莱',
+        statements: {
+          'asks-first': '伊莱只是询问其他电脑会不会投票给他',
+          'term-stays': '没有回应。他再问一次，任期保持不变',
+        },
+      },
+      'heal-links': {
+        text: '修好伊莱的线。',
+        question: '安娜会不受打扰地继续领导吗？',
+        solve: '修好他的线',
+        statements: {
+          'leader-stays': '伊莱重新跟随安娜，没有发生任何选举',
+        },
+      },
+    },
+  },
+  'check-quorum': {
+    title: '领导者清点人数',
+    tasks: {
+      'cut-off-without': {
+        text: '安娜是领导者，规则与论文一致。点击她，切断她的所有线。',
+        question: '安娜会察觉到，并不再领导吗？',
+        solve: '隔离安娜',
+        statements: {
+          'two-leaders': '其他电脑选出了新的领导者，安娜却还在领导。她的客户端只能白等',
+        },
+      },
+      'cut-off-with': {
+        text: '现在启用 CheckQuorum 再来一次：领导者会清点谁还在回应。再次切断安娜的所有线。',
+        solve: '隔离安娜',
+        statements: {
+          'leader-steps-down': '安娜有一阵子听不到多数电脑，便自行停止领导',
+        },
+      },
+    },
+  },
+  'early-retries': {
+    title: '早点再试',
+    tasks: {
+      'split-without': {
+        text: '安娜关机了。在“⋯”里选择“让等待同时结束”，看看选票瓜分会持续多久。',
+        solve: '让等待同时结束',
+        statements: {
+          'candidates-wait': '谁也赢不了，可大家还是等到有一台的耐心完全耗尽',
+        },
+      },
+      'split-with': {
+        text: '现在启用提前重试再来一次：赢不了的电脑很快就会再试。让等待同时结束。',
+        solve: '让等待同时结束',
+        statements: {
+          'retries-soon': '选票瓜分之后，有一台早早就发起了下一次选举',
+        },
+      },
+    },
+  },
+  resending: {
+    title: '再发一次',
+    tasks: {
+      'lose-without': {
+        text: '客户端在博雅的电脑上写了“汤”，博雅正把它转给安娜。点击从博雅飞向安娜的圆点，丢掉它。',
+        question: 'Raft 还会保存“汤”吗？',
+        solve: '丢掉这条消息',
+        statements: {
+          'client-gives-up': '“汤”没有进入任何日志，Raft 无从保存。客户端放弃了',
+        },
+      },
+      'lose-with': {
+        text: '在 Raftpad 里，电脑会保留每处修改，直到它算数。再次丢掉同一条消息。',
+        solve: '丢掉这条消息',
+        statements: {
+          'sent-again': '博雅等了一会儿，再次发送“汤”',
+          'applied-once': '客户端得到了回答。每处修改都有编号，所以不会算两次',
+        },
+      },
+    },
+  },
+  'new-members': {
+    title: '更多电脑',
+    tasks: {
+      'free-disk': {
+        text: '安娜、博雅和晨光有投票权。迪娜和伊莱已有全部笔记，正等着获得投票权。可是博雅和晨光的磁盘满了，新的修改都不能算数。让博雅的磁盘恢复正常。',
+        solve: '给博雅的磁盘腾出空间',
+        statements: {
+          'both-majorities': '两台电脑同时获得投票权。在此期间，每一格都需要原来三台中的两台，以及现在五台中的三台',
+          'joint-committed': '两个多数都存好了。安娜再添一格，里面只有新的小组',
+          'new-majority': '这一格也算数了。从现在起，五台里的三台就能决定',
+        },
+      },
+      'add-another': {
+        text: '在“⋯”里选择“添加一台电脑”。',
+        question: '菲菲会马上获得投票权吗？',
+        solve: '添加菲菲的电脑',
+        statements: {
+          'learns-first': '她的日志是空的，所以安娜先让她加入，但不给投票权',
+          'votes-later': '她补齐了日志，安娜给了她投票权：六台里的四台才能决定',
+        },
+      },
+    },
+  },
+  'removed-leader': {
+    title: '领导者离开',
+    tasks: {
+      'remove-leader': {
+        text: '安娜是领导者。点击她，选择“更多…”，把她移出小组。',
+        solve: '移出安娜',
+        statements: {
+          'leads-without-vote': '在这处修改算数之前，安娜继续领导，但不再把自己算进去',
+          'successor-leads-at-once': '随后她请另一台来领导，谁都不用等待',
+        },
+      },
+      'add-again': {
+        text: '点击安娜，选择“更多…”，让她重新加入。',
+        question: '她会重新成为领导者吗？',
+        solve: '让安娜加入',
+        statements: {
+          'learns-first': '她从空磁盘开始，也没有投票权',
+          'votes-again': '她补齐了日志，领导者给了她投票权',
+        },
+      },
+    },
+  },
+};

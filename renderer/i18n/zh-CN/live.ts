@@ -1,0 +1,49 @@
+import type { liveEn } from '../en/live.ts';
+
+const few = (names: readonly string[]): string => (names.length > 4 ? `${names.length} 台电脑` : names.join('、'));
+
+export const liveZhCN: typeof liveEn = {
+  leads: (name) => `${name}在领导。`,
+  noLeader: () => '不知道谁在领导。',
+  sentences: (first, second) => first + second,
+  upToDate: '大家都有最新的修改。',
+  alone: '小组里没有其他电脑。',
+  away: (names) => `${few(names)}联系不上。`,
+  behind: (names) => `${few(names)}正在补齐。`,
+  back: (name) => `${name}回来了。`,
+  outOfReach: '联系不上',
+  formerLaptop: '以前的电脑',
+
+  silent: '收不到事件，笔记不受影响。请关闭其他正在观看这台电脑的程序。',
+  hint: '圆点是真实的消息，已放慢显示',
+  stillHint: '暂停后可以看到消息',
+  entries: '最近的修改',
+  noLogs: '只在有人观看时才记录日志。',
+  noTexts: '记录里没有任何笔记的文字。',
+  entry: '一处修改',
+  now: '实时',
+  toNow: '回到现在',
+  unplug: '让这台电脑断开 20 秒',
+  unplugged: (seconds) => `已断开，${seconds} 秒后恢复`,
+
+  charts: {
+    majority: '到达多数电脑的时间',
+    commands: '每秒修改数',
+    elections: '选举次数',
+    disk: '存入磁盘的时间',
+    ms: (ms) => `${ms} 毫秒`,
+    mean: '平均',
+    peak: '最高',
+    total: '这段时间内',
+    empty: '这段时间没有修改',
+  },
+
+  file: {
+    save: '保存记录…',
+    saved: '已保存。记录里有电脑的名字，没有笔记。',
+    notSaved: '没能保存记录。请另选一个文件夹，或腾出磁盘空间。',
+    invalid: '无法打开这个文件',
+    invalidText: '文件已损坏，或者不是记录。没有做任何更改。',
+    newerText: '它是更新的 Raftpad 保存的。请更新这台电脑上的 Raftpad。',
+  },
+};

@@ -1,0 +1,25 @@
+import type { navigationEn } from '../en/navigation.ts';
+
+export const navigationZhCN: typeof navigationEn = {
+  outline: {
+    empty: '还没有标题。在行首输入 # 即可添加。',
+    fold: '折叠',
+    unfold: '展开',
+  },
+
+  findBar: {
+    count: (current, hits) => (current === null ? `共 ${hits} 处` : `第 ${current} 处，共 ${hits} 处`),
+    none: '未找到',
+    invalid: '不完整',
+    showReplace: '替换…',
+  },
+
+  people: {
+    lead: '这里的每个人都可以阅读和修改所有笔记。',
+    you: '你',
+    here: '在线',
+    away: '不在',
+    inNote: (title) => `正在看“${title}”`,
+    laptops: '查看电脑如何协作、移除电脑或退出小组',
+  },
+};

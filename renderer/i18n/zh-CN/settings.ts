@@ -1,0 +1,73 @@
+import type { settingsEn } from '../en/settings.ts';
+
+export const settingsZhCN: typeof settingsEn = {
+  settings: {
+    title: '设置',
+    language: '语言',
+    languageSystem: '跟随系统',
+    scheme: '颜色',
+    schemeSystem: '跟随系统',
+    schemeLight: '浅色',
+    schemeDark: '深色',
+    words: '用语',
+    wordsHint: 'Raftpad 用 Raft 协议让各台电脑保持一致。想看多少细节，由你决定。',
+    wordsPlain: '日常用语',
+    wordsPlainExample: '“已存到全部 3 台”',
+    wordsRaft: 'Raft 术语',
+    wordsRaftExample: '“在全部 3 个成员上，条目 412”',
+    laptop: '这台电脑',
+    laptopName: '其他人看到的名字',
+    save: '保存',
+    saved: '已保存',
+    freeSpace: '磁盘剩余空间',
+    fingerprint: '指纹',
+    fingerprintHint: '其他电脑靠它认出这一台。它永远不变。',
+    addresses: '地址',
+    addressesHint: '如果另一台电脑找不到这一台，可以用其中一个地址加入。',
+    addressesNone: '没有。这台电脑没有连接网络。',
+    copyAddress: (address) => `复制 ${address}`,
+    about: '关于',
+    runtime: '运行环境',
+    runtimeOld: '这个版本的 Electron 已不再有安全更新，只适合试用。',
+    profile: '配置名',
+    dataDirectory: '数据文件夹',
+    showFolder: '打开',
+    licence: '可自由使用、修改和分享（MIT 许可证）',
+  },
+
+  background: {
+    title: '后台运行',
+    question: '让 Raftpad 在后台继续运行吗？',
+    reason: '这样，这台电脑会继续接收笔记、帮其他电脑保存修改，并在有人请求加入时通知你。',
+    wayBack: '点击时钟旁的图标或再次启动 Raftpad 即可回来。以后可以在设置中更改。',
+    keep: '继续运行',
+    quit: '退出',
+    keepRunning: '关闭窗口后继续运行',
+    keepRunningHint: '笔记会保持最新。点击时钟旁的图标可以打开窗口。',
+    startAtLogin: '登录时启动',
+    startAtLoginHint: 'Raftpad 启动时不显示窗口。',
+    failed: '这项选择未能保存。请检查磁盘空间和系统设置，然后重试。',
+  },
+
+  update: {
+    available: (version) => (version === null ? 'Raftpad 有新版本' : `Raftpad 有新版本 ${version}`),
+    source: (laptop) => `${laptop === null ? '' : `${laptop}已经在使用。`}更新不会影响你的笔记。`,
+    download: '下载',
+    check: '检查新版本',
+    checkHint: 'Raftpad 每天查询一次发布页面，不会发送有关笔记或小组的任何信息。',
+  },
+
+  report: {
+    save: '保存报告…',
+    hint: '报告可以帮助开发者查找故障。其中有运行日志、版本和状态，没有笔记和名字。',
+    saved: (file) => `已保存为 ${file}`,
+    failed: '报告未能保存。请另选一个文件夹，或腾出磁盘空间。',
+  },
+
+  licences: {
+    title: '许可证',
+    intro: 'Raftpad 包含以下自由软件。Chromium 和 Node.js 的许可证在安装目录的 LICENSES.chromium.html 文件中。',
+    noText: '这个软件包没有附带许可证全文。',
+    failed: '无法读取列表。重新安装 Raftpad 即可恢复。',
+  },
+};

@@ -1,0 +1,43 @@
+<!-- Enlarges its content on a large screen, so that the back of a lecture hall can read it. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+
+  /** `width` and `height`: the pixels that the content needs. */
+  let { width, height, children }: { width: number; height: number; children: Snippet } = $props();
+  let outerWidth = $state(0);
+  let outerHeight = $state(0);
+  const scale = $derived(Math.max(1, Math.floor(20 * Math.min(outerWidth / width, outerHeight / height)) / 20));
+</script>
+
+<!-- Not `zoom`, under which browsers disagree about the positions of elements. -->
+<div class="outer" bind:clientWidth={outerWidth} bind:clientHeight={outerHeight}>
+  <div class="inner" class:scaled={scale > 1} style:--scale={scale}>{@render children()}</div>
+</div>
+
+<style>
+  .outer {
+    position: relative;
+    min-width: 0;
+    min-height: 0;
+  }
+  .outer,
+  .inner {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  .scaled {
+    position: absolute;
+    width: calc(100% / var(--scale));
+    height: calc(100% / var(--scale));
+    transform: scale(var(--scale));
+    transform-origin: 0 0;
+  }
+  /* Menus float above the page, where the transform does not reach. */
+  .scaled :global(.menu[popover]) {
+    width: max-content;
+    max-width: calc(560px * var(--scale));
+  }
+  .scaled :global(.menu[popover] > *) {
+    zoom: var(--scale);
+  }
+</style>

@@ -1,0 +1,60 @@
+import type { MessageKind } from '../../src/simulation/lab/view.ts';
+import type { Point } from './ring-layout.ts';
+
+/** The radius of each look. Questions are hollow and answers are filled. Pre-votes are diamonds, because they bind nobody. */
+export const sizes = {
+  change: 6,
+  stored: 5,
+  request: 4.5,
+  vote: 5,
+  'pre-request': 5.5,
+  'pre-vote': 6,
+  refusal: 4.5,
+  'pre-refusal': 5.5,
+  snapshot: 8,
+  beat: 2.6,
+} as const;
+export type Look = keyof typeof sizes;
+
+const looks: Readonly<Record<MessageKind, Look>> = {
+  entries: 'change',
+  command: 'change',
+  snapshot: 'snapshot',
+  stored: 'stored',
+  'vote-request': 'request',
+  'campaign-now': 'request',
+  vote: 'vote',
+  'pre-vote-request': 'pre-request',
+  'pre-vote': 'pre-vote',
+  'no-vote': 'refusal',
+  'no-pre-vote': 'pre-refusal',
+  'old-term': 'refusal',
+  conflict: 'refusal',
+  heartbeat: 'beat',
+  present: 'beat',
+  other: 'beat',
+};
+
+export const lookOf = (kind: MessageKind): Look => looks[kind];
+
+/** Short numbers are faster to write and to read. */
+export const short = (value: number): number => Math.round(value * 10) / 10;
+
+/** Returns the shape of a message as a part of an SVG path. */
+export function shapeOf(look: Look, place: Point, scale = 1): string {
+  const r = short(sizes[look] * scale);
+  const left = `M${short(place.x - r)} ${short(place.y)}`;
+  if (look.startsWith('pre-')) return `${left}l${r} ${-r}l${r} ${r}l${-r} ${r}z`;
+  if (look === 'snapshot') return `${left}v${-r}h${2 * r}v${2 * r}h${-2 * r}z`;
+  return `${left}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0`;
+}
+
+/** Joins the parts of each name to one path, because 200 moving elements take longer than a frame. */
+export function joined<Item>(
+  items: readonly Item[],
+  draw: (item: Item) => readonly [string, string],
+): [string, string][] {
+  const paths: Record<string, string> = {};
+  for (const [name, part] of items.map(draw)) paths[name] = (paths[name] ?? '') + part;
+  return Object.entries(paths);
+}

@@ -1,0 +1,117 @@
+<!-- The sections of the settings for import, export and the mirror. -->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { MirrorLine } from '../../../src/api/contract.ts';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { command } from '../frame/commands/commands.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { Steady } from '../../ui/steady.svelte.ts';
+  import FileList from './FileList.svelte';
+
+  const app = useApp();
+  const t = $derived(i18n.messages.files);
+  const hasNotes = $derived((app.notes.notes?.length ?? 0) > 0);
+  const checking = new Action();
+  const switching = new Action();
+  const slow = new Steady(() => checking.busy, 400);
+  const failure = $derived(switching.failure ?? checking.failure);
+  let mirror = $state.raw<MirrorLine | null>(null);
+  /** Only a running mirror takes long to check. */
+  const isOn = $derived(mirror !== null || slow.holds);
+
+  function check(): void {
+    if (switching.busy) return;
+    void checking.run(async () => ({ mirror } = await app.connection.call('mirror.check', {})));
+  }
+
+  async function start(): Promise<void> {
+    const folder = await app.shell.chooseFile({ purpose: 'mirror-notes', name: '' });
+    if (folder === null) return;
+    await app.connection.call('mirror.start', { path: folder.ticket, untitled: i18n.messages.notes.untitled });
+  }
+
+  async function toggle(): Promise<void> {
+    await switching.run(() => (isOn ? app.connection.call('mirror.stop', {}) : start()));
+    check();
+  }
+
+  onMount(check);
+</script>
+
+<!-- People change the files in other programs. -->
+<svelte:window onfocus={check} />
+
+<section>
+  <h2>{t.title}</h2>
+  <p class="hint">{t.hint}</p>
+  <div class="actions">
+    <button type="button" class="button" data-testid="import-folder" onclick={() => void app.files.import('folder')}
+      >{command(app, 'import').label}</button
+    >
+    <button type="button" class="button" data-testid="import-archive" onclick={() => void app.files.import('archive')}
+      >{command(app, 'import-archive').label}</button
+    >
+    <button
+      type="button"
+      class="button"
+      disabled={!hasNotes}
+      data-testid="export-all"
+      onclick={() => app.files.export(null)}>{command(app, 'export-all').label}</button
+    >
+    <button type="button" class="button" disabled={!hasNotes} onclick={() => app.files.print(null)}>{t.printAll}</button
+    >
+  </div>
+</section>
+
+<section>
+  <h2>{t.mirror}</h2>
+  <p class="hint">{t.mirrorHint}</p>
+  {#if mirror !== null}
+    {@const { folder, isFailing, changedFiles } = mirror}
+    <div class="card" data-testid="mirror">
+      <code>{folder}</code>
+      {#if isFailing}
+        <p class="error" role="alert">{t.mirrorFailing}</p>
+      {:else if changedFiles.length === 0}
+        <p class="current" role="status">{t.mirrorCurrent}</p>
+      {:else}
+        <p class="changed" role="status">{t.mirrorChanged(changedFiles.length)}</p>
+        <FileList label={t.mirrorChanged(changedFiles.length)} items={changedFiles} />
+        <p class="hint">{t.mirrorChangedHint}</p>
+      {/if}
+    </div>
+  {/if}
+  <div class="actions">
+    <button type="button" class="button" id="mirror-switch" data-testid="mirror-switch" onclick={() => void toggle()}
+      >{isOn ? t.mirrorStop : t.mirrorStart}</button
+    >
+    {#if slow.holds}<Spinner label={t.mirrorChecking} />{/if}
+  </div>
+  {#if failure !== null}
+    <p class="error" role="alert">{failure === 'refused' ? t.mirrorTaken : i18n.messages.failures[failure]}</p>
+  {/if}
+</section>
+
+<style>
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .card {
+    display: grid;
+    gap: 6px;
+  }
+  code {
+    font: 12.5px var(--mono);
+    overflow-wrap: anywhere;
+  }
+  .current {
+    color: var(--accent);
+  }
+  .changed {
+    color: var(--warn);
+  }
+</style>

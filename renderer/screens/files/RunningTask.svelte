@@ -1,0 +1,25 @@
+<!-- Carries out an import, export or print. Loaded on first use. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import ExportDialog from './ExportDialog.svelte';
+  import { printNotes } from './exporting.ts';
+  import type { FileTask } from '../../state/files-state.svelte.ts';
+  import FolderImport from './FolderImport.svelte';
+
+  let props: { task: FileTask } = $props();
+  const app = useApp();
+  // The work may outlive this component.
+  const task = untrack(() => props.task);
+  const onclose = (): void => app.files.end(task);
+
+  onMount(() => {
+    if (task.type === 'print') void printNotes(app, task.note).then(onclose);
+  });
+</script>
+
+{#if task.type === 'import'}
+  <FolderImport source={task.source} kind={task.kind} {onclose} />
+{:else if task.type === 'export'}
+  <ExportDialog note={task.note} {onclose} />
+{/if}

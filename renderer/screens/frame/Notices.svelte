@@ -1,0 +1,101 @@
+<!-- Messages that a person sees once. -->
+<script lang="ts">
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import CopyButton from './CopyButton.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import { sentences } from './notice-sentences.ts';
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+
+  async function showLine(id: number, note: string, at: number): Promise<void> {
+    app.notices.dismiss(id);
+    const { text } = await app.connection.call('notes.read', { note, local: true });
+    const from = text.slice(0, at).lastIndexOf('\n') + 1;
+    app.openNote(note, [from, `${text}\n`.indexOf('\n', from)]);
+  }
+</script>
+
+<div class="notices" role="region" aria-label={t.notices.region} aria-live="polite">
+  {#each app.notices.shown as { id, notice } (id)}
+    {@const { title, text, serious } = sentences(t, notice, (member) => app.member.nameOf(member))}
+    <section class="notice" class:serious data-testid="notice" data-type={notice.type}>
+      <div class="words">
+        <h2>{title}</h2>
+        {#if text !== null}<p>{text}</p>{/if}
+        {#if notice.type === 'edit-lost'}
+          <blockquote>{notice.text.slice(0, 300)}{notice.text.length > 300 ? '…' : ''}</blockquote>
+          <CopyButton text={notice.text} label={t.notices.copyText} />
+        {:else if notice.type === 'check-merge'}
+          <button
+            type="button"
+            class="button"
+            data-testid="notice-show-place"
+            onclick={() => void app.toasting(() => showLine(id, notice.note, notice.at))}
+          >
+            {t.versions.showPlace}
+          </button>
+        {/if}
+      </div>
+      <button
+        type="button"
+        class="button quiet square"
+        aria-label={t.app.close}
+        data-testid="notice-close"
+        onclick={() => app.notices.dismiss(id)}
+      >
+        <Icon name="close" size={16} />
+      </button>
+    </section>
+  {/each}
+</div>
+
+<style>
+  .notices {
+    position: absolute;
+    z-index: 30;
+    right: 12px;
+    bottom: 12px;
+    width: 340px;
+    display: grid;
+    gap: 8px;
+  }
+  .notice {
+    display: flex;
+    align-items: flex-start;
+    gap: 6px;
+    padding: 8px 8px 10px 14px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--raised);
+    box-shadow: var(--float);
+  }
+  .serious {
+    border-color: var(--danger);
+  }
+  .words {
+    flex: 1;
+    min-width: 0;
+    padding-top: 6px;
+    display: grid;
+    gap: 6px;
+    justify-items: start;
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    font-size: 14px;
+    font-weight: 600;
+  }
+  p {
+    color: var(--ink-2);
+    font-size: 13px;
+  }
+  blockquote {
+    margin: 0;
+    padding-left: 10px;
+    border-left: 2px solid var(--line-strong);
+    font-size: 13px;
+    white-space: pre-wrap;
+  }
+</style>

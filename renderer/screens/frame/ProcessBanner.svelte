@@ -1,0 +1,32 @@
+<!-- The state of Raftpad's background process, unless it works. -->
+<script lang="ts">
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { Steady } from '../../ui/steady.svelte.ts';
+  import Banner from '../../ui/Banner.svelte';
+  import ReportButton from './ReportButton.svelte';
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const process = $derived(app.member.process);
+  // The first start has its own screen, and most restarts take less time than reading a banner.
+  const slowStart = new Steady(() => process.type === 'starting' && app.member.status !== null, 1_000);
+  const outdated = $derived(process.type === 'outdated' && app.member.status !== null ? process.newer.type : null);
+</script>
+
+<div role="status">
+  {#if outdated !== null}
+    <Banner title={t.outdated.title} text={t.outdated.kept} isGrave testId="outdated" type={outdated} />
+  {:else if process.type === 'failed'}
+    <Banner title={t.process.failed} text={t.process.kept} isGrave testId="process-banner">
+      <ReportButton />
+      <button type="button" class="button" data-testid="restart-member" onclick={() => void app.member.restart()}>
+        {t.process.restart}
+      </button>
+    </Banner>
+  {:else if process.type === 'restarting'}
+    <Banner title={t.process.restarting} text={t.process.kept} testId="process-banner" />
+  {:else if slowStart.holds}
+    <Banner title={t.process.starting} testId="process-starting" />
+  {/if}
+</div>

@@ -1,0 +1,54 @@
+<!-- Asks before the window closes with changes that are not saved. -->
+<script lang="ts">
+  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import CopyButton from '../CopyButton.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import type { ClosingStep } from '../../../state/closing-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+
+  let { texts }: Omit<Extract<ClosingStep, { type: 'unkept' }>, 'type'> = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.closing);
+  const closing = new Action();
+</script>
+
+<ConfirmDialog
+  title={words.unkept(texts.length)}
+  confirmLabel={words.closeAnyway}
+  cancelLabel={words.stay}
+  action={closing}
+  onconfirm={() => void closing.run(() => app.closing.proceed())}
+  onclose={() => void app.closing.stay()}
+>
+  <p>{words.unkeptText}</p>
+  <ul>
+    {#each texts as { note, title, text } (note)}
+      <li data-testid="unkept-note">
+        <b>{title === '' ? t.notes.untitled : title}</b>
+        <CopyButton {text} label={t.notices.copyText} />
+      </li>
+    {/each}
+  </ul>
+</ConfirmDialog>
+
+<style>
+  ul {
+    display: grid;
+    gap: 6px;
+    max-height: 200px;
+    overflow-y: auto;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 12px;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,310 @@
+<!-- Finds notes and commands from every screen. -->
+<script lang="ts">
+  import { tick, untrack } from 'svelte';
+  import Dialog from '../../../ui/Dialog.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { commandOfKey } from '../commands/commands.ts';
+  import { isName } from './command-words.ts';
+  import { commandsFor } from './palette-commands.ts';
+  import { plainPreview } from '../../notes/plain-preview.ts';
+  import { highlighted, type TextPart } from './highlighted.ts';
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const id = $props.id();
+  let input: HTMLInputElement;
+  let list: HTMLElement;
+
+  const answer = $derived(app.search.answer);
+  const isQuery = $derived(answer.query.trim() !== '');
+  const commands = $derived(app.search.isOpen ? commandsFor(app, answer.query) : []);
+  const count = $derived(answer.hits.length + commands.length);
+  /** The index of the selected option. The notes come before the commands. */
+  let selected = $state(0);
+
+  $effect(() => {
+    if (app.search.isOpen) input.value = '';
+  });
+
+  $effect(() => {
+    const { query, hits } = answer;
+    list.scrollTop = 0;
+    // The whole name of a command comes before the notes that only mention it.
+    const isCommand = isQuery && untrack(() => isName(query, commands[0]?.label ?? ''));
+    void select(isCommand && !hits.some(({ line }) => isName(query, line.title)) ? hits.length : 0);
+  });
+
+  function onKey(event: KeyboardEvent): void {
+    // The input method uses the same keys.
+    if (event.isComposing) return;
+    if (event.key === 'ArrowDown') void select((selected + 1) % count);
+    else if (event.key === 'ArrowUp') void select((selected + count - 1) % count);
+    else if (event.key === 'Enter') void runSoon(() => selected);
+    else if (event.key === 'Escape') app.search.close();
+    else if (commandOfKey(event) === 'new-note' && app.member.cluster !== null)
+      void runSoon(() => answer.hits.length + commands.findIndex(({ id }) => id === 'new-note'));
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  async function select(index: number): Promise<void> {
+    selected = index;
+    await tick();
+    list.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** A person may press Enter before the search for the last letter has ended. */
+  async function runSoon(index: () => number): Promise<void> {
+    await app.search.settled();
+    await tick();
+    await run(index());
+  }
+
+  async function run(index: number): Promise<void> {
+    const hit = answer.hits[index];
+    const command = commands[index - answer.hits.length];
+    app.search.close();
+    // Closing returns the focus to the element that had it. After that, the opened note can take it.
+    await tick();
+    if (hit === undefined) command?.run();
+    else app.openNote(hit.line.note, hit.match?.place);
+  }
+</script>
+
+{#snippet parts(texts: readonly TextPart[])}
+  {#each texts as { text, isMatch }, index (index)}{#if isMatch}<mark>{text}</mark>{:else}{text}{/if}{/each}
+{/snippet}
+
+<!-- Escape closes the dialog without a mouse. -->
+<Dialog
+  title={t.search.title}
+  hidesTitle
+  isOpen={app.search.isOpen}
+  class="palette"
+  data-testid="search-palette"
+  onmousedown={({ target, currentTarget }) => {
+    // Only the backdrop has no element of its own.
+    if (target === currentTarget) app.search.close();
+  }}
+  onclose={({ currentTarget }: { currentTarget: HTMLDialogElement }) => {
+    // The event comes late. The palette may be open again.
+    if (!currentTarget.open) app.search.close();
+  }}
+>
+  <label>
+    <Icon name="search" size={20} />
+    <input
+      bind:this={input}
+      type="text"
+      role="combobox"
+      aria-label={t.search.placeholder}
+      aria-expanded="true"
+      aria-autocomplete="list"
+      aria-controls="{id}-list"
+      aria-activedescendant={count === 0 ? undefined : `${id}-${selected}`}
+      placeholder={t.search.placeholder}
+      maxlength="200"
+      autocomplete="off"
+      spellcheck="false"
+      data-testid="search-input"
+      oninput={(event) => {
+        if (!(event instanceof InputEvent && event.isComposing)) app.search.find(input.value);
+      }}
+      oncompositionend={() => app.search.find(input.value)}
+      onkeydown={onKey}
+    />
+    <kbd>Esc</kbd>
+  </label>
+
+  <!-- The input keeps the focus, and names the selected option with `aria-activedescendant`. -->
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
+  <div
+    class="results"
+    role="listbox"
+    id="{id}-list"
+    aria-label={t.search.results}
+    bind:this={list}
+    onmousedown={(event) => event.preventDefault()}
+  >
+    {#if answer.hits.length > 0}
+      <div role="group" aria-labelledby="{id}-notes">
+        <div class="caption" id="{id}-notes">{isQuery ? t.search.notes : t.search.recent}</div>
+        {#each answer.hits as { line, titleMatches, match }, index (line.note)}
+          {@const context =
+            match === null
+              ? highlighted(plainPreview(line.preview), [])
+              : highlighted(match.context, match.contextMatches)}
+          <div
+            class="option"
+            role="option"
+            id="{id}-{index}"
+            aria-selected={index === selected}
+            data-testid="search-hit"
+            onpointermove={() => (selected = index)}
+            onclick={() => void run(index)}
+          >
+            <Icon name="note" />
+            <b
+              >{#if line.title === ''}{t.notes.untitled}{:else}{@render parts(
+                  highlighted(line.title, titleMatches),
+                )}{/if}</b
+            >
+            {#if line.changedAtMs > 0}<time
+                >{i18n.isJustNow(line.changedAtMs) ? t.window.now : i18n.shortTime(line.changedAtMs)}</time
+              >{/if}
+            {#if context.length > 0}<span>{@render parts(context)}</span>{/if}
+          </div>
+        {/each}
+      </div>
+    {:else if isQuery}
+      <p class="none">{answer.failure === null ? t.search.none(answer.query.trim()) : t.failures[answer.failure]}</p>
+    {/if}
+    {#if commands.length > 0}
+      <div role="group" aria-labelledby="{id}-commands">
+        <div class="caption" id="{id}-commands">{t.search.commands}</div>
+        {#each commands as { id: command, icon, label, shortcut }, position (command)}
+          {@const index = answer.hits.length + position}
+          <div
+            class="option"
+            role="option"
+            id="{id}-{index}"
+            aria-selected={index === selected}
+            data-testid="search-command"
+            data-command={command}
+            onpointermove={() => (selected = index)}
+            onclick={() => void run(index)}
+          >
+            <Icon name={icon} /><b>{label}</b>
+            {#if shortcut !== null}<kbd>{shortcut}</kbd>{/if}
+          </div>
+        {/each}
+      </div>
+    {/if}
+  </div>
+
+  <footer>
+    <span><kbd>↑ ↓</kbd>{t.search.choose}</span>
+    <span><kbd>Enter</kbd>{t.search.open}</span>
+    <span class="visually-hidden" role="status">{isQuery ? t.search.found(answer.hits.length) : ''}</span>
+  </footer>
+</Dialog>
+
+<style>
+  :global(.palette) {
+    width: min(620px, calc(100vw - 48px));
+    max-width: none;
+    max-height: min(560px, calc(100vh - 100px));
+    margin-top: 76px;
+    padding: 0;
+    overflow: hidden;
+  }
+  :global(.palette[open]) {
+    display: grid;
+    grid-template-rows: auto minmax(0, 1fr) auto;
+    animation: appear 0.14s;
+  }
+  :global(.palette::backdrop) {
+    background: rgb(31 30 26 / 22%);
+  }
+  @media (prefers-color-scheme: dark) {
+    :global(.palette::backdrop) {
+      background: rgb(0 0 0 / 48%);
+    }
+  }
+  @keyframes appear {
+    from {
+      opacity: 0;
+    }
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    height: 58px;
+    padding: 0 18px;
+    border-bottom: 1px solid var(--hair);
+    color: var(--ink-3);
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    border: 0;
+    outline: 0;
+    background: none;
+    color: var(--ink);
+    font-size: 18px;
+    letter-spacing: -0.01em;
+  }
+  input::placeholder {
+    color: var(--ink-3);
+    opacity: 1;
+  }
+  .results {
+    overflow-y: auto;
+    padding: 4px 8px 8px;
+  }
+  .caption {
+    padding: 10px 10px 4px;
+    font-size: 11.5px;
+  }
+  .none {
+    padding: 14px 10px 6px;
+    color: var(--ink-2);
+    overflow-wrap: anywhere;
+  }
+  .option {
+    display: grid;
+    grid-template-columns: 20px minmax(0, 1fr) auto;
+    align-items: center;
+    column-gap: 12px;
+    min-height: 36px;
+    padding: 8px 10px;
+    border-radius: 9px;
+    color: var(--ink-3);
+    cursor: pointer;
+  }
+  .option > b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .option > time {
+    font-size: 11.5px;
+  }
+  .option > span {
+    grid-column: 2 / -1;
+    font-size: 12.5px;
+  }
+  .option > :is(b, span) {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .option[aria-selected='true'] {
+    background: var(--accent-soft);
+    color: var(--ink-2);
+  }
+  .option[aria-selected='true'] > :global(svg) {
+    color: var(--accent);
+  }
+  mark {
+    margin: 0 -1px;
+    padding: 0 1px;
+    border-radius: 3px;
+    background: color-mix(in srgb, var(--gold) 34%, transparent);
+    color: var(--ink);
+  }
+  footer {
+    display: flex;
+    gap: 16px;
+    padding: 9px 18px;
+    border-top: 1px solid var(--hair);
+    color: var(--ink-3);
+    font-size: 11.5px;
+  }
+  footer kbd {
+    margin-inline-end: 5px;
+  }
+</style>

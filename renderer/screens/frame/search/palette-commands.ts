@@ -1,0 +1,30 @@
+import fuzzysort from 'fuzzysort';
+import { appCommandIds, appCommands } from '../../../../src/api/app-commands.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
+import { applies, command, type ShownCommand } from '../commands/commands.ts';
+import { beginsWords, isName } from './command-words.ts';
+
+/** Returns the commands for a query: those that it names, then a new note with this title, then similar ones. */
+export function commandsFor(app: AppState, query: string): readonly ShownCommand[] {
+  const title = query.trim();
+  const all = appCommandIds
+    .filter((id) => appCommands[id].inPalette !== false && applies(app, id))
+    .map((id) => command(app, id));
+  if (title === '') return all;
+  const keywords = ({ id }: ShownCommand): string => `${appCommands[id].name.en} ${appCommands[id].keywords ?? ''}`;
+  const others = all.filter(({ id }) => id !== 'new-note');
+  const newNote: ShownCommand = {
+    ...command(app, 'new-note'),
+    label: i18n.messages.search.newNoteTitled(title),
+    run: () => void app.toasting(async () => app.openNote(await app.notes.create(title))),
+  };
+  const ranked = [
+    ...all.filter(({ label }) => isName(title, label)),
+    ...others.filter(({ label }) => beginsWords(title, label)),
+    ...others.filter((each) => beginsWords(title, `${each.label} ${keywords(each)}`)),
+    ...(applies(app, 'new-note') ? [newNote] : []),
+    ...fuzzysort.go(title, others, { keys: [({ label }) => label, keywords], threshold: 0.3 }).map(({ obj }) => obj),
+  ];
+  return ranked.filter(({ id }, index) => ranked.findIndex((each) => each.id === id) === index);
+}

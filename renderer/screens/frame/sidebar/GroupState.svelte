@@ -1,0 +1,77 @@
+<!-- How many laptops are here. Leads to the laptops of the group. -->
+<script lang="ts">
+  import type { ClusterStatus } from '../../../../src/api/contract.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+
+  let { cluster }: { cluster: ClusterStatus } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const dots = [
+    [9, 3.6],
+    [3.9, 12.6],
+    [14.1, 12.6],
+  ] as const;
+  /** The share of the members that are here, as one to three dots. */
+  const lit = $derived(
+    Math.max(1, Math.floor((dots.length * cluster.reachable) / Math.max(2, cluster.members.length))),
+  );
+  const leader = $derived(cluster.leader === null ? null : app.member.nameOf(cluster.leader));
+</script>
+
+<button
+  type="button"
+  aria-current={app.screen === 'cluster' || app.screen === 'practice' ? 'page' : undefined}
+  data-testid="nav-cluster"
+  data-here="{cluster.reachable}/{cluster.members.length}"
+  onclick={() => app.show('cluster')}
+>
+  <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true" focusable="false">
+    {#each dots as [x, y], at (at)}<circle cx={x} cy={y} r="2.6" class:faint={at >= lit} />{/each}
+  </svg>
+  <span class="one-line">
+    {t.window.here(cluster.reachable, cluster.members.length)}{#if i18n.isTechnical}
+      <small>{t.window.leads(leader, cluster.term)}</small>
+    {/if}
+  </span>
+</button>
+
+<style>
+  button {
+    flex: auto;
+    display: flex;
+    align-items: center;
+    gap: 7px;
+    min-width: 0;
+    min-height: 36px;
+    padding: 2px 2px 2px 8px;
+    border: 0;
+    border-radius: var(--radius-small);
+    background: none;
+    color: var(--ink-2);
+    font-size: 12.5px;
+    line-height: 1.3;
+    text-align: start;
+  }
+  button:hover {
+    background: var(--hover);
+  }
+  button[aria-current] {
+    background: var(--accent-soft);
+    color: var(--accent);
+    font-weight: 600;
+  }
+  svg {
+    flex: none;
+    fill: var(--accent);
+  }
+  .faint {
+    opacity: 0.28;
+  }
+  small {
+    display: block;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    font-size: 11.5px;
+  }
+</style>

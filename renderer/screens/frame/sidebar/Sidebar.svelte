@@ -1,0 +1,130 @@
+<!-- The group and its people, search, the notes, and the way to all other screens. -->
+<script lang="ts">
+  import type { ClusterStatus } from '../../../../src/api/contract.ts';
+  import Faces from '../../../ui/Faces.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import CommandButton from '../commands/CommandButton.svelte';
+  import { useApp, type Screen } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { command } from '../commands/commands.ts';
+  import GroupState from './GroupState.svelte';
+  import NoteList from './NoteList.svelte';
+
+  let { cluster }: { cluster: ClusterStatus } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const search = $derived(command(app, 'search'));
+  const people = $derived(command(app, 'people'));
+  const current = (screen: Screen): 'page' | undefined => (app.screen === screen ? 'page' : undefined);
+</script>
+
+<nav aria-label={t.app.navigation} data-testid="sidebar">
+  <button
+    type="button"
+    class="group"
+    title={people.label}
+    aria-current={current('people')}
+    data-testid="nav-people"
+    onclick={people.run}
+  >
+    <strong>{cluster.name}</strong>
+    <Faces people={app.member.people} />
+  </button>
+  <div class="find">
+    <button type="button" class="search" data-testid="open-search" onclick={search.run}>
+      <Icon name="search" />
+      <span>{search.label}</span>
+      <kbd>{search.shortcut}</kbd>
+    </button>
+    <CommandButton
+      id="new-note"
+      class="button primary square"
+      data-testid="new-note"
+      disabled={app.notes.creating.busy}
+    />
+  </div>
+  <NoteList />
+  <footer>
+    <GroupState {cluster} />
+    <div>
+      <CommandButton id="bin" aria-current={current('bin')} data-testid="nav-bin" />
+      <CommandButton id="scheme" data-testid="scheme-button" />
+      <CommandButton id="settings" aria-current={current('settings')} data-testid="nav-settings" />
+    </div>
+  </footer>
+</nav>
+
+<style>
+  nav {
+    --surface: var(--paper-2);
+    display: grid;
+    grid-template: auto auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    min-height: 0;
+    background: var(--paper-2);
+  }
+  .group {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    height: 44px;
+    margin: 6px 8px;
+    padding: 0 6px 0 8px;
+    border: 0;
+    border-radius: var(--radius-small);
+    background: none;
+    text-align: start;
+  }
+  .group:is(:hover, [aria-current]) {
+    background: var(--hover);
+  }
+  strong {
+    flex: 1;
+    overflow: hidden;
+    font-size: 14.5px;
+    font-weight: 650;
+    letter-spacing: -0.01em;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .find {
+    display: flex;
+    gap: 6px;
+    padding: 0 12px 10px;
+  }
+  .search {
+    flex: 1;
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-width: 0;
+    height: 34px;
+    padding: 0 8px;
+    border: 0;
+    border-radius: var(--radius-small);
+    background: var(--raised);
+    box-shadow: inset 0 0 0 1px var(--hair);
+    color: var(--ink-3);
+    text-align: start;
+  }
+  .search:hover {
+    box-shadow: inset 0 0 0 1px var(--line-strong);
+  }
+  .search > span {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  footer {
+    display: flex;
+    /* A long status gets a row of its own instead of breaking. */
+    flex-wrap: wrap;
+    align-items: center;
+    padding: 8px;
+    border-top: 1px solid var(--hair);
+  }
+  footer > div {
+    display: flex;
+    margin-inline-start: auto;
+  }
+</style>

@@ -1,0 +1,68 @@
+<!-- Offers to remove the laptops that were not seen for two weeks, because they raise the number that a majority needs. -->
+<script lang="ts">
+  import type { ClusterStatus } from '../../../src/api/contract.ts';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+
+  let { cluster }: { cluster: ClusterStatus } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages.cluster);
+  const members = $derived((app.member.status?.unseen ?? []).map(({ member }) => member));
+  const names = $derived(members.map((member) => app.member.nameOf(member)));
+  const removal = new Action();
+  let isAsked = $state(false);
+
+  function ask(): void {
+    removal.clear();
+    isAsked = true;
+  }
+
+  async function remove(): Promise<void> {
+    if (await removal.run(() => app.connection.call('remove', { members }))) isAsked = false;
+  }
+</script>
+
+<!-- Without a leader, this laptop may only have missed what the others did. -->
+{#if members.length > 0 && cluster.writable}
+  <div data-testid="unseen-laptops">
+    <p><b>{t.unseen(names)}</b> {t.unseenText}</p>
+    <button type="button" class="button" data-testid="remove-unseen" onclick={ask}>
+      {t.removeUnseen(members.length)}
+    </button>
+  </div>
+{/if}
+
+{#if isAsked && members.length > 0}
+  <ConfirmDialog
+    title={t.removeTitle(i18n.list(names))}
+    confirmLabel={t.removeAction}
+    action={removal}
+    onconfirm={() => void remove()}
+    onclose={() => (isAsked = false)}
+  >
+    <p>{t.removeUnseenText}</p>
+  </ConfirmDialog>
+{/if}
+
+<style>
+  div {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 16px;
+    padding: 10px 0;
+    border-top: 1px solid var(--hair);
+  }
+  p {
+    color: var(--ink-2);
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  button {
+    flex: none;
+  }
+</style>

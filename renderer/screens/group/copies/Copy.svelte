@@ -1,0 +1,139 @@
+<!-- The notes that this laptop kept from a group that it is no longer in. -->
+<script lang="ts">
+  import type { CopyLine, CopyState } from '../../../../src/api/copies.ts';
+  import { onMount } from 'svelte';
+  import BackupActions from '../../files/BackupActions.svelte';
+  import Details from '../../../ui/Details.svelte';
+  import SoloScreen from '../../frame/SoloScreen.svelte';
+  import Spinner from '../../../ui/Spinner.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import NoteRows from '../read-only/NoteRows.svelte';
+  import type { ReadNote } from '../read-only/read-note.ts';
+  import { originOf } from './copy-words.ts';
+  import DeleteCopy from './DeleteCopy.svelte';
+
+  interface Props {
+    /** Never changes: another copy is another component. */
+    line: CopyLine;
+  }
+  let { line }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.copies);
+  const copy = $derived(line.copy);
+  const reading = new Action();
+  const asking = new Action();
+  let opened = $state.raw<CopyState | null>(null);
+
+  const waiting = $derived((opened?.notes ?? []).filter((each) => each.waiting).length);
+  const isMember = $derived(app.member.cluster !== null);
+  const wasRemoved = $derived(line.by !== null && !line.cameOver);
+  const nearby = $derived(app.member.nearby?.clusters.find(({ id }) => id === line.clusterId) ?? null);
+  const read: ReadNote = (note) => app.connection.call('copies.read', { copy, note });
+
+  onMount(() => load());
+
+  function load(): void {
+    void reading.run(async () => {
+      opened = await app.connection.call('copies.open', { copy });
+    });
+  }
+
+  function askAgain(): void {
+    if (nearby === null) return;
+    const { id: clusterId, epoch } = nearby;
+    void asking.run(async () => {
+      await app.connection.call('requestJoin', { clusterId, epoch });
+      app.copies.show(null);
+    });
+  }
+</script>
+
+<SoloScreen title={words.screen} top="24px" onback={() => app.copies.putAway(copy)}>
+  <section data-testid={wasRemoved ? 'removed' : 'left-copy'}>
+    <h1 class="title">{wasRemoved ? words.removedTitle(line.clusterName) : line.clusterName}</h1>
+    <p class="lead">{originOf(words, line, i18n.shortTime(line.atMs))} {words.readOnly}</p>
+    {#if waiting > 0}<p class="warn" data-testid="copy-waiting">{words.waiting(waiting)}</p>{/if}
+    {#if opened !== null && opened.completeUpTo < opened.reached}
+      <p class="warn" data-testid="copy-damaged">{t.readOnly.someMissing}</p>
+    {/if}
+    {#if !isMember && wasRemoved}
+      <div class="actions">
+        {#if nearby !== null}
+          <button
+            type="button"
+            class="button primary large"
+            disabled={asking.busy}
+            data-testid="ask-again"
+            onclick={askAgain}
+          >
+            {asking.busy ? words.asking : words.askAgain}
+          </button>
+        {/if}
+        <button type="button" class="button large" data-testid="put-away" onclick={() => app.copies.putAway(copy)}>
+          {words.elsewhere}
+        </button>
+      </div>
+    {/if}
+    {#if asking.failure !== null}<p class="error" role="alert">{t.failures[asking.failure]}</p>{/if}
+    {#if reading.failure !== null}
+      <p class="error" role="alert" data-testid="copy-failed">
+        {reading.failure === 'copy-unreadable' ? words.unreadable : words.failed}
+      </p>
+      <button type="button" class="button" disabled={reading.busy} onclick={load}>{t.app.tryAgain}</button>
+    {:else if opened === null}
+      <Spinner label={t.app.loadingShort} />
+    {:else}
+      <NoteRows notes={opened.notes} none={words.noNotes} {read} />
+    {/if}
+    <div class="actions">
+      {#if opened !== null}<BackupActions clusterName={line.clusterName} canImport={false} {copy} />{/if}
+      <DeleteCopy {line} {opened} {waiting} disabled={reading.busy} />
+    </div>
+    <Details>
+      <dl class="facts">
+        <dt>{words.keptIn}</dt>
+        <dd>{line.keptIn}</dd>
+        {#if opened !== null && opened.missing.length > 0}
+          <dt>{words.damaged}</dt>
+          <dd lang="en">{opened.missing.join('\n')}</dd>
+        {/if}
+      </dl>
+    </Details>
+  </section>
+</SoloScreen>
+
+<style>
+  section {
+    display: grid;
+    justify-items: start;
+    gap: 20px;
+  }
+  section > :global(ul),
+  section > :global(details) {
+    width: 100%;
+  }
+  .lead,
+  .warn {
+    margin-top: -12px;
+  }
+  .warn {
+    color: var(--warn);
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+  }
+  /* The result of a backup. */
+  .actions > :global([role='status']) {
+    order: 1;
+    flex-basis: 100%;
+  }
+  dd {
+    white-space: pre-line;
+  }
+</style>

@@ -1,0 +1,9 @@
+import type { CopyLine } from '../../../../src/api/copies.ts';
+import type { Messages } from '../../../i18n/en/index.ts';
+
+/** States how and when this laptop left the group. */
+export function originOf(words: Messages['copies'], { cameOver, by }: CopyLine, time: string): string {
+  if (cameOver) return words.over(time);
+  if (by === null) return words.left(time);
+  return by === '' ? words.removed(time) : words.removedBy(by, time);
+}

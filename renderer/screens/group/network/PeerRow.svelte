@@ -1,0 +1,111 @@
+<script lang="ts">
+  import type { PeerLine, PeerTestLine } from '../../../../src/api/network.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import type { FailureCode } from '../../../client/rpc.ts';
+  import TestSteps from './TestSteps.svelte';
+
+  interface Props {
+    peer: PeerLine;
+    ownVersion: string;
+    test: PeerTestLine | null;
+    failure: FailureCode | null;
+    ontest: () => void;
+    oncancel: () => void;
+  }
+  let { peer, ownVersion, test, failure, ontest, oncancel }: Props = $props();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.network.peers);
+  const isTesting = $derived(test !== null && test.verdict === null);
+
+  /** An incoming connection has a random port. */
+  const hostOf = (address: string): string => address.replace(/:\d+$/, '');
+
+  const facts = $derived.by(() => {
+    const { heardAgoMs, connection, announcedAgoMs, roundTripMs, failedAgoMs } = peer;
+    const said = [heardAgoMs === null ? words.neverHeard : words.heard(heardAgoMs)];
+    if (connection !== null) {
+      said.push(
+        connection.direction === 'incoming'
+          ? words.theyDialed(hostOf(connection.address))
+          : words.weDialed(connection.address),
+      );
+      if (roundTripMs !== null) said.push(words.roundTrip(roundTripMs));
+    } else {
+      if (announcedAgoMs !== null) said.push(words.announced(announcedAgoMs));
+      if (failedAgoMs !== null) said.push(words.failed(failedAgoMs));
+    }
+    return said;
+  });
+</script>
+
+<li data-testid="peer" data-member={peer.member}>
+  <div class="who">
+    <b>{peer.name}</b>
+    {#if peer.name !== peer.fingerprint}<code class="fingerprint">{peer.fingerprint}</code>{/if}
+    <small>{peer.isMember ? words.member : words.nearby}</small>
+  </div>
+  {#if isTesting}
+    <button type="button" class="button" data-testid="cancel-test" onclick={oncancel}>{words.cancel}</button>
+  {:else}
+    <button
+      type="button"
+      class="button"
+      aria-label={words.testNamed(peer.name)}
+      data-testid="test-peer"
+      onclick={ontest}>{words.test}</button
+    >
+  {/if}
+  <p class="facts">
+    {#each facts as fact (fact)}<span>{fact}</span>{/each}
+    {#if peer.foreign !== null}
+      <span class="warn" data-testid="peer-foreign">{words.foreign[peer.foreign]}</span>
+    {:else if peer.appVersion !== null}
+      {#if peer.appVersion === ownVersion}<span>{words.version(peer.appVersion)}</span>
+      {:else}<span class="warn" data-testid="peer-version">{words.versionDiffers(peer.appVersion, ownVersion)}</span
+        >{/if}
+    {/if}
+  </p>
+  {#if failure !== null}<p class="error" role="alert">{t.failures[failure]}</p>{/if}
+  {#if test !== null}<TestSteps {test} />{/if}
+</li>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 2px 12px;
+    padding: 10px 0;
+    border-top: 1px solid var(--hair);
+  }
+  .who {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 4px 8px;
+    overflow-wrap: anywhere;
+  }
+  b {
+    font-weight: 600;
+  }
+  small,
+  .facts {
+    color: var(--ink-2);
+    font-size: 12.5px;
+  }
+  .facts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 1px 10px;
+    font-variant-numeric: tabular-nums;
+  }
+  .facts,
+  .error,
+  li > :global(.test) {
+    grid-column: 1 / -1;
+  }
+  .warn {
+    color: var(--warn);
+    font-weight: 500;
+  }
+</style>

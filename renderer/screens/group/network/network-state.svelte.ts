@@ -1,0 +1,80 @@
+import { SvelteMap } from 'svelte/reactivity';
+import type { NetworkReport, PeerTestLine } from '../../../../src/api/network.ts';
+import { failureCode } from '../../../client/failure.ts';
+import type { FailureCode, MemberConnection } from '../../../client/rpc.ts';
+import { Query } from '../../../state/query.svelte.ts';
+
+const everyMs = 2_000;
+/** Long enough to see that the button did something. */
+const checkMs = 900;
+
+/** The diagnosis that the network screen shows. The member continues it as long as this class asks. */
+export class NetworkState extends Query<NetworkReport> {
+  readonly #connection: MemberConnection;
+  /** The keys are member IDs, and addresses as the person typed them. */
+  readonly #tests = new SvelteMap<string, PeerTestLine>();
+  readonly #testFailures = new SvelteMap<string, FailureCode>();
+  #isChecking = $state(false);
+
+  constructor(connection: MemberConnection) {
+    super(() => connection.call('network', {}));
+    this.#connection = connection;
+  }
+
+  get isChecking(): boolean {
+    return this.#isChecking;
+  }
+
+  /** Reads the diagnosis now, not only with the next interval. */
+  async check(): Promise<void> {
+    this.#isChecking = true;
+    await Promise.all([this.load(), new Promise((resolve) => setTimeout(resolve, checkMs))]);
+    this.#isChecking = false;
+  }
+
+  /** Returns a function that stops it. */
+  watch(): () => void {
+    let timer: ReturnType<typeof setTimeout> | null = null;
+    let watching = true;
+    const look = async (): Promise<void> => {
+      await this.load();
+      if (watching) timer = setTimeout(() => void look(), everyMs);
+    };
+    const deafen = this.#connection.on('peerTest', (test) => {
+      if (this.#tests.has(test.target)) this.#tests.set(test.target, test);
+    });
+    void look();
+    return () => {
+      watching = false;
+      if (timer !== null) clearTimeout(timer);
+      deafen();
+      for (const [target, { verdict }] of this.#tests) if (verdict === null) this.cancel(target);
+    };
+  }
+
+  /** Null: it was not tested yet. */
+  testOf(target: string): PeerTestLine | null {
+    return this.#tests.get(target) ?? null;
+  }
+
+  testFailureOf(target: string): FailureCode | null {
+    return this.#testFailures.get(target) ?? null;
+  }
+
+  async test(target: { readonly member: string } | { readonly address: string }): Promise<void> {
+    const key = 'member' in target ? target.member : target.address;
+    this.#testFailures.delete(key);
+    this.#tests.set(key, { target: key, steps: [], verdict: null });
+    try {
+      this.#tests.set(key, await this.#connection.call('testPeer', target));
+    } catch (error) {
+      this.#tests.delete(key);
+      this.#testFailures.set(key, failureCode(error));
+    }
+  }
+
+  cancel(target: string): void {
+    // If it is over, there is nothing to stop.
+    this.#connection.call('cancelTest', { target }).catch(() => undefined);
+  }
+}

@@ -1,0 +1,119 @@
+<script lang="ts">
+  import type { FoundTextLine } from '../../../../src/api/contract.ts';
+  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import CopyButton from '../../frame/CopyButton.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+
+  let { text, laptop, mayAdd }: { text: FoundTextLine; laptop: string; mayAdd: boolean } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.recovery);
+  const title = $derived(text.title === '' ? t.notes.untitled : text.title);
+  const time = $derived(i18n.shortTime(text.atMs));
+  const isCut = $derived(text.length > text.excerpt.length);
+  const adding = new Action();
+  const reading = new Action();
+  const discarding = new Action();
+  let whole = $state<string | null>(null);
+  let isAsked = $state(false);
+  const failure = $derived(adding.failure ?? reading.failure);
+
+  function readAll(): void {
+    void reading.run(async () => {
+      whole = (await app.connection.call('found.read', { id: text.id })).text;
+    });
+  }
+
+  function add(): void {
+    const noteTitle = words.foundNoteTitle(title, laptop, i18n.time(text.atMs)).slice(0, longestTitle);
+    void adding.run(() => app.connection.call('found.add', { id: text.id, title: noteTitle }));
+  }
+
+  async function discard(): Promise<void> {
+    if (await discarding.run(() => app.connection.call('found.discard', { id: text.id }))) isAsked = false;
+  }
+
+  const longestTitle = 200;
+</script>
+
+<li data-testid="found-text">
+  <h2>{title}</h2>
+  <p class="hint">
+    {text.isWhole ? words.foundWhole(text.clusterName, time) : words.foundPart(text.clusterName, time)}
+  </p>
+  <!-- Keyboard users must be able to scroll the text. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="text" role="region" aria-label={title} tabindex="0">
+    {whole ?? text.excerpt}{whole === null && isCut ? '…' : ''}
+  </div>
+  {#if failure !== null}<p class="error" role="alert">{t.failures[failure]}</p>{/if}
+  <div class="actions">
+    {#if mayAdd}
+      <button
+        type="button"
+        class="button soft"
+        disabled={adding.busy}
+        aria-label={words.foundAddNamed(title)}
+        data-testid="found-add"
+        onclick={add}
+      >
+        {adding.busy ? words.foundAdding : words.foundAdd}
+      </button>
+    {/if}
+    {#if isCut && whole === null}
+      <button type="button" class="button" disabled={reading.busy} data-testid="found-read" onclick={readAll}>
+        {words.foundAll}
+      </button>
+    {:else}
+      <CopyButton text={whole ?? text.excerpt} label={t.notices.copyText} />
+    {/if}
+    <button
+      type="button"
+      class="button quiet"
+      aria-label={words.foundDiscardNamed(title)}
+      data-testid="found-discard"
+      onclick={() => (isAsked = true)}
+    >
+      {words.foundDiscard}
+    </button>
+  </div>
+</li>
+
+{#if isAsked}
+  <ConfirmDialog
+    title={words.foundDiscardTitle(title)}
+    confirmLabel={words.foundDiscard}
+    action={discarding}
+    onconfirm={() => void discard()}
+    onclose={() => (isAsked = false)}
+  >
+    <p>{words.foundDiscardText}</p>
+  </ConfirmDialog>
+{/if}
+
+<style>
+  li {
+    padding: 18px 0;
+    border-top: 1px solid var(--hair);
+  }
+  h2 {
+    font-size: 15px;
+    font-weight: 650;
+  }
+  .text {
+    max-height: 220px;
+    margin: 10px 0 12px;
+    font-size: var(--text-body);
+    line-height: 1.6;
+    overflow-y: auto;
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+</style>

@@ -1,0 +1,56 @@
+<!-- Texts that only this laptop has. The person adds, copies or deletes each of them. -->
+<script lang="ts">
+  import type { MemberStatus } from '../../../../src/api/contract.ts';
+  import SoloScreen from '../../frame/SoloScreen.svelte';
+  import Spinner from '../../../ui/Spinner.svelte';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { Query } from '../../../state/query.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import FoundText from './FoundText.svelte';
+
+  let { status }: { status: MemberStatus } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.recovery);
+  const count = $derived(status.foundTexts);
+  const found = new Query(() => app.connection.call('found.list', {}));
+  const texts = $derived(found.answer?.texts ?? null);
+  const failed = $derived(found.failure !== null && found.failure !== 'disconnected');
+
+  $effect(() => {
+    if (count >= 0) void found.load(); // again after each change
+  });
+</script>
+
+<SoloScreen top={texts?.length === 0 ? undefined : '24px'} onback={() => app.show('notes')}>
+  <section data-testid="found-texts">
+    {#if texts?.length === 0}
+      <h1 class="title">{words.foundNone}</h1>
+      <p class="lead" role="status" data-testid="found-none">{words.foundNoneText}</p>
+      <button type="button" class="button primary large" data-testid="to-notes" onclick={() => app.show('notes')}>
+        {words.back}
+      </button>
+    {:else}
+      <h1 class="title">{words.foundTitle}</h1>
+      <p class="lead">{words.foundLead}</p>
+      {#if failed}
+        <p class="error" role="alert">{words.foundFailed}</p>
+        <button type="button" class="button" onclick={() => void found.load()}>{t.app.tryAgain}</button>
+      {:else if texts === null}
+        <Spinner label={t.app.loadingShort} />
+      {:else}
+        <ul>
+          {#each texts as text (text.id)}
+            <FoundText {text} laptop={status.self.name} mayAdd={app.member.cluster !== null} />
+          {/each}
+        </ul>
+      {/if}
+    {/if}
+  </section>
+</SoloScreen>
+
+<style>
+  .lead {
+    margin: 8px 0 24px;
+  }
+</style>

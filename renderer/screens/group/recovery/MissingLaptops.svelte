@@ -1,0 +1,93 @@
+<!-- Too few laptops are here to agree on changes: wait for the others, or go on without them. -->
+<script lang="ts">
+  import type { ClusterStatus } from '../../../../src/api/contract.ts';
+  import Faces from '../../../ui/Faces.svelte';
+  import SoloScreen from '../../frame/SoloScreen.svelte';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { waitsAfterUpdate } from './after-update.ts';
+  import AfterUpdate from './AfterUpdate.svelte';
+  import LaptopList from './LaptopList.svelte';
+  import RecoverDialog from './RecoverDialog.svelte';
+
+  let { cluster }: { cluster: ClusterStatus } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.recovery);
+  const { lostMajority: lost, recovery } = $derived(cluster);
+  const missing = $derived(
+    (lost?.missing ?? []).map((laptop) => ({
+      ...laptop,
+      text: laptop.sinceMs === null ? words.missingUnseen : words.missingSince(i18n.shortTime(laptop.sinceMs)),
+    })),
+  );
+  const names = $derived(missing.map(({ name, fingerprint }) => (name === '' ? fingerprint : name)));
+  const here = $derived(
+    cluster.members.filter(({ self, connected }) => connected && !self).map(({ member }) => app.member.nameOf(member)),
+  );
+  const former = $derived(
+    (recovery?.former ?? []).map((laptop) => ({ ...laptop, text: laptop.seen ? words.formerSeen : words.formerAway })),
+  );
+  const isAfterUpdate = $derived(waitsAfterUpdate(cluster));
+  let isAsked = $state(false);
+</script>
+
+<SoloScreen title={isAfterUpdate ? words.update.banner : words.screen} onback={() => app.back()}>
+  {#if isAfterUpdate}
+    <AfterUpdate {cluster} onrecover={() => (isAsked = true)} />
+  {:else if lost !== null}
+    <section data-testid="lost-majority">
+      <div class="people"><Faces people={app.member.people} size={56} /></div>
+      <h1 class="title">{words.lost(names)}</h1>
+      <p class="lead">{words.wait}</p>
+      <LaptopList label={words.missing} laptops={missing} testId="missing-member" />
+      <button type="button" class="button large" data-testid="check-network" onclick={() => app.show('network')}>
+        {t.network.open}
+      </button>
+      <h2>{words.gone}</h2>
+      <p>{here.length === 0 ? words.goneText : `${words.together.goneText} ${words.together.follow(here)}`}</p>
+      <button type="button" class="button" data-testid="recover-button" onclick={() => (isAsked = true)}>
+        {words.recover(names)}
+      </button>
+    </section>
+  {:else}
+    <section data-testid="recovered" role="status">
+      {#if recovery !== null && former.length > 0}
+        <h1 class="title">{recovery.bySelf ? words.recoveredHere : words.recovered(recovery.by)}</h1>
+        <p class="lead">{words.recoveredText(i18n.shortTime(recovery.atMs))}</p>
+        <LaptopList label={words.former} laptops={former} testId="former-member" />
+      {:else}
+        <h1 class="title">{words.complete}</h1>
+        <p class="lead">{words.completeText}</p>
+      {/if}
+      <button type="button" class="button primary large" data-testid="to-notes" onclick={() => app.show('notes')}>
+        {words.back}
+      </button>
+    </section>
+  {/if}
+</SoloScreen>
+
+{#if isAsked && lost !== null}
+  <RecoverDialog {cluster} {names} {here} onclose={() => (isAsked = false)} />
+{/if}
+
+<style>
+  .people {
+    margin-bottom: 28px;
+  }
+  .lead {
+    margin: 8px 0 24px;
+  }
+  section > :global(ul) {
+    margin-bottom: 24px;
+  }
+  h2 {
+    margin-top: 32px;
+    font-size: 15px;
+    font-weight: 650;
+  }
+  h2 + p {
+    margin-bottom: 12px;
+    color: var(--ink-2);
+  }
+</style>

@@ -1,0 +1,71 @@
+<!-- Leads to a decision about missing laptops, a recovered group or found texts. Shows only the most serious one. -->
+<script lang="ts">
+  import Banner from '../../../ui/Banner.svelte';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { Steady } from '../../../ui/steady.svelte.ts';
+  import { waitsAfterUpdate } from './after-update.ts';
+
+  const app = useApp();
+  const t = $derived(i18n.messages.recovery);
+  const cluster = $derived(app.member.cluster);
+  const [elsewhere] = $derived(cluster?.elsewhere ?? []);
+  const found = $derived(app.member.status?.foundTexts ?? 0);
+  // A person who disconnects the laptop as an experiment must not be led to a recovery.
+  const isLost = $derived((cluster?.lostMajority ?? null) !== null && app.member.status?.unpluggedUntilMs === null);
+  // Between two leaders, there is none for a moment.
+  const lost = new Steady(() => isLost, 3_000);
+  const missing = $derived((cluster?.lostMajority?.missing ?? []).map(({ member }) => app.member.nameOf(member)));
+  // Drafts begin with feature level 2.
+  const isTogether = $derived(cluster !== null && cluster.reachable > 1 && cluster.featureLevel.current >= 2);
+
+  interface Decision {
+    readonly type: 'elsewhere' | 'update' | 'lost' | 'found';
+    readonly title: string;
+    readonly text: string;
+    readonly label: string;
+    readonly open: () => void;
+  }
+  const decision = $derived.by((): Decision | null => {
+    if (elsewhere !== undefined) {
+      if (!app.putOff.includes(elsewhere.epoch)) return null;
+      const title = t.elsewhere[elsewhere.type](elsewhere.by);
+      return { type: 'elsewhere', title, text: '', label: t.decide, open: () => app.decideOn(elsewhere.epoch) };
+    }
+    if (waitsAfterUpdate(cluster)) {
+      if (app.screen === 'missing') return null;
+      const { banner: title, bannerText: text, bannerMore: label } = t.update;
+      return { type: 'update', title, text, label, open: () => app.show('missing') };
+    }
+    if (lost.holds) {
+      if (app.screen === 'missing') return null;
+      const title = t.lost(missing);
+      const text = isTogether ? t.lostTogether : t.lostText;
+      return { type: 'lost', title, text, label: t.lostMore, open: () => app.show('missing') };
+    }
+    if (found === 0 || app.screen === 'found') return null;
+    return {
+      type: 'found',
+      title: t.found(found),
+      text: t.foundShort,
+      label: t.foundShow,
+      open: () => app.show('found'),
+    };
+  });
+</script>
+
+<div role="status">
+  {#if decision !== null}
+    <Banner
+      title={decision.title}
+      text={decision.text}
+      isNews={decision.type === 'lost' || decision.type === 'update'}
+      testId="recovery-banner"
+      type={decision.type}
+    >
+      <button type="button" class="button" data-testid="recovery-banner-button" onclick={decision.open}>
+        {decision.label}
+      </button>
+    </Banner>
+  {/if}
+</div>

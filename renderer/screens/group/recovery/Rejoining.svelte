@@ -1,0 +1,55 @@
+<!-- This laptop joins the group again, which went on without it. -->
+<script lang="ts">
+  import type { ClusterStatus, Phase } from '../../../../src/api/contract.ts';
+  import Details from '../../../ui/Details.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import Receiving from './Receiving.svelte';
+
+  interface Props {
+    phase: Extract<Phase, { type: 'rejoining' }>;
+    /** Null until the others have admitted this laptop. */
+    cluster: ClusterStatus | null;
+  }
+  let { phase, cluster }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.recovery.rejoining);
+  const cancelling = new Action();
+</script>
+
+<section data-testid="rejoining" data-step={phase.step.type}>
+  <h1 class="title">{words.title(phase.clusterName)}</h1>
+  <p class="lead">{words.text}</p>
+  <Receiving step={phase.step} {cluster} />
+  {#if phase.step.type === 'catching-up'}
+    <Details>
+      <dl class="facts">
+        <dt>{words.keptIn}</dt>
+        <dd>{phase.keptIn}</dd>
+      </dl>
+    </Details>
+  {:else}
+    {#if cancelling.failure !== null}<p class="error" role="alert">{t.failures[cancelling.failure]}</p>{/if}
+    <button
+      type="button"
+      class="button large"
+      disabled={cancelling.busy}
+      data-testid="cancel-rejoin"
+      onclick={() => void cancelling.run(() => app.connection.call('cancelRejoin', {}))}
+    >
+      {words.takeBack}
+    </button>
+  {/if}
+</section>
+
+<style>
+  .lead {
+    margin: 8px 0 24px;
+  }
+  .button,
+  section > :global(.fold) {
+    margin-top: 28px;
+  }
+</style>

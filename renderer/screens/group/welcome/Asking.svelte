@@ -1,0 +1,89 @@
+<script lang="ts">
+  import type { MemberStatus, Phase } from '../../../../src/api/contract.ts';
+  import Digits from '../../../ui/Digits.svelte';
+  import Emphasis from '../../../ui/Emphasis.svelte';
+  import Spinner from '../../../ui/Spinner.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import Meeting from './Meeting.svelte';
+  import { peopleOf } from '../../../ui/person.ts';
+
+  let { phase, self }: { phase: Extract<Phase, { type: 'asking' }>; self: MemberStatus['self'] } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.welcome.asking);
+  const cancel = new Action();
+  const mostNames = 3;
+
+  /** A request to an address can lead to a group that this laptop does not see. */
+  const group = $derived(
+    app.member.nearby?.clusters.find(({ laptops }) =>
+      laptops.some(({ fingerprint }) => fingerprint === phase.viaFingerprint),
+    ),
+  );
+  const via = $derived(phase.via === '' ? phase.viaFingerprint : phase.via);
+  const names = $derived(group?.laptops.map(({ name }) => name) ?? (via === '' ? [] : [via]));
+  const people = $derived(
+    group === undefined ? names.map((name) => ({ member: name, name, color: 0 })) : peopleOf(group),
+  );
+</script>
+
+<section data-testid="asking">
+  <Meeting name={self.name} {people} total={group?.memberCount ?? people.length} />
+  <h1 class="title">
+    {names.length > 0 && names.length <= mostNames ? words.title(names) : words.titleOfGroup(phase.clusterName)}
+  </h1>
+  {#if phase.code === null}
+    <div class="lead connecting"><Spinner label={words.connecting} /></div>
+  {:else}
+    <p class="lead">{words.digits}</p>
+    <div class="digits"><Digits code={phase.code} size={88} /></div>
+    <p class="lead"><Emphasis text={words.compare} /></p>
+  {/if}
+  {#if cancel.failure !== null}<p class="error" role="alert">{t.failures[cancel.failure]}</p>{/if}
+  <button
+    type="button"
+    class="button large"
+    disabled={cancel.busy}
+    data-testid="cancel-join"
+    onclick={() => void cancel.run(() => app.connection.call('cancelJoin', {}))}>{words.cancel}</button
+  >
+  {#if i18n.isTechnical}
+    <dl>
+      <dt>{words.ownFingerprint}</dt>
+      <dd><code class="fingerprint">{self.fingerprint}</code></dd>
+      {#if phase.viaFingerprint !== ''}
+        <dt>{words.viaFingerprint(via)}</dt>
+        <dd><code class="fingerprint">{phase.viaFingerprint}</code></dd>
+      {/if}
+      <dt>{words.since}</dt>
+      <dd>{i18n.time(phase.sinceMs)}</dd>
+    </dl>
+  {/if}
+</section>
+
+<style>
+  .lead {
+    margin-top: 8px;
+  }
+  .digits {
+    margin: 14px 0 16px -4px;
+  }
+  /* As high as the digits, so that the button stays where it is. */
+  .connecting {
+    min-height: 184px;
+  }
+  .button {
+    margin-top: 28px;
+  }
+  dl {
+    display: grid;
+    grid-template-columns: max-content minmax(0, 1fr);
+    gap: 6px 16px;
+    margin-top: 28px;
+  }
+  dt {
+    color: var(--ink-3);
+  }
+</style>

@@ -1,0 +1,47 @@
+<!-- A row of the first screen that unfolds a way to begin. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Icon from '../../../ui/Icon.svelte';
+
+  interface Props {
+    icon: 'plus' | 'more' | 'notes';
+    title: string;
+    hint?: string;
+    testId: string;
+    isOpen?: boolean;
+    children: Snippet;
+  }
+  let { icon, title, hint = '', testId, isOpen = $bindable(false), children }: Props = $props();
+  let fold: HTMLDetailsElement;
+
+  /** Only after a click: a part that is open from the start must not take the focus. */
+  function unfolded(): void {
+    if (!fold.open || !fold.contains(document.activeElement)) return;
+    fold.scrollIntoView({ block: 'nearest' });
+    fold.querySelector('input')?.focus();
+  }
+</script>
+
+<details class="fold" bind:open={isOpen} data-testid={testId} bind:this={fold} ontoggle={unfolded}>
+  <summary>
+    <Icon name={icon} />
+    <span>{title} <span class="hint">{hint}</span></span>
+    <Icon name="turn" />
+  </summary>
+  <div class="inside">{@render children()}</div>
+</details>
+
+<style>
+  .hint {
+    font-weight: 400;
+  }
+  .inside {
+    display: grid;
+    gap: 8px;
+  }
+  .inside > :global(.row-button) {
+    width: calc(100% + 10px);
+    margin-inline-start: -10px;
+    font-size: var(--text-ui);
+  }
+</style>

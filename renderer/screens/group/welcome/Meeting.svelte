@@ -1,0 +1,54 @@
+<!-- This laptop on its way to the people of a group. -->
+<script lang="ts">
+  import Face from '../../../ui/Face.svelte';
+  import Faces from '../../../ui/Faces.svelte';
+  import type { Person } from '../../../ui/person.ts';
+  import { nextColor } from '../../../ui/person.ts';
+
+  let { name, people, total }: { name: string; people: readonly Omit<Person, 'offline'>[]; total: number } = $props();
+</script>
+
+<div class="meeting" aria-hidden="true">
+  <Face {name} color={nextColor(people)} size={56} />
+  <span class="way"><i></i></span>
+  <Faces {people} size={56} most={4} {total} />
+</div>
+
+<style>
+  .meeting {
+    display: flex;
+    align-items: center;
+    gap: 14px;
+    margin-bottom: 30px;
+  }
+  .way {
+    position: relative;
+    width: 112px;
+    height: 2px;
+    background: radial-gradient(circle, var(--line-strong) 1px, transparent 1.4px) 0 / 9px 2px;
+  }
+  i {
+    position: absolute;
+    top: -4px;
+    left: 0;
+    width: 10px;
+    height: 10px;
+    border-radius: 50%;
+    background: var(--gold);
+    box-shadow: 0 0 0 2px var(--paper);
+    animation: go 2.4s cubic-bezier(0.5, 0, 0.5, 1) infinite;
+  }
+  @keyframes go {
+    0% {
+      opacity: 0;
+    }
+    12%,
+    84% {
+      opacity: 1;
+    }
+    to {
+      translate: 102px;
+      opacity: 0;
+    }
+  }
+</style>

@@ -1,0 +1,158 @@
+<script lang="ts">
+  import type { NearbyStatus } from '../../../../src/api/contract.ts';
+  import Faces from '../../../ui/Faces.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { peopleOf } from '../../../ui/person.ts';
+
+  type NearbyCluster = NearbyStatus['clusters'][number];
+
+  let { laptopName, mdns }: { laptopName: string; mdns: boolean } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.welcome.nearby);
+  const clusters = $derived(app.member.nearby?.clusters ?? []);
+  const alone = $derived((app.member.nearby?.alone ?? []).map(({ name }) => name));
+  const ask = new Action();
+  let asked = $state<string | null>(null);
+  const mostFaces = 4;
+  const mostNames = 3;
+
+  function askToJoin(cluster: NearbyCluster): void {
+    const { id: clusterId, epoch } = cluster;
+    asked = keyOf(cluster);
+    void ask.run(() => app.connection.call('requestJoin', { clusterId, epoch, name: laptopName }));
+  }
+
+  /** After a recovery, two groups can have the same ID. */
+  const keyOf = ({ id, epoch }: NearbyCluster): string => `${id} ${epoch}`;
+</script>
+
+<section aria-labelledby="nearby">
+  <header>
+    {#if mdns}<i aria-hidden="true"></i>{/if}
+    <h2 id="nearby" class="caption">{words.title}</h2>
+    <button type="button" class="link" data-testid="find-out-why" onclick={() => app.show('network')}
+      >{words.cannotFind}</button
+    >
+  </header>
+  <div class="pane">
+    {#each clusters as cluster (keyOf(cluster))}
+      {@const people = peopleOf(cluster)}
+      {@const names = people.slice(0, mostNames).map(({ name }) => name)}
+      {@const isAsked = asked === keyOf(cluster)}
+      <div class="group" data-testid="nearby-cluster">
+        <Faces {people} size={42} most={mostFaces} total={cluster.memberCount} />
+        <div class="about">
+          <h3>{cluster.name}</h3>
+          <p class="hint">{words.people(names, cluster.memberCount - names.length)}</p>
+          {#if isAsked && ask.failure !== null}<p class="error" role="alert">{t.failures[ask.failure]}</p>{/if}
+        </div>
+        <button
+          type="button"
+          class="button soft"
+          disabled={laptopName === '' || ask.busy}
+          aria-label={words.askNamed(cluster.name)}
+          data-testid="ask-to-join"
+          onclick={() => askToJoin(cluster)}>{isAsked && ask.busy ? words.asking : words.ask}</button
+        >
+      </div>
+    {:else}
+      <div class="none" data-testid="nearby-looking">
+        <h3>{mdns ? words.none : words.off}</h3>
+        <p class="hint">{mdns ? (alone.length > 0 ? words.alone(alone) : words.noneHint) : words.offHint}</p>
+      </div>
+    {/each}
+  </div>
+</section>
+
+<style>
+  section {
+    margin-top: 24px;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: 9px;
+    margin-bottom: 3px;
+  }
+  h2 {
+    flex: 1;
+  }
+  .link {
+    margin-inline-end: -2px;
+    font-size: 12.5px;
+  }
+  i {
+    position: relative;
+    width: 7px;
+    height: 7px;
+    border-radius: 50%;
+    background: var(--accent);
+  }
+  i::after {
+    position: absolute;
+    inset: 0;
+    border-radius: 50%;
+    background: var(--accent);
+    animation: ping 2.2s ease-out infinite;
+    content: '';
+  }
+  @keyframes ping {
+    to {
+      scale: 3.4;
+      opacity: 0;
+    }
+  }
+  .pane {
+    --surface: var(--raised);
+    overflow: hidden;
+  }
+  .group {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: 16px;
+    padding: 20px 20px 20px 18px;
+  }
+  .group + .group {
+    border-top: 1px solid var(--hair);
+  }
+  .group:has(.button:enabled):hover {
+    background: var(--hover);
+  }
+  .group:hover .button:enabled {
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+  /* The whole row is the target of a click. */
+  .button::after {
+    position: absolute;
+    inset: 0;
+    content: '';
+  }
+  .about {
+    flex: 1;
+    min-width: 0;
+  }
+  .group h3 {
+    font-size: 20px;
+    font-weight: 650;
+    line-height: 1.3;
+    letter-spacing: -0.012em;
+  }
+  .group .hint {
+    margin-top: 2px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .none {
+    padding: 20px;
+  }
+  .none h3 {
+    font-size: 15px;
+    font-weight: 650;
+  }
+</style>

@@ -1,0 +1,40 @@
+<script lang="ts">
+  import BackupProgress from '../../files/BackupProgress.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import RestoreDialog from '../../files/RestoreDialog.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import type { ChosenBackup } from '../../../state/opened-files-state.svelte.ts';
+
+  let { laptopName }: { laptopName: string } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const choosing = new Action();
+  let chosen = $state.raw<ChosenBackup | null>(null);
+
+  function choose(): void {
+    void choosing.run(async () => {
+      const file = await app.shell.chooseFile({ purpose: 'open-backup', name: '' });
+      if (file === null) return;
+      const backup = await app.connection.call('backup.inspect', { path: file.ticket });
+      chosen = { ticket: file.ticket, backup };
+    });
+  }
+</script>
+
+<button
+  type="button"
+  class="row-button"
+  disabled={laptopName === '' || choosing.busy}
+  data-testid="restore-backup"
+  onclick={choose}><Icon name="box" />{t.welcome.backup}</button
+>
+{#if choosing.failure !== null}
+  <p class="error" role="alert" data-testid="restore-error">{t.failures[choosing.failure]}</p>
+{/if}
+{#if chosen === null}
+  <BackupProgress />
+{:else}
+  <RestoreDialog file={chosen} {laptopName} onclose={() => (chosen = null)} />
+{/if}

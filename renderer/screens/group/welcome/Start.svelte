@@ -1,0 +1,91 @@
+<!-- The first screen of a laptop without a group: groups nearby, and other ways to begin. -->
+<script lang="ts">
+  import type { MemberStatus } from '../../../../src/api/contract.ts';
+  import Face from '../../../ui/Face.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import { command } from '../../frame/commands/commands.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import Fold from './Fold.svelte';
+  import FormerGroups from './FormerGroups.svelte';
+  import JoinByAddress from './JoinByAddress.svelte';
+  import Nearby from './Nearby.svelte';
+  import { nextColor } from '../../../ui/person.ts';
+  import RestoreBackup from './RestoreBackup.svelte';
+  import StartCluster from './StartCluster.svelte';
+
+  let { self }: { self: MemberStatus['self'] } = $props();
+  const app = useApp();
+  const words = $derived(i18n.messages.welcome);
+
+  // Typed text replaces names that arrive later.
+  let typedName = $state<string | null>(null);
+  const knownName = $derived(self.name === '' ? (app.settings.info?.defaultName ?? '') : self.name);
+  const shownName = $derived(typedName ?? knownName);
+  const laptopName = $derived(shownName.trim());
+
+  /** Other laptops nearby see the name, and it stays after a visit of another screen. */
+  async function saveName(): Promise<void> {
+    if (laptopName !== '') await app.connection.call('setName', { name: laptopName }).catch(() => undefined);
+  }
+
+  const color = $derived(nextColor(app.member.nearby?.clusters[0]?.people ?? []));
+</script>
+
+<div data-testid="welcome">
+  <h1 class="title">{words.title}</h1>
+  <p class="lead">{words.lead}</p>
+  <Nearby {laptopName} mdns={self.mdns} />
+  <label>
+    <Face name={laptopName} {color} size={34} />
+    <span>{words.seenAs}</span>
+    <input
+      class="input"
+      maxlength="80"
+      autocomplete="off"
+      spellcheck="false"
+      placeholder={words.yourName}
+      aria-invalid={laptopName === ''}
+      data-testid="create-laptop-name"
+      value={shownName}
+      oninput={(event) => (typedName = event.currentTarget.value)}
+      onchange={() => void saveName()}
+    />
+  </label>
+  <StartCluster {laptopName} />
+  <Fold icon="more" title={words.ways} testId="other-ways" isOpen={!self.mdns}>
+    <JoinByAddress {laptopName} />
+    <RestoreBackup {laptopName} />
+    <button
+      type="button"
+      class="row-button"
+      data-testid="open-recording"
+      onclick={() => app.openedFiles.chooseRecording()}><Icon name="play" />{command(app, 'recording').label}</button
+    >
+  </Fold>
+  <div class="fold">
+    <button type="button" class="row-button" data-testid="practice-without-group" onclick={() => app.show('practice')}
+      ><Icon name="flask" />{i18n.messages.lab.practiceWithRaft}</button
+    >
+  </div>
+  <FormerGroups />
+</div>
+
+<style>
+  .lead {
+    margin-top: 8px;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    margin: 20px 0 14px;
+    color: var(--ink-2);
+    font-size: 14.5px;
+  }
+  .input {
+    flex: 1;
+    max-width: 240px;
+    font-weight: 600;
+  }
+</style>

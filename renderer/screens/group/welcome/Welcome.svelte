@@ -1,0 +1,32 @@
+<!-- The screens of a laptop without a group. -->
+<script lang="ts">
+  import type { MemberStatus } from '../../../../src/api/contract.ts';
+  import SoloScreen from '../../frame/SoloScreen.svelte';
+  import Rejoining from '../recovery/Rejoining.svelte';
+  import Asking from './Asking.svelte';
+  import Joining from './Joining.svelte';
+  import Outcome from './Outcome.svelte';
+  import Repairing from './Repairing.svelte';
+  import Start from './Start.svelte';
+
+  let { status }: { status: MemberStatus } = $props();
+  const phase = $derived(status.phase);
+  // The same distance for each screen, so that titles stay where they are when parts unfold.
+  const top = 'max(0px, 50vh - 300px)';
+</script>
+
+<SoloScreen {top}>
+  {#if phase.type === 'asking'}
+    <Asking {phase} self={status.self} />
+  {:else if phase.type === 'joining'}
+    <Joining {phase} self={status.self} />
+  {:else if phase.type === 'repairing'}
+    <Repairing {phase} cluster={status.cluster} />
+  {:else if phase.type === 'rejoining'}
+    <Rejoining {phase} cluster={status.cluster} />
+  {:else if phase.type === 'refused' || phase.type === 'join-failed' || phase.type === 'invite-failed' || phase.type === 'copied' || (phase.type === 'removed' && phase.copy === null)}
+    <Outcome {phase} />
+  {:else}
+    <Start self={status.self} />
+  {/if}
+</SoloScreen>

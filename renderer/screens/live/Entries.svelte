@@ -1,0 +1,76 @@
+<!-- The latest entries of this laptop in words, the newest first. -->
+<script lang="ts">
+  import type { LogLine } from '../../../src/api/contract.ts';
+  import type { EntryView, MemberView } from '../../../src/simulation/lab/view.ts';
+  import { logTooltip } from '../group/log-sentence.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+
+  interface Props {
+    member: MemberView | undefined;
+    lineOf: ((entry: EntryView) => LogLine | undefined) | undefined;
+  }
+  let { member, lineOf }: Props = $props();
+  const t = $derived(i18n.messages);
+</script>
+
+<footer>
+  {#if member === undefined || member.lastIndex === 0}
+    <p class="hint">{t.live.noLogs}</p>
+  {:else if lineOf === undefined}
+    <p class="hint">{t.live.noTexts}</p>
+  {:else}
+    <!-- The list scrolls, so the keyboard must reach it. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <ol tabindex="0" aria-label={t.live.entries}>
+      {#each [...member.log].reverse() as entry (entry.index)}
+        {@const line = lineOf(entry)}
+        <li class:waiting={entry.index > member.commitIndex} data-testid="log-row">
+          <code>{entry.index}</code>
+          <span title={line && logTooltip(t, line)}>{entry.text}</span>
+          <small>{line?.by?.name}</small>
+        </li>
+      {/each}
+    </ol>
+  {/if}
+</footer>
+
+<style>
+  footer {
+    display: grid;
+    height: 75px;
+    padding-top: 8px;
+    border-top: 1px solid var(--hair);
+  }
+  ol {
+    overflow-y: auto;
+    color: var(--ink-2);
+    font-size: 12.5px;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    height: 22px;
+    white-space: nowrap;
+  }
+  .waiting {
+    color: var(--warn);
+  }
+  code {
+    min-width: 2ch;
+    font: 11.5px var(--mono);
+  }
+  span,
+  small {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  span {
+    flex: 1;
+  }
+  small {
+    max-width: 30%;
+    color: var(--ink-3);
+    font-size: 12px;
+  }
+</style>

@@ -1,0 +1,67 @@
+<!-- The bar above both views of the laptops: the real ones, and the practice. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Settings } from '../../../src/api/shell.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import Segments from '../../ui/Segments.svelte';
+  import { useApp, type Screen } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import WordsSwitch from '../../lab/WordsSwitch.svelte';
+
+  interface Props {
+    /** The name of an open recording, which replaces both views. */
+    recording?: string;
+    children?: Snippet;
+  }
+  let { recording, children }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages.lab);
+</script>
+
+<header>
+  {#if app.member.cluster === null || recording !== undefined}
+    <button
+      type="button"
+      class="button quiet square"
+      aria-label={i18n.messages.app.back}
+      data-testid="back"
+      onclick={() => app.show(recording === undefined ? 'notes' : app.screen)}><Icon name="back" /></button
+    >
+    <h1>{recording ?? t.practice}</h1>
+  {:else}
+    <h1>{t.title}</h1>
+    <Segments
+      label={t.views}
+      choices={[
+        { value: 'cluster', name: t.live },
+        { value: 'practice', name: t.practice },
+      ]}
+      current={app.screen === 'practice' ? 'practice' : 'cluster'}
+      testId="view"
+      onchoose={(view: Screen) => app.show(view)}
+    />
+  {/if}
+  <span></span>
+  <WordsSwitch onchoose={(words: Settings['words']) => void app.settings.change({ words })} />
+  {@render children?.()}
+</header>
+
+<style>
+  header {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    min-height: 56px;
+  }
+  h1 {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+    font-size: 16px;
+    font-weight: 650;
+    letter-spacing: -0.01em;
+  }
+  span {
+    flex: 1;
+  }
+</style>

@@ -1,0 +1,144 @@
+<!-- The real laptops: what they do now, what they did, and the changes that a person can make to the group. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { ClusterStatus, MemberLine, MemberStatus } from '../../../src/api/contract.ts';
+  import InviteDialog from '../group/InviteDialog.svelte';
+  import LeaveDialog from '../group/LeaveDialog.svelte';
+  import Members from '../group/Members.svelte';
+  import { mayLead } from '../../client/quorum.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import type { FaultItem } from '../../lab/fault-items.ts';
+  import LabBar from './LabBar.svelte';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { backupName } from '../files/backup-name.ts';
+  import { failureCode } from '../../client/failure.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { Steady } from '../../ui/steady.svelte.ts';
+  import Page from './Page.svelte';
+  import type { EntryPosition } from './replay/live-view.ts';
+  import { Watch } from './watch.svelte.ts';
+  import Watched from './Watched.svelte';
+
+  let { status, cluster }: { status: MemberStatus; cluster: ClusterStatus } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  // The screen is replaced when the laptop leaves its cluster.
+  // svelte-ignore state_referenced_locally
+  const watch = Watch.of(cluster.id, app.connection, app.member);
+  const { playback } = watch;
+
+  let visibility = $state<DocumentVisibilityState>();
+  let dialog = $state<'invite' | 'leave' | null>(null);
+  let members = $state<{ handOverTo(member: string): Promise<void>; askToRemove(member: MemberLine): void }>();
+
+  // Nobody watches a hidden window.
+  const isWatching = $derived(visibility === 'visible' && app.member.connected);
+  const silence = new Steady(() => isWatching && !watch.hasStarted, 10_000);
+  let attempt = $state(0);
+  $effect(() => {
+    void attempt;
+    return isWatching ? watch.start() : undefined;
+  });
+  $effect(() => {
+    const lines = cluster.members;
+    untrack(() => watch.takeNames(lines));
+  });
+
+  const unpluggedSeconds = $derived(
+    status.unpluggedUntilMs === null
+      ? null
+      : Math.max(0, Math.floor((status.unpluggedUntilMs - playback.endMs) / 1_000)),
+  );
+
+  function unplug(): void {
+    playback.follow();
+    app.connection.call('unplug', {}).catch((error: unknown) => app.toast.show(t.failures[failureCode(error)]));
+  }
+
+  async function save(): Promise<void> {
+    const name = backupName(cluster.name, new Date());
+    const { encodeRecording } = await import('./replay/recording-file.ts');
+    await app.openedFiles.saveRecording(name, await encodeRecording(playback));
+  }
+
+  function itemsOf(member: string): FaultItem[] {
+    const line = cluster.members.find((each) => each.member === member);
+    if (line === undefined) return [];
+    const label = line.self ? t.cluster.takeOver : t.cluster.handOver;
+    const transfer: FaultItem = {
+      id: 'transfer',
+      icon: 'follow',
+      label,
+      leadsTo: () => void members?.handOverTo(line.member),
+    };
+    const remove: FaultItem = line.self
+      ? { id: 'leave', icon: 'close', label: t.cluster.leave, leadsTo: () => (dialog = 'leave') }
+      : { id: 'remove', icon: 'close', label: t.lab.menu.remove, leadsTo: () => members?.askToRemove(line) };
+    return mayLead(line, cluster) ? [transfer, remove] : [remove];
+  }
+</script>
+
+<svelte:document bind:visibilityState={visibility} />
+
+<Page testId="live" playback={watch.hasStarted ? playback : null}>
+  {#snippet bar()}
+    <LabBar>
+      <button
+        type="button"
+        class="button quiet square"
+        aria-label={t.network.open}
+        title={t.network.open}
+        data-testid="check-network"
+        onclick={() => app.show('network')}><Icon name="network" /></button
+      >
+      <button type="button" class="button primary" data-testid="invite-button" onclick={() => (dialog = 'invite')}
+        ><Icon name="invite" />{t.invite.action}</button
+      >
+    </LabBar>
+  {/snippet}
+  {#snippet stage()}
+    {#if watch.hasStarted}
+      <Watched
+        {playback}
+        lineOf={(entry: EntryPosition) => watch.entry(entry)}
+        {itemsOf}
+        onsave={() => void save()}
+        onopen={() => app.openedFiles.chooseRecording()}
+      >
+        <button
+          type="button"
+          class="button quiet"
+          class:unplugged={unpluggedSeconds !== null}
+          aria-disabled={unpluggedSeconds !== null}
+          data-testid="unplug"
+          onclick={unplug}
+        >
+          <Icon name="cut" />{unpluggedSeconds === null ? t.live.unplug : t.live.unplugged(unpluggedSeconds)}
+        </button>
+      </Watched>
+    {:else if silence.holds}
+      <p role="alert">
+        {t.live.silent} <button type="button" class="link" onclick={() => (attempt += 1)}>{t.app.tryAgain}</button>
+      </p>
+    {:else}
+      <Spinner label={t.app.loadingShort} />
+    {/if}
+  {/snippet}
+  <Members bind:this={members} {cluster} onleave={() => (dialog = 'leave')} />
+</Page>
+
+{#if dialog === 'invite'}
+  <InviteDialog {cluster} invites={status.invites} onclose={() => (dialog = null)} />
+{:else if dialog === 'leave'}
+  <LeaveDialog {status} {cluster} onclose={() => (dialog = null)} />
+{/if}
+
+<style>
+  .button.unplugged {
+    background: var(--warn-soft);
+    color: var(--warn);
+    font-variant-numeric: tabular-nums;
+    cursor: default;
+  }
+</style>

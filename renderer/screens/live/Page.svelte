@@ -1,0 +1,91 @@
+<!-- The layout of the live view and of a saved recording: the stage fills the window, and the charts come last. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Scaled from '../../lab/Scaled.svelte';
+  import Chart from './Chart.svelte';
+  import type { Playback } from './playback.svelte.ts';
+  import { measures } from './replay/measurements.ts';
+
+  interface Props {
+    testId: string;
+    /** Null: there are no events yet. */
+    playback: Playback | null;
+    bar: Snippet;
+    stage: Snippet;
+    children?: Snippet;
+  }
+  let { testId, playback, bar, stage, children }: Props = $props();
+  const replay = $derived(playback?.replay);
+  /** The stage needs more room for a larger ring and more lanes. */
+  const height = $derived((playback?.names.size ?? 0) <= 5 ? 610 : 690);
+  /** The charts change once a second. */
+  const endMs = $derived(Math.ceil((playback?.endMs ?? 0) / 1_000) * 1_000);
+</script>
+
+<main data-testid={testId}>
+  {@render bar()}
+  <div class="scrolling">
+    <div class="first" class:empty={playback === null} style:--least="{height}px">
+      {#if playback === null}{@render stage()}{:else}<Scaled width={1000} {height}>{@render stage()}</Scaled>{/if}
+    </div>
+    {@render children?.()}
+    {#if replay !== undefined}
+      <div class="charts">
+        {#each measures as measure (measure)}
+          <Chart {measure} series={replay.measurements.series(measure, replay.startMs, endMs)} />
+        {/each}
+      </div>
+    {/if}
+  </div>
+</main>
+
+<style>
+  main {
+    display: grid;
+    grid-template: 56px minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  main > :global(header) {
+    padding: 0 24px;
+  }
+  .scrolling {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    gap: 14px;
+    padding: 0 14px 20px 24px;
+    overflow-y: scroll;
+    container-type: inline-size;
+  }
+  /* The top of the next pane stays in sight. */
+  .first {
+    display: grid;
+    flex: none;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    height: max(var(--least), 100% - 36px);
+  }
+  @container (max-width: 719px) {
+    .first:not(.empty) {
+      height: auto;
+    }
+  }
+  .empty {
+    place-items: center;
+  }
+  .charts {
+    display: grid;
+    grid-template-columns: repeat(4, minmax(0, 1fr));
+    gap: 14px;
+  }
+  @media (max-width: 1080px) {
+    main > :global(header) {
+      gap: 8px;
+      padding: 0 16px;
+    }
+    .scrolling {
+      padding: 0 6px 16px 16px;
+    }
+    .charts {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+  }
+</style>

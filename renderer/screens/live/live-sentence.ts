@@ -1,0 +1,48 @@
+import { leaderIn, type LabView, type MemberView } from '../../../src/simulation/lab/view.ts';
+import { rolesOf, type Role } from '../../lab/selection.ts';
+import { eventSentence } from '../../lab/sentence.ts';
+import type { Messages } from '../../i18n/en/index.ts';
+import type { LiveEvent } from './replay/story.ts';
+
+/** `names`: all laptops of the recording. */
+export function liveEventSentence(event: LiveEvent, names: string[], { live, lab }: Messages): string {
+  const name = 'member' in event ? (names[event.member] ?? '') : '';
+  if (event.type === 'lost') return live.away([name]);
+  if (event.type === 'back') return live.back(name);
+  return eventSentence(event, { ...lab, names });
+}
+
+/** A laptop cannot tell a crash from a broken connection. */
+export function liveRoles(members: readonly MemberView[], { lab, live, stage }: Messages): Role[] {
+  return rolesOf(members, lab).map((role, member) => {
+    if (role.id === 'off') return { id: 'off', name: live.outOfReach };
+    return role.id === 'follower' && members[member]?.term === 0 ? { id: 'unknown', name: stage.unknownRole } : role;
+  });
+}
+
+/**
+ * Describes a moment at which nothing happens. `names`: the laptops of the ring.
+ *
+ * @param dueIndex a member without this entry is behind. Null: all committed entries are due
+ */
+export function standingSentence(
+  view: LabView,
+  dueIndex: number | null,
+  names: readonly string[],
+  t: Messages['live'],
+): string {
+  const { members } = view;
+  const number = leaderIn(view) ?? -1;
+  const leader = members[number];
+  const first =
+    leader === undefined
+      ? t.noLeader(Math.max(...members.map(({ term }) => term)))
+      : t.leads(names[number] ?? '', leader.term);
+  const away = names.filter((_, member) => members[member]?.power === 'off');
+  if (away.length > 0) return t.sentences(first, t.away(away));
+  if (members.length === 1) return t.sentences(first, t.alone);
+  // Logs are empty in the time before somebody watched.
+  if (leader === undefined || members.some(({ lastIndex }) => lastIndex === 0)) return first;
+  const behind = names.filter((_, member) => (members[member]?.durableIndex ?? 0) < (dueIndex ?? leader.commitIndex));
+  return t.sentences(first, behind.length > 0 ? t.behind(behind) : t.upToDate);
+}

@@ -1,0 +1,137 @@
+import type { MessageKind, MessageView, PastMessage } from '../../../../src/simulation/lab/view.ts';
+import { isOutOfReach, type ClusterState, type RecordedLine } from './cluster-state.ts';
+import { countUntil } from './search.ts';
+import type { LiveMembers } from './live-view.ts';
+import { tracedRpc } from './traced-rpc.ts';
+
+interface Flight extends Pick<MessageView, 'kind' | 'term' | 'index'> {
+  readonly atMs: number;
+  readonly from: string;
+  /** Null: all other members. */
+  readonly to: string | null;
+  /** For an answer: the time at which its request was sent. */
+  readonly askedAtMs: number;
+  /** The receivers that were out of reach. */
+  readonly absent?: readonly string[];
+  /** Null: the trace has no arrival. */
+  arrivesAtMs: number | null;
+}
+
+interface Sender {
+  /** By the ID of the message. */
+  readonly underway: Map<number, Flight>;
+  /** By receiver: the latest message that arrived. */
+  readonly asked: Map<string, Flight>;
+}
+
+const answers: ReadonlySet<MessageKind> = new Set(['stored', 'conflict', 'vote', 'pre-vote', 'no-vote']);
+/** Slower messages disappear on their way. */
+const longestFlightMs = 1_000;
+/** These limit the work for one frame. */
+const maxSearched = 2_000;
+const maxShown = 200;
+const maxArrows = 1_500;
+
+/** The messages between the members. */
+export class Flights {
+  readonly #flights: Flight[] = [];
+  readonly #senders = new Map<string, Sender>();
+
+  add({ member: from, atMs, event }: RecordedLine, { members }: ClusterState): void {
+    if (event.type === 'heartbeat') {
+      const absent = members.filter(isOutOfReach).map(({ id }) => id);
+      const message = { kind: 'heartbeat', term: event.term, index: 0 } as const;
+      this.#flights.push({ atMs, from, to: null, ...message, askedAtMs: 0, absent, arrivesAtMs: null });
+    } else if (event.type === 'sent') {
+      const { id, to, term, index } = event;
+      const request = answers.has(event.kind) ? this.#sender(to).asked.get(from) : undefined;
+      const askedAtMs = request?.atMs ?? 0;
+      // The trace has one kind for refused votes and pre-votes.
+      const kind = event.kind === 'no-vote' && request?.kind === 'pre-vote-request' ? 'no-pre-vote' : event.kind;
+      const isAbsent = members.some((member) => member.id === to && isOutOfReach(member));
+      const flight: Flight = {
+        atMs,
+        from,
+        to,
+        kind,
+        term,
+        index,
+        askedAtMs,
+        arrivesAtMs: null,
+        ...(isAbsent && { absent: [to] }),
+      };
+      this.#flights.push(flight);
+      this.#sender(from).underway.set(id, flight);
+    } else if (event.type === 'received') {
+      const { underway, asked } = this.#sender(event.from);
+      const flight = underway.get(event.id);
+      if (flight === undefined) return;
+      underway.delete(event.id);
+      flight.arrivesAtMs = atMs;
+      asked.set(from, flight);
+    }
+  }
+
+  /**
+   * Returns the messages on their way. Real ones are too fast for the eye, so each takes at least `shortestMs`, and an answer
+   * waits for its request. One dot stands for all similar messages that it would cover.
+   */
+  at(atMs: number, shortestMs: number, { ids, members }: LiveMembers): MessageView[] {
+    const covered = new Set<string>();
+    const messages = this.#since(atMs - longestFlightMs - 4 * shortestMs, atMs).flatMap(([flight, position]) => {
+      const gapMs = flight.kind === 'heartbeat' ? 3 * shortestMs : shortestMs / 3;
+      const [from, to] = [ids.indexOf(flight.from), ids.indexOf(flight.to ?? '')];
+      const key = `${from} ${to} ${flight.kind} ${Math.floor(flight.atMs / gapMs)}`;
+      if (covered.has(key)) return [];
+      covered.add(key);
+      const sentAtMs = Math.max(flight.atMs, flight.askedAtMs + shortestMs);
+      const arrivesAtMs = Math.max(flight.arrivesAtMs ?? 0, sentAtMs + shortestMs);
+      if (atMs < sentAtMs || atMs >= arrivesAtMs) return [];
+      return messagesOf(flight, position, ids).map((message): MessageView => {
+        const fate = members[message.to]?.power === 'on' ? 'arrives' : 'lost';
+        return { ...message, sentAtMs, arrivesAtMs, fate };
+      });
+    });
+    return messages.slice(-maxShown);
+  }
+
+  /** Returns the messages that were sent or arrived in this time, with their true times. */
+  between(fromMs: number, toMs: number, ids: readonly string[]): PastMessage[] {
+    const messages: PastMessage[] = [];
+    for (const [flight, position] of this.#since(fromMs - longestFlightMs, toMs).reverse()) {
+      if (messages.length >= maxArrows) break;
+      if ((flight.arrivesAtMs ?? flight.atMs) < fromMs) continue;
+      for (const message of messagesOf(flight, position, ids).reverse()) {
+        const isUnseen = flight.arrivesAtMs === null && flight.absent?.includes(ids[message.to] ?? '') === true;
+        if (!isUnseen) messages.push({ ...message, end: null });
+      }
+    }
+    return messages.reverse();
+  }
+
+  /** Returns the flights with their positions. */
+  #since(fromMs: number, toMs: number): [Flight, number][] {
+    const end = countUntil(this.#flights, toMs);
+    const first = Math.max(end - maxSearched, countUntil(this.#flights, fromMs));
+    return this.#flights.slice(first, end).map((flight, position) => [flight, first + position]);
+  }
+
+  #sender(id: string): Sender {
+    const sender = this.#senders.get(id) ?? { underway: new Map(), asked: new Map() };
+    this.#senders.set(id, sender);
+    return sender;
+  }
+}
+
+/** Returns a message for each receiver of the flight. `ids` are in the order of the ring. */
+function messagesOf(flight: Flight, position: number, ids: readonly string[]): MessageView[] {
+  const { kind, term, index, atMs: sentAtMs } = flight;
+  const from = ids.indexOf(flight.from);
+  const receivers = flight.to === null ? [...ids.keys()] : [ids.indexOf(flight.to)];
+  if (from === -1) return [];
+  const described = { from, kind, term, index, sentAtMs, arrivesAtMs: flight.arrivesAtMs ?? sentAtMs };
+  const rpc = tracedRpc(described);
+  return receivers
+    .filter((to) => to !== from && to !== -1)
+    .map((to) => ({ id: position * ids.length + to, to, ...described, fate: 'arrives', ...(rpc && { rpc }) }));
+}

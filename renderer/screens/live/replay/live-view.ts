@@ -1,0 +1,69 @@
+import { tracedEntries, type TracedGroup } from '../../../../src/api/trace.ts';
+import type { EntryView, GroupView, LabView, MemberView } from '../../../../src/simulation/lab/view.ts';
+import { isOutOfReach, type ClusterState, type ReplayedMember } from './cluster-state.ts';
+
+/** The members of the group at one moment, for the components of the lab. `ids` are in the order of the ring. */
+export type LiveMembers = Pick<LabView, 'members' | 'links'> & { readonly ids: readonly string[] };
+
+export type EntryPosition = Pick<EntryView, 'index' | 'term'>;
+type EntryText = (entry: EntryPosition) => string;
+
+/** Always the same object, so that the ring does not draw its lines again. */
+const noLinks: LiveMembers['links'] = [];
+
+export function liveMembers(state: ClusterState, textOf: EntryText = () => ''): LiveMembers {
+  const { voters, votersOutgoing, learners } = state.group;
+  const inGroup = new Set([...voters, ...votersOutgoing, ...learners]);
+  const shown = state.members.filter(({ id }, position) => position === 0 || inGroup.has(id));
+  const ids = shown.map(({ id }) => id);
+  const numberOf = (id: string | null): number | null => (id !== null && ids.includes(id) ? ids.indexOf(id) : null);
+  const group = groupView(state.group, (id) => ids.indexOf(id));
+  const members = shown.map((member): MemberView => ({
+    ...member,
+    power: member.contact === 'lost' ? 'off' : 'on',
+    disk: 'normal',
+    leader: numberOf(member.leader),
+    votedFor: numberOf(member.votedFor),
+    votes: shown.flatMap((voter, number) => (supports(voter, member) ? [number] : [])),
+    electionTimer: null,
+    log: entriesOf(member, textOf),
+    group,
+  }));
+  const links = shown.flatMap((member, other) =>
+    isOutOfReach(member)
+      ? ([
+          { from: 0, to: other, fault: 'cut' },
+          { from: other, to: 0, fault: 'cut' },
+        ] as const)
+      : [],
+  );
+  return { ids, members, links: links.length === 0 ? noLinks : links };
+}
+
+export function groupView(
+  { voters, votersOutgoing, learners }: TracedGroup,
+  numberOf: (id: string) => number,
+): GroupView {
+  return {
+    voters: voters.map(numberOf),
+    votersOutgoing: votersOutgoing.map(numberOf),
+    learners: learners.map(numberOf),
+  };
+}
+
+function supports(voter: ReplayedMember, { id, role, term }: ReplayedMember): boolean {
+  if (role === 'pre-candidate') return voter.preVotedFor === id;
+  return role === 'candidate' && voter.votedFor === id && voter.term === term;
+}
+
+/** Counts from the last index, because the runs of a hostile member may overlap or be endless. */
+function entriesOf({ log, lastIndex }: ReplayedMember, textOf: EntryText): EntryView[] {
+  const entries: EntryView[] = [];
+  let index = lastIndex;
+  for (const { from, to, term, kind } of [...log].reverse()) {
+    for (; from <= index && index <= to && entries.length < tracedEntries; index -= 1) {
+      entries.push({ index, term, kind, text: textOf({ index, term }) });
+    }
+  }
+  return entries.reverse();
+}

@@ -1,0 +1,86 @@
+import type { LabTimeline } from '../../../../src/simulation/lab/view.ts';
+import { initialState, stateAfter, type ClusterState, type RecordedLine } from './cluster-state.ts';
+import { countUntil } from './search.ts';
+import { Flights } from './flights.ts';
+import { Measurements } from './measurements.ts';
+import { Story } from './story.ts';
+
+/** A state for each line would need several times the memory of the lines. */
+const checkpointLines = 256;
+/** The timeline has no room for more. */
+const maxPeriods = 300;
+const maxCommitDots = 120;
+
+/** Shows any moment of a sequence of events. Times are milliseconds since 1970. */
+export class Replay {
+  readonly lines: RecordedLine[] = [];
+  readonly story: Story;
+  readonly flights = new Flights();
+  readonly measurements = new Measurements();
+  readonly #checkpoints: ClusterState[];
+  #last: ClusterState;
+  #shown: { readonly count: number; readonly state: ClusterState };
+
+  /** The lines may be in any order. */
+  constructor(ids: readonly string[], lines: readonly RecordedLine[]) {
+    const sorted = [...lines].sort((a, b) => a.atMs - b.atMs);
+    this.#last = initialState(ids, sorted);
+    this.#checkpoints = [this.#last];
+    this.#shown = { count: 0, state: this.#last };
+    this.story = new Story(this.#last, sorted[0]?.atMs ?? 0);
+    for (const line of sorted) this.add(line);
+  }
+
+  get startMs(): number {
+    return this.lines[0]?.atMs ?? 0;
+  }
+
+  get last(): ClusterState {
+    return this.#last;
+  }
+
+  get lastMs(): number {
+    return this.lines.at(-1)?.atMs ?? 0;
+  }
+
+  /** The line must not be earlier than `lastMs`. */
+  add(line: RecordedLine): void {
+    const before = this.#last;
+    this.#last = stateAfter(before, line);
+    if (this.lines.push(line) % checkpointLines === 0) this.#checkpoints.push(this.#last);
+    this.story.add(line, before, this.#last);
+    this.flights.add(line, before);
+    this.measurements.add(line, before);
+  }
+
+  /** Continues from the last call if possible, so that an unchanged state is the same object. */
+  stateAt(atMs: number): ClusterState {
+    const count = countUntil(this.lines, atMs);
+    const checkpoint = Math.floor(count / checkpointLines);
+    const isNear = count >= this.#shown.count && count < this.#shown.count + checkpointLines;
+    const from = isNear
+      ? this.#shown
+      : { count: checkpoint * checkpointLines, state: this.#checkpoints[checkpoint] ?? this.#last };
+    this.#shown = { count, state: this.lines.slice(from.count, count).reduce(stateAfter, from.state) };
+    return this.#shown.state;
+  }
+
+  /** The times of the result count from `startMs`. */
+  timeline(endMs: number): LabTimeline {
+    const { startMs, story } = this;
+    const periods = story
+      .periods(maxPeriods)
+      .filter(({ fromMs }) => fromMs <= endMs)
+      .map((period) => ({ ...period, fromMs: period.fromMs - startMs, toMs: period.toMs - startMs }));
+    // A power of two, so that the dots stay the same while the recording grows.
+    const gapMs = 2 ** Math.ceil(Math.log2(Math.max(1, (endMs - startMs) / maxCommitDots)));
+    const commitsMs: number[] = [];
+    let nextMs = startMs;
+    for (const { atMs } of story.commits) {
+      if (atMs < nextMs || atMs > endMs) continue;
+      commitsMs.push(atMs - startMs);
+      nextMs = atMs + gapMs;
+    }
+    return { endMs: endMs - startMs, periods, commitsMs };
+  }
+}

@@ -1,0 +1,117 @@
+import type { LogLine, MemberLine } from '../../../src/api/contract.ts';
+import type { TraceBatch } from '../../../src/api/trace.ts';
+import type { MemberState } from '../../state/member-state.svelte.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+import { Playback } from './playback.svelte.ts';
+import { memberIn } from './replay/cluster-state.ts';
+import { Recording } from './replay/recording.ts';
+import { findLast } from './replay/search.ts';
+
+const maxDescribedEntries = 5_000;
+
+/** Records the events of the cluster of this laptop. */
+export class Watch {
+  static #latest: { readonly cluster: string; readonly watch: Watch } | null = null;
+
+  /** Returns the same watch as long as the laptop stays in its cluster, so that a look at another screen discards nothing. */
+  static of(cluster: string, connection: MemberConnection, member: MemberState): Watch {
+    const key = `${cluster} ${member.self ?? ''}`;
+    if (Watch.#latest?.cluster !== key) Watch.#latest = { cluster: key, watch: new Watch(connection, member) };
+    return Watch.#latest.watch;
+  }
+
+  readonly playback: Playback;
+  readonly #connection: MemberConnection;
+  readonly #member: MemberState;
+  /** Entries of the own log, by term and index. They are not part of the recording, because they contain note text. */
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- the view changes once per frame, not once per entry
+  readonly #entries = new Map<string, LogLine>();
+  #hasStarted = $state(false);
+  /** The end of the recording when the watch paused. Null: events arrive. */
+  #pausedAtMs: number | null = null;
+
+  constructor(connection: MemberConnection, member: MemberState) {
+    this.#connection = connection;
+    this.#member = member;
+    this.playback = new Playback(new Recording([[member.self ?? '', '']]));
+  }
+
+  get hasStarted(): boolean {
+    return this.#hasStarted;
+  }
+
+  entry({ term, index }: Pick<LogLine, 'term' | 'index'>): LogLine | undefined {
+    void this.playback.revision;
+    return this.#entries.get(`${term} ${index}`);
+  }
+
+  /** All members send their events until the returned function is called. */
+  start(): () => void {
+    const stops = [
+      this.#connection.on('trace', (batch) => this.#takeEvents(batch)),
+      this.#connection.on('log', ({ entries }) => this.#takeEntries(entries)),
+    ];
+    // After a failure, the entries are shown without a description.
+    this.#connection.call('log', { limit: 200 }).then(
+      ({ entries }) => this.#takeEntries(entries),
+      () => undefined,
+    );
+    return () => {
+      stops.forEach((stop) => stop());
+      if (this.#hasStarted) this.#pausedAtMs ??= this.playback.recording.replay.lastMs;
+    };
+  }
+
+  takeNames(members: readonly MemberLine[]): void {
+    const { recording } = this.playback;
+    for (const { member } of members) {
+      const name = this.#member.nameOf(member);
+      if (recording.names.get(member) === name) continue;
+      recording.name(member, name);
+      this.playback.refresh();
+    }
+  }
+
+  #takeEvents(batch: TraceBatch): void {
+    const { recording, replay, atMs } = this.playback;
+    recording.add(batch);
+    if (batch.lines.some(({ member, event }) => event.type === 'state' && member === this.#member.self)) {
+      this.#addPause();
+      this.#addAbsences();
+      this.#hasStarted = true;
+    }
+    if (recording.replay !== replay || batch.lines.some((line) => line.atMs <= atMs)) this.playback.refresh();
+  }
+
+  #addPause(): void {
+    const atMs = this.#pausedAtMs;
+    if (atMs === null) return;
+    this.#pausedAtMs = null;
+    const { recording } = this.playback;
+    recording.add({ lines: [{ member: this.#member.self ?? '', atMs, event: { type: 'unwatched' } }], isPast: false });
+    this.playback.skipPause();
+  }
+
+  /** The trace does not mention members that were away when it began. */
+  #addAbsences(): void {
+    const { recording } = this.playback;
+    for (const { member, self, connected, awaySinceMs } of this.#member.cluster?.members ?? []) {
+      const { last, lines, startMs } = recording.replay;
+      if (self || connected || memberIn(last, member)?.isAwaited === true) continue;
+      const known = findLast(lines, (line) => line.member === member || line.event.type === 'unwatched');
+      const atMs = Math.max(awaySinceMs ?? 0, known?.atMs ?? startMs);
+      recording.add({ lines: [{ member, atMs, event: { type: 'lost' } }], isPast: false });
+    }
+  }
+
+  #takeEntries(newestFirst: readonly LogLine[]): void {
+    this.playback.refresh();
+    for (const entry of [...newestFirst].reverse()) {
+      this.#entries.set(`${entry.term} ${entry.index}`, entry);
+    }
+    for (const key of this.#entries.keys()) {
+      if (this.#entries.size <= maxDescribedEntries) return;
+      this.#entries.delete(key);
+    }
+  }
+}

@@ -1,0 +1,130 @@
+<!-- The deleted notes, which everyone in the group can restore. -->
+<script lang="ts">
+  import type { BinLine } from '../../../src/api/contract.ts';
+  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
+  import Face from '../../ui/Face.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { plainPreview } from './plain-preview.ts';
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const notes = $derived(app.bin.answer);
+  const emptying = new Action();
+  let isAsked = $state(false);
+
+  $effect(() => void app.bin.load());
+
+  function deletion({ deletedBy, deletedByMember, deletedAtMs }: BinLine): string {
+    const by = deletedByMember === app.member.self ? null : deletedBy;
+    return t.window.bin.deletedBy(by, i18n.isJustNow(deletedAtMs) ? null : i18n.time(deletedAtMs));
+  }
+
+  async function empty(): Promise<void> {
+    if (await emptying.run(() => app.bin.empty())) isAsked = false;
+  }
+</script>
+
+<main class="screen" data-testid="bin">
+  <div class="sheet">
+    <div>
+      <h1 class="title">{t.window.bin.title}</h1>
+      <p class="lead">{t.window.bin.lead}</p>
+      {#if notes === null && app.bin.failure !== null}
+        <p class="error" role="alert">{t.failures[app.bin.failure]}</p>
+        <button type="button" class="button" onclick={() => void app.bin.load()}>{t.app.tryAgain}</button>
+      {:else if notes === null}
+        <Spinner label={t.app.loadingShort} />
+      {:else if notes.length === 0}
+        <p class="empty"><strong>{t.window.bin.empty}</strong><br />{t.window.bin.emptyHint}</p>
+      {:else}
+        <ul>
+          {#each notes as line (line.note)}
+            {@const title = line.title === '' ? t.notes.untitled : line.title}
+            <li data-testid="bin-item">
+              <Face name={line.deletedBy} color={app.member.colorOf(line.deletedByMember)} size={30} />
+              <div>
+                <h2>{title}</h2>
+                <small>{deletion(line)}</small>
+                <p>{plainPreview(line.preview) || t.notes.noText}</p>
+              </div>
+              <button
+                type="button"
+                class="button"
+                aria-label={t.window.bin.restoreNamed(title)}
+                data-testid="restore-note"
+                onclick={() => void app.restoreNote(line.note)}>{t.window.bin.restore}</button
+              >
+            </li>
+          {/each}
+        </ul>
+        <button
+          type="button"
+          class="button quiet"
+          data-testid="empty-bin"
+          onclick={() => {
+            emptying.clear();
+            isAsked = true;
+          }}>{t.window.bin.clear}</button
+        >
+      {/if}
+    </div>
+  </div>
+</main>
+
+{#if isAsked}
+  <ConfirmDialog
+    title={t.window.bin.clearTitle}
+    confirmLabel={t.window.bin.clearAction}
+    action={emptying}
+    onconfirm={() => void empty()}
+    onclose={() => (isAsked = false)}
+  >
+    <p>{t.window.bin.clearText}</p>
+  </ConfirmDialog>
+{/if}
+
+<style>
+  .lead {
+    margin: 6px 0 22px;
+    font-size: 14.5px;
+  }
+  .empty {
+    padding: 22px 0;
+    border-top: 1px solid var(--hair);
+    color: var(--ink-3);
+  }
+  .empty strong {
+    color: var(--ink);
+  }
+  ul {
+    margin-bottom: 14px;
+    border-bottom: 1px solid var(--hair);
+  }
+  li {
+    display: grid;
+    grid-template-columns: 30px minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 14px;
+    padding: 13px 0;
+    border-top: 1px solid var(--hair);
+  }
+  h2 {
+    display: inline;
+    font-size: 15px;
+    font-weight: 600;
+  }
+  small {
+    margin-inline-start: 8px;
+    color: var(--ink-3);
+    font-size: 12.5px;
+  }
+  li p {
+    overflow: hidden;
+    color: var(--ink-3);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,389 @@
+<!-- An open note: a bar with its state, the title, and the text in step with the member. -->
+<script lang="ts">
+  import { EditorView } from '@codemirror/view';
+  import { onMount, untrack } from 'svelte';
+  import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+  import Menu from '../../ui/Menu.svelte';
+  import Spinner from '../../ui/Spinner.svelte';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { failureCode } from '../../client/failure.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { Steady } from '../../ui/steady.svelte.ts';
+  import type { DocumentSession, SessionState } from '../../state/sync/document-session.ts';
+  import { closeEditor, makeEditor, resumeEditor, setReadOnly, type EditorVisit } from '../../editor/editor.ts';
+  import { findBar } from '../../editor/find/find-bar.ts';
+  import { formattedCopy } from '../../editor/formatted-copy.ts';
+  import { foldControls } from '../../editor/outline/fold-controls.ts';
+  import { folding } from '../../editor/outline/folding.ts';
+  import { twoVersions } from '../../editor/preview/two-versions.ts';
+  import CommandButton from '../frame/commands/CommandButton.svelte';
+  import CommandItem from '../frame/commands/CommandItem.svelte';
+  import { command } from '../frame/commands/commands.ts';
+  import { seenComments } from '../../state/seen-comments.svelte.ts';
+  import Comments from './comments/Comments.svelte';
+  import { noteImages } from './images/note-images.ts';
+  import Backlinks from './organizing/Backlinks.svelte';
+  import { linkTargets } from './organizing/link-targets.ts';
+  import { authorsSwitch } from './presence/authors-switch.svelte.ts';
+  import Following from './presence/Following.svelte';
+  import LineAuthors from './presence/LineAuthors.svelte';
+  import { notePresence } from './presence/note-presence.ts';
+  import PeopleHere from './presence/PeopleHere.svelte';
+  import NoteTitle from './NoteTitle.svelte';
+  import Outline from './Outline.svelte';
+  import { pendingRanges, showPending } from '../../state/sync/pending-ranges.ts';
+  import SavedState from './SavedState.svelte';
+  import TableItems from './TableItems.svelte';
+
+  let { note: selected }: { note: string } = $props();
+  /** Another note is another editor. The title is sent while this one is removed, when the prop already names the next note. */
+  const note = untrack(() => selected);
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const line = $derived(app.notes.find(note));
+  /** A deleted note is not in the list any more. */
+  let lastTitle = $state('');
+  const title = $derived(line?.title ?? lastTitle);
+
+  let parent: HTMLDivElement;
+  let heading: HTMLDivElement;
+  let outline = $state.raw<{ toggle(): void } | null>(null);
+  let view = $state.raw<EditorView | null>(null);
+  let session = $state.raw<DocumentSession | null>(null);
+  let phase = $state.raw<SessionState>({ type: 'opening' });
+  /** The title was finished before the editor existed: the next input belongs to the text. */
+  let textIsNext = false;
+  let pendingCount = $state(0);
+  const pending = new Steady(() => pendingCount > 0, 2_000);
+
+  /** The last change was refused, because the note would be too long. */
+  let isTooLong = $state(false);
+  let isMenuOpen = $state(false);
+  const tagsOf = (isShown: boolean): string =>
+    isShown && view !== null ? tagsAndLinksOf(view.state.doc.toString()).tags.join(', ') : '';
+  const restoring = new Action();
+
+  $effect(() => {
+    if (line !== null) lastTitle = line.title;
+  });
+
+  $effect(() => {
+    if (line !== null && phase.type === 'open') untrack(() => seenComments.see(line));
+  });
+
+  // The editor and its session live outside Svelte's reactivity: a keystroke touches neither markup nor state.
+  onMount(() => {
+    // The padding of the text depends on the heading. An editor without padding cannot scroll to its last lines.
+    measureHeading();
+    const visit: EditorVisit = {
+      note,
+      parent,
+      words: { label: t.notes.text, placeholder: t.notes.placeholder, failures: t.failures, ...t.editor },
+      targets: linkTargets(app, note),
+      comment: command(app, 'comment'),
+      onLocalChange() {
+        isTooLong = false;
+        opened.send();
+      },
+      onCompositionEnd: () => opened.compositionEnded(),
+      onTooLong: () => (isTooLong = true),
+      notify: (message) => app.toast.show(message),
+    };
+    const opened = app.openNotes.enter(note, {
+      makeEditor(text, synchronization) {
+        const made = makeEditor({
+          ...visit,
+          text,
+          // The editor may outlive this component: see OpenNotes.
+          extensions: [
+            synchronization,
+            noteImages(app),
+            findBar,
+            formattedCopy(async () => (await import('../files/clipboard-html.ts')).clipboardHtml),
+            folding,
+            foldControls(() => i18n.messages.outline),
+            // Keeps some lines below the cursor in sight.
+            EditorView.cursorScrollMargin.of({ x: 5, y: 96 }),
+            pendingRanges(() => i18n.messages.notes.pendingMark),
+            twoVersions(() => i18n.messages.versions),
+            notePresence({ note, session: opened, member: app.connection, presence: app.presence, shell: app.shell }),
+          ],
+          openLink: (address) => void app.shell.openLink(address),
+        });
+        show(made);
+        return made;
+      },
+      resumeEditor(state) {
+        const resumed = resumeEditor(visit, state);
+        show(resumed);
+        return resumed;
+      },
+      showPending(ranges) {
+        pendingCount = ranges.length;
+        if (pending.holds) view?.dispatch(showPending(ranges));
+      },
+      onState: (next) => (phase = next),
+      whenIdle: (callback) => requestIdleCallback(callback, { timeout: 100 }),
+    });
+    session = opened;
+    const measure = new ResizeObserver(measureHeading);
+    measure.observe(heading);
+    return () => {
+      measure.disconnect();
+      if (view !== null) closeEditor(view);
+      app.openNotes.leave(note);
+    };
+  });
+
+  // Most edits reach a majority before anyone could see an underline.
+  $effect(() => {
+    const ranges = pending.holds ? (session?.pendingRanges ?? []) : [];
+    untrack(() => view?.dispatch(showPending(ranges)));
+  });
+
+  function measureHeading(): void {
+    parent.style.setProperty('--heading', `${heading.offsetHeight}px`);
+    view?.requestMeasure();
+  }
+
+  function editTitle(): void {
+    const field = heading.querySelector('textarea');
+    field?.focus();
+    field?.select();
+  }
+
+  /** The title scrolls with the text. */
+  function show(shown: EditorView): void {
+    view = shown;
+    shown.scrollDOM.prepend(heading);
+    // Moving the title takes its focus.
+    if (app.notes.fresh === note && !textIsNext) editTitle();
+    else if (textIsNext && document.activeElement === document.body) shown.focus();
+    textIsNext = false;
+  }
+
+  $effect(() => {
+    const isDeleted = phase.type === 'deleted';
+    if (view !== null && view.state.readOnly !== isDeleted) view.dispatch(setReadOnly(isDeleted));
+  });
+
+  $effect(() => {
+    if (phase.type === 'deleted') return;
+    app.edited = { note, view, editTitle, toggleOutline: () => outline?.toggle() };
+    return () => (app.edited = null);
+  });
+
+  let showedHistory = false;
+  $effect(() => {
+    if (showedHistory && !app.notes.showsHistory) view?.focus();
+    showedHistory = app.notes.showsHistory;
+  });
+
+  // A restored note returns to the list.
+  $effect(() => {
+    if (line !== null) untrack(() => session?.restored());
+  });
+
+  /** If the note has left the bin, the text in this window becomes a new note. */
+  async function restore(): Promise<void> {
+    const text = view?.state.doc.toString() ?? '';
+    try {
+      await app.connection.call('bin.restore', { note });
+      session?.restored();
+    } catch (error) {
+      if (failureCode(error) !== 'unknown-note') throw error;
+      await app.notes.create(title, text);
+    }
+  }
+</script>
+
+<article class="screen">
+  <h1 class="visually-hidden">{title === '' ? t.notes.untitled : title}</h1>
+  <div class="bar">
+    {#if app.trail.leads('back') || app.trail.leads('forward')}
+      <div class="trail">
+        <CommandButton id="back" disabled={!app.trail.leads('back')} data-testid="go-back" />
+        <CommandButton id="forward" disabled={!app.trail.leads('forward')} data-testid="go-forward" />
+      </div>
+    {/if}
+    <span class="edited">
+      {#if line !== null && line.changedAtMs > 0}
+        {@const by = line.changedByMember === app.member.self ? null : app.member.nameOf(line.changedByMember)}
+        {t.window.edited(i18n.isJustNow(line.changedAtMs) ? null : i18n.shortTime(line.changedAtMs), by)}
+      {/if}
+    </span>
+    <SavedState {line} />
+    <PeopleHere {note} />
+    {#if phase.type === 'open'}<Backlinks {note} {title} />{/if}
+    {#if view !== null}{#key view}<Comments {view} isReadOnly={phase.type === 'deleted'} />{/key}{/if}
+    {#if view !== null}<Outline bind:this={outline} {view} />{/if}
+    <CommandButton id="history" aria-expanded={app.notes.showsHistory} data-testid="history-button" />
+    {#if phase.type !== 'deleted'}
+      <Menu label={t.window.more} bind:isOpen={isMenuOpen}>
+        <CommandItem id="rename" data-testid="rename-note" />
+        <CommandItem id="comment" data-testid="add-comment" />
+        <CommandItem id="image" data-testid="insert-image" />
+        <CommandItem id="file" data-testid="attach-file" />
+        {#if view !== null}<TableItems {view} isOpen={isMenuOpen} />{/if}
+        <CommandItem id="pin" data-testid="pin-note" />
+        <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tagsOf(isMenuOpen)}</small></CommandItem>
+        <CommandItem id="authors" data-testid="show-authors" />
+        <hr />
+        <CommandItem id="copy" data-testid="copy-markdown" />
+        <CommandItem id="export" data-testid="export-note" />
+        <CommandItem id="print" data-testid="print-note" />
+        <hr />
+        <CommandItem id="delete" class="danger" data-testid="delete-note" />
+      </Menu>
+    {/if}
+  </div>
+
+  <div class="text" bind:this={parent}>
+    <div class="heading" bind:this={heading}>
+      <NoteTitle
+        {note}
+        {title}
+        disabled={phase.type === 'deleted'}
+        ondone={() => {
+          if (view === null) textIsNext = true;
+          else view.focus();
+        }}
+      />
+    </div>
+  </div>
+
+  <Following />
+  {#if authorsSwitch.isOn && view !== null && session !== null && phase.type !== 'deleted'}
+    <LineAuthors {note} {view} {session} />
+  {/if}
+
+  <!-- Floats above the text, so that the text does not move. -->
+  <div class="says" aria-live="polite">
+    {#if phase.type === 'opening'}
+      <Spinner label={t.notes.opening} />
+    {:else if phase.type === 'reopening'}
+      <p class="warn">{t.notes.reopening}</p>
+    {:else if phase.type === 'open' && phase.unkept !== null}
+      <p class="warn" data-testid="unkept">{t.notes.unkept} {t.failures[phase.unkept]}</p>
+    {:else if isTooLong}
+      <p class="warn" data-testid="unkept">{t.notes.refused} {t.failures['too-large']}</p>
+    {:else if phase.type === 'open' && phase.refused !== null}
+      <p class="warn" data-testid="unkept">{t.notes.refused} {t.failures[phase.refused]}</p>
+    {:else if phase.type === 'failed'}
+      <div class="box">
+        <p>{t.notes.failed} {t.failures[phase.code]}</p>
+        <button type="button" class="button" onclick={() => void session?.open()}>{t.app.tryAgain}</button>
+      </div>
+    {:else if phase.type === 'deleted'}
+      <div class="box" data-testid="note-gone">
+        <h2>{t.notes.gone}</h2>
+        <div class="actions">
+          <button
+            type="button"
+            class="button primary"
+            disabled={restoring.busy}
+            data-testid="restore-open"
+            onclick={() => void restoring.run(restore)}>{t.window.bin.restore}</button
+          >
+          <button type="button" class="button" data-testid="let-go" onclick={() => app.notes.select(null)}
+            >{t.app.close}</button
+          >
+        </div>
+        {#if restoring.failure !== null}<p class="error" role="alert">{t.failures[restoring.failure]}</p>{/if}
+      </div>
+    {/if}
+  </div>
+</article>
+
+<style>
+  article {
+    grid-template-columns: minmax(0, 1fr);
+    position: relative;
+  }
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    padding: 0 14px 0 24px;
+    color: var(--ink-3);
+    font-size: 12.5px;
+    white-space: nowrap;
+  }
+  .trail {
+    display: flex;
+    margin-inline: -10px 6px;
+  }
+  .edited {
+    flex: 1;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .text {
+    /* A centred column of 680 px. The scrollbar takes 10 px at the end. */
+    --start: max(40px, (100% - 670px) / 2);
+    --end: max(30px, (100% - 690px) / 2);
+    position: relative;
+    min-height: 0;
+  }
+  /* The text and the cards of comments beside it, 950 px together. */
+  .text:has(:global(.comment-margin)) {
+    --start: max(40px, (100% - 950px) / 2);
+    --end: max(296px, (100% - 410px) / 2);
+  }
+  .heading {
+    position: absolute;
+    z-index: 1;
+    inset: 0 0 auto;
+    padding: 20px var(--end) 0 var(--start);
+  }
+  .text :global(.cm-editor) {
+    height: 100%;
+  }
+  .text :global(.cm-scroller) {
+    position: relative;
+    /* Spares each letter a part of the layout around the text. */
+    contain: strict;
+  }
+  .text :global(.cm-content) {
+    width: 100%;
+    padding: var(--heading) var(--end) 40vh var(--start);
+  }
+  /* CodeMirror draws selected lines across the padding too. The layer has no height. */
+  .text :global(.cm-people-selections) {
+    width: 100%;
+    clip-path: inset(0 var(--end) -1e7px var(--start));
+  }
+  .says {
+    position: absolute;
+    z-index: 2;
+    top: 56px;
+    left: 50%;
+    width: max-content;
+    max-width: min(680px, 100% - 48px);
+    translate: -50%;
+  }
+  .says > :global(*) {
+    padding: 8px 14px;
+    border-radius: 10px;
+    background: var(--raised);
+    box-shadow: var(--float);
+  }
+  .warn {
+    color: var(--warn);
+  }
+  .box {
+    display: grid;
+    gap: 8px;
+    justify-items: start;
+  }
+  .box h2 {
+    font-size: 15px;
+  }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+</style>

@@ -1,0 +1,135 @@
+<!-- The title in a field of its own. Enter or leaving the field renames the note, and Escape cancels. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+
+  interface Props {
+    note: string;
+    title: string;
+    disabled: boolean;
+    ondone: () => void;
+  }
+  let { note, title, disabled, ondone }: Props = $props();
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const renaming = new Action();
+  /** The typed title. Null: nobody edits the title. */
+  let draft = $state<string | null>(null);
+  let input: HTMLTextAreaElement;
+  const isFresh = $derived(app.notes.fresh === note);
+  const key = $derived(titleKey(draft ?? title));
+  /** New notes share the title “Untitled”, which is no reason for a warning. */
+  const hasNamesake = $derived(
+    key !== '' &&
+      key !== titleKey(t.notes.untitled) &&
+      app.notes.notes?.some((line) => line.note !== note && titleKey(line.title) === key) === true,
+  );
+  /** The note that links with this title open. Null: not known yet. */
+  let owner = $state.raw<{ readonly key: string; readonly note: string | undefined } | null>(null);
+  const isTaken = $derived(hasNamesake && owner?.key === key && owner.note !== note);
+
+  $effect(() => {
+    if (!hasNamesake) return;
+    const asked = key;
+    void title;
+    app.connection.call('links.targets', { title: asked }).then(
+      ({ targets }) => (owner = { key: asked, note: targets[0]?.note }),
+      () => (owner = null),
+    );
+  });
+  $effect(() => {
+    if (isFresh) input.focus();
+  });
+  // The title of a new note arrives a moment after its field. Typed text then replaces this title.
+  $effect(() => {
+    void title;
+    if (isFresh && untrack(() => draft) === null && document.activeElement === input) input.select();
+  });
+
+  async function rename(): Promise<void> {
+    const wanted = draft?.replace(/\s+/g, ' ').trim() ?? '';
+    if (wanted === '' || wanted === title) {
+      draft = null;
+      return;
+    }
+    // After a failure, the typed title stays in the field.
+    if (await renaming.run(() => app.notes.rename(note, wanted))) draft = null;
+  }
+
+  function keydown(event: KeyboardEvent): void {
+    if (event.isComposing) return;
+    if (event.key === 'Enter') {
+      event.preventDefault();
+      // Renames the note even if its text is not open yet.
+      input.blur();
+      ondone();
+    } else if (event.key === 'Escape') {
+      draft = null;
+      renaming.clear();
+    }
+  }
+</script>
+
+<!-- The copy in `data-value` makes the field as high as its text. -->
+<div class="field" data-value="{draft ?? title} ">
+  <textarea
+    bind:this={input}
+    rows="1"
+    dir="auto"
+    maxlength="200"
+    aria-label={t.notes.title}
+    placeholder={t.notes.untitled}
+    autocomplete="off"
+    spellcheck="false"
+    {disabled}
+    data-testid="note-title"
+    value={draft ?? title}
+    oninput={(event) => (draft = event.currentTarget.value)}
+    onblur={() => void rename()}
+    onkeydown={keydown}></textarea>
+</div>
+<div role="status">
+  {#if isTaken}<p class="taken" data-testid="title-taken">{t.organizing.titleTaken}</p>{/if}
+</div>
+{#if renaming.failure !== null}<p class="error" role="alert">{t.failures[renaming.failure]}</p>{/if}
+
+<style>
+  .field {
+    display: grid;
+    margin-bottom: 22px;
+  }
+  .field::after {
+    content: attr(data-value);
+    visibility: hidden;
+    white-space: pre-wrap;
+  }
+  .field::after,
+  textarea {
+    grid-area: 1 / 1;
+    padding: 0;
+    font: 700 var(--text-title) / 1.2 var(--sans);
+    letter-spacing: -0.022em;
+    overflow-wrap: anywhere;
+  }
+  textarea {
+    border: 0;
+    outline: 0;
+    background: none;
+    color: var(--ink);
+    overflow: hidden;
+    resize: none;
+  }
+  .taken {
+    margin: -16px 0 18px;
+    color: var(--ink-2);
+    font-size: 13px;
+  }
+  textarea::placeholder {
+    color: var(--ink-3);
+    opacity: 1;
+  }
+</style>

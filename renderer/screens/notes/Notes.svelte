@@ -1,0 +1,87 @@
+<!-- The open note, or the first steps of a new group. -->
+<script lang="ts">
+  import Spinner from '../../ui/Spinner.svelte';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { command } from '../frame/commands/commands.ts';
+  import FirstSteps from '../group/welcome/FirstSteps.svelte';
+  import NoteEditor from './NoteEditor.svelte';
+  import SavedState from './SavedState.svelte';
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const cluster = $derived(app.member.cluster);
+  const selected = $derived(app.notes.selected);
+  const isReloading = $derived(cluster?.agreement.state === 'reloading');
+  /** The received part of the notes in percent. Null: no laptop sends them yet. */
+  const received = $derived.by(() => {
+    const line = cluster?.snapshotTransfers.find(({ direction }) => direction === 'receiving');
+    return line === undefined ? null : Math.floor((100 * line.writtenBytes) / Math.max(1, line.totalBytes));
+  });
+</script>
+
+<main>
+  {#if isReloading}
+    <section class="message" data-testid="reloading">
+      <h1>{t.condition.reloading}</h1>
+      <p>{t.condition.reloadingText}</p>
+      <Spinner label={received === null ? t.condition.reloadingWaits : t.cluster.receivingSnapshot(received)} />
+    </section>
+  {/if}
+  <!-- While the notes are loaded again, the editor keeps typed text, but nothing is shown. -->
+  <div class="open" class:hidden={isReloading} inert={isReloading}>
+    {#if selected !== null}
+      {#key selected}
+        <NoteEditor note={selected} />
+        {#if app.notes.showsHistory}
+          {#await import('./history/History.svelte') then { default: History }}<History note={selected} />{/await}
+        {/if}
+      {/key}
+    {:else if app.notes.notes?.length === 0}
+      <section class="screen">
+        <div class="bar"><SavedState line={null} /></div>
+        <div class="sheet">
+          {#if cluster !== null}<FirstSteps {cluster} />{/if}
+        </div>
+      </section>
+    {:else}
+      <section class="message">
+        <h1>{t.notes.none}</h1>
+        <p>{t.window.openHint(command(app, 'search').shortcut ?? '')}</p>
+      </section>
+    {/if}
+  </div>
+</main>
+
+<style>
+  main,
+  .open {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+  }
+  .hidden {
+    display: none;
+  }
+  .bar {
+    display: flex;
+    justify-content: flex-end;
+    align-items: center;
+    padding: 0 14px;
+    color: var(--ink-3);
+    font-size: 12.5px;
+  }
+  .message {
+    display: grid;
+    align-content: center;
+    justify-items: center;
+    gap: 10px;
+    padding: 24px;
+    color: var(--ink-2);
+    text-align: center;
+  }
+  .message h1 {
+    color: var(--ink);
+    font-size: 20px;
+  }
+</style>

@@ -1,0 +1,75 @@
+<!-- The headings of the open note as a menu. The heading above the first visible line is marked. -->
+<script lang="ts">
+  import { EditorView } from '@codemirror/view';
+  import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+  import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+  import { headingsOf, wholeTree } from '../../editor/outline/sections.ts';
+  import { describePlace, positionOf, readingPlaceOf, type Place } from '../../editor/reading-place.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import Menu from '../../ui/Menu.svelte';
+  import { command } from '../frame/commands/commands.ts';
+
+  let { view }: { view: EditorView } = $props();
+  const app = useApp();
+  const { label, shortcut } = $derived(command(app, 'outline'));
+  let menu: { toggle(): void };
+  let isOpen = $state(false);
+  const headings = $derived(isOpen ? read() : []);
+  const topLevel = $derived(headings.reduce((top, { level }) => Math.min(top, level), 6));
+  const current = $derived.by(() => {
+    if (headings.length === 0) return undefined;
+    const { line } = readingPlaceOf(view).top;
+    // A heading that was just chosen is a little below the upper edge.
+    return headings.filter(({ place }) => place.line <= line + 1).at(-1);
+  });
+
+  export function toggle(): void {
+    menu.toggle();
+  }
+
+  function read(): { level: number; words: string; place: Place }[] {
+    const { doc } = view.state;
+    const note = new ParsedNote(wholeTree(view.state), doc);
+    return Array.from(headingsOf(note.tree), ({ level, node, from }) => ({
+      level,
+      words: new ShownText(note, node, ['Comment', 'BlockId']).text.trim(),
+      place: describePlace(doc, doc.lineAt(from).to),
+    })).filter(({ words }) => words !== '');
+  }
+
+  function goTo(place: Place): void {
+    // Other people may have changed the text since the menu opened.
+    const anchor = positionOf(view.state.doc, place);
+    app.markPlace();
+    view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'start', yMargin: 24 }) });
+    view.focus();
+  }
+</script>
+
+<Menu bind:this={menu} {label} {shortcut} icon="list" testId="outline" bind:isOpen>
+  {#each headings as heading (heading)}
+    <button
+      type="button"
+      role="menuitem"
+      aria-current={heading === current ? 'location' : undefined}
+      title={heading.words}
+      data-testid="outline-item"
+      style:--depth={heading.level - topLevel}
+      onclick={() => goTo(heading.place)}><span class="one-line" dir="auto">{heading.words}</span></button
+    >
+  {:else}
+    <button type="button" role="menuitem" aria-disabled="true" class="hint">{i18n.messages.outline.empty}</button>
+  {/each}
+</Menu>
+
+<style>
+  button[role] {
+    padding-inline-start: calc(8px + 14px * var(--depth, 0));
+    white-space: normal;
+  }
+  button[aria-current] {
+    color: var(--accent);
+    font-weight: 600;
+  }
+</style>

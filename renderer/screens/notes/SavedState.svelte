@@ -1,0 +1,73 @@
+<!-- The laptops that have the open note. Only committed text gets a tick, and only text that is on no disk a warning. -->
+<script lang="ts">
+  import type { ClusterStatus, NoteLine } from '../../../src/api/contract.ts';
+  import { loneVoter } from '../../client/quorum.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { countHolders, DraftDelivery } from '../../state/delivery.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+
+  /** Null: the note is deleted, or none is open. */
+  let { line }: { line: NoteLine | null } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages.window);
+  const cluster = $derived(app.member.cluster);
+  const waitingEdits = $derived(app.member.status?.waitingEdits ?? 0);
+  const isUnkept = $derived(app.notes.unkept.length > 0);
+  const draft = $derived(line?.draftHolders ?? null);
+  const isHeldUp = $derived(draft !== null || (app.member.delivery.isHeldUp && line?.waiting !== false));
+  const standing = $derived(isUnkept ? 'unkept' : !app.member.connected ? 'unknown' : isHeldUp ? 'waiting' : 'safe');
+  const icons = { unkept: 'warning', unknown: 'info', waiting: 'laptop', safe: 'check' } as const;
+  const hint = $derived(standing === 'waiting' ? t.waitingHint : standing === 'safe' ? t.safeHint : undefined);
+
+  let draftHolders = $state(1);
+  const draftNote = $derived(draft === null ? null : line?.note);
+  const draftDelivery = $derived(draftNote === null ? null : new DraftDelivery((count) => (draftHolders = count)));
+  $effect(() => {
+    const delivery = draftDelivery;
+    delivery?.update(cluster?.members ?? [], draft ?? []);
+    return () => delivery?.stop();
+  });
+
+  function sentence({ members, writable, commitIndex }: ClusterStatus): string {
+    const { delivery, connected } = app.member;
+    if (isUnkept) return t.unkept;
+    if (!connected) return t.reconnecting;
+    if (draft !== null && draftHolders > 1) return t.draftOn(draftHolders, members.length);
+    if (isHeldUp) return writable ? t.sending : t.waiting;
+    const holders = countHolders(members, line ?? { changedIndex: commitIndex, waiting: waitingEdits > 0 }, delivery);
+    if (holders > 1) return holders === members.length ? t.savedOnAll(holders) : t.savedOn(holders, members.length);
+    // After a restart, this laptop does not know what the absent ones have.
+    const knowsOthers = members.every(({ matchIndex }) => (matchIndex ?? 0) > 0);
+    return loneVoter(members)?.self === true && knowsOthers ? t.savedOnlyHere : t.savedHere;
+  }
+</script>
+
+{#if cluster !== null}
+  <span
+    class="saved"
+    role="status"
+    title={hint}
+    data-testid="saved"
+    data-standing={standing}
+    data-waiting={waitingEdits}
+  >
+    <Icon name={icons[standing]} size={15} />
+    {sentence(cluster)}{#if i18n.isTechnical}{t.upToEntry(cluster.commitIndex)}{/if}
+  </span>
+{/if}
+
+<style>
+  .saved {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    margin-inline-end: 10px;
+  }
+  [data-standing='safe'] > :global(svg) {
+    color: var(--accent);
+  }
+  [data-standing='unkept'] {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,44 @@
+/** Places the cards of comments: in the margin beside their passages, or in the room below them. */
+import type { EditorView } from '@codemirror/view';
+import { roomPosition } from '../../../editor/comments/look.ts';
+import type { CommentCard } from '../../../editor/comments/threads.ts';
+
+export interface MeasuredCard {
+  readonly card: CommentCard;
+  /** In pixels, with the space to the next card. */
+  readonly height: number;
+}
+
+/** Returns the distance of each card from the top of the note. The active card stays at its passage, and the others give way. */
+export function topsInMargin(view: EditorView, cards: readonly MeasuredCard[], active: string | null): number[] {
+  const offset = topOfText(view);
+  const tops = cards.map(({ card: { from } }) => {
+    const letter = view.coordsAtPos(from);
+    return offset + (letter === null ? view.lineBlockAt(from).top : letter.top - view.documentTop) - 12;
+  });
+  for (let i = cards.findIndex(({ card }) => card.key === active) - 1; i >= 0; i -= 1)
+    tops[i] = Math.min(tops[i] ?? 0, (tops[i + 1] ?? 0) - (cards[i]?.height ?? 0));
+  let free = 0;
+  return cards.map(({ height }, i) => {
+    const top = Math.max(free, tops[i] ?? 0);
+    free = top + height;
+    return top;
+  });
+}
+
+/** The room is the last part of the block of its line. */
+export function topsBelowPassages(view: EditorView, cards: readonly MeasuredCard[]): number[] {
+  const offset = topOfText(view);
+  const bottoms = new Map<number, number>();
+  const fromLast = [...cards].reverse().map(({ card, height }) => {
+    const at = roomPosition(view.state, card);
+    const top = (bottoms.get(at) ?? offset + view.lineBlockAt(at).bottom) - height;
+    bottoms.set(at, top);
+    return top;
+  });
+  return fromLast.reverse();
+}
+
+function topOfText({ documentTop, scrollDOM }: EditorView): number {
+  return documentTop - scrollDOM.getBoundingClientRect().top + scrollDOM.scrollTop;
+}

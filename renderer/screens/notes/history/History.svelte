@@ -1,0 +1,229 @@
+<!-- The history beside a note. A selected version covers the editor, which keeps its cursor and its undo history. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import Icon from '../../../ui/Icon.svelte';
+  import Spinner from '../../../ui/Spinner.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { isFreeEscape } from '../../../ui/free-escape.ts';
+  import { isShortcut } from '../../../ui/shortcuts.ts';
+  import { Steady } from '../../../ui/steady.svelte.ts';
+  import { HistoryState } from './history-state.svelte.ts';
+  import { versionName } from './version-words.ts';
+  import { restoreVersion } from './restore-version.ts';
+  import VersionList from './VersionList.svelte';
+  import VersionText from './VersionText.svelte';
+
+  /** `note` never changes: another note has another panel. */
+  let { note }: { note: string } = $props();
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  // svelte-ignore state_referenced_locally
+  const history = new HistoryState(app.connection, note);
+  const { versions, position, shown, failure } = $derived(history);
+  const line = $derived(app.notes.find(note));
+  const committedVersion = $derived(line?.version);
+  const waiting = new Steady(() => line?.waiting === true, 2_000);
+  const restoring = new Action();
+  let heading: HTMLElement;
+
+  $effect(() => {
+    void committedVersion;
+    untrack(() => history.reload());
+  });
+
+  $effect(() => {
+    void position;
+    restoring.clear();
+  });
+
+  onMount(() => heading.focus());
+
+  function showNote(): void {
+    history.select(null);
+    heading.focus();
+  }
+
+  async function restore(): Promise<void> {
+    if (shown === null) return;
+    await restoreVersion(app, note, shown.line.index);
+    history.select(null);
+  }
+
+  function keydown(event: KeyboardEvent): void {
+    const isInside = event.target instanceof Element && event.target.closest('.history, .version') !== null;
+    // The focus stays in the history after a version was brought back.
+    if (isInside && shown === null && isShortcut(event, 'Mod-z')) {
+      event.preventDefault();
+      app.openNotes.sessionOf(note)?.undo();
+    }
+    if (!isFreeEscape(event)) return;
+    if (shown === null) app.notes.toggleHistory();
+    else showNote();
+  }
+</script>
+
+<svelte:window onkeydown={keydown} />
+
+{#if shown !== null}
+  <div class="screen version">
+    <div class="bar">
+      <span>{versionName(shown.line, app.member.self)}</span>
+      <button type="button" class="button soft" data-testid="back-to-note" onclick={showNote}
+        >{t.history.backToNote}</button
+      >
+    </div>
+    <VersionText title={line === null || line.title === '' ? t.notes.untitled : line.title} {shown} />
+  </div>
+{/if}
+
+<section class="history" aria-labelledby="history-title" data-testid="history">
+  <header>
+    <h2 id="history-title" tabindex="-1" bind:this={heading}>{t.history.title}</h2>
+    <button
+      type="button"
+      class="button quiet square"
+      aria-label={t.history.close}
+      onclick={() => app.notes.toggleHistory()}><Icon name="close" /></button
+    >
+  </header>
+
+  <div class="list">
+    {#if waiting.holds}<p class="message hint">{t.history.waiting}</p>{/if}
+    {#if failure !== null}
+      <div class="message">
+        <p class="error" role="alert">{t.history.failed} {t.failures[failure]}</p>
+        <button type="button" class="button" onclick={() => history.reload()}>{t.app.tryAgain}</button>
+      </div>
+    {:else if versions === null}
+      <div class="message"><Spinner label={t.history.loading} /></div>
+    {:else if versions.length === 0}
+      <div class="message" data-testid="no-versions">
+        <p>{t.history.empty}</p>
+        <p class="hint">{t.history.emptyHint}</p>
+      </div>
+    {:else}
+      <VersionList {history} {versions} />
+      {#if versions.length === 1}<p class="message hint">{t.history.onlyOne}</p>{/if}
+    {/if}
+  </div>
+
+  {#if versions !== null && versions.length > 0}
+    {@const place = Math.max(0, position)}
+    {@const names = versions.map((version) => versionName(version, app.member.self))}
+    <footer>
+      <!-- Negative values put the newest version on the right. -->
+      <input
+        type="range"
+        min={1 - versions.length}
+        max="0"
+        value={-place}
+        disabled={versions.length === 1}
+        aria-label={t.history.slider}
+        aria-valuetext={names[place]}
+        data-testid="version-slider"
+        oninput={(event) => history.select(versions[-event.currentTarget.valueAsNumber] ?? null)}
+      />
+      <label class="hint">
+        {t.history.compareWith}
+        <select class="input" bind:value={history.comparison} disabled={position === -1} data-testid="compare-with">
+          <option value="previous">{t.history.previous}</option>
+          <option value="nothing">{t.history.nothing}</option>
+          {#each versions as { index }, i (index)}<option value={index}>{names[i]}</option>{/each}
+        </select>
+      </label>
+      <button
+        type="button"
+        class="button"
+        disabled={shown === null || line === null || position === 0 || waiting.holds}
+        data-testid="restore-version"
+        onclick={() => {
+          // The button is disabled afterwards, and would lose the focus.
+          heading.focus();
+          void restoring.run(restore);
+        }}>{t.history.restore}</button
+      >
+      {#if restoring.failure !== null}
+        <p class="error" role="alert">
+          {restoring.failure === 'too-large' ? t.history.tooLarge : t.failures[restoring.failure]}
+        </p>
+      {/if}
+    </footer>
+  {/if}
+</section>
+
+<style>
+  .version {
+    grid-area: 1 / 1;
+    grid-template-columns: minmax(0, 1fr);
+  }
+  :global(article):has(+ .version) {
+    grid-area: 1 / 1;
+    visibility: hidden;
+  }
+  .bar,
+  header {
+    display: flex;
+    justify-content: space-between;
+    align-items: center;
+    gap: 8px;
+    padding: 0 10px 0 20px;
+  }
+  .bar span {
+    padding-inline-start: 4px;
+    overflow: hidden;
+    color: var(--ink-3);
+    font-size: 12.5px;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .history {
+    display: grid;
+    grid-area: 1 / 2;
+    grid-template: 56px minmax(0, 1fr) auto / minmax(0, 1fr);
+    width: 276px;
+    border-inline-start: 1px solid var(--hair);
+  }
+  h2 {
+    outline: 0;
+    font-size: inherit;
+    font-weight: 650;
+  }
+  .list {
+    padding: 0 12px 8px;
+    overflow-y: auto;
+  }
+  .message {
+    display: grid;
+    justify-items: start;
+    gap: 6px;
+    padding: 10px 8px;
+  }
+  footer {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 4px;
+    padding: 6px 20px 16px;
+    border-top: 1px solid var(--hair);
+  }
+  input {
+    height: 32px;
+    margin: 0;
+    accent-color: var(--accent);
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    white-space: nowrap;
+  }
+  select {
+    flex: 1;
+    min-width: 0;
+    min-height: 32px;
+    margin-bottom: 4px;
+    padding-block: 0;
+  }
+</style>

@@ -1,0 +1,143 @@
+<!-- The versions of a note by day. The list is one stop for Tab, and the arrow keys move in it. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { VersionLine } from '../../../../src/api/contract.ts';
+  import Face from '../../../ui/Face.svelte';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { plainPreview } from '../plain-preview.ts';
+  import type { HistoryState } from './history-state.svelte.ts';
+  import { authorNames, changedWords } from './version-words.ts';
+
+  let { history, versions }: { history: HistoryState; versions: readonly VersionLine[] } = $props();
+
+  const pageLength = 100;
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const position = $derived(history.position);
+  let wanted = $state(pageLength);
+  const listed = $derived(versions.slice(0, Math.max(wanted, position + 2)));
+  const days = $derived(listed.map(({ atMs }) => (atMs === 0 ? t.history.unknownTime : i18n.day(atMs))));
+  let list: HTMLOListElement;
+
+  const buttonAt = (place: number): HTMLElement | undefined => list.querySelectorAll('button')[place];
+
+  $effect(() => buttonAt(position)?.scrollIntoView({ block: 'nearest' }));
+
+  async function keydown(event: KeyboardEvent, place: number): Promise<void> {
+    const next = { ArrowDown: place + 1, ArrowUp: place - 1, Home: 0, End: versions.length - 1 }[event.key] ?? -1;
+    const version = versions[next];
+    if (version === undefined) return;
+    event.preventDefault();
+    history.select(version);
+    await tick();
+    buttonAt(next)?.focus();
+  }
+</script>
+
+<ol bind:this={list}>
+  {#each listed as version, place (version.index)}
+    {@const { authors, atMs, what } = version}
+    <li>
+      {#if days[place] !== days[place - 1]}<h3>{days[place]}</h3>{/if}
+      <button
+        type="button"
+        data-testid="version"
+        aria-current={place === position ? 'true' : undefined}
+        tabindex={place === Math.max(0, position) ? 0 : -1}
+        onclick={() => history.select(version)}
+        onkeydown={(event) => void keydown(event, place)}
+      >
+        <span class="faces">
+          {#each authors.slice(0, 2) as { member, name }, i (i)}<Face
+              {name}
+              color={app.member.colorOf(member)}
+              size={22}
+            />{/each}
+        </span>
+        <b>{authorNames(version, app.member.self)}</b>
+        {#if atMs > 0}<time>{i18n.isJustNow(atMs) ? t.window.now : i18n.timeOfDay(atMs)}</time>{/if}
+        <small>
+          {#if what.type === 'changed'}
+            {#if what.heading !== ''}{t.history.below(plainPreview(what.heading))}{/if}
+            {#if what.removed.lines > 0}<del>−&nbsp;{changedWords(what.removed)}</del>{/if}
+            {#if what.added.lines > 0}<ins>+&nbsp;{changedWords(what.added)}</ins>{/if}
+            {#if what.added.lines + what.removed.lines === 0}{t.history.spacing}{/if}
+            {#if what.otherPlaces > 0}{t.history.otherPlaces(what.otherPlaces)}{/if}
+          {:else}
+            {t.history[what.type]}
+          {/if}
+        </small>
+      </button>
+    </li>
+  {/each}
+</ol>
+{#if listed.length < versions.length}
+  <button type="button" class="button quiet" onclick={() => (wanted = listed.length + pageLength)}
+    >{t.history.showOlder}</button
+  >
+{/if}
+
+<style>
+  h3 {
+    padding: 10px 8px 4px;
+    color: var(--ink-3);
+    font-size: 11.5px;
+    font-weight: 600;
+  }
+  h3::first-letter {
+    text-transform: uppercase;
+  }
+  li button {
+    display: grid;
+    grid-template-columns: 24px minmax(0, 1fr) auto;
+    gap: 2px 10px;
+    width: 100%;
+    padding: 8px;
+    border: 0;
+    border-radius: var(--radius-small);
+    outline-offset: -2px;
+    background: none;
+    font-size: 13px;
+    text-align: start;
+    overflow-wrap: anywhere;
+  }
+  li button:hover {
+    background: var(--hover);
+  }
+  li button[aria-current] {
+    --ink-3: var(--ink-2);
+    background: var(--accent-soft);
+  }
+  .faces {
+    display: grid;
+    grid-auto-rows: 18px;
+    grid-row: span 2;
+  }
+  b {
+    font-weight: 600;
+  }
+  time {
+    color: var(--ink-3);
+    font-size: 11.5px;
+    line-height: 20px;
+  }
+  small {
+    display: -webkit-box;
+    grid-column: 2 / -1;
+    overflow: hidden;
+    color: var(--ink-3);
+    font-size: 12.5px;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+  ins {
+    color: var(--accent);
+    text-decoration: none;
+  }
+  del {
+    color: var(--danger);
+    text-decoration: none;
+  }
+</style>

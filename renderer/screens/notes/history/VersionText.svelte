@@ -1,0 +1,64 @@
+<!-- One version of a note, formatted and read-only, with its differences from another one. -->
+<script lang="ts">
+  import { EditorState, Text } from '@codemirror/state';
+  import { EditorView } from '@codemirror/view';
+  import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
+  import { formattedText } from '../../../editor/editor.ts';
+  import { noteImages } from '../images/note-images.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { differences } from './differences.ts';
+  import type { ShownVersion } from './history-state.svelte.ts';
+
+  let { title, shown }: { title: string; shown: ShownVersion } = $props();
+
+  // Edits of the note load the same texts again. The view must then keep its scroll position.
+  const text = $derived(withSpelledOutComments(shown.text));
+  const other = $derived(withSpelledOutComments(shown.other));
+  const app = useApp();
+  let sheet: HTMLDivElement;
+  let parent: HTMLDivElement;
+  let scrollTop = 0;
+
+  $effect(() => {
+    const doc = Text.of(text.split('\n'));
+    const { marks, first } = differences(other, doc);
+    const view = new EditorView({
+      parent,
+      doc,
+      extensions: [
+        formattedText((address) => void app.shell.openLink(address)),
+        noteImages(app),
+        marks,
+        EditorState.readOnly.of(true),
+        EditorView.contentAttributes.of({
+          'aria-label': i18n.messages.history.text,
+          'data-testid': 'version-text',
+          tabindex: '0',
+        }),
+      ],
+    });
+    sheet.scrollTop = scrollTop;
+    if (first !== null) view.dispatch({ effects: EditorView.scrollIntoView(first, { yMargin: 160 }) });
+    return () => view.destroy();
+  });
+</script>
+
+<div class="sheet" bind:this={sheet} onscroll={() => (scrollTop = sheet.scrollTop)}>
+  <h1 class="title" dir="auto">{title}</h1>
+  <div bind:this={parent}></div>
+</div>
+
+<style>
+  h1 {
+    margin-bottom: 22px;
+  }
+  /* The sheet scrolls, together with the title. */
+  .sheet :global(.cm-editor .cm-scroller) {
+    overflow: visible;
+  }
+  .sheet :global(.cm-editor .cm-content) {
+    min-width: 0;
+    padding: 0;
+  }
+</style>

@@ -1,0 +1,110 @@
+import type { VersionLine } from '../../../../src/api/contract.ts';
+import { failureCode } from '../../../client/failure.ts';
+import type { FailureCode, MemberConnection } from '../../../client/rpc.ts';
+
+/** The second version of a comparison. A number is its `index`. */
+export type Comparison = 'previous' | 'nothing' | number;
+
+export interface ShownVersion {
+  readonly line: VersionLine;
+  readonly text: string;
+  /** The text to compare with. */
+  readonly other: string;
+}
+
+/** The versions of one note, and the one that the person looks at. */
+export class HistoryState {
+  readonly #connection: MemberConnection;
+  readonly #note: string;
+  #versions = $state.raw<readonly VersionLine[] | null>(null);
+  #selected = $state<number | null>(null);
+  #comparison = $state<Comparison>('previous');
+  #shown = $state.raw<ShownVersion | null>(null);
+  #failure = $state.raw<FailureCode | null>(null);
+  #isListOutdated = false;
+  #isOutdated = false;
+  #isLoading = false;
+
+  constructor(connection: MemberConnection, note: string) {
+    this.#connection = connection;
+    this.#note = note;
+  }
+
+  /** Newest first. Null: not loaded yet. */
+  get versions(): readonly VersionLine[] | null {
+    return this.#versions;
+  }
+
+  /** The place of the selected version in `versions`. -1: the window shows the note itself. */
+  get position(): number {
+    return this.#versions?.findIndex(({ index }) => index === this.#selected) ?? -1;
+  }
+
+  get comparison(): Comparison {
+    const chosen = this.#comparison;
+    const isGone = typeof chosen === 'number' && this.#versions?.some(({ index }) => index === chosen) !== true;
+    return isGone ? 'previous' : chosen;
+  }
+
+  set comparison(comparison: Comparison) {
+    this.#comparison = comparison;
+    void this.#update();
+  }
+
+  /** Follows the selection as soon as the texts have arrived. */
+  get shown(): ShownVersion | null {
+    return this.#selected === null ? null : this.#shown;
+  }
+
+  get failure(): FailureCode | null {
+    return this.#failure;
+  }
+
+  select(version: VersionLine | null): void {
+    this.#selected = version?.index ?? null;
+    void this.#update();
+  }
+
+  reload(): void {
+    this.#isListOutdated = true;
+    void this.#update();
+  }
+
+  /** Runs one request at a time, so that a fast slider skips versions instead of queueing them. */
+  async #update(): Promise<void> {
+    this.#isOutdated = true;
+    if (this.#isLoading) return;
+    this.#isLoading = true;
+    while (this.#isOutdated) {
+      this.#isOutdated = false;
+      try {
+        await this.#load();
+        this.#failure = null;
+      } catch (error) {
+        this.#shown = null;
+        this.#failure = failureCode(error);
+      }
+    }
+    this.#isLoading = false;
+  }
+
+  async #load(): Promise<void> {
+    if (this.#isListOutdated) {
+      this.#isListOutdated = false;
+      this.#versions = (await this.#connection.call('history.list', { note: this.#note })).versions;
+    }
+    const line = this.#versions?.[this.position];
+    this.#shown = line === undefined ? null : await this.#textsOf(line);
+  }
+
+  async #textsOf(line: VersionLine): Promise<ShownVersion> {
+    const { comparison } = this;
+    const otherIndex = comparison === 'previous' ? this.#versions?.[this.position + 1]?.index : comparison;
+    const text = await this.#read(line.index);
+    return { line, text, other: typeof otherIndex === 'number' ? await this.#read(otherIndex) : text };
+  }
+
+  async #read(index: number): Promise<string> {
+    return (await this.#connection.call('history.read', { note: this.#note, index })).text;
+  }
+}

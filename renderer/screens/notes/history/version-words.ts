@@ -1,0 +1,28 @@
+import type { ChangedText, VersionLine } from '../../../../src/api/contract.ts';
+import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
+import { withoutCutComment } from '../../../../src/notes/text/critic-marks.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
+import { plainPreview } from '../plain-preview.ts';
+
+/** `self`: the member of this laptop. */
+export function authorNames({ authors }: VersionLine, self: string | null): string {
+  const { you, earlier } = i18n.messages.history;
+  return authors.length === 0 ? earlier : i18n.list(authors.map(({ member, name }) => (member === self ? you : name)));
+}
+
+/** Names a version by its time and authors. */
+export function versionName(version: VersionLine, self: string | null): string {
+  const words = i18n.messages.history;
+  if (version.what.type === 'oldest') return words.oldest;
+  return words.name(version.atMs === 0 ? words.unknownTime : i18n.time(version.atMs), authorNames(version, self));
+}
+
+/** Quotes a short text, and counts the lines of a long one. */
+export function changedWords({ start, lines }: ChangedText): string {
+  return lines > 2
+    ? i18n.messages.history.lines(lines)
+    : plainPreview(withSpelledOutComments(withCommentClosed(start))) || start;
+}
+
+const withCommentClosed = (excerpt: string): string =>
+  withoutCutComment(excerpt) === excerpt ? excerpt : `${excerpt}…<<}`;

@@ -1,0 +1,70 @@
+<!-- An image in a note. The frame has its final size before the file has arrived. -->
+<script lang="ts">
+  import { attachmentAddress } from '../../../../src/api/attachments.ts';
+  import type { AppState } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+
+  let { app, name }: { app: AppState; name: string } = $props();
+  const t = $derived(i18n.messages.images);
+  const line = $derived(app.images.find(name));
+  const isHere = $derived(line?.here === true);
+  /** Also false after an error, until the file arrives again. */
+  let isShown = $derived(isHere);
+
+  /** In pixels. An upright image shrinks to the usual height, unless it becomes too narrow to read. */
+  const usualHeight = 560;
+  const readableWidth = 340;
+  const maxHeight = 4_000;
+  const ratio = $derived(line === null ? null : line.width / line.height);
+  const width = $derived(
+    line === null || ratio === null
+      ? readableWidth
+      : Math.min(line.width, Math.max(readableWidth, usualHeight * ratio), maxHeight * ratio),
+  );
+
+  function failed(): void {
+    isShown = false;
+    app.images.check(name);
+  }
+</script>
+
+<span class="frame" data-testid="picture" style:width="{width}px" style:aspect-ratio={ratio ?? 4}>
+  {#if isShown}
+    <img src={attachmentAddress(name)} alt={t.image} draggable="false" decoding="async" onerror={failed} />
+  {:else}
+    <span class="absent">{isHere ? t.broken : line === null ? t.missing : t.arriving}</span>
+  {/if}
+</span>
+
+<style>
+  .frame {
+    position: relative;
+    display: block;
+    max-width: 100%;
+    overflow: hidden;
+    border-radius: 10px;
+  }
+  .frame > * {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+  }
+  img {
+    object-fit: contain;
+    /* A screenshot may have the colour of the page. */
+    border-radius: inherit;
+    outline: 1px solid color-mix(in srgb, var(--ink) 14%, transparent);
+    outline-offset: -1px;
+  }
+  .absent {
+    display: grid;
+    place-items: center;
+    padding: 0 16px;
+    border: 1px dashed var(--line-strong);
+    border-radius: inherit;
+    color: var(--ink-2);
+    font-size: 13px;
+    line-height: 1.5;
+    text-align: center;
+  }
+</style>

@@ -1,0 +1,34 @@
+import type { Extension } from '@codemirror/state';
+import { mount, unmount } from 'svelte';
+import { attachments, type AttachmentPart } from '../../../editor/preview/attachments.ts';
+import { fileChips } from '../../../editor/preview/file-chips.ts';
+import { pictureStyle } from '../../../editor/preview/images.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
+import Icon from '../../../ui/Icon.svelte';
+import { actOnFile } from './file-actions.ts';
+import FileDetails from './FileDetails.svelte';
+import Picture from './Picture.svelte';
+import PictureState from './PictureState.svelte';
+
+/** Connects an editor to the images and files of the group. */
+export function noteImages(app: AppState): Extension {
+  const host = attachments({
+    add: (content, fileName) => app.images.add(content, fileName),
+    act: (action, name, label) => void actOnFile(app, action, name, label),
+    draw(part, target) {
+      const component = mountPart(app, part, target);
+      return () => void unmount(component);
+    },
+  });
+  return [host, pictureStyle, fileChips];
+}
+
+function mountPart(
+  app: AppState,
+  { part, name, label = '' }: AttachmentPart,
+  target: HTMLElement,
+): ReturnType<typeof mount> {
+  if (part === 'icon') return mount(Icon, { target, props: { name: 'attachment', size: 16 } });
+  if (part === 'file') return mount(FileDetails, { target, props: { app, name, label } });
+  return mount(part === 'picture' ? Picture : PictureState, { target, props: { app, name } });
+}

@@ -1,0 +1,43 @@
+<!-- The notes that link to this one. Takes no space if there are none. -->
+<script lang="ts">
+  import type { Results } from '../../../../src/api/contract.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import Menu from '../../../ui/Menu.svelte';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { NoteQuery } from '../../../state/note-query.svelte.ts';
+
+  let { note, title }: { note: string; title: string } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  let query = $state.raw<NoteQuery<Results['notes.backlinks']> | null>(null);
+  let isOpen = $state(false);
+  const links = $derived(query?.answer?.links ?? []);
+
+  $effect(() => {
+    if (title === '') return undefined;
+    const started = new NoteQuery(app.connection, () => app.connection.call('notes.backlinks', { note }), note);
+    query = started;
+    return () => {
+      started.stop();
+      query = null;
+    };
+  });
+</script>
+
+{#if links.length > 0}
+  <Menu
+    label={t.organizing.backlinks(links.length)}
+    text={String(links.length)}
+    icon="link"
+    testId="backlinks"
+    bind:isOpen
+  >
+    <!-- Thousands of notes may link here, so a closed menu has only the item that gets the focus. -->
+    {#each isOpen ? links : links.slice(0, 1) as link (link.note)}
+      <button type="button" role="menuitem" data-testid="backlink" onclick={() => app.openNote(link.note, link.place)}
+        ><Icon name="note" /><span class="one-line" dir="auto">{link.title || t.notes.untitled}</span></button
+      >
+    {/each}
+  </Menu>
+{/if}

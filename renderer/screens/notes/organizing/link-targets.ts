@@ -1,0 +1,45 @@
+import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { findPlace, placesOf } from '../../../../src/notes/markdown/places.ts';
+import { titleKey, type NoteLink } from '../../../../src/notes/text/tags-and-links.ts';
+import type { LinkTargets } from '../../../editor/preview/note-links.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
+import type { Range } from '../../../state/sync/editor-positions.ts';
+
+/** Connects the editor of `note` with the other notes. */
+export function linkTargets(app: AppState, note: string): LinkTargets {
+  return {
+    titles: () => app.notes.notes?.map(({ title }) => title) ?? [],
+    tags: () =>
+      app.connection.call('tags.list', {}).then(
+        ({ tags }) => tags.map(({ tag }) => tag),
+        () => [],
+      ),
+    openLink: (link) => void app.toasting(() => openLink(app, note, link)),
+    openTag: (tag) => app.tagFilter.set(tag),
+  };
+}
+
+async function openLink(
+  app: AppState,
+  source: string,
+  { title, heading }: Pick<NoteLink, 'title' | 'heading'>,
+): Promise<void> {
+  const note =
+    titleKey(title) === '' ? source : (await app.connection.call('links.targets', { title })).targets[0]?.note;
+  if (note === undefined) return offerNewNote(app, title.trim());
+  if (heading === null) return app.openNote(note);
+  const { text } = await app.connection.call('notes.read', { note, local: true });
+  app.openNote(note, placeOf(heading, text));
+}
+
+function offerNewNote(app: AppState, title: string): void {
+  const { missingNote, createNote } = i18n.messages.organizing;
+  const create = async (): Promise<void> => app.openNote(await app.notes.create(title));
+  app.toast.show(missingNote(title), { label: createNote, run: () => void app.toasting(create) });
+}
+
+function placeOf(heading: string, text: string): Range | undefined {
+  const place = findPlace(placesOf(ParsedNote.of(text)), heading);
+  return place === undefined ? undefined : [place.from, place.to];
+}

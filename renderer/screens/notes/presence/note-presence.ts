@@ -1,0 +1,157 @@
+import { EditorView, ViewPlugin } from '@codemirror/view';
+import type { Extension } from '@codemirror/state';
+import type { Shell } from '../../../../src/api/shell.ts';
+import type { NoteSelection } from '../../../../src/api/contract.ts';
+import { newText, showNewText } from '../../../editor/people/new-text.ts';
+import { otherPeople } from '../../../editor/people/people-layer.ts';
+import { peopleOf, showPeople, type PersonCursor } from '../../../editor/people/people.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
+import type { Member } from '../../../client/rpc.ts';
+import type { DocumentSession } from '../../../state/sync/document-session.ts';
+import { LastVisits } from './last-visits.ts';
+import type { PresenceState } from '../../../state/presence-state.svelte.ts';
+
+export interface NotePresenceOptions {
+  readonly note: string;
+  readonly session: Pick<DocumentSession, 'selection' | 'toEditor' | 'catchUp'>;
+  readonly member: Member;
+  readonly presence: PresenceState;
+  readonly shell: Pick<Shell, 'onClosing'>;
+}
+
+/** Shortest time between two reports of the selection. Members do not send it more often either. */
+const reportMs = 100;
+/** Text that arrives within this time after the laptops found each other was written before. */
+const catchUpMs = 10_000;
+
+/** Shows other people in a note, and tells them which part of it this window shows. */
+export function notePresence(options: NotePresenceOptions): Extension {
+  return [otherPeople, newText, ViewPlugin.define((view) => new NotePresence(view, options))];
+}
+
+class NotePresence {
+  readonly #view: EditorView;
+  readonly #options: NotePresenceOptions;
+  readonly #visits = new LastVisits(localStorage);
+  readonly #stopListening: () => void;
+  /** A window that closes does not destroy its editor. */
+  readonly #stopSavingAtClosing: () => void;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #reported: NoteSelection | null = null;
+  /** The version that this laptop showed before it received missed text. */
+  #seenVersion: number | null = null;
+  #reunitedAtMs = -Infinity;
+  /** The cursor to which the window has scrolled. */
+  #followed = '';
+
+  constructor(view: EditorView, options: NotePresenceOptions) {
+    this.#view = view;
+    this.#options = options;
+    this.#stopSavingAtClosing = options.shell.onClosing(() => this.#visits.saveNow());
+    this.#stopListening = options.presence.onMoved(() => {
+      this.#showPeople();
+      this.update();
+    });
+    this.update();
+  }
+
+  update(): void {
+    this.#timer ??= setTimeout(() => this.#synchronize(), reportMs);
+  }
+
+  destroy(): void {
+    clearTimeout(this.#timer);
+    this.#visits.saveNow();
+    this.#stopListening();
+    this.#stopSavingAtClosing();
+    this.#options.presence.leave();
+  }
+
+  #synchronize(): void {
+    // The cursors of others refer to the latest text.
+    this.#options.session.catchUp();
+    this.#timer = undefined;
+    const { selection } = this.#options.session;
+    if (selection === null) return; // the next update follows when the note is open
+    this.#markMissedText(selection);
+    if (JSON.stringify(selection) !== JSON.stringify(this.#reported)) void this.#report(selection);
+    this.#showPeople();
+  }
+
+  #markMissedText({ note, epoch, version }: NoteSelection): void {
+    const { reunitedAtMs } = this.#options.presence;
+    const isVisit = this.#reported === null || reunitedAtMs !== this.#reunitedAtMs;
+    const hasNewText = epoch !== this.#reported?.epoch || version !== this.#reported.version;
+    if (isVisit) this.#seenVersion = this.#visits.versionOf(note);
+    this.#reunitedAtMs = reunitedAtMs;
+    if (isVisit || (hasNewText && performance.now() - reunitedAtMs < catchUpMs)) void this.#showNewText();
+  }
+
+  async #report(selection: NoteSelection): Promise<void> {
+    this.#reported = selection;
+    try {
+      const version = await this.#options.presence.show(selection);
+      if (version !== null) this.#visits.save(selection.note, version);
+    } catch {
+      // The note is opened again after a failure, and the selection is then reported with another epoch.
+    }
+  }
+
+  async #showNewText(): Promise<void> {
+    const { note, session, member, presence } = this.#options;
+    const version = this.#seenVersion;
+    if (version === null) return;
+    try {
+      const { ranges, ...position } = await member.call('notes.insertedSince', { note, version });
+      session.catchUp();
+      const marks = ranges.flatMap(({ from, to, by }) => {
+        const range = session.toEditor({ ...position, anchor: from, head: to });
+        if (range === null || range.anchor >= range.head) return [];
+        return [
+          { from: range.anchor, to: range.head, title: i18n.messages.presence.writtenBy(presence.person(by).name) },
+        ];
+      });
+      this.#view.dispatch({ effects: showNewText.of(marks) });
+    } catch {
+      // The text is readable without the marks.
+    }
+  }
+
+  #showPeople(): void {
+    const { note, session, presence } = this.#options;
+    const cursors: PersonCursor[] = [];
+    for (const { member, selection, ...line } of presence.lines) {
+      if (line.note !== note || selection === null) continue;
+      const shown = session.toEditor(selection);
+      if (shown === null) return; // the editor has another version, and the next update tries again
+      cursors.push({ ...presence.person(member), ...shown });
+    }
+    if (!isSame(cursors, peopleOf(this.#view.state))) this.#view.dispatch({ effects: showPeople.of(cursors) });
+    this.#scrollToFollowed(cursors);
+  }
+
+  #scrollToFollowed(cursors: readonly PersonCursor[]): void {
+    const followed = cursors.find(({ member }) => member === this.#options.presence.followed?.member);
+    const place = followed === undefined ? '' : `${followed.member} ${followed.head}`;
+    if (followed !== undefined && place !== this.#followed) {
+      this.#view.dispatch({ effects: EditorView.scrollIntoView(followed.head, { y: 'nearest', yMargin: 100 }) });
+    }
+    this.#followed = place;
+  }
+}
+
+function isSame(a: readonly PersonCursor[], b: readonly PersonCursor[]): boolean {
+  return (
+    a.length === b.length &&
+    a.every(({ member, name, color, anchor, head }, i) => {
+      const other = b[i];
+      return (
+        member === other?.member &&
+        name === other.name &&
+        color === other.color &&
+        anchor === other.anchor &&
+        head === other.head
+      );
+    })
+  );
+}

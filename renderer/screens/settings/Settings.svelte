@@ -1,0 +1,62 @@
+<script lang="ts">
+  import type { MemberStatus } from '../../../src/api/contract.ts';
+  import BackupActions from '../files/BackupActions.svelte';
+  import Details from '../../ui/Details.svelte';
+  import KeptCopies from '../group/copies/KeptCopies.svelte';
+  import FileSettings from '../files/FileSettings.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import About from './About.svelte';
+  import Background from './Background.svelte';
+  import Laptop from './Laptop.svelte';
+  import Technical from './Technical.svelte';
+  import WindowSettings from './WindowSettings.svelte';
+  import Words from './Words.svelte';
+
+  let { status }: { status: MemberStatus } = $props();
+  const t = $derived(i18n.messages);
+  const disk = $derived(status.cluster?.disk ?? null);
+</script>
+
+<main class="screen">
+  <div class="sheet">
+    <div class="page">
+      <h1 class="title">{t.settings.title}</h1>
+      <WindowSettings />
+      <Words />
+      <Laptop self={status.self} />
+      <Background />
+      <FileSettings />
+      <section>
+        <h2>{t.backup.title}</h2>
+        <p class="hint">{t.backup.hint}</p>
+        <BackupActions clusterName={status.cluster?.name ?? ''} canImport />
+      </section>
+      <KeptCopies />
+      <About self={status.self} />
+      <!-- Another element, so that a change of the words opens or closes it. -->
+      {#key i18n.isTechnical}
+        <Details isOpen={i18n.isTechnical} testId="settings-details">
+          <Technical self={status.self} {disk} />
+        </Details>
+      {/key}
+    </div>
+  </div>
+</main>
+
+<style>
+  .page {
+    display: grid;
+    gap: 28px;
+  }
+  .page > :global(section) {
+    display: grid;
+    gap: 10px;
+  }
+  .page > :global(section > h2) {
+    font-size: 15px;
+    font-weight: 650;
+  }
+  .page > :global(section > h2 + .hint) {
+    margin-top: -8px;
+  }
+</style>

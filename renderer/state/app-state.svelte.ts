@@ -1,0 +1,258 @@
+import type { Shell } from '../../src/api/shell.ts';
+import type { EditorView } from '@codemirror/view';
+import { createContext, untrack } from 'svelte';
+import { readingPlaceOf, returnToPlace, savePlace } from '../editor/reading-place.ts';
+import { removeEmptyNotes } from './empty-notes.ts';
+import { NoteTrail, type TrailDirection, type TrailStop } from './note-trail.svelte.ts';
+import { FilesState } from './files-state.svelte.ts';
+import { ImagesState } from './images-state.ts';
+import { PracticeState } from '../lab/practice-state.svelte.ts';
+import LabThread from '../lab/worker.ts?worker';
+import { OpenNotes } from './sync/open-notes.ts';
+import { TagFilter } from './tag-filter.svelte.ts';
+import { PresenceState } from './presence-state.svelte.ts';
+import { BinState } from './bin-state.svelte.ts';
+import { ClosingState } from './closing-state.svelte.ts';
+import { CopiesState } from './copies-state.svelte.ts';
+import { InvitationsState } from './invitations-state.svelte.ts';
+import { MemberState } from './member-state.svelte.ts';
+import { NoteListState } from './note-list-state.svelte.ts';
+import { NoticesState } from './notices-state.svelte.ts';
+import { MemberConnection } from '../client/rpc.ts';
+import { OpenedFilesState } from './opened-files-state.svelte.ts';
+import { failureCode } from '../client/failure.ts';
+import { i18n } from '../i18n/i18n.svelte.ts';
+import { SearchState } from './search-state.svelte.ts';
+import { SettingsState } from './settings-state.svelte.ts';
+import { ToastState } from '../ui/toast-state.svelte.ts';
+
+/** `missing`: too few laptops are here. `found`: texts that only this laptop has. */
+export type Screen = 'notes' | 'bin' | 'people' | 'cluster' | 'settings' | 'network' | 'missing' | 'found' | 'practice';
+
+/** The person opens these from a message, and returns to the screen before. All others return to the notes. */
+const detours: readonly Screen[] = ['network', 'missing', 'found'];
+
+export type HelpPage = 'guide' | 'shortcuts';
+
+/** The note on the screen, for the commands. `view` is null while the note opens. */
+export interface EditedNote {
+  readonly note: string;
+  readonly view: EditorView | null;
+  editTitle(): void;
+  toggleOutline(): void;
+}
+
+/** Everything that the screens show and do, one manager for each concern. */
+export class AppState {
+  readonly connection = new MemberConnection();
+  readonly images = new ImagesState(this.connection);
+  readonly settings: SettingsState;
+  readonly member: MemberState;
+  readonly notes: NoteListState;
+  readonly openNotes: OpenNotes;
+  readonly search: SearchState;
+  readonly presence: PresenceState;
+  readonly notices: NoticesState;
+  readonly bin: BinState;
+  readonly closing: ClosingState;
+  readonly invitations: InvitationsState;
+  readonly copies: CopiesState;
+  readonly files: FilesState;
+  readonly openedFiles: OpenedFilesState;
+  readonly practice = new PracticeState(LabThread);
+  readonly tagFilter = new TagFilter(this.connection);
+  readonly toast = new ToastState();
+  readonly trail = new NoteTrail((note) => this.notes.find(note) !== null);
+  help = $state<HelpPage | null>(null);
+  readonly shell: Shell;
+  /** The screens above the notes. The last one is shown. */
+  #screens = $state.raw<readonly Screen[]>([]);
+  #edited = $state.raw<EditedNote | null>(null);
+  #onArrival: { readonly note: string; readonly run: (edited: EditedNote, view: EditorView) => void } | null = null;
+  #putOff = $state.raw<readonly number[]>([]);
+
+  constructor(shell: Shell) {
+    this.shell = shell;
+    this.settings = new SettingsState(shell);
+    this.member = new MemberState(this.connection, shell);
+    this.notes = new NoteListState(this.connection);
+    this.bin = new BinState(this.connection);
+    this.search = new SearchState(this.connection, this.notes);
+    this.notices = new NoticesState(this.connection);
+    this.openNotes = new OpenNotes({
+      connection: this.connection,
+      notices: this.notices,
+      titleOf: (note) => this.notes.find(note)?.title ?? '',
+      unkeptChanged: (notes) => this.notes.takeUnkept(notes),
+    });
+    this.presence = new PresenceState({ connection: this.connection, member: this.member, notes: this.notes });
+    this.closing = new ClosingState(shell, this.openNotes, this);
+    this.copies = new CopiesState(this.connection);
+    this.files = new FilesState(shell);
+    this.invitations = new InvitationsState(this.connection, shell, (link) => this.#openMoment(link));
+    this.openedFiles = new OpenedFilesState(this.connection, shell, this.toast);
+  }
+
+  get screen(): Screen {
+    return this.#screens.at(-1) ?? 'notes';
+  }
+
+  show(screen: Screen): void {
+    const below = detours.includes(screen) ? untrack(() => this.#screens).filter((each) => each !== screen) : [];
+    this.#screens = screen === 'notes' ? [] : [...below, screen];
+    this.copies.show(null);
+    this.openedFiles.recording = null;
+  }
+
+  get edited(): EditedNote | null {
+    return this.#edited;
+  }
+
+  set edited(edited: EditedNote | null) {
+    this.#edited = edited;
+    untrack(() => this.#arrive());
+  }
+
+  /** Shows a note, and leaves the focus where it is. Back then leads to the note before. */
+  showNote(note: string): void {
+    if (note !== this.notes.selected) this.markPlace();
+    this.#select(note);
+  }
+
+  /** Opens a note in the editor. `place`: the range of the text to select and to scroll to. */
+  openNote(note: string, place?: readonly [from: number, to: number]): void {
+    if (place !== undefined && note === this.notes.selected) this.markPlace();
+    this.showNote(note);
+    this.openNotes.reveal(note, place);
+  }
+
+  editTitle(note: string): void {
+    if (note !== this.edited?.note) this.showNote(note);
+    this.#whenEdited(note, (edited) => edited.editTitle());
+  }
+
+  /** Lets Back lead to the present place. Call it before a jump. */
+  markPlace(): void {
+    const here = this.#here();
+    if (here !== null) this.trail.leave(here);
+  }
+
+  /** Goes to the last or the next place in the notes. Back first leaves a page that covers the notes. */
+  go(direction: TrailDirection): void {
+    if (direction === 'back' && this.back()) return;
+    const stop = this.trail.step(direction, this.#here());
+    if (stop === undefined) return;
+    this.#select(stop.note);
+    this.#whenEdited(stop.note, (_edited, view) => {
+      if (stop.place !== null) returnToPlace(view, stop.place);
+      view.focus();
+    });
+  }
+
+  #here(): TrailStop | null {
+    const note = this.notes.selected;
+    const view = this.edited?.note === note ? this.edited.view : null;
+    return note === null ? null : { note, place: view && readingPlaceOf(view) };
+  }
+
+  #select(note: string): void {
+    this.#onArrival = null;
+    if (this.tagFilter.active?.query.answer?.notes.includes(note) === false) this.tagFilter.set(null);
+    this.notes.select(note);
+    this.show('notes');
+  }
+
+  /** Calls `run` as soon as the text of the note is on the screen. */
+  #whenEdited(note: string, run: (edited: EditedNote, view: EditorView) => void): void {
+    this.#onArrival = { note, run };
+    this.#arrive();
+  }
+
+  #arrive(): void {
+    const [edited, waiting] = [this.#edited, this.#onArrival];
+    if (edited === null || edited.view === null || waiting?.note !== edited.note) return;
+    this.#onArrival = null;
+    waiting.run(edited, edited.view);
+  }
+
+  get isUndecided(): boolean {
+    return this.member.cluster !== null && this.settings.current?.keepRunning === null;
+  }
+
+  async tidyUp(): Promise<void> {
+    const here = this.#here();
+    if (here !== null && here.place !== null) savePlace(here.note, here.place);
+    await removeEmptyNotes(this, () => false);
+  }
+
+  /** Creates a note without a title, and opens it. */
+  async newNote(): Promise<void> {
+    this.show('notes');
+    this.tagFilter.set(null);
+    this.markPlace();
+    await this.notes.createFresh(i18n.messages.notes.untitled);
+  }
+
+  /** Deletes a note, and offers to undo that. */
+  async deleteNote(note: string, title: string): Promise<void> {
+    const { window: words, notes } = i18n.messages;
+    await this.toasting(async () => {
+      await this.notes.delete(note);
+      const undo = { label: words.undo, run: (): void => void this.restoreNote(note) };
+      this.toast.show(words.deleted(title === '' ? notes.untitled : title), undo);
+    });
+  }
+
+  /** Brings a note back from the bin, and opens it. */
+  async restoreNote(note: string): Promise<void> {
+    await this.toasting(async () => {
+      await this.connection.call('bin.restore', { note });
+      this.showNote(note);
+    });
+  }
+
+  #openMoment(link: string): void {
+    if (this.practice.openMoment(link)) this.show('practice');
+    else this.toast.show(i18n.messages.lab.openMoment.invalid);
+  }
+
+  /** Shows a failure of `work` as a short message. */
+  async toasting(work: () => unknown): Promise<void> {
+    try {
+      await work();
+    } catch (error) {
+      this.toast.show(i18n.messages.failures[failureCode(error)]);
+    }
+  }
+
+  /** Epochs of the cluster which the person will decide about later. */
+  get putOff(): readonly number[] {
+    return this.#putOff;
+  }
+
+  putOffDecision(epoch: number): void {
+    this.#putOff = [...this.#putOff, epoch];
+  }
+
+  decideOn(epoch: number): void {
+    this.#putOff = this.#putOff.filter((each) => each !== epoch);
+  }
+
+  /** Leaves the page that covers the notes, for the one before it. Returns false if the notes are shown. */
+  back(): boolean {
+    const { status } = this.member;
+    const copy = status === null || detours.includes(this.screen) ? null : this.copies.shown(status);
+    if (this.openedFiles.recording !== null) this.openedFiles.recording = null;
+    else if (copy !== null) this.copies.putAway(copy.copy);
+    else if (this.#screens.length > 0) this.#screens = this.#screens.slice(0, -1);
+    else return false;
+    if (this.screen === 'notes' && this.notes.selected !== null) this.openNotes.reveal(this.notes.selected);
+    return true;
+  }
+
+  async start(): Promise<void> {
+    await Promise.all([this.settings.load(), this.member.start()]);
+  }
+}
+
+export const [useApp, provideApp] = createContext<AppState>();

@@ -1,0 +1,31 @@
+import { failureCode } from '../client/failure.ts';
+import type { FailureCode } from '../client/rpc.ts';
+
+/** A question to the member, which each `load` asks again. A failure keeps the last answer. */
+export class Query<Answer> {
+  readonly #ask: () => Promise<Answer>;
+  #answer = $state.raw<Answer | null>(null);
+  #failure = $state.raw<FailureCode | null>(null);
+
+  constructor(ask: () => Promise<Answer>) {
+    this.#ask = ask;
+  }
+
+  /** Null until the first answer. */
+  get answer(): Answer | null {
+    return this.#answer;
+  }
+
+  get failure(): FailureCode | null {
+    return this.#failure;
+  }
+
+  async load(): Promise<void> {
+    try {
+      this.#answer = await this.#ask();
+      this.#failure = null;
+    } catch (error) {
+      this.#failure = failureCode(error);
+    }
+  }
+}

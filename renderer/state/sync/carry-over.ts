@@ -1,0 +1,75 @@
+/**
+ * When a note has to be opened again, its new text is known, but not the changes that led there. The edits that the member
+ * does not hold are moved over the difference, so nothing that was typed is lost or doubled.
+ */
+import { ChangeSet } from '@codemirror/state';
+import type { Text } from '@codemirror/state';
+import type { Edit } from '../../../src/notes/text/rebase.ts';
+import { insertionsOf } from '../../../src/notes/text/rebase.ts';
+import { diffText } from '../../../src/notes/text/text-diff.ts';
+
+export interface LocalEdits {
+  /** The member's text as the editor last received it. */
+  readonly synced: Text;
+  /** The edits made on top of it, in order. */
+  readonly unconfirmed: readonly Edit[];
+  /** The latest edits that are part of `synced`, as changes that take them out of it. */
+  readonly reversals: readonly Edit[];
+  /** The number of `unconfirmed` edits that the member holds. Negative: the member lost this many edits of `synced`. */
+  readonly held: number;
+  /** The position behind the text that the editor wrote last; null: there is none. */
+  readonly endOfOwnText: number | null;
+}
+
+export interface CarryOver {
+  /** The edits that the member does not hold. */
+  readonly unconfirmed: readonly Edit[];
+  /** Leads from the text that `unconfirmed` was made on to the member's text. */
+  readonly difference: ChangeSet;
+}
+
+/** @param end the position in `current` behind the editor's last insertion that the member holds. */
+export function carryOver(local: LocalEdits, current: Text, end: number): CarryOver {
+  const { text, unconfirmed } = notHeld(local);
+  // The word that goes on must find its beginning, also where someone else wrote the same letters beside it.
+  const place = placeOfNext(unconfirmed, local.endOfOwnText);
+  return {
+    unconfirmed,
+    difference: place === null ? diffText(text, current) : differenceAround(text, place, current, end),
+  };
+}
+
+/** The position at which the last persisted word continues. If no edit is missing, the user types there next. */
+function placeOfNext([next]: readonly Edit[], endOfOwnText: number | null): number | null {
+  if (next === undefined) return endOfOwnText;
+  return next.continues ? (insertionsOf(next.changes)[0] ?? null) : null;
+}
+
+function notHeld({ synced, unconfirmed, reversals, held }: LocalEdits): { text: Text; unconfirmed: readonly Edit[] } {
+  if (held >= 0) {
+    const text = unconfirmed.slice(0, held).reduce((sum, { changes }) => changes.apply(sum), synced);
+    return { text, unconfirmed: unconfirmed.slice(held) };
+  }
+  let text = synced;
+  let reversed = ChangeSet.empty(synced.length);
+  const lost: Edit[] = [];
+  for (const { changes, continues } of reversals.slice(held).reverse()) {
+    const reversal = changes.map(reversed);
+    lost.unshift({ changes: reversal.invert(text), continues });
+    text = reversal.apply(text);
+    reversed = reversed.compose(reversal);
+  }
+  return { text, unconfirmed: [...lost, ...unconfirmed] };
+}
+
+/** The difference if the letter before `place` is known to be the one before `end`. */
+function differenceAround(text: Text, place: number, current: Text, end: number): ChangeSet {
+  const letter = text.sliceString(place - 1, place);
+  if (letter === '' || letter !== current.sliceString(end - 1, end)) return diffText(text, current);
+  const before = diffText(text.slice(0, place - 1), current.slice(0, end - 1));
+  const after = diffText(text.slice(place), current.slice(end));
+  const changes: { from: number; to: number; insert: Text }[] = [];
+  before.iterChanges((from, to, _fromB, _toB, insert) => changes.push({ from, to, insert }));
+  after.iterChanges((from, to, _fromB, _toB, insert) => changes.push({ from: place + from, to: place + to, insert }));
+  return ChangeSet.of(changes, text.length);
+}

@@ -1,0 +1,478 @@
+/**
+ * Keeps one editor and the member's local text of a note in step. The member is the authority of CodeMirror's
+ * collaborative editing: local changes go to it one batch at a time and count as confirmed when they come back in an
+ * event, between the changes of everyone else. Typing never waits for any of it.
+ */
+import { undo } from '@codemirror/commands';
+import { ChangeSet, EditorState, Text } from '@codemirror/state';
+import type { Extension, Transaction } from '@codemirror/state';
+import type { DocumentState, Events, NoteSelection } from '../../../src/api/contract.ts';
+import type { Edit } from '../../../src/notes/text/rebase.ts';
+import type { TextSelection } from '../../../src/notes/text/selections.ts';
+import { failureCode } from '../../client/failure.ts';
+import type { FailureCode, Member } from '../../client/rpc.ts';
+import { nextBatch, toChange } from './batches.ts';
+import { carryOver } from './carry-over.ts';
+import { disturbsComposition } from './composition.ts';
+import { pendingInEditor, revealRange, selectionAtMember, selectionInEditor, type Range } from './editor-positions.ts';
+import { EventQueue, type QueuedEvent } from './event-queue.ts';
+import {
+  confirmOwn,
+  endOfOwnText,
+  progressOf,
+  receive,
+  restart,
+  synchronization,
+} from '../../editor/synchronization.ts';
+
+/** The part of an `EditorView` that the session needs. */
+export interface Editor {
+  readonly state: EditorState;
+  /** An input method is composing a word at the cursor. */
+  readonly composing?: boolean;
+  update(transactions: readonly Transaction[]): void;
+  focus?(): void;
+}
+
+export type SessionState =
+  | { readonly type: 'opening' }
+  /** `unkept`: why the last changes could not be kept on this disk yet; they are tried again. */
+  | {
+      readonly type: 'open';
+      readonly unkept: FailureCode | null;
+      /** Why the last changes were undone: they are neither here nor in the note. */
+      readonly refused: FailureCode | null;
+    }
+  /** The member is away, or the note must be opened again. Typed text waits in the editor. */
+  | { readonly type: 'reopening' }
+  | { readonly type: 'failed'; readonly code: FailureCode }
+  | { readonly type: 'deleted' };
+
+export interface SessionOptions {
+  readonly member: Member;
+  readonly note: string;
+  /** Names this editor among all that write to the member's local text. */
+  readonly clientId: string;
+  /** The member has persisted all typed text. */
+  onSettled(): void;
+}
+
+export interface SessionView {
+  /** Makes the editor with the text as it was opened; `synchronization` belongs to its extensions. */
+  makeEditor(text: string, synchronization: Extension): Editor;
+  /** Makes an editor with the state of an earlier one. */
+  resumeEditor(state: EditorState): Editor;
+  /** The ranges that are not on a majority yet, in the editor's own positions. */
+  showPending(ranges: readonly Range[]): void;
+  onState(state: SessionState): void;
+  /** Calls back when the window has time for more text of other people. Absent: it always has. */
+  whenIdle?(callback: () => void): void;
+}
+
+export class DocumentSession {
+  readonly #options: SessionOptions;
+  #view: SessionView;
+  #editor: Editor | null = null;
+  #isResting = false;
+  #wasEdited = false;
+  #state: SessionState = { type: 'opening' };
+  #epoch = '';
+  /** The member's local text at the synced version: the editor's text without its unconfirmed changes. */
+  #synced = Text.empty;
+  /** Changes that were sent and have not come back. */
+  #inFlight = 0;
+  /** Changes that came back, since the editor began. */
+  #confirmed = 0;
+  /** The inverses of confirmed changes that are not persisted yet, oldest first. */
+  #reversals: readonly Edit[] = [];
+  /** The number of batches that the member has not persisted yet. */
+  #unanswered = 0;
+  /** Ranges of the member's text that are not on a majority. */
+  #pending: readonly Range[] = [];
+  readonly #postponed = new EventQueue();
+  /**
+   * - `composition`: all events wait, because a change in the composed word would repeat its letters.
+   * - `window`: the edits of others wait and are drawn together. One by one, a busy window would fall further and further behind.
+   */
+  #waitsFor: 'composition' | 'window' | null = null;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+  /** The call of `reveal` that waits until the text is open. */
+  #toReveal: { readonly range: Range | undefined } | null = null;
+  /** Set during `undoable`. */
+  #asked: { hasChanged: boolean } | null = null;
+  #onNextEdit: (() => void) | null = null;
+  #opening = 0;
+  #batch = 0;
+
+  constructor(options: SessionOptions, view: SessionView) {
+    this.#options = options;
+    this.#view = view;
+  }
+
+  /** True if the member has confirmed that all typed text is on this disk. */
+  get isSettled(): boolean {
+    return this.#editor === null || (this.#unanswered === 0 && progressOf(this.#editor.state).unconfirmed.length === 0);
+  }
+
+  /** True if the editor has sent a change, and so has an undo history. */
+  get wasEdited(): boolean {
+    return this.#wasEdited;
+  }
+
+  get state(): SessionState {
+    return this.#state;
+  }
+
+  /** The text with all that was typed; null: it was never opened. */
+  get text(): string | null {
+    return this.#editor?.state.doc.toString() ?? null;
+  }
+
+  /** The selection of the editor, in the member's text. Null: the member does not have the note open. */
+  get selection(): NoteSelection | null {
+    if (this.#editor === null || this.#state.type !== 'open') return null;
+    return { note: this.#options.note, epoch: this.#epoch, ...selectionAtMember(this.#editor.state) };
+  }
+
+  /** Converts a selection in the member's text into one of the editor. Null: the editor shows another version. */
+  toEditor(selection: Omit<NoteSelection, 'note'>): TextSelection | null {
+    if (this.#editor === null || selection.epoch !== this.#epoch) return null;
+    return selectionInEditor(this.#editor.state, selection);
+  }
+
+  attach(view: SessionView): void {
+    this.#view = view;
+    if (this.#editor !== null) this.#editor = view.resumeEditor(this.#editor.state);
+    view.onState(this.#state);
+    this.#showPending(this.#pending);
+    // A view that is gone does not report the end of its composition.
+    if (this.#waitsFor === 'composition') queueMicrotask(() => this.compositionEnded());
+  }
+
+  /** Removes the view. The session continues to send typed text. */
+  detach(onState: (state: SessionState) => void): void {
+    this.attach({
+      makeEditor: (text, synchronization) =>
+        new EditorWithoutView(EditorState.create({ doc: text, extensions: [synchronization] })),
+      resumeEditor: (state) => new EditorWithoutView(state),
+      showPending: () => undefined,
+      onState,
+    });
+  }
+
+  /** Opens the note, or opens it again and carries over the edits that the member lacks. */
+  async open(): Promise<void> {
+    if (this.#state.type === 'deleted') return;
+    const opening = this.#cutOff();
+    this.#enter({ type: this.#editor === null || this.#isResting ? 'opening' : 'reopening' });
+    try {
+      const document = await this.#options.member.call('notes.open', { note: this.#options.note });
+      if (opening === this.#opening) this.#takeDocument(document);
+    } catch (error) {
+      if (opening === this.#opening) this.#fail(failureCode(error));
+    }
+  }
+
+  /** Opens a deleted note again, in the same editor. */
+  restored(): void {
+    if (this.#state.type !== 'deleted') return;
+    this.#isResting = true;
+    this.#state = { type: 'opening' };
+    void this.open();
+  }
+
+  /** The member is away: typing goes on, sending waits for `open`. */
+  disconnected(): void {
+    if (this.#state.type === 'deleted') return;
+    this.#cutOff();
+    this.#enter({ type: this.#editor === null ? 'opening' : 'reopening' });
+  }
+
+  /** Closes the note at the member. Keeps the text and its undo history for the next `attach` and `open`. */
+  rest(): void {
+    this.detach(() => undefined);
+    this.#cutOff();
+    this.#isResting = true;
+    this.#state = { type: 'opening' };
+    this.#closeAtMember();
+  }
+
+  /** Ends the session, even if typed text waits. The caller destroys the editor. */
+  close(): void {
+    this.#cutOff();
+    this.#state = { type: 'deleted' };
+    this.#closeAtMember();
+  }
+
+  #closeAtMember(): void {
+    this.#options.member.call('notes.close', { note: this.#options.note }).catch(() => {
+      // A member that is away has forgotten the note anyway.
+    });
+  }
+
+  /** Gives the focus to the text as soon as the note is open, and shows `range` (see `revealRange`). */
+  reveal(range?: Range): void {
+    this.#toReveal = { range };
+    if (this.#state.type === 'open') this.#reveal();
+  }
+
+  #reveal(): void {
+    const editor = this.#editor;
+    if (editor === null || this.#toReveal === null) return;
+    const { range } = this.#toReveal;
+    this.#toReveal = null;
+    if (range !== undefined) editor.update([revealRange(editor.state, range)]);
+    editor.focus?.();
+  }
+
+  /**
+   * Runs a call with which the member changes the text for this person. The change becomes a step of the editor's undo history.
+   * Resolves with false if nothing changed. `onOutdated` is called as soon as the change is not the last step any more.
+   */
+  async undoable(call: () => Promise<unknown>, onOutdated: () => void): Promise<boolean> {
+    const asked = { hasChanged: false };
+    this.#asked = asked;
+    try {
+      await call();
+      this.catchUp();
+    } finally {
+      this.#asked = null;
+    }
+    this.#wasEdited ||= asked.hasChanged;
+    this.#onNextEdit = onOutdated;
+    return asked.hasChanged;
+  }
+
+  /** Takes back the last step, like Ctrl+Z in the editor. */
+  undo(): void {
+    const editor = this.#editor;
+    if (editor !== null) undo({ state: editor.state, dispatch: (transaction) => editor.update([transaction]) });
+    this.send();
+  }
+
+  /** To be called after each local change of the editor. */
+  send(): void {
+    const editor = this.#editor;
+    if (editor === null || this.#state.type !== 'open' || this.#inFlight > 0) return;
+    const { version, unconfirmed } = progressOf(editor.state);
+    const updates = nextBatch(unconfirmed);
+    if (updates.length === 0) return;
+    this.#wasEdited = true;
+    this.#onNextEdit?.();
+    this.#onNextEdit = null;
+    this.#inFlight = updates.length;
+    const batch = ++this.#batch;
+    void this.#push(batch, updates, version);
+  }
+
+  receive(event: Events['document']): void {
+    if (event.note !== this.#options.note || this.#state.type !== 'open') return;
+    this.#postponed.add(event);
+    const { clientId } = this.#options;
+    if (event.type !== 'updates' || event.updates.some((update) => update.clientId === clientId)) this.catchUp();
+    else if (this.#waitsFor === null) this.#catchUpAndWait();
+  }
+
+  /** Applies the postponed events, unless they wait for an input method. */
+  catchUp(): void {
+    while (this.#editor !== null && this.#state.type === 'open' && this.#waitsFor !== 'composition') {
+      const event = this.#postponed.first;
+      if (event === undefined) return;
+      if (this.#editor.composing === true && disturbsComposition(this.#editor.state, event, this.#options.clientId))
+        this.#waitsFor = 'composition';
+      else {
+        this.#postponed.removeFirst();
+        this.#apply(this.#editor, event);
+      }
+    }
+  }
+
+  #catchUpAndWait(): void {
+    if (this.#view.whenIdle !== undefined) this.#waitsFor = 'window';
+    this.#view.whenIdle?.(() => {
+      if (this.#waitsFor !== 'window') return;
+      this.#waitsFor = null;
+      if (this.#postponed.first !== undefined) this.#catchUpAndWait();
+    });
+    this.catchUp();
+  }
+
+  #apply(editor: Editor, event: QueuedEvent): void {
+    switch (event.type) {
+      case 'updates':
+        return this.#receiveUpdates(editor, event);
+      case 'pending':
+        if (event.epoch !== this.#epoch) void this.open();
+        else if (event.version === progressOf(editor.state).version) this.#showPending(event.pending);
+        return undefined;
+      case 'deleted':
+        // The member still accepts what was typed before, and the note comes back.
+        return this.isSettled ? this.#enter({ type: 'deleted' }) : this.send();
+      default:
+        return unreachable(event);
+    }
+  }
+
+  /** To be called when the input method is done. */
+  compositionEnded(): void {
+    this.#waitsFor = null;
+    this.catchUp();
+  }
+
+  #receiveUpdates(editor: Editor, event: UpdatesEvent): void {
+    const known = progressOf(editor.state).version - event.fromVersion;
+    if (event.epoch !== this.#epoch || known < 0) return void this.open();
+    const transactions: Transaction[] = [];
+    for (const { clientId, changes: json, continues, by } of event.updates.slice(known)) {
+      const state = transactions.at(-1)?.state ?? editor.state;
+      const changes = ChangeSet.fromJSON(json);
+      const isOwn = clientId === this.#options.clientId;
+      const asked = clientId === memberClientId ? this.#asked : null;
+      if (asked !== null) asked.hasChanged = true;
+      const origin = { by, isUndoable: asked !== null };
+      transactions.push(isOwn ? confirmOwn(state) : receive(state, { changes, continues }, origin));
+      this.#reversals = this.#reversals.map((reversal) => ({ ...reversal, changes: reversal.changes.map(changes) }));
+      if (isOwn) {
+        this.#inFlight = Math.max(0, this.#inFlight - 1);
+        this.#confirmed += 1;
+        this.#reversals = [...this.#reversals, { changes: changes.invert(this.#synced), continues }];
+      }
+      this.#synced = changes.apply(this.#synced);
+    }
+    if (transactions.length > 0) {
+      editor.update(transactions);
+      if (this.#inFlight === 0) clearTimeout(this.#retry);
+    }
+    this.#showPending(event.pending);
+    this.send();
+    this.#tellIfSettled();
+  }
+
+  /** Discards waiting events and running calls. Returns the number of the next opening. */
+  #cutOff(): number {
+    this.#postponed.clear();
+    this.#waitsFor = null;
+    clearTimeout(this.#retry);
+    return ++this.#opening;
+  }
+
+  async #push(batch: number, updates: readonly Edit[], version: number): Promise<void> {
+    const opening = this.#opening;
+    const { member, note, clientId } = this.#options;
+    const params = {
+      note,
+      epoch: this.#epoch,
+      version,
+      updates: updates.map(({ changes, continues }) => ({ clientId, changes: toChange(changes), continues })),
+    };
+    this.#unanswered++;
+    try {
+      const { refused } = await member.call('notes.push', params).finally(() => this.#unanswered--);
+      if (opening !== this.#opening) return;
+      this.#reversals = this.#reversals.slice(updates.length);
+      if (this.#state.type === 'open' && (this.#state.unkept !== null || this.#state.refused !== refused))
+        this.#enter({ type: 'open', unkept: null, refused });
+      this.#tellIfSettled();
+      // The confirming event should follow now. If it is lost, opening the note again shows which edits are persisted.
+      if (batch !== this.#batch || this.#inFlight === 0) return;
+      clearTimeout(this.#retry);
+      this.#retry = setTimeout(() => this.#openUnlessPostponed(), confirmationTimeoutMs);
+    } catch (error) {
+      if (opening === this.#opening) this.#pushFailed(failureCode(error));
+    }
+  }
+
+  /** The confirmation may be among the postponed events. */
+  #openUnlessPostponed(): void {
+    if (this.#waitsFor !== 'composition') void this.open();
+  }
+
+  #pushFailed(code: FailureCode): void {
+    // After a crash of the member, the batch may be persisted. After any other failure, it is not.
+    if (code === 'disconnected') return this.disconnected();
+    this.#inFlight = 0;
+    clearTimeout(this.#retry);
+    if (code === 'stale-document') return void this.open();
+    if (code === 'unknown-note') return this.#enter({ type: 'deleted' });
+    this.#enter({ type: 'open', unkept: code, refused: null });
+    this.#retry = setTimeout(() => this.send(), retryDelayMs);
+    return undefined;
+  }
+
+  #takeDocument({ epoch, version, text, pending, received }: DocumentState): void {
+    const synced = Text.of(text.split('\n'));
+    if (this.#editor === null) this.#editor = this.#view.makeEditor(text, synchronization(version));
+    else {
+      const { unconfirmed } = progressOf(this.#editor.state);
+      const { count = 0, end = 0 } = received.find(({ clientId }) => clientId === this.#options.clientId) ?? {};
+      const local = {
+        synced: this.#synced,
+        unconfirmed,
+        reversals: this.#reversals,
+        held: count - this.#confirmed,
+        endOfOwnText: endOfOwnText(this.#editor.state),
+      };
+      this.#editor.update([restart(this.#editor.state, { version, ...carryOver(local, synced, end) })]);
+      this.#confirmed = count;
+      this.#reversals = [];
+    }
+    this.#isResting = false;
+    this.#epoch = epoch;
+    this.#synced = synced;
+    this.#inFlight = 0;
+    this.#enter({ type: 'open', unkept: null, refused: null });
+    this.#showPending(pending);
+    this.#reveal();
+    this.send();
+    this.#tellIfSettled();
+  }
+
+  /** `ranges` refer to the member's text. */
+  #showPending(ranges: readonly Range[]): void {
+    this.#pending = ranges;
+    if (this.#editor !== null) this.#view.showPending(this.pendingRanges);
+  }
+
+  /** The ranges of the editor's text that no majority has yet. */
+  get pendingRanges(): readonly Range[] {
+    return this.#editor === null ? [] : pendingInEditor(this.#editor.state, this.#pending, this.#synced.length);
+  }
+
+  #fail(code: FailureCode): void {
+    if (code === 'disconnected') return this.disconnected();
+    return this.#enter(code === 'unknown-note' ? { type: 'deleted' } : { type: 'failed', code });
+  }
+
+  #enter(state: SessionState): void {
+    this.#state = state;
+    this.#view.onState(state);
+  }
+
+  #tellIfSettled(): void {
+    if (this.isSettled) this.#options.onSettled();
+  }
+}
+
+/** Holds the state of an editor that is not shown. */
+class EditorWithoutView implements Editor {
+  state: EditorState;
+
+  constructor(state: EditorState) {
+    this.state = state;
+  }
+
+  update(transactions: readonly Transaction[]): void {
+    this.state = transactions.at(-1)?.state ?? this.state;
+  }
+}
+
+type UpdatesEvent = Extract<QueuedEvent, { type: 'updates' }>;
+
+/** The `clientId` of edits that the member makes for a call. */
+const memberClientId = 'script';
+const retryDelayMs = 2_000;
+const confirmationTimeoutMs = 5_000;
+
+function unreachable(value: never): never {
+  throw new Error(`not an event: ${JSON.stringify(value)}`);
+}

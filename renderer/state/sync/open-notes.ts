@@ -1,0 +1,189 @@
+import type { NoticesState } from '../notices-state.svelte.ts';
+import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
+import { DocumentSession, type SessionState, type SessionView } from './document-session.ts';
+import type { Range } from './editor-positions.ts';
+
+/** The part of the connection to the member that `OpenNotes` needs. */
+export type SessionConnection = Pick<MemberConnection, 'call' | 'on' | 'onConnected' | 'onDisconnected'>;
+
+export interface OpenNotesOptions {
+  readonly connection: SessionConnection;
+  readonly notices: Pick<NoticesState, 'add'>;
+  readonly titleOf: (note: string) => string;
+  /** Receives the notes whose last changes could not be persisted. */
+  readonly unkeptChanged: (notes: ReadonlySet<string>) => void;
+}
+
+/**
+ * The sessions of this window. A session outlives its editor until all typed text is persisted. Otherwise, opening another
+ * note would lose text while the disk is full or the member restarts.
+ */
+export class OpenNotes {
+  readonly #options: OpenNotesOptions;
+  readonly #sessions = new Map<string, DocumentSession>();
+  /** The titles of notes that are still open, but have no editor. */
+  readonly #left = new Map<string, string>();
+  /** Closed notes. Edited notes stay as long as the window, because of their undo history. */
+  readonly #resting = new Map<string, DocumentSession>();
+  /** Notes whose last changes cannot be kept at present. */
+  #unkept: ReadonlySet<string> = new Set();
+  readonly #waiters = new Set<() => void>();
+  /** The call of `reveal` that waits until its note opens. */
+  #toReveal: { readonly note: string; readonly range: Range | undefined } | null = null;
+
+  constructor(options: OpenNotesOptions) {
+    this.#options = options;
+    const { connection } = options;
+    connection.on('document', (event) => this.#sessions.get(event.note)?.receive(event));
+    connection.onConnected(() => {
+      for (const session of this.#sessions.values()) void session.open();
+    });
+    connection.onDisconnected(() => {
+      for (const session of this.#sessions.values()) session.disconnected();
+    });
+  }
+
+  /** Like `DocumentSession.reveal`, also for a note that opens next. */
+  reveal(note: string, range?: Range): void {
+    const session = this.#left.has(note) ? undefined : this.#sessions.get(note);
+    if (session === undefined) this.#toReveal = { note, range };
+    else session.reveal(range);
+  }
+
+  /** Returns the session of a note that is open in this window. */
+  sessionOf(note: string): DocumentSession | undefined {
+    return this.#sessions.get(note);
+  }
+
+  /** Opens a note in an editor, including text that still waits. A note has at most one editor. */
+  enter(note: string, view: SessionView): DocumentSession {
+    const session = this.#enter(note, view);
+    if (this.#toReveal?.note === note) session.reveal(this.#toReveal.range);
+    this.#toReveal = null;
+    return session;
+  }
+
+  #enter(note: string, view: SessionView): DocumentSession {
+    const shown: SessionView = {
+      ...view,
+      onState: (state) => {
+        this.#noteState(note, state);
+        view.onState(state);
+      },
+    };
+    const held = this.#sessions.get(note);
+    if (held !== undefined) {
+      this.#left.delete(note);
+      held.attach(shown);
+      return held;
+    }
+    const rested = this.#resting.get(note);
+    this.#resting.delete(note);
+    rested?.attach(shown);
+    const session = rested ?? this.#newSession(note, shown);
+    this.#sessions.set(note, session);
+    void session.open();
+    return session;
+  }
+
+  #newSession(note: string, view: SessionView): DocumentSession {
+    const clientId = crypto.randomUUID();
+    const member = this.#options.connection;
+    return new DocumentSession({ member, note, clientId, onSettled: () => this.#settled(note) }, view);
+  }
+
+  /** Detaches the editor. The note stays open until all typed text is persisted. */
+  leave(note: string): void {
+    const session = this.#sessions.get(note);
+    if (session === undefined) return;
+    if (session.isSettled) return this.#rest(note, session);
+    this.#left.set(note, this.#options.titleOf(note));
+    session.detach((state) => {
+      this.#noteState(note, state);
+      // The text can never be persisted, so the user gets it back.
+      if (isOver(state)) this.#giveBack(note, session);
+    });
+  }
+
+  /** The texts of all notes with changes that exist only in this window. */
+  unsettled(): readonly { readonly note: string; readonly title: string; readonly text: string }[] {
+    return [...this.#sessions].flatMap(([note, session]) => {
+      if (session.isSettled || isOver(session.state)) return [];
+      return [{ note, title: this.#left.get(note) ?? this.#options.titleOf(note), text: session.text ?? '' }];
+    });
+  }
+
+  /** Resolves when all changes are persisted, or after `limitMs`. */
+  settled(limitMs: number): Promise<void> {
+    return new Promise((resolve) => {
+      const done = (): void => {
+        clearTimeout(timer);
+        this.#waiters.delete(look);
+        resolve();
+      };
+      const look = (): void => {
+        if (this.unsettled().length === 0) done();
+      };
+      const timer = setTimeout(done, limitMs);
+      this.#waiters.add(look);
+      look();
+    });
+  }
+
+  #settled(note: string): void {
+    const session = this.#sessions.get(note);
+    if (session !== undefined && this.#left.has(note)) this.#rest(note, session);
+    for (const look of [...this.#waiters]) look();
+  }
+
+  #noteState(note: string, state: SessionState): void {
+    const isOpen = state.type === 'open' && state.unkept === null;
+    // Nobody sees the state of a closed editor.
+    const isUnkept = this.#left.has(note)
+      ? !isOpen && state.type !== 'deleted'
+      : state.type === 'open' && state.unkept !== null;
+    if (isUnkept === this.#unkept.has(note)) return;
+    const unkept = new Set(this.#unkept);
+    if (isUnkept) unkept.add(note);
+    else unkept.delete(note);
+    this.#unkept = unkept;
+    this.#options.unkeptChanged(unkept);
+  }
+
+  #giveBack(note: string, session: DocumentSession): void {
+    const { text } = session;
+    if (text !== null && text !== '') {
+      const title = this.#left.get(note) ?? '';
+      this.#options.notices.add({ type: 'edit-lost', note, title, reason: 'note-deleted', text });
+    }
+    this.#end(note, session);
+  }
+
+  #rest(note: string, session: DocumentSession): void {
+    if (session.text === null || isOver(session.state)) return this.#end(note, session);
+    this.#sessions.delete(note);
+    this.#left.delete(note);
+    this.#noteState(note, { type: 'deleted' });
+    session.rest();
+    this.#resting.set(note, session);
+    const unedited = [...this.#resting].filter(([, { wasEdited }]) => !wasEdited);
+    for (const [old] of unedited.slice(0, -mostUnedited)) this.#resting.delete(old);
+  }
+
+  #end(note: string, session: DocumentSession): void {
+    this.#sessions.delete(note);
+    this.#left.delete(note);
+    session.close();
+    this.#noteState(note, { type: 'deleted' });
+  }
+}
+
+const mostUnedited = 50;
+const gone: ReadonlySet<FailureCode> = new Set(['not-a-member', 'unknown-note']);
+
+/** True if the note or its group does not exist any more. */
+function isOver(state: SessionState): boolean {
+  if (state.type === 'deleted') return true;
+  if (state.type === 'failed') return gone.has(state.code);
+  return state.type === 'open' && state.unkept !== null && gone.has(state.unkept);
+}

@@ -1,0 +1,52 @@
+<!-- A menu at a point of the window. It closes when it loses the focus, and Escape returns the focus to its owner. -->
+<script lang="ts">
+  import { onMount, type Snippet } from 'svelte';
+  import { menuItems, moveInMenu, placeMenu } from './menu-keys.ts';
+
+  interface Props {
+    label: string;
+    /** Pixels in the window. */
+    x: number;
+    y: number;
+    owner: HTMLElement;
+    onclose: () => void;
+    /** Buttons with `role="menuitem"`. */
+    children: Snippet;
+  }
+  let { label, x, y, owner, onclose, children }: Props = $props();
+  let menu: HTMLDivElement;
+
+  onMount(() => {
+    menu.showPopover();
+    placeMenu(menu, x, y);
+    menuItems(menu)[0]?.focus();
+  });
+
+  function leave(): void {
+    if (menu.contains(document.activeElement)) owner.focus();
+  }
+
+  function keydown(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' && event.key !== 'Tab') return moveInMenu(event, menu);
+    event.preventDefault();
+    leave();
+  }
+</script>
+
+<svelte:window onresize={leave} />
+
+<!-- An automatic popover would close when the mouse button that opened it comes up. -->
+<div
+  bind:this={menu}
+  class="menu"
+  role="menu"
+  tabindex="-1"
+  aria-label={label}
+  popover="manual"
+  data-testid="context-menu"
+  onkeydown={keydown}
+  onclick={leave}
+  onfocusout={({ relatedTarget }) => (relatedTarget instanceof Node && menu.contains(relatedTarget)) || onclose()}
+>
+  {@render children()}
+</div>

@@ -1,0 +1,46 @@
+<!--
+  A modal dialog with a title. Escape and `closeDialog` close it. Enter presses its primary button, or else its only action. A button
+  that destroys something is never primary and never alone.
+-->
+<script lang="ts">
+  import type { HTMLDialogAttributes } from 'svelte/elements';
+
+  interface Props extends HTMLDialogAttributes {
+    title: string;
+    /** Only screen readers get the title. */
+    hidesTitle?: boolean;
+    isOpen?: boolean;
+  }
+  let { title, hidesTitle = false, isOpen = true, children, ...attributes }: Props = $props();
+  const titleId = $props.id();
+  let dialog: HTMLDialogElement;
+
+  const mainButton = (): HTMLElement | null =>
+    dialog.querySelector('.button.primary') ?? dialog.querySelector('.actions > .button:only-child');
+
+  $effect(() => {
+    if (!isOpen) return dialog.close();
+    dialog.showModal();
+    // The browser has chosen the first control. If that is a button, Enter would press it, and it is usually Cancel.
+    if (document.activeElement instanceof HTMLButtonElement) mainButton()?.focus();
+  });
+
+  function keydown(event: KeyboardEvent): void {
+    const { key, target } = event;
+    if (key !== 'Enter' || event.isComposing || event.defaultPrevented || !(target instanceof Element)) return;
+    // The focus falls to the page when its control disappears.
+    if ((target.closest('dialog') ?? [...document.querySelectorAll('dialog[open]')].at(-1)) !== dialog) return;
+    // The key that opened the dialog may still be down.
+    if (event.repeat) return event.preventDefault();
+    if (target.matches('button, a, summary, textarea')) return;
+    event.preventDefault();
+    mainButton()?.click();
+  }
+</script>
+
+<svelte:window onkeydown={keydown} />
+
+<dialog bind:this={dialog} aria-labelledby={titleId} {...attributes}>
+  <h2 id={titleId} class:visually-hidden={hidesTitle} aria-live="polite">{title}</h2>
+  {@render children?.()}
+</dialog>

@@ -1,0 +1,94 @@
+<!-- The message disappears after some seconds, but not while the pointer or the focus is on it. -->
+<script lang="ts">
+  import type { ToastState } from './toast-state.svelte.ts';
+
+  const shownMs = 10_000;
+  let { toast }: { toast: ToastState } = $props();
+  const shown = $derived(toast.shown);
+  let isHeld = $state(false);
+
+  $effect(() => {
+    if (shown === null || isHeld) return undefined;
+    const timer = setTimeout(() => toast.close(), shownMs);
+    return () => clearTimeout(timer);
+  });
+</script>
+
+<div class="toasts" role="status">
+  {#if shown !== null}
+    {@const { text, action } = shown}
+    <!-- svelte-ignore a11y_no_static_element_interactions -->
+    <div
+      class="toast"
+      data-testid="toast"
+      onpointerenter={() => (isHeld = true)}
+      onpointerleave={() => (isHeld = false)}
+      onfocusin={() => (isHeld = true)}
+      onfocusout={() => (isHeld = false)}
+    >
+      <span>{text}</span>
+      {#if action !== null}
+        <button
+          type="button"
+          data-testid="toast-action"
+          onclick={() => {
+            isHeld = false;
+            toast.act();
+          }}>{action.label}</button
+        >
+      {/if}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .toasts {
+    position: absolute;
+    z-index: 30;
+    bottom: 24px;
+    left: 50%;
+    max-width: calc(100% - 48px);
+    translate: -50%;
+  }
+  .toast {
+    display: flex;
+    align-items: center;
+    gap: 14px;
+    min-height: 44px;
+    padding: 0 8px 0 18px;
+    border-radius: 12px;
+    background: var(--ink);
+    box-shadow: var(--float);
+    color: var(--paper);
+    animation: up 0.18s ease-out;
+  }
+  span {
+    padding-inline-end: 10px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  button {
+    min-height: 32px;
+    padding: 0 12px;
+    border: 0;
+    border-radius: 7px;
+    background: none;
+    color: color-mix(in srgb, var(--accent-soft) 70%, var(--paper));
+    font-weight: 650;
+  }
+  button:hover {
+    background: color-mix(in srgb, var(--paper) 12%, transparent);
+  }
+  @media (prefers-color-scheme: dark) {
+    button {
+      color: #0f6d65;
+    }
+  }
+  @keyframes up {
+    from {
+      opacity: 0;
+      translate: 0 10px;
+    }
+  }
+</style>

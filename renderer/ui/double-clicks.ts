@@ -1,0 +1,21 @@
+/**
+ * Drops the second half of a double click if the first half has put another control under the pointer, such as one of the page
+ * that it opened.
+ */
+export function guardDoubleClicks(): void {
+  let first: Element | null = null;
+  const guard = (event: MouseEvent): void => {
+    const { type, detail, target } = event;
+    if (!(target instanceof Element)) return;
+    if (type === 'mousedown' && detail === 1) first = controlOf(target);
+    if (detail < 2 || first === null || first.contains(target)) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  for (const type of ['mousedown', 'click', 'dblclick'] as const) addEventListener(type, guard, { capture: true });
+}
+
+/** The text of a note counts as one control, because its parts are drawn anew at each click. */
+function controlOf(target: Element): Element | null {
+  return target.closest('[contenteditable=true]') ?? target.closest('button, a, summary, [role=option]');
+}

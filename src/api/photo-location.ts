@@ -1,0 +1,85 @@
+/** Removes the place where a photo was taken. The pixels, the rotation, the colours and the date stay. */
+import crc32 from 'crc-32';
+import {
+  blocksOf,
+  ExifData,
+  exifIn,
+  photoFormatOf,
+  textOf,
+  viewOf,
+  withoutBlocks,
+  type PhotoBlock,
+} from './photo-blocks.ts';
+
+/** The names of XMP properties about a place. */
+const placeInXmp = /:(?:GPS|\w*(?:Latitude|Longitude)|(?:Sub)?Location|City|State|Country)/i;
+/** A second picture has Exif data of its own, and a video has its place in one of these forms. */
+const placeInTrailer = /Exif\0|©xyz|ISO6709|GPSL/;
+/** The numbers of the IPTC fields from "content location" to "country". */
+const iptcPlaces = [26, 27, 90, 92, 95, 100, 101];
+
+/** Handles JPEG, PNG, WebP, HEIC and AVIF. Any other file, and a photo without a location, keeps its bytes. */
+export function withoutLocation(original: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
+  const isHeif = /^ftyp(?:hei[cxms]|m[is]f1|avif)/.test(textOf(original.subarray(4, 12)));
+  if (!isHeif && photoFormatOf(original) === null) return original;
+  const bytes = new Uint8Array(original);
+  if (isHeif) return eraseInHeif(bytes);
+  const blocks = blocksOf(bytes);
+  const erased = blocks.filter((block) => exifIn(block)?.eraseLocation() === true);
+  for (const { kind, from, to } of erased)
+    if (kind === 'eXIf') viewOf(bytes).setInt32(to - 4, crc32.buf(bytes.subarray(from + 4, to - 4)));
+  // Long XMP data consists of several blocks, which leave together.
+  const xmp = blocks.filter(isXmp);
+  const removed = new Set([
+    ...(xmp.some(({ data }) => placeInXmp.test(textOf(data))) ? xmp : []),
+    ...blocks.filter(mayTellPlace),
+  ]);
+  if (erased.length === 0 && removed.size === 0) return original;
+  return withoutBlocks(
+    bytes,
+    blocks.filter((block) => removed.has(block) || isOfTrailer(block)),
+  );
+}
+
+function isXmp({ kind, data }: PhotoBlock): boolean {
+  return kind === 'XMP ' || (kind === 'e1' && textOf(data.subarray(0, 20)) === 'http://ns.adobe.com/');
+}
+
+function mayTellPlace({ kind, data }: PhotoBlock): boolean {
+  switch (kind) {
+    case 'trailer':
+      return placeInTrailer.test(textOf(data));
+    case 'ed':
+      return data.some((byte, at) => byte === 0x1c && data[at + 1] === 2 && iptcPlaces.includes(data[at + 2] ?? 0));
+    case 'tEXt':
+    case 'zTXt':
+    case 'iTXt': {
+      // Compressed and hexadecimal metadata is removed unread.
+      const text = textOf(data);
+      const isPlain = kind === 'tEXt' || text.startsWith('XML:com.adobe.xmp\0\0');
+      if (text.startsWith('XML:com.adobe.xmp\0')) return !isPlain || placeInXmp.test(text);
+      return /^(?:Raw profile type (?!ic)|exif:GPS)/i.test(text);
+    }
+    default:
+      return false;
+  }
+}
+
+/** The block `MPF` lists the pictures in the trailer. */
+function isOfTrailer({ kind, data }: PhotoBlock): boolean {
+  return kind === 'trailer' || (kind === 'e2' && textOf(data.subarray(0, 4)) === 'MPF\0');
+}
+
+/** The format has offsets throughout, so the metadata is found by its first bytes and overwritten in place. */
+function eraseInHeif(bytes: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
+  const text = textOf(bytes);
+  for (const { index } of text.matchAll(/MM\0\*\0\0\0[\b]|II\*\0[\b]\0\0\0/g))
+    new ExifData(bytes.subarray(index)).eraseLocation();
+  for (let from = text.indexOf('<rdf:RDF'); from >= 0;) {
+    const end = text.indexOf('</rdf:RDF>', from);
+    if (end < 0) break;
+    if (placeInXmp.test(text.slice(from, end))) bytes.fill(0x20, from, end + '</rdf:RDF>'.length);
+    from = text.indexOf('<rdf:RDF', end);
+  }
+  return bytes;
+}

@@ -1,0 +1,119 @@
+/** Encodes the messages about drafts, and checks their form. Their receiver in src/notes checks the meaning. */
+import { maxMembers, memberId } from '../../../network/codec/entry-codec.ts';
+import { groupCount, type DraftEdit, type DraftMessage, type NoteMessage } from '../../../notes/drafts/messages.ts';
+import { isWriter } from '../../../notes/stamps/clock.ts';
+import { limits } from '../../../notes/types.ts';
+import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';
+import { raftpad } from '../../../wire/generated/raftpad.js';
+import { changePartFromWire, changePartToWire } from '../../raft/command-codec.ts';
+
+type Wire = raftpad.DraftMessage;
+
+export function encodeDraftMessage(message: DraftMessage): Uint8Array {
+  return raftpad.DraftMessage.encode(
+    'note' in message ? { note: message.note, ...bodyToWire(message) } : bodyToWire(message),
+  );
+}
+
+const editLimits = { changes: 2 * limits.noteLength, changes$: { replace: { insertedLines: limits.noteLength + 1 } } };
+const countLimits = {
+  summary: { hashes: groupCount },
+  // The notes, the bin, and new notes that only drafts have.
+  list: { groups: groupCount, notes: 3 * limits.notes },
+  edit: editLimits,
+  step: editLimits,
+  saved: { members: maxMembers },
+};
+
+/** Throws DecodeError. */
+export function decodeDraftMessage(bytes: Uint8Array): DraftMessage {
+  return decoding('draft', () => {
+    const wire = raftpad.DraftMessage.decode(bytes, { limits: countLimits });
+    if (wire.apart) {
+      const { standIn, hops, parent } = wire.apart;
+      const first = parent === undefined ? null : memberId(parent, 'parent');
+      return { type: 'apart', standIn: memberId(standIn, 'standIn'), hops: wholeNumber(hops, 'hops'), parent: first };
+    }
+    if (wire.led) return { type: 'led' };
+    if (wire.summary) return { type: 'summary', hashes: wire.summary.hashes };
+    if (wire.list) return { type: 'list', ...listFromWire(wire.list) };
+    return noteMessageFromWire(noteId(wire.note), wire);
+  });
+}
+
+function bodyToWire(message: DraftMessage): Wire {
+  switch (message.type) {
+    case 'apart': {
+      const { standIn, hops, parent } = message;
+      return { apart: { standIn, hops, ...(parent === null ? {} : { parent }) } };
+    }
+    case 'led':
+      return { led: {} };
+    case 'summary':
+      return { summary: { hashes: [...message.hashes] } };
+    case 'list':
+      return { list: { groups: [...message.groups], notes: [...message.notes] } };
+    case 'want':
+      return { want: { isWhole: message.isWhole } };
+    case 'version': {
+      const { base, bytes: data, follows } = message;
+      return { version: { data, ...(base === null ? {} : { base }), ...(follows === null ? {} : { follows }) } };
+    }
+    case 'edit':
+      return { edit: { ...message, changes: message.changes.map(changePartToWire) } };
+    case 'step':
+      return { step: { ...message, changes: message.changes.map(changePartToWire) } };
+    case 'saved':
+      return { saved: { id: message.id, members: [...message.members] } };
+    default:
+      return message satisfies never;
+  }
+}
+
+function listFromWire({ groups, notes }: raftpad.DraftMessage.List) {
+  if (groups.some((group) => group >= groupCount)) throw new DecodeError('list.groups is out of range');
+  const listed = notes.map(({ note, id }) => ({ note: noteId(note), id: versionId(id) }));
+  return { groups, notes: listed };
+}
+
+function noteMessageFromWire(note: string, wire: Wire): NoteMessage {
+  if (wire.want) return { type: 'want', note, isWhole: required(wire.want.isWhole, 'isWhole') };
+  if (wire.version) {
+    const [base = null, follows = null] = [wire.version.base, wire.version.follows].map((id) =>
+      id === undefined ? null : versionId(id),
+    );
+    return { type: 'version', note, base, bytes: required(wire.version.data, 'version.data'), follows };
+  }
+  if (wire.edit)
+    return { type: 'edit', note, standIn: memberId(wire.edit.standIn, 'standIn'), ...editFromWire(wire.edit) };
+  if (wire.step) {
+    const writer = required(wire.step.writer, 'writer');
+    if (!isWriter(writer)) throw new DecodeError('writer is invalid');
+    return { type: 'step', note, writer, step: wholeNumber(wire.step.step, 'step'), ...editFromWire(wire.step) };
+  }
+  if (wire.saved) {
+    const members = wire.saved.members.map((member) => memberId(member, 'saved.members'));
+    return { type: 'saved', note, id: versionId(wire.saved.id), members };
+  }
+  throw new DecodeError('unknown kind of message about drafts');
+}
+
+function editFromWire(wire: raftpad.DraftMessage.Edit): DraftEdit {
+  return {
+    base: versionId(wire.base),
+    editor: memberId(wire.editor, 'editor'),
+    sequence: wholeNumber(wire.sequence, 'sequence'),
+    changes: wire.changes.map(changePartFromWire),
+    continues: required(wire.continues, 'continues'),
+    atMs: wholeNumber(wire.atMs, 'atMs'),
+  };
+}
+
+const noteId = (value: string | undefined): string => hexadecimal(value, 32, 'note');
+const versionId = (value: string | undefined): string => hexadecimal(value, 16, 'version ID');
+
+function hexadecimal(value: string | undefined, digits: number, field: string): string {
+  const id = required(value, field);
+  if (id.length !== digits || !/^[0-9a-f]*$/.test(id)) throw new DecodeError(`${field} is invalid`);
+  return id;
+}

@@ -1,0 +1,108 @@
+import type { Network } from '../../../network/network.ts';
+import type { DraftMessage } from '../../../notes/drafts/messages.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import { DecodeError } from '../../../wire/checks.ts';
+import type { Disk } from '../../disk/disk.ts';
+import { decodeDraftMessage, encodeDraftMessage } from './draft-codec.ts';
+import { PartChannel, type PartFrame } from './part-channel.ts';
+
+export interface DraftLinksOptions {
+  readonly network: Pick<Network, 'send'>;
+  readonly disk: Pick<Disk, 'status'>;
+}
+
+export interface NeighbourListener {
+  connected(peer: MemberId): void;
+  disconnected(peer: MemberId): void;
+  received(peer: MemberId, message: DraftMessage): void;
+}
+
+interface Link {
+  readonly channel: PartChannel;
+  /** `overflowed`: messages were dropped. Both sides begin anew when the others are sent. */
+  state: 'waiting' | 'open' | 'overflowed';
+  /** True if the peer takes drafts. */
+  isOffered: boolean;
+}
+
+/** Limits the memory for a member that asks for more notes than it reads. */
+const maxQueuedBytes = 32 * 1024 * 1024;
+
+/** The links over which this laptop shares drafts. A link opens when both sides have said that they take drafts. */
+export class DraftLinks {
+  readonly #options: DraftLinksOptions;
+  readonly #links = new Map<MemberId, Link>();
+  #listener: NeighbourListener | null = null;
+
+  constructor(options: DraftLinksOptions) {
+    this.#options = options;
+  }
+
+  /** This laptop takes drafts from now on. Further calls do nothing. */
+  open(listener: NeighbourListener): void {
+    if (this.#listener !== null) return;
+    this.#listener = listener;
+    for (const [peer, link] of this.#links) this.#offer(peer, link);
+  }
+
+  stop(): void {
+    this.#listener = null;
+    for (const { channel } of this.#links.values()) channel.close();
+    this.#links.clear();
+  }
+
+  streamOpened(peer: MemberId): void {
+    this.streamClosed(peer);
+    const channel = new PartChannel((frame) => this.#options.network.send(peer, frame));
+    const link: Link = { channel, state: 'waiting', isOffered: false };
+    this.#links.set(peer, link);
+    this.#offer(peer, link);
+  }
+
+  streamClosed(peer: MemberId): void {
+    const link = this.#links.get(peer);
+    if (link === undefined) return;
+    this.#links.delete(peer);
+    link.channel.close();
+    if (link.state !== 'waiting') this.#listener?.disconnected(peer);
+  }
+
+  /** The peer takes drafts. On an open link, the peer has dropped messages and begins anew. */
+  offered(peer: MemberId): void {
+    const link = this.#links.get(peer);
+    if (link === undefined) return;
+    link.isOffered = true;
+    if (link.state !== 'overflowed') this.#begin(peer, link);
+  }
+
+  send(peer: MemberId, message: DraftMessage): void {
+    const link = this.#links.get(peer);
+    if (link?.state !== 'open') return;
+    link.channel.send(encodeDraftMessage(message));
+    if (link.channel.queuedBytes > maxQueuedBytes) link.state = 'overflowed';
+  }
+
+  /** Throws DecodeError, which resets the stream. */
+  received(peer: MemberId, frame: PartFrame): void {
+    const link = this.#links.get(peer);
+    if (link === undefined) return;
+    if (link.state === 'waiting') throw new DecodeError('a draft came before the link was open');
+    const bytes = link.channel.received(frame);
+    if (link.state === 'open' && bytes !== null) this.#listener?.received(peer, decodeDraftMessage(bytes));
+    else if (link.state === 'overflowed' && link.channel.queuedBytes === 0) this.#offer(peer, link);
+  }
+
+  #offer(peer: MemberId, link: Link): void {
+    if (this.#listener === null) return;
+    const { network, disk } = this.#options;
+    network.send(peer, { type: 'condition', disk: disk.status().state, takesDrafts: true });
+    this.#begin(peer, link);
+  }
+
+  #begin(peer: MemberId, link: Link): void {
+    if (this.#listener === null || !link.isOffered) return;
+    if (link.state !== 'waiting') this.#listener.disconnected(peer);
+    link.state = 'open';
+    this.#listener.connected(peer);
+  }
+}

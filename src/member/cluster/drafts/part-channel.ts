@@ -1,0 +1,97 @@
+import { networkLimits, type PeerFrame } from '../../../network/types.ts';
+import { DecodeError } from '../../../wire/checks.ts';
+
+export type PartFrame = Extract<PeerFrame, { type: 'draft-part' | 'draft-receipt' }>;
+
+const { draftPartBytes, draftWindowBytes, draftMessageBytes } = networkLimits;
+/** After the raft stream had no space for a frame. */
+const retryMs = 50;
+
+/**
+ * Carries messages of any size over the raft stream with one member, in order and without loss. Messages travel in parts, and only
+ * a window of them is unread at a time, so heartbeats never wait long.
+ */
+export class PartChannel {
+  readonly #send: (frame: PartFrame) => boolean;
+  /** The unsent rest of each message. */
+  readonly #queue = new Set<{ rest: Uint8Array }>();
+  #queuedBytes = 0;
+  #unreadBytes = 0;
+  #parts: Uint8Array[] = [];
+  #partsBytes = 0;
+  /** The bytes that were read since the last receipt. */
+  #readBytes = 0;
+  #retry: NodeJS.Timeout | undefined;
+
+  /** @param send returns false if the frame was dropped */
+  constructor(send: (frame: PartFrame) => boolean) {
+    this.#send = send;
+  }
+
+  get queuedBytes(): number {
+    return this.#queuedBytes;
+  }
+
+  send(message: Uint8Array): void {
+    this.#queue.add({ rest: message });
+    this.#queuedBytes += message.length;
+    this.#flush();
+  }
+
+  /** Returns the message that this frame completes, if any. Throws DecodeError. */
+  received(frame: PartFrame): Uint8Array | null {
+    if (frame.type === 'draft-receipt') {
+      if (frame.size > this.#unreadBytes) throw new DecodeError('a receipt names more bytes than were sent');
+      this.#unreadBytes -= frame.size;
+      this.#flush();
+      return null;
+    }
+    const { data, isLast } = frame;
+    if (!isLast && data.length !== draftPartBytes) throw new DecodeError('a part of a draft is too short');
+    this.#partsBytes += data.length;
+    if (this.#partsBytes > draftMessageBytes) throw new DecodeError('a message about drafts is too long');
+    this.#parts.push(data);
+    this.#readBytes += data.length;
+    this.#flush();
+    if (!isLast) return null;
+    const message = Buffer.concat(this.#parts);
+    this.#parts = [];
+    this.#partsBytes = 0;
+    return message;
+  }
+
+  close(): void {
+    clearTimeout(this.#retry);
+    this.#queue.clear();
+  }
+
+  #flush(): void {
+    if (this.#sendReceipt() && this.#sendParts()) return;
+    clearTimeout(this.#retry);
+    this.#retry = setTimeout(() => this.#flush(), retryMs);
+  }
+
+  /** Returns false if the frame was dropped. Keystrokes are too small to cause a receipt each. */
+  #sendReceipt(): boolean {
+    if (this.#readBytes < draftPartBytes) return true;
+    if (!this.#send({ type: 'draft-receipt', size: this.#readBytes })) return false;
+    this.#readBytes = 0;
+    return true;
+  }
+
+  /** Returns false if a frame was dropped. */
+  #sendParts(): boolean {
+    for (const message of this.#queue) {
+      while (message.rest.length > 0) {
+        if (this.#unreadBytes + draftPartBytes > draftWindowBytes) return true;
+        const data = message.rest.subarray(0, draftPartBytes);
+        if (!this.#send({ type: 'draft-part', data, isLast: data.length === message.rest.length })) return false;
+        message.rest = message.rest.subarray(data.length);
+        this.#queuedBytes -= data.length;
+        this.#unreadBytes += data.length;
+      }
+      this.#queue.delete(message);
+    }
+    return true;
+  }
+}

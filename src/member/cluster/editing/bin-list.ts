@@ -1,0 +1,22 @@
+import type { BinLine } from '../../../api/contract.ts';
+import { previewOf } from '../../../notes/state/note.ts';
+import { pastTime, type NoteListOptions } from './note-list.ts';
+
+/** Lists the notes in the bin, with the waiting changes of this laptop. The last deleted note comes first. */
+export function binLines({ self, notes, documents, directory }: NoteListOptions): BinLine[] {
+  const waiting = documents.deletedNotes().flatMap((note) => {
+    const local = documents.local(note);
+    const title = local?.title ?? notes.document(note)?.title;
+    if (local === null || title === undefined) return [];
+    const { text, changedAtMs } = local;
+    const deletion = { deletedBy: self, deletedAtMs: changedAtMs ?? 0, bytes: Buffer.byteLength(text.toString()) };
+    return [{ note, title, preview: previewOf(text), ...deletion }];
+  });
+  const others = notes.deletedNotes().filter(({ note }) => !documents.isArriving(note));
+  return [...waiting.reverse(), ...others].map((each) => ({
+    ...each,
+    deletedBy: directory.nameOf(each.deletedBy),
+    deletedByMember: each.deletedBy,
+    deletedAtMs: pastTime(each.deletedAtMs),
+  }));
+}

@@ -1,0 +1,41 @@
+import type { NoteId } from '../../../notes/types.ts';
+import type { ApiError } from '../../errors.ts';
+
+interface Waiter {
+  /** The number of the command in the session of its note. */
+  readonly command: number;
+  /** `result`: the log index of the command; null: the time is over. */
+  readonly settle: (result: number | ApiError | null) => void;
+}
+
+/** The callers that wait until a majority has their change of a note. */
+export class CommitWaiters {
+  readonly #waiters = new Map<NoteId, Set<Waiter>>();
+
+  /** Resolves with the log index of a command, or with null after `timeoutMs`. */
+  wait(note: NoteId, command: number, timeoutMs: number): Promise<number | null> {
+    return new Promise((resolve, reject) => {
+      const waiters = this.#waiters.get(note) ?? new Set();
+      const waiter: Waiter = {
+        command,
+        settle: (result) => {
+          clearTimeout(timer);
+          waiters.delete(waiter);
+          if (waiters.size === 0) this.#waiters.delete(note);
+          if (result instanceof Error) reject(result);
+          else resolve(result);
+        },
+      };
+      const timer = setTimeout(() => waiter.settle(null), timeoutMs);
+      this.#waiters.set(note, waiters.add(waiter));
+    });
+  }
+
+  settle(note: NoteId, upTo: number, result: number | ApiError): void {
+    for (const waiter of this.#waiters.get(note) ?? []) if (waiter.command <= upTo) waiter.settle(result);
+  }
+
+  rejectAll(reason: ApiError): void {
+    for (const note of this.#waiters.keys()) this.settle(note, Infinity, reason);
+  }
+}

@@ -1,0 +1,311 @@
+import type { Change, DocumentState } from '../../../api/contract.ts';
+import type { LocalNotes } from '../../../notes/laptop/local-notes.ts';
+import type { LocalEditResult } from '../../../notes/local/document-change.ts';
+import type { NoteSession } from '../../../notes/local/note-session.ts';
+import { isTitle } from '../../../notes/text/names.ts';
+import type { Splice } from '../../../notes/text/splices.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { ownDiskFullError, type Disk } from '../../disk/disk.ts';
+import { ApiError, timeoutError } from '../../errors.ts';
+import { noEffectError } from '../../raft/proposals.ts';
+import type { Emitter } from '../../shared/emitter.ts';
+import type { DraftLinks } from '../drafts/draft-links.ts';
+import type { MajorityRecovery } from '../membership/majority-recovery.ts';
+import { NotesDriver, type NotesDriverOptions } from './notes-driver.ts';
+
+export type LocalNote = Pick<
+  NoteSession,
+  | 'text'
+  | 'title'
+  | 'pinned'
+  | 'isNew'
+  | 'isDeleted'
+  | 'changedAtMs'
+  | 'changedBy'
+  | 'hasDraft'
+  | 'draft'
+  | 'holders'
+  | 'draftId'
+  | 'draftStepsSince'
+  | 'position'
+  | 'confirmedSelection'
+  | 'localSelection'
+>;
+
+export type DocumentsOptions = NotesDriverOptions & {
+  /** Records of a damaged outbox. Some may be missing, so their text is shown to the person instead of sent. */
+  readonly unsent: ReadonlyMap<string, Uint8Array>;
+  readonly disk: Pick<Disk, 'hasRoom'>;
+  readonly recovery: Pick<MajorityRecovery, 'lostMajority'>;
+  readonly draftLinks: Pick<DraftLinks, 'open' | 'stop'>;
+};
+
+/**
+ * Creates, renames, deletes and edits notes on this laptop. Each command is shown at once, persisted in the outbox, and then sent
+ * to the leader or shared in a draft. It is acknowledged as soon as it is on this disk. Only the confirmation needs a majority.
+ */
+export class Documents {
+  /** See `LocalReports.noteChanged`. */
+  readonly noteChanged: Emitter<NoteId>;
+
+  readonly #options: DocumentsOptions;
+  readonly #driver: NotesDriver;
+  readonly #local: LocalNotes;
+  #isRestored = false;
+
+  constructor(options: DocumentsOptions) {
+    this.#options = options;
+    this.#driver = new NotesDriver(options);
+    this.#local = this.#driver.local;
+    this.noteChanged = this.#driver.reports.noteChanged;
+  }
+
+  /** Restores the commands and drafts of the outbox. */
+  restore(): void {
+    const { outbox, unsent, events } = this.#options;
+    this.#local.restore(outbox.entries(), unsent);
+    this.#isRestored = true;
+    this.#shareDrafts();
+    events.updateCounters();
+  }
+
+  /** Call this for each command of the log, in order. */
+  applied(...entry: Parameters<LocalNotes['applied']>): void {
+    if (this.#driver.isStopped) return;
+    this.#local.applied(...entry);
+    if (entry[0].type === 'raise-feature-level') this.#shareDrafts();
+  }
+
+  /** A snapshot replaced the state: everything up to `index` was applied at once. */
+  snapshotInstalled(index: number): void {
+    if (this.#driver.isStopped) return;
+    this.#local.snapshotInstalled(index);
+    this.#shareDrafts();
+  }
+
+  leaderChanged(isHeard: boolean): void {
+    if (!this.#driver.isStopped) this.#local.leaderChanged(isHeard);
+  }
+
+  /** See `LocalNotes.prepareRecovery`. Resolves when the result is on this disk. */
+  prepareRecovery(): Promise<void> {
+    this.#local.prepareRecovery();
+    return this.#driver.writer.persistUnlessFull();
+  }
+
+  /** Sends nothing more. Callers that wait for a majority get `reason`. */
+  stop(
+    reason = new ApiError(
+      'not-a-member',
+      'This member stopped before a majority had the change. The change is saved on this disk.',
+    ),
+  ): void {
+    this.#driver.stop();
+    this.#options.draftLinks.stop();
+    this.#driver.reports.waiters.rejectAll(reason);
+  }
+
+  /** Resolves after `stop`, when the outbox can be closed. */
+  stopped(): Promise<void> {
+    return this.#driver.writer.rejectedKept();
+  }
+
+  /** Opens the local text for a client. The client must call `close`. */
+  open(note: NoteId): DocumentState {
+    const session = accepted(this.#local.open(note));
+    return { note, title: this.#local.titleOf(note), ...session.state() };
+  }
+
+  /** The notes that clients have open. */
+  openNotes(): readonly NoteId[] {
+    return this.#local.openNotes();
+  }
+
+  close(note: NoteId): void {
+    this.#local.close(note);
+  }
+
+  // Commands. `create`, `rename`, `pin`, `delete` and `undelete` resolve when the command is on this disk and a majority has it,
+  // or after `timeoutMs`. The result is the log index, or null without a majority. The command is sent as soon as there is
+  // one.
+
+  create(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
+    this.#require(title);
+    return this.#changed(accepted(this.#local.create(note, title)), timeoutMs);
+  }
+
+  rename(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
+    this.#require(title);
+    const session = this.#take(note);
+    session.rename(title, Date.now());
+    return this.#changed(session, timeoutMs);
+  }
+
+  pin(note: NoteId, pinned: boolean, timeoutMs: number): Promise<number | null> {
+    this.#require();
+    const session = this.#take(note);
+    session.pin(pinned, Date.now());
+    return this.#changed(session, timeoutMs);
+  }
+
+  delete(note: NoteId, timeoutMs: number): Promise<number | null> {
+    this.#require();
+    const session = this.#take(note);
+    session.delete(Date.now());
+    this.#driver.report({ type: 'gone', note });
+    return this.#changed(session, timeoutMs);
+  }
+
+  /** Takes a note out of the bin. */
+  undelete(note: NoteId, timeoutMs: number): Promise<number | null> {
+    this.#require();
+    const session = accepted(this.#local.use(note));
+    session.restore(Date.now());
+    this.#options.noteList.binChanged();
+    return this.#changed(session, timeoutMs);
+  }
+
+  /**
+   * Accepts the edits of a window. Resolves when they are on this disk. `refused`: the reason if some were undone.
+   *
+   * The note may be in the bin: the person typed before the window knew of the deletion. The edits then bring it back.
+   */
+  async push(
+    note: NoteId,
+    epoch: string,
+    version: number,
+    updates: readonly { clientId: string; changes: Change; continues: boolean }[],
+  ): Promise<{ readonly refused: 'too-large' | null }> {
+    this.#require();
+    const session = this.#local.session(note);
+    if (session === undefined) throw new ApiError('stale-document', 'This note is no longer open here. Open it again.');
+    if (session.isDeleted) throw noEffectError('note-deleted');
+    const isTooLong = this.#edited(session, session.push(epoch, version, updates, Date.now()));
+    await this.#driver.writer.persist();
+    return { refused: isTooLong ? 'too-large' : null };
+  }
+
+  /** Accepts the edit of a script. Resolves when it is on this disk, or with its log index when a majority has it. */
+  async edit(
+    note: NoteId,
+    splices: readonly Splice[],
+    commitTimeoutMs: number | null,
+    atMs = Date.now(),
+  ): Promise<number | null> {
+    this.#require();
+    const session = this.#take(note);
+    this.#edited(session, session.edit(splices, atMs));
+    const index = await this.#persisted(session, session.isWaiting ? commitTimeoutMs : null);
+    if (index === null && commitTimeoutMs !== null && session.isWaiting)
+      throw timeoutError('The edit', commitTimeoutMs);
+    return index;
+  }
+
+  /** Accepts an edit that begins a new revision. Resolves like `rename`. */
+  revise(note: NoteId, splices: readonly Splice[], timeoutMs: number): Promise<number | null> {
+    this.#require();
+    const session = this.#take(note);
+    const atMs = Date.now();
+    session.beginRevision(atMs);
+    this.#edited(session, session.edit(splices, atMs));
+    return this.#changed(session, timeoutMs);
+  }
+
+  /** Waits like `rename` for the earlier changes of a note. Resolves with false if no majority has them. */
+  async flush(note: NoteId, timeoutMs: number): Promise<boolean> {
+    const session = this.#take(note);
+    return session.changedAtMs === null || (await this.#changed(session, timeoutMs)) !== null;
+  }
+
+  /** Ends the calls that wait for a write. Windows do not wait, and show the problem. */
+  diskFull(reason: ApiError): void {
+    this.#driver.writer.diskFull(reason);
+  }
+
+  /** The note with its draft and the waiting commands of this laptop. Null: the note has neither, and is not in use here. */
+  local(note: NoteId): LocalNote | null {
+    return this.#local.session(note) ?? null;
+  }
+
+  /** Notes that exist as soon as a majority has the drafts and waiting changes: new ones, and ones from the bin. */
+  arrivingNotes(): readonly NoteId[] {
+    return this.#local
+      .sessions()
+      .map(({ note }) => note)
+      .filter((note) => this.isArriving(note));
+  }
+
+  isArriving(note: NoteId): boolean {
+    const session = this.#local.session(note);
+    return session !== undefined && this.#local.exists(session) && this.#options.notes.document(note) === null;
+  }
+
+  /** Notes whose deletion waits for a majority. */
+  deletedNotes(): readonly NoteId[] {
+    const { notes } = this.#options;
+    return this.#local
+      .sessions()
+      .filter(({ note, isDeleted }) => isDeleted && notes.deletedDocument(note) === null)
+      .map(({ note }) => note);
+  }
+
+  isWaiting(note: NoteId): boolean {
+    return this.#local.session(note)?.isWaiting ?? this.#local.isBehind(note);
+  }
+
+  /** The number of own commands and steps that wait for a majority. After a restart, all of one note count as one. */
+  waitingCount(): number {
+    return this.#local.waitingCount();
+  }
+
+  #shareDrafts(): void {
+    const { notes, draftLinks } = this.#options;
+    if (this.#isRestored && notes.featureLevel >= 2) draftLinks.open(this.#local);
+  }
+
+  #require(title = ''): void {
+    if (!this.#options.disk.hasRoom) throw ownDiskFullError();
+    if (!isTitle(title)) throw new ApiError('invalid-request', 'A title is one line of at most 200 characters.');
+  }
+
+  #take(note: NoteId): NoteSession {
+    return accepted(this.#local.take(note));
+  }
+
+  /** The session accepted a command whose caller waits only while a majority exists. */
+  #changed(session: NoteSession, timeoutMs: number): Promise<number | null> {
+    this.#local.changed(session);
+    const hasMajority = this.#options.recovery.lostMajority(Date.now()) === null;
+    return this.#persisted(session, hasMajority ? timeoutMs : null);
+  }
+
+  #edited(session: NoteSession, result: LocalEditResult): boolean {
+    if (result.type === 'refused') {
+      const code = result.reason === 'bad-change' ? 'invalid-request' : result.reason;
+      throw new ApiError(code, result.message);
+    }
+    this.#local.changed(session, result.change);
+    return result.isTooLong;
+  }
+
+  /**
+   * Resolves when the last command of the session is on this disk, and a majority has it or `timeoutMs` is over. The result is
+   * the log index, or null without a majority. `timeoutMs` null: does not wait for the majority. Rejects if the disk is full.
+   */
+  async #persisted(session: NoteSession, timeoutMs: number | null): Promise<number | null> {
+    const { reports, writer } = this.#driver;
+    const confirmed = timeoutMs === null ? null : reports.waiters.wait(session.note, session.accepted, timeoutMs);
+    const [index] = await Promise.all([confirmed, writer.persistUnlessFull()]);
+    return index;
+  }
+}
+
+/** Throws ApiError for a refusal. */
+function accepted(result: NoteSession | 'behind' | 'unknown-note' | 'note-exists' | 'note-deleted'): NoteSession {
+  if (typeof result !== 'string') return result;
+  if (result !== 'behind') throw noEffectError(result);
+  throw new ApiError(
+    'no-majority',
+    'This laptop has edits that need newer changes of this note, and has not received those again yet. The note opens when another laptop of the cluster is reachable.',
+  );
+}

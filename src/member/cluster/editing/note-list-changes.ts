@@ -1,0 +1,56 @@
+import type { NoteId } from '../../../notes/types.ts';
+import { Emitter, Throttle } from '../../shared/emitter.ts';
+import type { MemberEvents, NoteListChange } from '../../shared/member-events.ts';
+
+const intervalMs = 250;
+const notesPerChange = 500;
+
+/**
+ * Collects the notes whose line in the list changed, and reports them at most four times a second. A keystroke costs
+ * the same with ten notes and with ten thousand.
+ */
+export class NoteListChanges {
+  /** Ends with the cluster, unlike the event for clients. */
+  readonly reported = new Emitter<NoteListChange>();
+  readonly #throttle = new Throttle(intervalMs, () => this.#report());
+  readonly #binThrottle: Throttle;
+  readonly #changed = new Set<NoteId>();
+  #replaced = false;
+
+  constructor({ binChanged }: Pick<MemberEvents, 'binChanged'>) {
+    this.#binThrottle = new Throttle(intervalMs, () => binChanged.emit());
+  }
+
+  changed(note: NoteId): void {
+    this.#changed.add(note);
+    this.#throttle.ask();
+  }
+
+  binChanged(): void {
+    this.#binThrottle.ask();
+  }
+
+  /** A snapshot replaced all notes, or another list must be loaded. */
+  replaced(): void {
+    this.#replaced = true;
+    this.#throttle.ask();
+    this.binChanged();
+  }
+
+  stop(): void {
+    this.#throttle.stop();
+    this.#binThrottle.stop();
+  }
+
+  #report(): void {
+    if (this.#replaced) {
+      this.#replaced = false;
+      this.#changed.clear();
+      return this.reported.emit({ type: 'replaced' });
+    }
+    const notes = [...this.#changed].slice(0, notesPerChange);
+    for (const note of notes) this.#changed.delete(note);
+    if (this.#changed.size > 0) this.#throttle.ask();
+    return this.reported.emit({ type: 'changed', notes });
+  }
+}

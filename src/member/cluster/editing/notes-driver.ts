@@ -1,0 +1,113 @@
+import { createHash, randomInt } from 'node:crypto';
+import type { DraftMessage } from '../../../notes/drafts/messages.ts';
+import type { LocalEvent, LocalHost } from '../../../notes/laptop/host.ts';
+import { LocalNotes } from '../../../notes/laptop/local-notes.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { Command, EditorId, NoteId } from '../../../notes/types.ts';
+import { asMemberId } from '../../../raft/types.ts';
+import { ApiError } from '../../errors.ts';
+import type { Consensus } from '../../raft/consensus.ts';
+import type { DraftLinks } from '../drafts/draft-links.ts';
+import { LocalReports, type LocalReportsOptions } from './local-reports.ts';
+import { WriteLoop, type WriteLoopOptions } from './write-loop.ts';
+
+export type NotesDriverOptions = WriteLoopOptions &
+  LocalReportsOptions & {
+    readonly editor: EditorId;
+    readonly notes: NotesState;
+    readonly consensus: Pick<Consensus, 'propose' | 'withdraw' | 'read'>;
+    readonly draftLinks: Pick<DraftLinks, 'send'>;
+  };
+
+const tickMs = 100;
+const catchUpTimeoutMs = 3_000;
+/** The largest range of `randomInt`. */
+const randomRange = 2 ** 48 - 1;
+
+/** Runs the pure `LocalNotes` on real time, disk and network. */
+export class NotesDriver implements LocalHost {
+  readonly local: LocalNotes;
+  readonly writer: WriteLoop;
+  readonly reports: LocalReports;
+  readonly #options: NotesDriverOptions;
+  #tick: NodeJS.Timeout | undefined;
+  /** Resolves when the log has decided all proposals so far, also the withdrawn ones. */
+  #decided: Promise<unknown> = Promise.resolve();
+  #isStopped = false;
+
+  constructor(options: NotesDriverOptions) {
+    this.#options = options;
+    this.reports = new LocalReports(options);
+    this.local = new LocalNotes({ self: options.editor, notes: options.notes, host: this });
+    this.writer = new WriteLoop(options, this.local);
+  }
+
+  get isStopped(): boolean {
+    return this.#isStopped;
+  }
+
+  /** Proposes nothing more. Accepted changes are still written. */
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#tick);
+  }
+
+  now(): number {
+    return Date.now();
+  }
+
+  random(): number {
+    return randomInt(randomRange) / randomRange;
+  }
+
+  localTime(atMs: number): string {
+    const offsetMs = new Date(atMs).getTimezoneOffset() * 60_000;
+    return new Date(atMs - offsetMs).toISOString().slice(0, 16).replace('T', ' ');
+  }
+
+  derivedId(seed: string): NoteId {
+    return createHash('sha256').update(seed).digest('hex').slice(0, 32);
+  }
+
+  wantsWrite(): void {
+    void this.writer.persist();
+  }
+
+  wantsTick(): void {
+    if (!this.#isStopped) this.#tick = setTimeout(() => this.local.tick(), tickMs).unref();
+  }
+
+  propose(command: Command): ReturnType<LocalHost['propose']> {
+    if (this.#isStopped) return 'busy';
+    try {
+      let decide: (result: unknown) => void = () => undefined;
+      this.#options.consensus.propose(command, (result) => decide(result));
+      this.#decided = new Promise((resolve) => (decide = resolve));
+      return 'proposed';
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      return error.code === 'too-many-waiting' ? 'busy' : 'too-large';
+    }
+  }
+
+  withdraw(command: Command): void {
+    this.#options.consensus.withdraw(command);
+  }
+
+  catchUp(): void {
+    // A withdrawn edit may be in the log of the leader, and must not be committed after its merge.
+    const read = this.#decided.then(() => this.#options.consensus.read(catchUpTimeoutMs));
+    read.then(
+      () => this.#isStopped || this.local.caughtUp(),
+      () => undefined, // the notes ask again
+    );
+  }
+
+  send(peer: EditorId, message: DraftMessage): void {
+    this.#options.draftLinks.send(asMemberId(peer), message);
+  }
+
+  report(event: LocalEvent): void {
+    this.reports.report(event);
+  }
+}

@@ -1,0 +1,57 @@
+import { createHash } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
+import { attachmentsIn } from '../../../api/attachments.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { DataDirectory } from '../../../storage/data-directory.ts';
+import { errorCode } from '../../../storage/errors.ts';
+import type { UnmergedText, UnmergedTextStore } from '../../../storage/unmerged-text-store.ts';
+import { shareAttachments } from '../../disk/share-attachments.ts';
+import type { MemberDirectory } from '../membership/member-directory.ts';
+import type { ClusterEvents } from '../../shared/cluster-events.ts';
+
+/** The folder `found/`, and the data directory around it. */
+export interface FoundFolder {
+  readonly texts: Pick<UnmergedTextStore, 'put'>;
+  readonly directory: Pick<DataDirectory, 'path' | 'foundPath'>;
+}
+
+export interface RejectedTextsOptions {
+  readonly found: FoundFolder;
+  readonly directory: Pick<MemberDirectory, 'clusterName'>;
+  readonly events: Pick<ClusterEvents, 'isOver' | 'updateStatus'>;
+}
+
+const retryMs = 1_000;
+
+/** Keeps acknowledged text that the cluster rejected, with its images, until the person decides about it. */
+export class RejectedTexts {
+  readonly #options: RejectedTextsOptions;
+
+  constructor(options: RejectedTextsOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when the text is in `found/`. Waits while the disk is full, as the outbox does. */
+  async keep(note: NoteId, title: string, text: string): Promise<void> {
+    const { found, directory, events } = this.#options;
+    // After a crash, the cluster rejects the same text again. The same ID prevents a second copy.
+    const id = createHash('sha256').update(`${note} ${text}`).digest('hex').slice(0, 32);
+    await shareAttachments(found.directory.path, found.directory.foundPath, new Set(attachmentsIn(text)));
+    const { clusterName } = directory;
+    if (!(await this.#put({ id, note, title, text, isWhole: false, clusterName, atMs: Date.now() })))
+      console.error(`raftpad: too many texts exist only on this laptop. A rejected edit of ${note} is not kept.`);
+    events.updateStatus();
+  }
+
+  async #put(text: UnmergedText): Promise<boolean> {
+    for (;;) {
+      try {
+        return await this.#options.found.texts.put(text);
+      } catch (error) {
+        const isFull = errorCode(error) === 'ENOSPC' || errorCode(error) === 'EDQUOT';
+        if (!isFull || this.#options.events.isOver) throw error;
+        await delay(retryMs, undefined, { ref: false });
+      }
+    }
+  }
+}

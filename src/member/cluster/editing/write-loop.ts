@@ -1,0 +1,92 @@
+import type { LocalWrite } from '../../../notes/laptop/host.ts';
+import type { LocalNotes } from '../../../notes/laptop/local-notes.ts';
+import type { EditOutbox } from '../../../storage/types.ts';
+import { diskAdvice, type Disk } from '../../disk/disk.ts';
+import { ApiError, messageOf } from '../../errors.ts';
+import type { Consensus } from '../../raft/consensus.ts';
+import type { ClusterEvents } from '../../shared/cluster-events.ts';
+import type { RejectedTexts } from './rejected-texts.ts';
+
+export interface WriteLoopOptions {
+  readonly outbox: EditOutbox;
+  readonly rejectedTexts: Pick<RejectedTexts, 'keep'>;
+  readonly consensus: Pick<Consensus, 'persistCommitIndex'>;
+  readonly disk: Pick<Disk, 'path'>;
+  readonly events: Pick<ClusterEvents, 'halt'>;
+}
+
+type Writes = Pick<LocalNotes, 'takeWrite' | 'written'>;
+
+/** Persists the waiting changes and drafts of all notes, one write at a time. Changes during a write share the next one. */
+export class WriteLoop {
+  readonly #options: WriteLoopOptions;
+  readonly #writes: Writes;
+  /** The callers that `diskFull` ends. */
+  readonly #impatient = new Set<(reason: Error) => void>();
+  #last: Promise<void> = Promise.resolve();
+  /** The write that has not begun yet. */
+  #next: Promise<void> | null = null;
+  #keeping: Promise<unknown> = Promise.resolve();
+
+  constructor(options: WriteLoopOptions, writes: Writes) {
+    this.#options = options;
+    this.#writes = writes;
+  }
+
+  /** Resolves when all changes so far are on disk. Waits while the disk is full. */
+  persist(): Promise<void> {
+    if (this.#next !== null) return this.#next;
+    this.#next = this.#last = this.#last.then(() => this.#write());
+    this.#next.catch((error: unknown) => {
+      // A failed disk has halted the member. Any other error is a fault, which must end the process.
+      if (!(error instanceof ApiError)) throw error;
+    });
+    return this.#next;
+  }
+
+  /** Like `persist`, but rejects as soon as the disk is full. The write continues when the disk has space again. */
+  persistUnlessFull(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      this.#impatient.add(reject);
+      this.persist()
+        .then(resolve, reject)
+        .finally(() => this.#impatient.delete(reject));
+    });
+  }
+
+  diskFull(reason: ApiError): void {
+    for (const reject of [...this.#impatient]) reject(reason);
+  }
+
+  /** Resolves when the rejected texts are in `found/`, or have failed. */
+  async rejectedKept(): Promise<void> {
+    await Promise.allSettled([this.#keeping]);
+  }
+
+  async #write(): Promise<void> {
+    this.#next = null;
+    const write = this.#writes.takeWrite();
+    if (write === null) return;
+    try {
+      await this.#store(write);
+    } catch (error) {
+      const { disk, events } = this.#options;
+      const reason = `An edit could not be saved on this disk: ${messageOf(error)}. Check the disk, then start Raftpad again.`;
+      events.halt(new ApiError('storage-failed', diskAdvice(error, disk.path) ?? reason));
+      throw new ApiError('storage-failed', 'The change could not be saved on this disk.');
+    }
+    this.#writes.written();
+    void this.persist();
+  }
+
+  async #store({ found, records }: LocalWrite): Promise<void> {
+    const { outbox, consensus, rejectedTexts } = this.#options;
+    // A rejected text must not leave the outbox before it is in `found/`.
+    for (const { note, title, text } of found) await (this.#keeping = rejectedTexts.keep(note, title, text));
+    await Promise.all([
+      ...records.map(([key, value]) => (value === null ? outbox.delete(key) : outbox.put(key, value))),
+      // After a crash, the log must not be behind the version that the records refer to.
+      consensus.persistCommitIndex(),
+    ]);
+  }
+}

@@ -1,0 +1,263 @@
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { attachmentLimits, isAttachmentName, typeOfAttachment } from '../../../api/attachments.ts';
+import { listIfPresent } from '../../../storage/archive.ts';
+import { errorCode, isDiskFull } from '../../../storage/errors.ts';
+import { makeDirectoryDurably, writeFileDurably } from '../../../storage/files/durable-file.ts';
+import { nodeFiles, readWhole, type FileLayer } from '../../../storage/files/file-layer.ts';
+import { ApiError, messageOf } from '../../errors.ts';
+import { Emitter } from '../../shared/emitter.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import { readIndex, writeIndex, type AttachmentMarks, type StoredAttachment } from './attachment-index.ts';
+import { hashedBytes, hashOf, identifyAs, identifyImage, type Attachment } from './identify-image.ts';
+
+export type AttachmentReader = Pick<AttachmentStore, 'read'>;
+
+const indexDelayMs = 5_000;
+const partialSuffix = '.partial';
+/** Laptops that are apart can each fill the budget. Their images must still reach everyone afterwards. */
+const budgetsForCopies = 2;
+
+/**
+ * The attachments of one cluster on this laptop: a folder with one file for each. The folder is created with the first
+ * file. Methods that write throw ApiError `disk-full`, `storage-failed`, or `not-a-member` after `close`.
+ */
+export class AttachmentStore {
+  /** Emits the name of an attachment that was loaded, added or removed. */
+  readonly changed = new Emitter<string>();
+  readonly #folder: string;
+  readonly #files: FileLayer;
+  readonly #entries = new Map<string, StoredAttachment>();
+  readonly #writes = new SerialQueue();
+  #bytes = 0;
+  #loaded: Promise<void> | null = null;
+  #indexTimer: NodeJS.Timeout | null = null;
+  #isClosed = false;
+
+  constructor(folder: string, files: FileLayer = nodeFiles) {
+    this.#folder = folder;
+    this.#files = files;
+  }
+
+  /** Finds the stored attachments, for `get` and `all`. Never rejects. */
+  load(): Promise<void> {
+    this.#loaded ??= this.#writes.run(() => this.#load()).catch((error: unknown) => this.#report(error));
+    return this.#loaded;
+  }
+
+  get(name: string): StoredAttachment | undefined {
+    return this.#entries.get(name);
+  }
+
+  all(): StoredAttachment[] {
+    return [...this.#entries.values()];
+  }
+
+  /**
+   * Stores a new attachment durably and returns its name. Equal ones are stored once. `described`: the description of the
+   * content, which may be absent for an image.
+   *
+   * @throws ApiError `not-an-image`, `image-too-large`, `images-full`
+   */
+  add(content: Uint8Array, described?: Attachment): Promise<string> {
+    return this.#add(content, described, 1);
+  }
+
+  /** Stores an attachment that the cluster has already accepted. Otherwise like `add`. */
+  addCopy(content: Uint8Array, described?: Attachment): Promise<string> {
+    return this.#add(content, described, budgetsForCopies);
+  }
+
+  hasRoomFor(bytes: number, budgets = budgetsForCopies): boolean {
+    const { totalBytes, count } = attachmentLimits;
+    return this.#bytes + bytes <= budgets * totalBytes && this.#entries.size < budgets * count;
+  }
+
+  /** Returns the verified content. Null: the file is missing or damaged, or the store is closed. Throws system errors. */
+  async read(name: string): Promise<Uint8Array | null> {
+    let content: Uint8Array | null = null;
+    const isIntact = await this.#verify(name, async (path) => hashOf((content = await readWhole(path, this.#files))));
+    return isIntact ? content : null;
+  }
+
+  /** Verifies a file as `read` does, without holding it in memory. */
+  check(name: string): Promise<boolean> {
+    return this.#verify(name, async (path) => {
+      const file = await this.#files.open(path, 'read');
+      try {
+        const hash = createHash('sha256');
+        const piece = new Uint8Array(Math.min(hashedBytes, await file.size()));
+        for (let at = 0, length; (length = await file.read(piece, at)) > 0; at += length)
+          hash.update(piece.subarray(0, length));
+        return hash.digest('hex');
+      } finally {
+        await file.close();
+      }
+    });
+  }
+
+  /** Returns unverified bytes of a file that has passed `check`, or none if the file is gone. */
+  async readRange(name: string, offset: number, size: number): Promise<Uint8Array> {
+    const file = this.#isClosed ? null : await ifPresent(this.#files.open(join(this.#folder, name), 'read'));
+    if (file === null) return new Uint8Array();
+    const bytes = new Uint8Array(size);
+    return bytes.subarray(0, await file.read(bytes, offset).finally(() => file.close()));
+  }
+
+  /** `isStillDue` decides after all earlier writes, because one of them may add the image again. */
+  remove(name: string, isStillDue: () => boolean): Promise<void> {
+    return this.#write(async () => {
+      if (!isStillDue()) return;
+      await this.#files.removeTree(join(this.#folder, name));
+      this.#forget(name);
+    });
+  }
+
+  /** The marks reach the disk within seconds. */
+  mark(name: string, marks: Partial<AttachmentMarks>): void {
+    const entry = this.get(name);
+    if (entry === undefined) return;
+    // `read` takes a new entry for a new file, so the entry must stay the same object.
+    Object.assign(entry, marks);
+    this.#indexChanged();
+  }
+
+  /** Returns the unverified bytes of an interrupted transfer. */
+  async readPartial(name: string): Promise<Uint8Array> {
+    return (await ifPresent(readWhole(join(this.#folder, name + partialSuffix), this.#files))) ?? new Uint8Array();
+  }
+
+  /** Saves received bytes. Offset 0 discards the earlier ones. */
+  writePartial(name: string, offset: number, bytes: Uint8Array): Promise<void> {
+    return this.#write(async () => {
+      const path = join(this.#folder, name + partialSuffix);
+      await this.#files.makeDirectory(this.#folder);
+      if (offset === 0) await this.#files.removeTree(path);
+      const file = await this.#files.open(path, offset === 0 ? 'create' : 'write');
+      await file.write(bytes, offset).finally(() => file.close());
+    });
+  }
+
+  removePartial(name: string): Promise<void> {
+    return this.#write(() => this.#files.removeTree(join(this.#folder, name + partialSuffix)));
+  }
+
+  /** Returns the names of attachments with an interrupted transfer. */
+  async partials(): Promise<string[]> {
+    const names = await listIfPresent(this.#folder, this.#files);
+    // An attachment can have the type `partial` too.
+    return names
+      .flatMap((name) => (name.endsWith(partialSuffix) ? name.slice(0, -partialSuffix.length) : []))
+      .filter(isAttachmentName);
+  }
+
+  /** Resolves when the folder can be moved. A later write would put an image into the folder of the next cluster. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    await this.#saveIndex();
+  }
+
+  async #verify(name: string, hashAt: (path: string) => Promise<string>): Promise<boolean> {
+    if (!isAttachmentName(name) || this.#isClosed) return false;
+    const entry = this.get(name);
+    const hash = await ifPresent(hashAt(join(this.#folder, name)));
+    if (hash !== null && name.startsWith(hash)) return true;
+    // The other members then send the file again. The damaged file stays until then, because it may be the only one.
+    if (entry === this.get(name)) this.#forget(name);
+    return false;
+  }
+
+  async #add(content: Uint8Array, described: Attachment | undefined, budgets: number): Promise<string> {
+    const attachment = described ?? (await identifyImage(content));
+    const { name } = attachment;
+    await this.#write(async () => {
+      if (this.#entries.has(name) && (await this.check(name))) return this.mark(name, { unusedSinceMs: null });
+      if (!this.hasRoomFor(content.length, budgets)) throw imagesFullError();
+      await makeDirectoryDurably(this.#folder, this.#files);
+      await writeFileDurably(join(this.#folder, name), content, this.#files);
+      this.#enter(attachment);
+      this.#indexChanged();
+    });
+    return name;
+  }
+
+  async #load(): Promise<void> {
+    const names = await listIfPresent(this.#folder, this.#files);
+    if (names.length === 0) return;
+    const index = await readIndex(this.#folder, this.#files);
+    for (const name of names) {
+      if (this.#isClosed) return;
+      const entry = index.get(name);
+      if (entry !== undefined) this.#enter(entry);
+      else await this.#inspect(name).catch((error: unknown) => this.#report(error));
+    }
+  }
+
+  /** Handles a file that the index does not name. */
+  async #inspect(name: string): Promise<void> {
+    if (name.endsWith('.tmp') && !isAttachmentName(name)) return await this.#files.remove(join(this.#folder, name));
+    const content = await this.read(name);
+    if (content === null) return;
+    this.#enter(await identifyAs(content, typeOfAttachment(name)));
+    this.#indexChanged();
+  }
+
+  #enter(attachment: Attachment): void {
+    this.#bytes += attachment.bytes - (this.get(attachment.name)?.bytes ?? 0);
+    this.#entries.set(attachment.name, { isConfirmed: false, unusedSinceMs: null, ...attachment });
+    this.changed.emit(attachment.name);
+  }
+
+  #forget(name: string): void {
+    this.#bytes -= this.get(name)?.bytes ?? 0;
+    if (!this.#entries.delete(name)) return;
+    this.#indexChanged();
+    this.changed.emit(name);
+  }
+
+  #indexChanged(): void {
+    if (!this.#isClosed) this.#indexTimer ??= setTimeout(() => void this.#saveIndex(), indexDelayMs).unref();
+  }
+
+  #saveIndex(): Promise<void> {
+    return this.#writes.run(async () => {
+      if (this.#indexTimer === null) return;
+      clearTimeout(this.#indexTimer);
+      this.#indexTimer = null;
+      await writeIndex(this.#folder, this.all(), this.#files).catch((error: unknown) => this.#report(error));
+    });
+  }
+
+  async #write(change: () => Promise<void>): Promise<void> {
+    await this.load();
+    if (this.#isClosed) throw new ApiError('not-a-member', 'This member stopped before the file was saved.');
+    try {
+      await this.#writes.run(change);
+    } catch (error) {
+      if (error instanceof ApiError) throw error;
+      const code = isDiskFull(error) ? 'disk-full' : 'storage-failed';
+      throw new ApiError(
+        code,
+        `An attachment could not be saved: ${messageOf(error)}. Check the disk and its free space.`,
+      );
+    }
+  }
+
+  #report(error: unknown): void {
+    console.error(`raftpad: a file in ${this.#folder} could not be used: ${messageOf(error)}`);
+  }
+}
+
+/** Returns null for a file that is missing, or that the disk cannot read. */
+function ifPresent<T>(reading: Promise<T>): Promise<T | null> {
+  return reading.catch((error: unknown) => {
+    if (errorCode(error) === 'ENOENT' || errorCode(error) === 'EIO') return null;
+    throw error;
+  });
+}
+
+const imagesFullError = (): ApiError =>
+  new ApiError(
+    'images-full',
+    'A cluster can have 2 GB in 50,000 images and files. Nothing was added. Delete notes with such files and empty the bin: their space is free a week later.',
+  );

@@ -1,0 +1,71 @@
+import type { AttachmentStore } from './attachment-store.ts';
+import type { Divergence } from '../divergence/divergence.ts';
+import { ApiError, messageOf } from '../../errors.ts';
+import type { Consensus } from '../../raft/consensus.ts';
+import type { ClusterEvents } from '../../shared/cluster-events.ts';
+import type { ImageUsage } from './image-usage.ts';
+
+export interface ImageCleanupOptions {
+  readonly attachments: AttachmentStore;
+  readonly consensus: Pick<Consensus, 'read'>;
+  readonly divergence: Pick<Divergence, 'hasDiverged'>;
+  readonly events: Pick<ClusterEvents, 'isOver'>;
+}
+
+const keptMs = 7 * 24 * 3_600_000;
+const firstDelayMs = 5_000;
+const intervalMs = 3_600_000;
+const readTimeoutMs = 30_000;
+
+/** Deletes this laptop's copy of an image a week after the last reference is gone. */
+export class ImageCleanup {
+  readonly #options: ImageCleanupOptions;
+  readonly #usage: Pick<ImageUsage, 'used'>;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(options: ImageCleanupOptions, usage: Pick<ImageUsage, 'used'>) {
+    this.#options = options;
+    this.#usage = usage;
+  }
+
+  start(delayMs = firstDelayMs): void {
+    this.#timer = setTimeout(() => {
+      this.start(intervalMs);
+      this.run(Date.now()).catch((error: unknown) => {
+        if (!(error instanceof ApiError)) console.error(`raftpad: unused images were kept: ${messageOf(error)}`);
+      });
+    }, delayMs).unref();
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+  }
+
+  /** Throws ApiError without a majority. No image is deleted then. */
+  async run(nowMs: number): Promise<void> {
+    const { attachments, consensus, divergence, events } = this.#options;
+    await attachments.load();
+    await this.#markUnused(nowMs);
+    const isDue = (name: string): boolean => nowMs - (attachments.get(name)?.unusedSinceMs ?? nowMs) >= keptMs;
+    const due = attachments.all().filter(({ name }) => isDue(name));
+    const partials = await attachments.partials();
+    if (due.length === 0 && partials.length === 0) return;
+    // The other members may have used an image again while this laptop was away.
+    await consensus.read(readTimeoutMs);
+    await this.#markUnused(nowMs);
+    if (events.isOver || divergence.hasDiverged) return;
+    for (const { name } of due) await attachments.remove(name, () => isDue(name));
+    const needed = await this.#usage.used(partials.filter((name) => attachments.get(name) === undefined));
+    for (const name of partials) if (!needed.has(name)) await attachments.removePartial(name);
+  }
+
+  async #markUnused(nowMs: number): Promise<void> {
+    const { attachments } = this.#options;
+    const stored = attachments.all();
+    const used = await this.#usage.used(stored.map(({ name }) => name));
+    for (const { name, unusedSinceMs: before } of stored) {
+      const unusedSinceMs = used.has(name) ? null : Math.min(before ?? nowMs, nowMs);
+      if (unusedSinceMs !== before) attachments.mark(name, { unusedSinceMs });
+    }
+  }
+}

@@ -1,0 +1,116 @@
+import { ProtocolError, UnreachableError } from '../../../network/errors.ts';
+import type { Network } from '../../../network/network.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import type { AttachmentStore } from './attachment-store.ts';
+import type { Attachment } from './identify-image.ts';
+import { messageOf } from '../../errors.ts';
+import type { ConnectedPeers } from '../membership/connected-peers.ts';
+import type { ClusterEvents } from '../../shared/cluster-events.ts';
+import type { Disk } from '../../disk/disk.ts';
+import type { ImageHolders } from './image-holders.ts';
+import { ImageReceiver } from './image-transfer.ts';
+
+export interface ImageFetcherOptions {
+  readonly attachments: AttachmentStore;
+  readonly network: Pick<Network, 'requestImages'>;
+  readonly connected: Pick<ConnectedPeers, 'all'>;
+  readonly disk: Pick<Disk, 'status' | 'changed'>;
+  readonly events: Pick<ClusterEvents, 'isOver' | 'notice'>;
+}
+
+const firstRetryMs = 500;
+const lastRetryMs = 30_000;
+/** Images leave this much disk space to the log, without which this laptop could not take part. */
+const reservedBytes = 100 * 1024 * 1024;
+
+/** Fetches wanted images, one at a time from each member. A member that fails must pause, and the others take over. */
+export class ImageFetcher {
+  /** The missing images that notes refer to, in the order of fetching. Call `wake` after adding some. */
+  readonly wanted = new Set<string>();
+  readonly #options: ImageFetcherOptions;
+  readonly #holders: ImageHolders;
+  readonly #fetching = new Set<string>();
+  /** Members that send or pause. */
+  readonly #busy = new Set<MemberId>();
+  readonly #failures = new Map<MemberId, number>();
+  /** The bytes that were stored since the free disk space was last measured. */
+  #unmeasuredBytes = 0;
+
+  constructor(options: ImageFetcherOptions, holders: ImageHolders) {
+    this.#options = options;
+    this.#holders = holders;
+    options.disk.changed.listen(() => {
+      this.#unmeasuredBytes = 0;
+      this.wake();
+    });
+  }
+
+  wake(): void {
+    for (const peer of this.#options.connected.all()) {
+      if (this.#busy.has(peer) || this.#next(peer) === null) continue;
+      this.#busy.add(peer);
+      this.#fetchAllFrom(peer).then(
+        () => this.#release(peer),
+        (error: unknown) => this.#failed(peer, error),
+      );
+    }
+  }
+
+  #next(peer: MemberId): Attachment | null {
+    const { attachments, disk, events } = this.#options;
+    const spareBytes = (disk.status().freeBytes ?? Infinity) - this.#unmeasuredBytes - reservedBytes;
+    if (events.isOver || spareBytes < 0) return null;
+    for (const name of this.wanted) {
+      const offer = this.#holders.offerOf(peer, name);
+      if (offer === undefined || this.#fetching.has(name)) continue;
+      // The received parts stay on the disk until the whole file is durable.
+      if (2 * offer.bytes <= spareBytes && attachments.hasRoomFor(offer.bytes)) return offer;
+    }
+    return null;
+  }
+
+  async #fetchAllFrom(peer: MemberId): Promise<void> {
+    const stream = await this.#options.network.requestImages(peer);
+    const receiver = new ImageReceiver(this.#options.attachments, stream);
+    try {
+      for (let offer = this.#next(peer); offer !== null; offer = this.#next(peer)) {
+        await this.#fetch(receiver, offer);
+        this.#failures.delete(peer);
+      }
+    } finally {
+      stream.close();
+    }
+  }
+
+  async #fetch(receiver: ImageReceiver, offer: Attachment): Promise<void> {
+    this.#fetching.add(offer.name);
+    try {
+      await receiver.fetch(offer);
+      this.#unmeasuredBytes += offer.bytes;
+    } finally {
+      this.#fetching.delete(offer.name);
+      // An image that always fails must not block the ones behind it.
+      if (this.wanted.delete(offer.name)) this.wanted.add(offer.name);
+    }
+  }
+
+  #failed(peer: MemberId, error: unknown): void {
+    const failures = this.#failures.get(peer) ?? 0;
+    this.#failures.set(peer, failures + 1);
+    if (failures === 0) this.#report(peer, error);
+    setTimeout(() => this.#release(peer), Math.min(lastRetryMs, firstRetryMs * 2 ** failures)).unref();
+    this.wake();
+  }
+
+  #report(peer: MemberId, error: unknown): void {
+    const { events } = this.#options;
+    if (events.isOver || error instanceof UnreachableError) return;
+    if (error instanceof ProtocolError) events.notice({ type: 'peer-misbehaves', peer, detail: error.message });
+    else console.error(`raftpad: an image will be fetched again: ${messageOf(error)}`);
+  }
+
+  #release(peer: MemberId): void {
+    this.#busy.delete(peer);
+    this.wake();
+  }
+}

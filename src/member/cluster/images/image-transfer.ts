@@ -1,0 +1,113 @@
+/** Both sides of `/raftpad/image/1`. A request names a range of a file, and the answer consists of these bytes. */
+import { typeOfAttachment } from '../../../api/attachments.ts';
+import { ProtocolError, UnreachableError } from '../../../network/errors.ts';
+import { networkLimits, type RequestResponder, type RequestStream } from '../../../network/types.ts';
+import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';
+import { raftpad } from '../../../wire/generated/raftpad.js';
+import type { AttachmentStore } from './attachment-store.ts';
+import { identifyAs, type Attachment } from './identify-image.ts';
+
+/** Answers the requests on one stream. An empty answer means that this laptop does not have the attachment. */
+export class ImageSender implements RequestResponder {
+  readonly #store: Pick<AttachmentStore, 'check' | 'readRange'>;
+  #verified: string | null = null;
+
+  constructor(store: Pick<AttachmentStore, 'check' | 'readRange'>) {
+    this.#store = store;
+  }
+
+  async answer(request: Uint8Array): Promise<Uint8Array> {
+    const wire = decoding('image request', () => raftpad.ImageRequest.decode(request));
+    const name = required(wire.name, 'name');
+    const offset = wholeNumber(wire.offset, 'offset');
+    const bytes = wholeNumber(wire.size, 'size');
+    if (bytes > networkLimits.requestFrameBytes) throw new DecodeError('size is out of range');
+    if (this.#verified !== name && !(await this.#store.check(name))) return new Uint8Array();
+    this.#verified = name;
+    return await this.#store.readRange(name, offset, bytes);
+  }
+
+  close(): void {
+    this.#verified = null;
+  }
+}
+
+const minChunkBytes = 16 * 1024;
+/** A heartbeat waits behind at most one chunk, so chunks shrink if they add more than this to a round trip. */
+const chunkTargetMs = 50;
+/** A crash loses at most this part of a transfer. */
+const unsavedBytes = 1024 * 1024;
+/** A slower sender must give way to other members after `patienceMs`. */
+const minBytesPerMs = 16;
+const patienceMs = 10_000;
+
+/** Fetches images over one stream. */
+export class ImageReceiver {
+  readonly #store: AttachmentStore;
+  readonly #stream: RequestStream;
+  #chunkBytes = minChunkBytes;
+  #shortestTripMs = Infinity;
+
+  constructor(store: AttachmentStore, stream: RequestStream) {
+    this.#store = store;
+    this.#stream = stream;
+  }
+
+  /**
+   * Resolves when the image is verified and durable. Resumes an interrupted transfer, also one from another member.
+   *
+   * @throws UnreachableError, ProtocolError for a wrong content, and the errors of the store
+   */
+  async fetch({ name, bytes }: Attachment): Promise<void> {
+    const content = new Uint8Array(bytes);
+    const earlier = (await this.#store.readPartial(name)).subarray(0, bytes);
+    content.set(earlier);
+    // The earlier bytes may be the wrong ones, so this sender gets a second attempt without them.
+    for (const offset of new Set([earlier.length, 0])) {
+      await this.#fill(name, content, offset);
+      const received = await identifyAs(content, typeOfAttachment(name)).catch(() => null);
+      const isRight = received?.name === name;
+      if (isRight) await this.#store.addCopy(content, received);
+      await this.#store.removePartial(name);
+      if (isRight) return;
+    }
+    throw new ProtocolError('it sent an image whose content does not match its name');
+  }
+
+  async #fill(name: string, content: Uint8Array, start: number): Promise<void> {
+    const startedMs = performance.now();
+    let [saved, offset] = [start, start];
+    const save = async (): Promise<void> => {
+      if (offset > saved) await this.#store.writePartial(name, saved, content.subarray(saved, offset));
+      saved = offset;
+    };
+    try {
+      while (offset < content.length) {
+        const deadlineMs = startedMs + patienceMs + (offset - start) / minBytesPerMs;
+        if (performance.now() > deadlineMs) throw new UnreachableError('The member sends too slowly.');
+        if (offset - saved >= unsavedBytes) await save();
+        const chunk = await this.#chunk(name, offset, Math.min(this.#chunkBytes, content.length - offset));
+        content.set(chunk, offset);
+        offset += chunk.length;
+      }
+    } catch (error) {
+      await save();
+      throw error;
+    }
+  }
+
+  async #chunk(name: string, offset: number, size: number): Promise<Uint8Array> {
+    const askedMs = performance.now();
+    const chunk = await this.#stream.ask(raftpad.ImageRequest.encode({ name, offset, size }), (answer) => answer);
+    if (chunk.length === 0) throw new UnreachableError('The member no longer has the image.');
+    if (chunk.length !== size) throw new ProtocolError('it sent a part of an image with the wrong length');
+    const tookMs = performance.now() - askedMs;
+    this.#shortestTripMs = Math.min(this.#shortestTripMs, tookMs);
+    const delayMs = tookMs - this.#shortestTripMs;
+    if (delayMs > chunkTargetMs) this.#chunkBytes = Math.max(minChunkBytes, this.#chunkBytes / 2);
+    else if (delayMs < chunkTargetMs / 2 && size === this.#chunkBytes) {
+      this.#chunkBytes = Math.min(networkLimits.requestFrameBytes, 2 * size);
+    }
+    return chunk;
+  }
+}

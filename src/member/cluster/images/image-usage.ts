@@ -1,0 +1,42 @@
+import { attachmentsIn } from '../../../api/attachments.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { EditOutbox } from '../../../storage/types.ts';
+import { collectReferences, referencesIn, referencesInHistory, type ReferenceScan } from './references.ts';
+import { localTexts, type TextSources } from '../editing/local-texts.ts';
+
+export interface ImageUsageOptions {
+  readonly notes: NotesState;
+  readonly documents: TextSources['documents'];
+  readonly outbox: Pick<EditOutbox, 'entries'>;
+}
+
+/** Finds out which of some images are in use. A scan ends as soon as it has found all of them. */
+export class ImageUsage {
+  readonly #options: ImageUsageOptions;
+
+  constructor(options: ImageUsageOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the candidates that the notes show now, those of the last changed note first. */
+  shown(candidates: Iterable<string>): Promise<Set<string>> {
+    return collectReferences(this.#scanTexts(), new Set(candidates));
+  }
+
+  /** Returns the candidates in notes, drafts, waiting edits, revisions and the bin. */
+  used(candidates: Iterable<string>): Promise<Set<string>> {
+    return collectReferences(this.#scanEverything(), new Set(candidates));
+  }
+
+  *#scanTexts(): ReferenceScan {
+    for (const { text } of localTexts(this.#options)) yield referencesIn(text);
+  }
+
+  *#scanEverything(): ReferenceScan {
+    const { notes, outbox } = this.#options;
+    // The outbox comes first, because its edits move into the notes during the scan.
+    for (const edits of [...outbox.entries().values()]) yield attachmentsIn(Buffer.from(edits).toString('latin1'));
+    yield* this.#scanTexts();
+    yield* referencesInHistory(notes, [...notes.texts(), ...notes.deletedNotes()]);
+  }
+}

@@ -1,0 +1,211 @@
+import { readFile, stat } from 'node:fs/promises';
+import { attachmentLimits, isImageName } from '../../../api/attachments.ts';
+import type { FileLine, ImageLine } from '../../../api/images.ts';
+import type { Network } from '../../../network/network.ts';
+import { emptyConfiguration, membersOf, quorumOf } from '../../../raft/configuration.ts';
+import type { Configuration, MemberId } from '../../../raft/types.ts';
+import {
+  fileTooLargeError,
+  identifyFile,
+  identifyImage,
+  imageTooLargeError,
+  isOfFirstLevel,
+  type Attachment,
+} from './identify-image.ts';
+import type { NoteListChanges } from '../editing/note-list-changes.ts';
+import { ApiError } from '../../errors.ts';
+import { Emitter, Throttle } from '../../shared/emitter.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
+import { fileError } from '../../shared/file-errors.ts';
+import { ImageCleanup, type ImageCleanupOptions } from './image-cleanup.ts';
+import { ImageFetcher, type ImageFetcherOptions } from './image-fetcher.ts';
+import { ImageHolders } from './image-holders.ts';
+import { ImageUsage, type ImageUsageOptions } from './image-usage.ts';
+import { MissingImages } from './missing-images.ts';
+
+export type ImagesOptions = ImageFetcherOptions &
+  ImageUsageOptions &
+  ImageCleanupOptions & {
+    readonly self: MemberId;
+    readonly network: Pick<Network, 'send'>;
+    readonly noteListChanges: Pick<NoteListChanges, 'reported'>;
+    readonly memberEvents: Pick<MemberEvents, 'imagesChanged' | 'filesChanged'>;
+  };
+
+const reportIntervalMs = 50;
+const linesPerReport = 1_000;
+
+/** Shares the images and other files of a cluster with its members, outside the log. docs/images.md explains the parts. */
+export class Images {
+  readonly holders: ImageHolders;
+  readonly #options: ImagesOptions;
+  readonly #usage: ImageUsage;
+  readonly #missing: MissingImages;
+  readonly #cleanup: ImageCleanup;
+  readonly #reported = new Emitter<void>();
+  readonly #unreported = new Set<string>();
+  readonly #reporting = new Throttle(reportIntervalMs, () => this.#report());
+  #configuration = emptyConfiguration;
+
+  constructor(options: ImagesOptions) {
+    const { attachments, network, noteListChanges } = options;
+    this.#options = options;
+    this.holders = new ImageHolders(attachments, network);
+    this.#usage = new ImageUsage(options);
+    this.#missing = new MissingImages(attachments, this.holders, this.#usage, new ImageFetcher(options, this.holders));
+    this.#cleanup = new ImageCleanup(options, this.#usage);
+    noteListChanges.reported.listen(() => this.#missing.notesChanged());
+    for (const source of [attachments, this.holders]) source.changed.listen((name) => this.#lineChanged(name));
+  }
+
+  start(): void {
+    void this.#options.attachments.load();
+    this.#cleanup.start();
+  }
+
+  stop(): void {
+    for (const part of [this.holders, this.#missing, this.#cleanup, this.#reporting]) part.stop();
+  }
+
+  /** Sets the committed configuration. */
+  configured(configuration: Configuration): void {
+    this.holders.retain(membersOf(configuration));
+    this.#configuration = configuration;
+    for (const name of this.#names()) this.#lineChanged(name);
+  }
+
+  /** `source`: the content, or its path. Throws ApiError `file-unreadable`, and like `AttachmentStore.add`. */
+  async addImage(source: Uint8Array | string): Promise<ImageLine> {
+    const content = await contentOf(source, attachmentLimits.photoBytes, imageTooLargeError);
+    return this.#add(content, await identifyImage(content), imageTooLargeError);
+  }
+
+  /** Like `addImage`, for a file of any type. Throws ApiError `file-too-large` and `laptops-outdated` for other reasons. */
+  async addFile(source: Uint8Array | string, fileName: string): Promise<FileLine | ImageLine> {
+    const content = await contentOf(source, attachmentLimits.fileBytes, fileTooLargeError);
+    const line = await this.#add(content, await identifyFile(content, fileName), laptopsOutdatedError);
+    return isImageName(line.name) ? line : withoutPixels(line);
+  }
+
+  async lines(): Promise<{ images: ImageLine[]; files: FileLine[] }> {
+    await this.#options.attachments.load();
+    return byKind([...this.#names()].flatMap((name) => this.#line(name) ?? []));
+  }
+
+  /**
+   * Waits until no attachment in use exists only on this laptop. Does not wait if no member is connected.
+   *
+   * @throws ApiError `images-unsent`
+   */
+  async handOver(timeoutMs: number): Promise<void> {
+    const { attachments, connected } = this.#options;
+    if (connected.all().length === 0) return;
+    await attachments.load();
+    const isOnlyHere = (name: string): boolean =>
+      this.#line(name)?.holders === 1 && attachments.get(name) !== undefined;
+    const unsent = [...(await this.#usage.used([...this.#names()].filter(isOnlyHere)))];
+    if (!unsent.some(isOnlyHere)) return;
+    await new Promise<void>((resolve) => {
+      const end = (): void => {
+        clearTimeout(timer);
+        stopListening();
+        resolve();
+      };
+      const timer = setTimeout(end, timeoutMs);
+      const stopListening = this.#reported.listen(() => {
+        if (!unsent.some(isOnlyHere)) end();
+      });
+    });
+    if (!unsent.some(isOnlyHere)) return;
+    throw new ApiError(
+      'images-unsent',
+      'Some images or files are only on this laptop. Nothing was changed. Try again later.',
+    );
+  }
+
+  async #add(content: Uint8Array, attachment: Attachment, tooNewError: () => ApiError): Promise<ImageLine> {
+    const { attachments, notes } = this.#options;
+    if (notes.featureLevel < 2 && !isOfFirstLevel(attachment)) throw tooNewError();
+    const line = this.#line(await attachments.add(content, attachment));
+    if (line === null) throw new Error('a new attachment is gone');
+    return line;
+  }
+
+  #names(): Set<string> {
+    return new Set([...this.#options.attachments.all().map(({ name }) => name), ...this.holders.names()]);
+  }
+
+  #line(name: string): ImageLine | null {
+    const { self, attachments } = this.#options;
+    const stored = attachments.get(name);
+    const image = stored ?? this.holders.anyOffer(name);
+    if (image === undefined) return null;
+    const here = stored !== undefined;
+    const holds = (member: MemberId): boolean =>
+      member === self ? here : this.holders.offerOf(member, name) !== undefined;
+    const holders = membersOf(this.#configuration).filter(holds).length;
+    const hasMajority = holders > 0 && quorumOf(this.#configuration).outcome(holds) === 'won';
+    const waiting = !hasMajority && stored?.isConfirmed !== true;
+    return { name, bytes: image.bytes, width: image.width, height: image.height, here, holders, waiting };
+  }
+
+  #lineChanged(name: string): void {
+    if (this.#options.events.isOver) return;
+    this.#unreported.add(name);
+    // A hostile member could otherwise announce and withdraw names faster than they are reported.
+    if (this.#unreported.size > 4 * attachmentLimits.count) this.#report();
+    this.#reporting.ask();
+  }
+
+  #report(): void {
+    const { attachments, memberEvents } = this.#options;
+    const lines: ImageLine[] = [];
+    const deleted: string[] = [];
+    for (const name of this.#unreported) {
+      if (lines.length + deleted.length === linesPerReport) break;
+      this.#unreported.delete(name);
+      const line = this.#line(name);
+      if (line === null) deleted.push(name);
+      else lines.push(line);
+    }
+    // A laptop that starts without the other members does not know their images.
+    for (const { name, waiting } of lines) {
+      if (!waiting && attachments.get(name)?.isConfirmed === false) attachments.mark(name, { isConfirmed: true });
+    }
+    if (this.#unreported.size > 0) this.#reporting.ask();
+    const { images, files } = byKind(lines);
+    const [goneImages, goneFiles] = [deleted.filter(isImageName), deleted.filter((name) => !isImageName(name))];
+    if (images.length + goneImages.length > 0) memberEvents.imagesChanged.emit({ images, deleted: goneImages });
+    if (files.length + goneFiles.length > 0) memberEvents.filesChanged.emit({ files, deleted: goneFiles });
+    this.#reported.emit();
+  }
+}
+
+function byKind(lines: readonly ImageLine[]): { images: ImageLine[]; files: FileLine[] } {
+  return {
+    images: lines.filter(({ name }) => isImageName(name)),
+    files: lines.filter(({ name }) => !isImageName(name)).map(withoutPixels),
+  };
+}
+
+function withoutPixels({ name, bytes, here, holders, waiting }: ImageLine): FileLine {
+  return { name, bytes, here, holders, waiting };
+}
+
+async function contentOf(source: Uint8Array | string, maxBytes: number, tooLarge: () => ApiError): Promise<Uint8Array> {
+  if (typeof source !== 'string') return source;
+  try {
+    const file = await stat(source);
+    if (!file.isFile()) throw new ApiError('file-unreadable', `${source} is not a file. Nothing was added.`);
+    if (file.size > maxBytes) throw tooLarge();
+    return await readFile(source);
+  } catch (error) {
+    throw error instanceof ApiError ? error : fileError(error, 'file-unreadable');
+  }
+}
+
+const laptopsOutdatedError = (): ApiError =>
+  new ApiError(
+    'laptops-outdated',
+    'The cluster does not support such files yet. Nothing was added. Update Raftpad on all its laptops, and try again.',
+  );

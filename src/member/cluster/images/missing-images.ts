@@ -1,0 +1,90 @@
+import type { AttachmentStore } from './attachment-store.ts';
+import { messageOf } from '../../errors.ts';
+import type { ImageFetcher } from './image-fetcher.ts';
+import type { ImageHolders } from './image-holders.ts';
+import type { ImageUsage } from './image-usage.ts';
+
+const textDelayMs = 20;
+/** A new image is announced just before its edit arrives. This delay usually spares the scan of all revisions. */
+const historyDelayMs = 3_000;
+
+/**
+ * Decides which images this laptop fetches: those that another member has and that are in use. Fetching unused ones
+ * would bring back each image that this laptop has deleted. Reads no text while this laptop has all announced images.
+ */
+export class MissingImages {
+  readonly #store: AttachmentStore;
+  readonly #holders: ImageHolders;
+  readonly #fetcher: ImageFetcher;
+  /** Missing images without a known reference. */
+  readonly #candidates = new Set<string>();
+  readonly #scans: readonly DelayedScan[];
+
+  constructor(store: AttachmentStore, holders: ImageHolders, usage: ImageUsage, fetcher: ImageFetcher) {
+    this.#store = store;
+    this.#holders = holders;
+    this.#fetcher = fetcher;
+    this.#scans = [
+      new DelayedScan(textDelayMs, async () => this.#fetch(await usage.shown(this.#candidates))),
+      new DelayedScan(historyDelayMs, async () => this.#fetch(await usage.used(this.#candidates))),
+    ];
+    for (const source of [store, holders]) source.changed.listen((name) => this.#imageChanged(name));
+  }
+
+  stop(): void {
+    this.#candidates.clear();
+  }
+
+  notesChanged(): void {
+    if (this.#candidates.size > 0) for (const scan of this.#scans) scan.ask();
+  }
+
+  #imageChanged(name: string): void {
+    const { wanted } = this.#fetcher;
+    if (this.#store.get(name) !== undefined || this.#holders.anyOffer(name) === undefined) {
+      this.#candidates.delete(name);
+      wanted.delete(name);
+      return;
+    }
+    if (!wanted.has(name)) this.#candidates.add(name);
+    for (const scan of this.#scans) scan.ask();
+  }
+
+  async #fetch(used: Iterable<string>): Promise<void> {
+    await this.#store.load();
+    for (const name of used) if (this.#candidates.delete(name)) this.#fetcher.wanted.add(name);
+    this.#fetcher.wake();
+  }
+}
+
+/** Runs a scan some time after `ask`. Runs never overlap. */
+class DelayedScan {
+  readonly #delayMs: number;
+  readonly #scan: () => Promise<void>;
+  #state: 'idle' | 'planned' | 'running' | 'outdated' = 'idle';
+
+  constructor(delayMs: number, scan: () => Promise<void>) {
+    this.#delayMs = delayMs;
+    this.#scan = scan;
+  }
+
+  ask(): void {
+    if (this.#state === 'running') this.#state = 'outdated';
+    else if (this.#state === 'idle') this.#plan();
+  }
+
+  #plan(): void {
+    this.#state = 'planned';
+    setTimeout(() => this.#run(), this.#delayMs).unref();
+  }
+
+  #run(): void {
+    this.#state = 'running';
+    void this.#scan()
+      .catch((error: unknown) => console.error(`raftpad: a search for images failed: ${messageOf(error)}`))
+      .finally(() => {
+        if (this.#state === 'outdated') this.#plan();
+        else this.#state = 'idle';
+      });
+  }
+}

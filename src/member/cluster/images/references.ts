@@ -1,0 +1,59 @@
+/** Finds the attachments that notes refer to. Results are cached with the immutable objects that they came from. */
+import type { Text } from '@codemirror/state';
+import { attachmentsIn, maxAddressLength } from '../../../api/attachments.ts';
+import { earlierPassages, type NotePast } from '../../../notes/revisions/versions.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+
+/** Yields names of attachments after each short step of work. */
+export type ReferenceScan = Generator<readonly string[], void>;
+
+/** Heartbeats and keystrokes wait for about this long. */
+const sliceMs = 4;
+const none: readonly string[] = [];
+const cache = new WeakMap<Text | NotePast['revisions'], readonly string[]>();
+
+/** Runs a scan in slices. With `candidates`, returns only these, and ends as soon as all of them are found. */
+export async function collectReferences(scan: ReferenceScan, candidates?: ReadonlySet<string>): Promise<Set<string>> {
+  const found = new Set<string>();
+  await runInSlices(scan, sliceMs, {
+    each: (names) => {
+      for (const name of names) if (candidates?.has(name) ?? true) found.add(name);
+    },
+    until: () => found.size === candidates?.size,
+  });
+  return found;
+}
+
+/** A text is a tree of whole lines. After an edit, only the changed branch is read again. */
+export function referencesIn(text: Text): readonly string[] {
+  return cache.get(text) ?? remember(text, text.children?.flatMap(referencesIn) ?? attachmentsIn(text.toString()));
+}
+
+/** Scans the present texts, without the bin. */
+export function* referencesInTexts(state: NotesState): ReferenceScan {
+  for (const { text } of state.texts()) yield referencesIn(text);
+}
+
+/** Scans all versions that some notes have at the first step. */
+export function* referencesInHistory(state: NotesState, notes: readonly { readonly note: NoteId }[]): ReferenceScan {
+  for (const past of notes.flatMap(({ note }) => state.past(note) ?? [])) {
+    yield referencesIn(past.text);
+    yield cache.get(past.revisions) ?? (yield* scanRevisions(past));
+  }
+}
+
+function* scanRevisions(past: NotePast): Generator<readonly string[], readonly string[]> {
+  const names = new Set<string>();
+  for (const passage of earlierPassages(past, maxAddressLength)) {
+    for (const name of attachmentsIn(passage)) names.add(name);
+    yield none;
+  }
+  return remember(past.revisions, [...names]);
+}
+
+function remember(source: Text | NotePast['revisions'], names: readonly string[]): readonly string[] {
+  cache.set(source, names.length === 0 ? none : names);
+  return names;
+}

@@ -1,0 +1,244 @@
+import type { Network } from '../../../network/network.ts';
+import type {
+  HelloInfo,
+  JoinAnswer,
+  JoinRequest,
+  PeerFrame,
+  Removed,
+  SignedAdmission,
+  MembershipStatus,
+} from '../../../network/types.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { isMember } from '../../../raft/configuration.ts';
+import type { Configuration, ConfigurationEntry, MemberId } from '../../../raft/types.ts';
+import { ApiError } from '../../errors.ts';
+import type { ConnectedPeers } from './connected-peers.ts';
+import type { ClusterIdentity, MemberDirectory } from './member-directory.ts';
+import type { MemberStreams } from './member-streams.ts';
+import type { TrustedPeers } from './trusted-peers.ts';
+import type { Consensus } from '../../raft/consensus.ts';
+import type { MajorityRecovery } from './majority-recovery.ts';
+import type { ClusterEvents } from '../../shared/cluster-events.ts';
+import { Emitter } from '../../shared/emitter.ts';
+import { JoinApprovals, withValidName } from './join-approvals.ts';
+import { Readmissions } from './readmissions.ts';
+import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './signed-admissions.ts';
+
+export interface AdmissionsOptions {
+  readonly identity: ClusterIdentity;
+  readonly network: Network;
+  readonly notes: NotesState;
+  readonly consensus: Consensus;
+  readonly trusted: TrustedPeers;
+  readonly directory: MemberDirectory;
+  readonly streams: MemberStreams;
+  readonly connected: ConnectedPeers;
+  readonly recovery: MajorityRecovery;
+  readonly events: ClusterEvents;
+}
+
+/** This laptop was removed from its cluster. */
+export interface Removal {
+  /** The name of the member that asked for it. */
+  readonly by: string;
+  /** Milliseconds since 1970. */
+  readonly atMs: number;
+}
+
+export type AdmissionFrame = Extract<PeerFrame, { type: 'join-asked' | 'join-withdrawn' | 'membership' }>;
+
+const signingTimeoutMs = 60_000;
+
+/**
+ * Follows admissions and removals in the log: who is a member, who gets a stream, and what peers are told that ask to join or
+ * were removed.
+ */
+export class Admissions {
+  readonly approvals: JoinApprovals;
+  /** This laptop was removed. */
+  readonly removed = new Emitter<Removal>();
+
+  readonly #options: AdmissionsOptions;
+  readonly #readmissions: Readmissions;
+  #configurationIndex = -1;
+  #stopped = false;
+
+  constructor(options: AdmissionsOptions) {
+    this.#options = options;
+    this.approvals = new JoinApprovals({ ...options, self: options.network.self });
+    this.#readmissions = new Readmissions({ ...options, clock: () => performance.now() });
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    this.approvals.requests.close();
+  }
+
+  /** @param claimed the cluster that `peer` claims to be in */
+  membershipOf(peer: MemberId, claimed?: HelloInfo['cluster']): MembershipStatus {
+    const { trusted, identity } = this.#options;
+    const membership = trusted.membershipOf(peer);
+    // A former member whose removal is no longer in the log. A newcomer ignores this answer, because its index is too low.
+    const isFormerMember = membership.type === 'stranger' && claimed?.id === identity.id && !trusted.isBehind;
+    return isFormerMember ? trusted.removalOf(peer) : membership;
+  }
+
+  /** A laptop asks this member to join, or to be readmitted. */
+  async requested(asked: Omit<JoinRequest, 'via'>, clusterId: string, signal: AbortSignal): Promise<JoinAnswer> {
+    const { network, identity, consensus } = this.#options;
+    if (clusterId !== identity.id) return { type: 'unavailable', reason: 'other-cluster' };
+    if (asked.epoch !== undefined && asked.epoch !== consensus.status().epoch) {
+      return { type: 'unavailable', reason: 'other-epoch' };
+    }
+    const request = withValidName({ ...asked, via: network.self });
+    return await (request.isRepair ? this.#readmissions.requested(request) : this.approvals.requested(request, signal));
+  }
+
+  // Messages of peers
+
+  peerConnected(peer: MemberId): void {
+    const { network, directory } = this.#options;
+    network.send(peer, directory.membershipFrame());
+    for (const request of this.approvals.requests.own()) network.send(peer, { type: 'join-asked', request });
+  }
+
+  received(from: MemberId, frame: AdmissionFrame): void {
+    const { requests } = this.approvals;
+    switch (frame.type) {
+      case 'join-asked':
+        // Only the member that has the stream may report the request.
+        if (frame.request.via !== from) return;
+        if (frame.request.isRepair) this.#readmissions.requestedElsewhere(frame.request);
+        else this.approvals.requestedElsewhere(frame.request);
+        return;
+      case 'join-withdrawn':
+        // The laptop may ask another member by now. That is another request.
+        if (requests.get(frame.peer)?.request.via === from) requests.settle(frame.peer, null);
+        return;
+      case 'membership':
+        if (this.#options.trusted.introduced(frame)) this.#options.streams.update();
+        return;
+      default:
+        frame satisfies never;
+    }
+  }
+
+  /** A peer says that this laptop was removed. */
+  removalReported(from: MemberId, { by, atMs, index }: Removed): void {
+    if (!this.#options.trusted.isRemovedAccordingTo(from, index)) return;
+    this.removed.emit({ by, atMs: atMs === 0 ? Date.now() : atMs });
+  }
+
+  /** The signed admissions that prove to `peer` that this laptop is a member. The log of `peer` may be behind. */
+  proofFor(peer: MemberId): readonly SignedAdmission[] {
+    const { network, notes, trusted } = this.#options;
+    return trusted.isNamed(peer) ? lineageOf(network.self, notes) : [];
+  }
+
+  /** An unknown peer sent signed admissions. They count while the log of this laptop is behind. */
+  proofReceived(peer: MemberId, admissions: readonly SignedAdmission[]): void {
+    const { identity, trusted, streams } = this.#options;
+    const [own] = admissions;
+    if (own === undefined || !trusted.isBehind || trusted.membershipOf(peer).type === 'member') return;
+    const isProven = leadsToMember(peer, admissions, {
+      clusterId: identity.id,
+      logIndex: this.#configurationIndex,
+      isNamed: (member) => trusted.isNamed(member),
+    });
+    const members = [{ member: peer, name: '', addresses: [] }];
+    if (isProven && trusted.introduced({ configurationIndex: own.index, members })) streams.update();
+  }
+
+  // Changes of the log
+
+  /** To be called when the configuration in force may have changed. */
+  configurationChanged(): void {
+    const { consensus, trusted, streams, connected, directory, network } = this.#options;
+    const { configuration, configurationIndex } = consensus.status();
+    if (configurationIndex === this.#configurationIndex) return;
+    this.#configurationIndex = configurationIndex;
+    trusted.configured(configuration, configurationIndex);
+    streams.update();
+    connected.broadcast(directory.membershipFrame());
+    network.announce();
+  }
+
+  /** This laptop follows another leader now, or none. */
+  leaderChanged(): void {
+    const { consensus, trusted, streams } = this.#options;
+    if (trusted.led(consensus.status().leader)) streams.update();
+  }
+
+  /** @param isReplay the entry was committed before this start, and is only read again */
+  committed(entry: ConfigurationEntry, isReplay: boolean): void {
+    this.#options.trusted.committed(entry.configuration);
+    for (const change of entry.changes) {
+      switch (change.type) {
+        case 'create':
+        case 'add-learner':
+          this.#admitted(entry, change.member, isReplay);
+          break;
+        case 'remove':
+          // In a joint configuration the member still has its vote.
+          if (!isMember(entry.configuration, change.member)) this.#removed(entry, change.member, isReplay);
+          break;
+        case 'promote':
+        case 'demote':
+        case 'recover':
+        case 'set-votes':
+          break; // the member stays
+      }
+    }
+    if (isReplay || entry.requestedBy !== this.#options.network.self) return;
+    this.#signAdmissions(entry).catch((error: unknown) => {
+      // Without a signature, a laptop that knows none of the present members has to wait for one that it knows.
+      if (!(error instanceof ApiError)) throw error;
+    });
+  }
+
+  /** A snapshot replaced the state. */
+  snapshotInstalled(committed: Configuration): void {
+    this.#options.trusted.committed(committed);
+    this.configurationChanged();
+    this.#options.streams.update();
+  }
+
+  #admitted({ index, requestedBy }: ConfigurationEntry, member: MemberId, isReplay: boolean): void {
+    const { network, trusted, recovery, directory } = this.#options;
+    trusted.admitted(member, index);
+    if (!isReplay) this.#readmissions.admitted(member);
+    if (!isReplay && requestedBy === network.self) recovery.settle(member);
+    this.approvals.admissionCommitted(member, requestedBy);
+    if (member === network.self) directory.introduceSelf();
+  }
+
+  #removed({ index, requestedBy }: ConfigurationEntry, member: MemberId, isReplay: boolean): void {
+    const { network, consensus, trusted, recovery, directory, streams } = this.#options;
+    const by = directory.nameOf(requestedBy);
+    // The log does not contain the time.
+    trusted.removed(member, { type: 'removed', by, atMs: isReplay ? 0 : Date.now(), index });
+    this.#readmissions.removed(member, requestedBy);
+    if (!isReplay && requestedBy === network.self) recovery.settle(member);
+    if (member !== network.self) return streams.close(member);
+    // A laptop that was admitted again also reads of its earlier removal.
+    const isStillMember = isMember(consensus.status().configuration, member);
+    if (trusted.isNewRemoval(index) && !isStillMember) this.removed.emit({ by, atMs: Date.now() });
+  }
+
+  /** Signs admissions in the log. A laptop that is away now can verify them later: see signed-admissions.ts. */
+  async #signAdmissions({ index, changes }: ConfigurationEntry): Promise<void> {
+    const { identity, network, notes, consensus } = this.#options;
+    const admitted = changes.filter(({ type, member }) => type === 'add-learner' && member !== network.self);
+    const signed = await Promise.all(
+      admitted.map(async ({ member }): Promise<SignedAdmission> => {
+        const statement = { member, approver: network.self, index };
+        return { ...statement, signature: await network.sign(statementBytes(identity.id, statement)) };
+      }),
+    );
+    // Another member may write its own signatures at the same time.
+    for (let isDone = signed.length === 0; !isDone && !this.#stopped;) {
+      const { outcome } = await consensus.run(withAdmissions(notes, signed), 'The admission', signingTimeoutMs);
+      isDone = outcome.type !== 'no-effect' || outcome.reason !== 'not-equal';
+    }
+  }
+}

@@ -1,0 +1,43 @@
+import type { Network } from '../../../network/network.ts';
+import type { PeerFrame } from '../../../network/types.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import type { TrustedPeers } from './trusted-peers.ts';
+
+/** The other members that this laptop has a stream with. */
+export class ConnectedPeers {
+  readonly #network: Pick<Network, 'send'>;
+  readonly #trusted: Pick<TrustedPeers, 'membershipOf'>;
+  readonly #peers = new Set<MemberId>();
+
+  constructor(network: Pick<Network, 'send'>, trusted: Pick<TrustedPeers, 'membershipOf'>) {
+    this.#network = network;
+    this.#trusted = trusted;
+  }
+
+  get size(): number {
+    return this.#peers.size;
+  }
+
+  has(peer: MemberId): boolean {
+    return this.#peers.has(peer);
+  }
+
+  all(): readonly MemberId[] {
+    return [...this.#peers];
+  }
+
+  add(peer: MemberId): void {
+    this.#peers.add(peer);
+  }
+
+  delete(peer: MemberId): void {
+    this.#peers.delete(peer);
+  }
+
+  /** Sends a frame to all members. A removed member keeps its stream for a moment, but gets no frame. */
+  broadcast(frame: PeerFrame): void {
+    for (const peer of this.#peers) {
+      if (this.#trusted.membershipOf(peer).type === 'member') this.#network.send(peer, frame);
+    }
+  }
+}

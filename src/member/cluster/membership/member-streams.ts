@@ -1,0 +1,56 @@
+import type { Network } from '../../../network/network.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import type { Consensus } from '../../raft/consensus.ts';
+import type { ClusterEvents } from '../../shared/cluster-events.ts';
+import { Emitter } from '../../shared/emitter.ts';
+import type { MemberDirectory } from './member-directory.ts';
+
+/** A leader keeps the stream of a removed member open this long, so that the member receives the entry that removed it. */
+const lastEntriesMs = 1_000;
+
+export interface MemberStreamsOptions {
+  readonly network: Pick<Network, 'self' | 'setMembers' | 'announce'>;
+  readonly consensus: Pick<Consensus, 'status'>;
+  readonly directory: Pick<MemberDirectory, 'peers'>;
+  readonly events: Pick<ClusterEvents, 'updateStatus'>;
+}
+
+/** Keeps a stream with each member, and closes the streams of removed members. */
+export class MemberStreams {
+  /** The members or their addresses may have changed. */
+  readonly changed = new Emitter<void>();
+  readonly #options: MemberStreamsOptions;
+  readonly #closing = new Map<MemberId, NodeJS.Timeout>();
+
+  constructor(options: MemberStreamsOptions) {
+    this.#options = options;
+  }
+
+  /** To be called when members, their addresses or the trust in them have changed. */
+  update(): void {
+    const { directory, network, events } = this.#options;
+    const peers = directory.peers();
+    for (const member of this.#closing.keys()) if (!peers.has(member)) peers.set(member, []);
+    network.setMembers(peers);
+    this.changed.emit();
+    events.updateStatus();
+  }
+
+  /** Closes the stream of a removed member. */
+  close(member: MemberId): void {
+    const { network, consensus } = this.#options;
+    clearTimeout(this.#closing.get(member));
+    const close = (): void => {
+      this.#closing.delete(member);
+      this.update();
+    };
+    if (consensus.status().leader !== network.self) return close();
+    this.#closing.set(member, setTimeout(close, lastEntriesMs));
+    this.update();
+    network.announce();
+  }
+
+  stop(): void {
+    for (const timer of this.#closing.values()) clearTimeout(timer);
+  }
+}

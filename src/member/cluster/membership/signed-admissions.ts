@@ -1,0 +1,95 @@
+import { createPublicKey, verify } from 'node:crypto';
+import { peerIdFromString } from '@libp2p/peer-id';
+import { decodeAdmissions, encodeAdmissions, fieldLimits } from '../../../network/codec/frame-codec.ts';
+import type { SignedAdmission } from '../../../network/types.ts';
+import { ownRegisters } from '../../../notes/state/registers.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { Command } from '../../../notes/types.ts';
+import type { MemberId } from '../../../raft/types.ts';
+
+/** The log keeps this many admissions, the latest of each member. The oldest go first. */
+const mostKept = 100;
+
+type Registers = Pick<NotesState, 'register'>;
+type CompareAndSet = Extract<Command, { type: 'compare-and-set-register' }>;
+
+/** The approver signs this with its identity key once the admission is committed, at `index`. */
+export type AdmissionStatement = Omit<SignedAdmission, 'signature'>;
+
+export function statementBytes(clusterId: string, { member, approver, index }: AdmissionStatement): Uint8Array {
+  const parts = ['raftpad admission', clusterId, member, approver, String(index)].map((part) =>
+    Buffer.from(part, 'utf8'),
+  );
+  return Buffer.concat(parts.flatMap((part) => [lengthOf(part), part]));
+}
+
+/** The command that adds `signed` to the admissions in the log. */
+export function withAdmissions(log: Registers, signed: readonly SignedAdmission[]): CompareAndSet {
+  const others = admissionsIn(log).filter(({ member }) => !signed.some((each) => each.member === member));
+  const name = ownRegisters.admissions;
+  const value = encodeAdmissions([...others, ...signed].slice(-mostKept));
+  return { type: 'compare-and-set-register', name, expected: log.register(name), value };
+}
+
+/** The admission of `member`, then that of its approver, and so on, as the log has them. */
+export function lineageOf(member: MemberId, log: Registers): readonly SignedAdmission[] {
+  const lineage: SignedAdmission[] = [];
+  const admissions = new Map(admissionsIn(log).map((admission) => [admission.member, admission]));
+  let next = admissions.get(member);
+  while (next !== undefined && lineage.length < fieldLimits.admissions) {
+    lineage.push(next);
+    next = admissions.get(next.approver);
+  }
+  return lineage;
+}
+
+/**
+ * True if `lineage` proves to a laptop whose log is behind that `peer` is a member: it leads to a member that this log names.
+ * An admission up to `logIndex` proves nothing, because the log has everything that happened to that member since.
+ */
+export function leadsToMember(
+  peer: MemberId,
+  lineage: readonly SignedAdmission[],
+  { clusterId, logIndex, isNamed }: { clusterId: string; logIndex: number; isNamed: (member: MemberId) => boolean },
+): boolean {
+  let at = peer;
+  for (const admission of lineage) {
+    if (isNamed(at)) return true;
+    if (admission.member !== at || admission.index <= logIndex || !isGenuine(clusterId, admission)) return false;
+    at = admission.approver;
+  }
+  return isNamed(at);
+}
+
+function admissionsIn(log: Registers): readonly SignedAdmission[] {
+  const bytes = log.register(ownRegisters.admissions);
+  try {
+    return bytes === null ? [] : decodeAdmissions(bytes);
+  } catch {
+    return []; // any member can write to a register
+  }
+}
+
+/** True if the approver signed this admission, for this cluster. */
+function isGenuine(clusterId: string, { signature, ...statement }: SignedAdmission): boolean {
+  const key = publicKeyOf(statement.approver);
+  return key !== null && verify(null, statementBytes(clusterId, statement), key, signature);
+}
+
+function lengthOf(part: Uint8Array): Uint8Array {
+  const length = new Uint8Array(4);
+  new DataView(length.buffer).setUint32(0, part.byteLength);
+  return length;
+}
+
+/** The key that a PeerId is made of; null: it is none, or of another kind. */
+function publicKeyOf(member: MemberId): ReturnType<typeof createPublicKey> | null {
+  try {
+    const { publicKey } = peerIdFromString(member);
+    if (publicKey?.type !== 'Ed25519') return null;
+    const x = Buffer.from(publicKey.raw).toString('base64url');
+    return createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x }, format: 'jwk' });
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,151 @@
+import { hostname } from 'node:os';
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { lanTiming } from '../raft/types.ts';
+import { defaultStateDirectory } from '../storage/restore-detector.ts';
+import { defaultDigestPolicy, type DigestPolicy } from './cluster/divergence/divergence.ts';
+import type { GroupOption } from './group-option.ts';
+import { readInvitation } from './lifecycle/joining/join-by-invite.ts';
+import type { MemberOptions } from './member.ts';
+import { requireName } from './shared/names.ts';
+import { defaultSnapshotPolicy } from './disk/snapshots.ts';
+
+export type MemberCommand =
+  | { readonly type: 'help' }
+  | { readonly type: 'invite' | 'status'; readonly dataDirectory: string }
+  | {
+      readonly type: 'run';
+      readonly options: MemberOptions;
+      readonly metricsPort: number | null;
+      readonly group: GroupOption | null;
+    };
+
+/** The command `raftpad` sets this variable if the user has not. */
+const defaultDirectory = process.env['RAFTPAD_DATA_DIR'];
+
+export const usage = `Usage: raftpad member [OPTIONS]         runs a member without a window
+       raftpad invite [--data-dir DIR]  prints an invite link of the running member
+       raftpad status [--data-dir DIR]  prints the group of the running member
+
+In a checkout: npm run member -- [invite | status] --data-dir DIR [OPTIONS]
+
+  --join LINK           join the group of an invite link, unless this member is in it already
+  --create NAME         start a group with this name, unless this member is in a group already
+  --data-dir DIR        the folder for the identity, the notes and the API's control.sock
+                        (${defaultDirectory === undefined ? 'required without RAFTPAD_DATA_DIR' : `default: ${defaultDirectory}`})
+  --name N              the name of this laptop until a person changes it (default: host name)
+  --listen ADDR         host:port or multiaddr to listen on (default: all interfaces, first free port from 47101)
+  --no-mdns             neither announce this member on the network nor look for others
+  --metrics-port N      serve metrics for Prometheus at http://127.0.0.1:N/metrics (default: not)
+  --votes RULE          choose this rule if the group has none. keep: any majority of the members can commit;
+                        shrink: members give up their votes while they are away
+  --away-seconds N      a voter that is silent for N seconds loses its vote, if the rule allows it (default: 60)
+  --snapshot-entries N  take a snapshot after N log entries (default: 50000, or 8 MiB)
+  --trailing-entries N  keep N log entries before a snapshot (default: 1000)
+  --segment-bytes N     the size of a log file (default: 8 MiB)
+  --digest-commands N   compare the notes of all members after N commands (default: 1000, or 5 minutes)`;
+
+const commonOptions = { 'data-dir': { type: 'string' }, help: { type: 'boolean', short: 'h' } } as const;
+
+/** Throws errors whose message is for people. */
+export function parseMemberCommand(args: string[]): MemberCommand {
+  const [type, ...rest] = args;
+  if (type === 'invite' || type === 'status') {
+    const { values } = parseArgs({ args: rest, options: commonOptions });
+    return values.help === true ? { type: 'help' } : { type, dataDirectory: dataDirectory(values['data-dir']) };
+  }
+  const { values } = parseArgs({
+    args,
+    options: {
+      ...commonOptions,
+      join: { type: 'string' },
+      create: { type: 'string' },
+      name: { type: 'string' },
+      listen: { type: 'string' },
+      'no-mdns': { type: 'boolean' },
+      'snapshot-entries': { type: 'string' },
+      'trailing-entries': { type: 'string' },
+      'segment-bytes': { type: 'string' },
+      'digest-commands': { type: 'string' },
+      'away-seconds': { type: 'string' },
+      votes: { type: 'string' },
+      'metrics-port': { type: 'string' },
+    },
+  });
+  if (values.help === true) return { type: 'help' };
+  const options: MemberOptions = {
+    dataDirectory: dataDirectory(values['data-dir']),
+    stateDirectory: defaultStateDirectory(),
+    defaultName: (values.name ?? hostname()).trim().slice(0, 80) || 'Laptop',
+    listen: values.listen ?? null,
+    mdns: values['no-mdns'] !== true,
+    snapshots: {
+      ...defaultSnapshotPolicy,
+      ...numberOption('everyEntries', '--snapshot-entries', values['snapshot-entries'], 1),
+      ...numberOption('trailingEntries', '--trailing-entries', values['trailing-entries'], 0),
+    },
+    logSizes: numberOption('segmentBytes', '--segment-bytes', values['segment-bytes'], 1),
+    digests: digestPolicy(values['digest-commands']),
+    awayMs: awayMs(values['away-seconds']),
+    ...voteRule(values.votes),
+  };
+  const group = groupOption(values.join, values.create?.trim());
+  return { type: 'run', options, metricsPort: portNumber(values['metrics-port']), group };
+}
+
+function dataDirectory(given = defaultDirectory): string {
+  if (given === undefined) throw new Error('--data-dir is missing');
+  return resolve(given);
+}
+
+function groupOption(link: string | undefined, name: string | undefined): GroupOption | null {
+  if (link !== undefined && name !== undefined) throw new Error('Use either --join or --create, not both.');
+  // A mistake is reported before any file is created.
+  if (link !== undefined) readInvitation(link);
+  if (name !== undefined) requireName(name);
+  if (link !== undefined) return { type: 'join', link };
+  return name === undefined ? null : { type: 'create', name };
+}
+
+/** Returns `{ [name]: value }`, or `{}` without the option. */
+function numberOption<Name extends string>(
+  name: Name,
+  option: string,
+  text: string | undefined,
+  least: number,
+): { readonly [name in Name]?: number } {
+  if (text === undefined) return {};
+  return { [name]: wholeNumber(option, text, least) } as { readonly [name in Name]?: number };
+}
+
+/** With the option, the number of commands is the only limit. */
+function digestPolicy(everyCommands: string | undefined): DigestPolicy {
+  if (everyCommands === undefined) return defaultDigestPolicy;
+  const every = wholeNumber('--digest-commands', everyCommands, 1);
+  return { ...defaultDigestPolicy, everyCommands: every, atMostEveryMs: 0 };
+}
+
+function awayMs(seconds: string | undefined): number {
+  return seconds === undefined ? lanTiming.awayMs : 1_000 * wholeNumber('--away-seconds', seconds, 1);
+}
+
+function voteRule(votes: string | undefined): Pick<MemberOptions, 'votes'> {
+  if (votes === undefined) return {};
+  if (votes !== 'keep' && votes !== 'shrink') throw new Error(`--votes must be keep or shrink, not ${votes}`);
+  return { votes };
+}
+
+/** 0: any free port. */
+function portNumber(text: string | undefined): number | null {
+  if (text === undefined) return null;
+  const port = wholeNumber('--metrics-port', text, 0);
+  if (port > 65_535) throw new Error(`--metrics-port must be at most 65535, not ${text}`);
+  return port;
+}
+
+function wholeNumber(name: string, text: string, least: number): number {
+  const value = Number(text);
+  if (!Number.isSafeInteger(value) || value < least)
+    throw new Error(`${name} must be a whole number of at least ${least}, not ${text}`);
+  return value;
+}

@@ -1,0 +1,125 @@
+import { createHash } from 'node:crypto';
+import { basename, join } from 'node:path';
+import { snapshotToWire } from '../../../network/codec/message-codec.ts';
+import { emptyConfiguration, membersOf } from '../../../raft/configuration.ts';
+import { asLogIndex, asTerm, type ConfigurationEntry } from '../../../raft/types.ts';
+import type { DataDirectory } from '../../../storage/data-directory.ts';
+import { openOutbox } from '../../../storage/edit-outbox.ts';
+import { makeDirectoryDurably } from '../../../storage/files/durable-file.ts';
+import { openLogStore } from '../../../storage/log/log-store.ts';
+import { openSnapshotStore } from '../../../storage/snapshot/snapshot-store.ts';
+import { UnmergedTextStore } from '../../../storage/unmerged-text-store.ts';
+import { raftpad } from '../../../wire/generated/raftpad.js';
+import { readEarlierCluster, type EarlierCluster } from './earlier-cluster.ts';
+import { convertEdits } from './earlier-outbox.ts';
+
+export interface ClusterConversion {
+  /** The folder with the log, snapshots and outbox of 3ccad12. */
+  readonly from: string;
+  /** An empty folder for today's. */
+  readonly to: string;
+  /** Set for a cluster that this laptop has left. */
+  readonly left: { readonly appliedIndex?: number | undefined } | null;
+}
+
+/**
+ * Writes the notes of a cluster as one snapshot, with a log that continues after it, and the waiting edits.
+ *
+ * With damaged files, the snapshot gets the readable part, and the log is left out. The member then handles this like
+ * any other damage.
+ */
+export async function convertCluster(directory: DataDirectory, { from, to, left }: ClusterConversion): Promise<void> {
+  const earlier = await readEarlierCluster(from, directory.files, left?.appliedIndex ?? Infinity);
+  for (const problem of earlier.problems) console.error(`raftpad: ${problem} The readable notes are converted.`);
+  await writeNotes(directory, to, earlier, left === null && membersOf(earlier.configuration).length > 1);
+  await writeEdits(directory, from, to, earlier);
+}
+
+/**
+ * Each laptop converts what it has, so the converted logs of a group differ and must never be replicated. The log
+ * therefore ends with a configuration without voters, in which nobody can lead. A recovery replaces that entry.
+ *
+ * The snapshot of such a laptop claims only the entries that are committed for certain. After a rejoin, the laptop then
+ * compares the text of each note that changed later.
+ */
+async function writeNotes(
+  { files, logSizes }: DataDirectory,
+  to: string,
+  earlier: EarlierCluster,
+  hasOthers: boolean,
+): Promise<void> {
+  const { state, configuration, hardState, last, committed, problems } = earlier;
+  const { index, term } = hasOthers && committed.index > 0 ? committed : last;
+  const entries = hasOthers ? [withoutVoters(earlier, index + 1)] : [];
+  const snapshots = await openSnapshotStore(join(to, 'snapshots'), { files });
+  if (index > 0) {
+    const metadata = snapshotToWire({ index, term, configuration, configurationIndex: index, sessions: [] });
+    const chunks = state
+      .convert(index + entries.length, Date.now())
+      .capture()
+      .chunks();
+    await snapshots.store.write({ index, term }, raftpad.SnapshotMetadata.encode(metadata), chunks);
+  }
+  if (problems.length > 0) return await makeDirectoryDurably(join(to, 'log'), files);
+
+  const { store } = await openLogStore(join(to, 'log'), { ...logSizes, files });
+  try {
+    await store.write({
+      resetTo: index > 0 ? { index, term } : null,
+      truncateFrom: null,
+      entries,
+      hardState: { ...hardState, term: asTerm(Math.max(hardState.term, last.term)), commitIndex: index },
+      mustSync: true,
+    });
+  } finally {
+    await store.close();
+  }
+}
+
+function withoutVoters({ configuration, last }: EarlierCluster, index: number): ConfigurationEntry {
+  const learners = membersOf(configuration);
+  const [requestedBy] = learners;
+  if (requestedBy === undefined) throw new Error('a group has members');
+  return {
+    kind: 'configuration',
+    index: asLogIndex(index),
+    term: last.term,
+    configuration: { ...emptyConfiguration, learners },
+    changes: learners.map((member) => ({ type: 'demote', member })),
+    requestedBy,
+  };
+}
+
+async function writeEdits(
+  { files, foundPath, path }: DataDirectory,
+  from: string,
+  to: string,
+  { state }: EarlierCluster,
+): Promise<void> {
+  const atMs = Date.now();
+  const { waiting, unplaced } = await convertEdits(join(from, 'outbox'), files, state, atMs);
+  const outbox = await openOutbox(join(to, 'outbox'), { files });
+  try {
+    await Promise.all(waiting.map((edits) => outbox.put(edits.note, Buffer.from(JSON.stringify(edits)))));
+  } finally {
+    await outbox.close();
+  }
+  const found = await UnmergedTextStore.open(foundPath, files);
+  for (const [note, text] of unplaced) {
+    if (text.trim() === '') continue;
+    // The ID is always the same, so a repetition after a crash creates no duplicate.
+    const source = from === path ? '' : basename(from);
+    const id = createHash('sha256').update(`converted ${source} ${note}`).digest('hex').slice(0, 32);
+    const title = state.notes.get(note)?.title ?? '';
+    const isStored = await found.put({
+      id,
+      note,
+      title,
+      text,
+      isWhole: false,
+      clusterName: state.roster.clusterName,
+      atMs,
+    });
+    if (!isStored) console.error(`raftpad: too many texts exist only on this laptop. The others are in ${from}.`);
+  }
+}

@@ -1,0 +1,83 @@
+import { Text, type ChangeSet } from '@codemirror/state';
+import { applyChanges } from '../../../notes/text/apply-changes.ts';
+import { insertedLength, parseChanges, weightOf } from '../../../notes/text/change-json.ts';
+import { keepsPairs } from '../../../notes/text/unicode.ts';
+import type { ApplyContext } from '../../../notes/types.ts';
+import type { EarlierEditCommand } from './earlier-commands.ts';
+
+/** The limits of 3ccad12. They decided which commands of its log had an effect, so they never change. */
+export const earlierLimits = {
+  notes: 10_000,
+  deletedNotes: 10_000,
+  registers: 10_000,
+  rosterEntries: 1_000,
+  editors: 1_000,
+  noteLength: 1_000_000,
+  editLength: 131_072,
+  editParts: 10_000,
+  historyLength: 10_000,
+  historyWeight: 4_000_000,
+} as const;
+
+export interface EarlierEdit {
+  readonly editor: string;
+  readonly sequence: number;
+  readonly changes: ChangeSet;
+}
+
+export type LastChange = Pick<ApplyContext, 'index' | 'member'>;
+
+/**
+ * A note with the rules of 3ccad12. Today's rules merge concurrent edits differently, and would lead to another text
+ * than the one that people saw.
+ */
+export class EarlierNote {
+  title: string;
+  lastChange: LastChange;
+  text = Text.empty;
+  version = 0;
+  /** For each editor: the last processed sequence number, and the version after its last accepted edit. */
+  readonly editors = new Map<string, { readonly sequence: number; readonly version: number }>();
+  /** The latest edits, oldest first. Those of a snapshot are decoded on request, because few of them are needed. */
+  readonly history: (() => EarlierEdit)[] = [];
+
+  constructor(title: string, lastChange: LastChange) {
+    this.title = title;
+    this.lastChange = lastChange;
+  }
+
+  edit(command: EarlierEditCommand, change: LastChange): void {
+    const { editor, sequence } = command;
+    const last = this.editors.get(editor) ?? { sequence: 0, version: 0 };
+    if (sequence !== last.sequence + 1) return;
+    if (!this.editors.has(editor) && this.editors.size >= earlierLimits.editors) return;
+    // A rejected edit uses up its number too.
+    this.editors.set(editor, { ...last, sequence });
+    const changes = command.base < last.version ? null : this.#rebase(command);
+    if (changes === null) return;
+    this.text = applyChanges(changes, this.text);
+    this.version += 1;
+    this.history.push(() => ({ editor, sequence, changes }));
+    this.editors.set(editor, { sequence, version: this.version });
+    this.lastChange = change;
+  }
+
+  /** Returns the edits after `version`, or null if the note did not remember all of them. */
+  since(version: number): EarlierEdit[] | null {
+    const count = this.version - version;
+    if (count < 0 || count > Math.min(this.history.length, earlierLimits.historyLength)) return null;
+    const edits = this.history.slice(this.history.length - count).map((decode) => decode());
+    const weight = edits.reduce((sum, { changes }) => sum + weightOf(changes), 0);
+    return weight > earlierLimits.historyWeight ? null : edits;
+  }
+
+  /** Returns the change of the present text, or null if the edit was rejected. */
+  #rebase({ base, changes: json }: EarlierEditCommand): ChangeSet | null {
+    const since = this.since(base);
+    if (since === null || json.length > earlierLimits.editParts) return null;
+    const made = parseChanges(json, since[0]?.changes.length ?? this.text.length);
+    if (made === null || insertedLength(made) > earlierLimits.editLength) return null;
+    const rebased = since.reduce((changes, accepted) => changes.map(accepted.changes), made);
+    return rebased.newLength <= earlierLimits.noteLength && keepsPairs(rebased, this.text) ? rebased : null;
+  }
+}

@@ -1,0 +1,95 @@
+import { damaged } from '../../../notes/encoding/snapshot-error.ts';
+import { emptyHistory } from '../../../notes/recent-edits/note-history.ts';
+import { InviteTable } from '../../../notes/state/invite-table.ts';
+import { Note } from '../../../notes/state/note.ts';
+import { Notebook } from '../../../notes/state/notebook.ts';
+import { Registers } from '../../../notes/state/registers.ts';
+import { Roster } from '../../../notes/state/roster.ts';
+import { NotesState } from '../../../notes/state/state-machine.ts';
+import { isTitle } from '../../../notes/text/names.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { decodeOpenInvites, type EarlierCommand } from './earlier-commands.ts';
+import { EarlierNote, earlierLimits, type LastChange } from './earlier-note.ts';
+
+const invitesRegister = 'raftpad/invites';
+
+/** The state machine of 3ccad12. */
+export class EarlierState {
+  readonly notes = new Map<NoteId, EarlierNote>();
+  /** Deleted notes, oldest first. Their texts are gone, because there was no bin. */
+  readonly deleted = new Set<NoteId>();
+  readonly registers = new Map<string, Uint8Array>();
+  /** Names and addresses have the same rules today. */
+  readonly roster = new Roster(1);
+
+  apply(command: EarlierCommand, change: LastChange): void {
+    const { createNote, renameNote, deleteNote, editNote, setRegister, compareAndSetRegister } = command;
+    if (createNote) this.#create(createNote.note ?? '', createNote.title ?? '', change);
+    if (renameNote) this.#rename(renameNote.note ?? '', renameNote.title ?? '', change);
+    if (deleteNote) this.#delete(deleteNote.note ?? '');
+    if (editNote) this.notes.get(editNote.note)?.edit(editNote, change);
+    if (setRegister) this.#set(setRegister);
+    if (compareAndSetRegister && this.#holds(compareAndSetRegister)) this.#set(compareAndSetRegister);
+    if (command.nameCluster) this.roster.nameCluster(command.nameCluster.name ?? '');
+    if (command.introduceMember) {
+      const { member = '', name = '', addresses } = command.introduceMember;
+      this.roster.restore({ member, name, addresses, featureLevel: 1 });
+    }
+  }
+
+  /**
+   * Returns today's state, at feature level 1. Notes keep their version numbers. They have no earlier versions and no
+   * times, because 3ccad12 stored neither.
+   *
+   * @param lastIndex later changes count as changes of this log entry
+   * @throws SnapshotError
+   */
+  convert(lastIndex: number, nowMs: number): NotesState {
+    const notebook = new Notebook();
+    for (const [note, { title, text, version, lastChange }] of this.notes) {
+      const context = { index: Math.min(lastChange.index, lastIndex), member: lastChange.member };
+      const empty = Note.create({ type: 'create-note', note, title }, context).capture();
+      const refusal = notebook.restoreNote({ ...empty, text, history: { ...emptyHistory, version } });
+      if (refusal !== null) throw damaged(`a note is invalid (${refusal})`);
+    }
+    for (const note of this.deleted) notebook.restorePurged(note);
+    const registers = new Registers();
+    const invites = new InviteTable();
+    for (const [name, value] of this.registers) {
+      if (name === invitesRegister) for (const invite of decodeOpenInvites(value, nowMs)) invites.restore(invite);
+      else registers.set(name, value);
+    }
+    return new NotesState(notebook, registers, this.roster, invites);
+  }
+
+  #create(id: NoteId, title: string, change: LastChange): void {
+    const isNew = /^[0-9a-f]{32}$/.test(id) && !this.notes.has(id) && !this.deleted.has(id);
+    if (isNew && isTitle(title) && this.notes.size < earlierLimits.notes) {
+      this.notes.set(id, new EarlierNote(title, change));
+    }
+  }
+
+  #rename(id: NoteId, title: string, change: LastChange): void {
+    const note = this.notes.get(id);
+    if (note === undefined || !isTitle(title)) return;
+    note.title = title;
+    note.lastChange = change;
+  }
+
+  #delete(id: NoteId): void {
+    if (!this.notes.delete(id)) return;
+    this.deleted.add(id);
+    const [oldest = id] = this.deleted;
+    if (this.deleted.size > earlierLimits.deletedNotes) this.deleted.delete(oldest);
+  }
+
+  #set({ name = '', value }: NonNullable<EarlierCommand['setRegister']>): void {
+    const hasRoom = this.registers.has(name) || this.registers.size < earlierLimits.registers;
+    if (hasRoom && value !== undefined) this.registers.set(name, value);
+  }
+
+  #holds({ name = '', expected }: NonNullable<EarlierCommand['compareAndSetRegister']>): boolean {
+    const value = this.registers.get(name);
+    return value === undefined || expected === undefined ? value === expected : Buffer.compare(value, expected) === 0;
+  }
+}

@@ -1,0 +1,119 @@
+import type { Damage } from '../../api/contract.ts';
+import { membersOf } from '../../raft/configuration.ts';
+import { asLogIndex, type Configuration, type MemberId } from '../../raft/types.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { LogDamagedError, SnapshotDamagedError } from '../../storage/errors.ts';
+import { salvageLog, type SalvagedLog } from '../../storage/log/log-salvage.ts';
+import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
+import type { MemberAddress, MemberFile, SnapshotStore } from '../../storage/types.ts';
+import { decodeCommand } from '../raft/command-codec.ts';
+import { messageOf } from '../errors.ts';
+import { decodeSnapshotMetadata, SnapshotMissingError } from './restore-state.ts';
+
+/**
+ * The possible ways to handle a damaged log or snapshot.
+ *
+ * - `repairable`: the cluster has, or may have, other members. They can send all data to this laptop again.
+ * - `alone`: the readable data names no other member. The files must stay in place, because they contain the only copy of
+ *   the notes. People can export the readable part.
+ */
+export type DamageDiagnosis =
+  | {
+      readonly type: 'repairable';
+      readonly damage: Damage;
+      /** The known other members. Empty: no readable file names the members. */
+      readonly others: readonly MemberAddress[];
+    }
+  | {
+      readonly type: 'alone';
+      readonly damage: Damage;
+      /** The error that opening the files failed with. */
+      readonly error: Error;
+      readonly salvaged: SalvagedLog;
+    };
+
+/** Explains an error of `openCluster`. Changes no files. Null: the error is not about damaged files. */
+export async function diagnoseDamage(
+  error: unknown,
+  directory: Pick<DataDirectory, 'logPath' | 'snapshotsPath' | 'files'>,
+  { self, file }: { readonly self: MemberId; readonly file: MemberFile },
+): Promise<DamageDiagnosis | null> {
+  const damage = damageIn(error);
+  if (damage === null || !(error instanceof Error)) return null;
+  const salvaged = await salvageLog(directory.logPath, directory.files).catch((problem: unknown) =>
+    emptyLogWith(problem),
+  );
+  const found = await membersFound(salvaged, directory);
+  const known = [...(file.members ?? file.cluster?.introduction?.members ?? []), ...(found ?? [])];
+  const others = new Map(known.map((each) => [each.member, each]));
+  others.delete(self);
+  // Without any list of members, this laptop cannot know that it is the only one.
+  const isCertain = file.members !== undefined || found !== null;
+  if (others.size === 0 && isCertain) return { type: 'alone', damage, error, salvaged };
+  return { type: 'repairable', damage, others: [...others.values()] };
+}
+
+function damageIn(error: unknown): Damage | null {
+  if (error instanceof LogDamagedError) {
+    return { what: 'log', file: error.file, detail: `at byte ${error.offset}: ${error.reason}` };
+  }
+  if (error instanceof SnapshotMissingError) {
+    const [first] = error.damaged;
+    if (first !== undefined) {
+      return { what: 'snapshot', file: first.file, detail: `at byte ${first.offset}: ${first.reason}` };
+    }
+    return { what: 'snapshot', file: null, detail: `no snapshot contains the entries up to ${error.base.index}` };
+  }
+  if (error instanceof SnapshotDamagedError) {
+    return { what: 'snapshot', file: error.file, detail: `at byte ${error.offset}: ${error.reason}` };
+  }
+  return null;
+}
+
+/** Reads the members from the newest readable configuration in the log or a snapshot. Null: no configuration is readable. */
+async function membersFound(
+  log: SalvagedLog,
+  directory: Pick<DataDirectory, 'snapshotsPath' | 'files'>,
+): Promise<readonly MemberAddress[] | null> {
+  const found: { index: number; configuration: Configuration }[] = [];
+  for (const stored of await soundSnapshots(directory)) {
+    try {
+      const { configuration, index } = decodeSnapshotMetadata(stored.metadata);
+      found.push({ index, configuration });
+    } catch {
+      // Another snapshot or the log may contain a readable configuration.
+    }
+  }
+  const named = new Map<string, MemberAddress>();
+  for (const entry of log.entries) {
+    if (entry.kind === 'configuration') found.push(entry);
+    if (entry.kind !== 'command') continue;
+    try {
+      const command = decodeCommand(entry.payload);
+      if (command.type === 'introduce-member') named.set(command.member, command);
+    } catch {
+      // Unreadable commands have no effect.
+    }
+  }
+  const newest = found.reduce<(typeof found)[number] | null>((a, b) => (a === null || b.index > a.index ? b : a), null);
+  if (newest === null) return null;
+  return membersOf(newest.configuration).map((member) => {
+    const { name = '', addresses = [] } = named.get(member) ?? {};
+    return { member, name, addresses: [...addresses] };
+  });
+}
+
+async function soundSnapshots({
+  snapshotsPath,
+  files,
+}: Pick<DataDirectory, 'snapshotsPath' | 'files'>): Promise<SnapshotStore['all']> {
+  try {
+    return (await openSnapshotStore(snapshotsPath, { files })).store.all;
+  } catch {
+    return [];
+  }
+}
+
+function emptyLogWith(problem: unknown): SalvagedLog {
+  return { entries: [], hardState: null, reachedIndex: asLogIndex(0), problems: [messageOf(problem)] };
+}

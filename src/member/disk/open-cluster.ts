@@ -1,0 +1,118 @@
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { OutboxDamagedError } from '../../storage/errors.ts';
+import { openLogStore } from '../../storage/log/log-store.ts';
+import { openOutbox, salvageOutbox } from '../../storage/edit-outbox.ts';
+import { moveToArchive, unusedDamagedPath } from '../../storage/archive.ts';
+import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
+import type { LogContents, LogStore, EditOutbox, SnapshotStore, SpaceState } from '../../storage/types.ts';
+import type { MemberId } from '../../raft/types.ts';
+import { Disk } from './disk.ts';
+import { diagnoseDamage, type DamageDiagnosis } from './diagnose-damage.ts';
+import type { MemberRecord } from '../shared/member-record.ts';
+import { restoreNewest, type RestoredState } from './restore-state.ts';
+
+/** The opened files of a cluster. */
+export interface OpenedCluster {
+  readonly store: LogStore;
+  readonly log: LogContents;
+  readonly snapshots: SnapshotStore;
+  /** The state of the newest readable snapshot. */
+  readonly state: RestoredState;
+  readonly outbox: EditOutbox;
+  readonly disk: Disk;
+  /** The readable edits of a damaged outbox, by note. Show them to the person, but do not send them. */
+  readonly unsent: ReadonlyMap<string, Uint8Array>;
+  /** Damaged files that this start does not need, and the folder that contains them now. */
+  readonly setAside: readonly SetAside[];
+}
+
+export interface SetAside {
+  readonly what: 'outbox' | 'snapshot';
+  readonly keptIn: string;
+}
+
+/**
+ * Opens the cluster that `member.json` names, or explains how to handle its damaged files.
+ *
+ * @throws NewerFormatError, and errors of the system for unreadable files
+ */
+export async function openOrDiagnose(
+  self: MemberId,
+  { directory, record }: { readonly directory: DataDirectory; readonly record: MemberRecord },
+): Promise<{ readonly type: 'sound'; readonly state: OpenedCluster } | DamageDiagnosis> {
+  try {
+    return { type: 'sound', state: await openCluster(directory, record) };
+  } catch (error) {
+    const diagnosis = await diagnoseDamage(error, directory, { self, file: record.file });
+    if (diagnosis === null) throw error;
+    return diagnosis;
+  }
+}
+
+/**
+ * Opens the files of a cluster. Sets a damaged outbox aside, and damaged snapshots that the log does not need.
+ *
+ * @throws LogDamagedError, SnapshotMissingError, NewerFormatError
+ */
+export async function openCluster(
+  directory: Pick<
+    DataDirectory,
+    'path' | 'logPath' | 'snapshotsPath' | 'outboxPath' | 'leftPath' | 'damagedPath' | 'files' | 'logSizes'
+  >,
+  record?: Pick<MemberRecord, 'file' | 'sealed'>,
+): Promise<OpenedCluster> {
+  const { files, logSizes } = directory;
+  const disk = new Disk(directory.path);
+  const snapshots = await openSnapshotStore(directory.snapshotsPath, { files });
+  const { store, restored } = await openLogStore(directory.logPath, {
+    ...logSizes,
+    files,
+    mustExist: true,
+    onSpace: (space) => disk.logSpace(space),
+    onSealed: record && ((counter) => record.sealed(counter)),
+  });
+  try {
+    const state = await restoreNewest(snapshots, restored.base);
+    const { outbox, keptIn, unsent } = await openOutboxAnyway(directory, disk, record?.file.restored);
+    const setAside: SetAside[] = keptIn === null ? [] : [{ what: 'outbox', keptIn }];
+    if (snapshots.damaged.length > 0) {
+      const damaged = snapshots.damaged.map(({ file }) => file);
+      setAside.push({ what: 'snapshot', keptIn: await moveAside(directory, damaged) });
+    }
+    return { store, log: restored, snapshots: snapshots.store, state, outbox, disk, unsent, setAside };
+  } catch (error) {
+    await store.close();
+    throw error;
+  }
+}
+
+/**
+ * Sets the outbox aside if it is damaged or was restored from an older copy. Its edits may be outdated, or may have been
+ * sent already, so the member must not send them. A majority never acknowledged them, so the member can start without them.
+ */
+async function openOutboxAnyway(
+  directory: Pick<DataDirectory, 'outboxPath' | 'leftPath' | 'damagedPath' | 'files'>,
+  disk: Disk,
+  isRestored = false,
+): Promise<Pick<OpenedCluster, 'outbox' | 'unsent'> & { readonly keptIn: string | null }> {
+  const { outboxPath, files } = directory;
+  const options = { files, onSpace: (space: SpaceState) => disk.outboxSpace(space) };
+  try {
+    if (!isRestored) return { outbox: await openOutbox(outboxPath, options), keptIn: null, unsent: new Map() };
+  } catch (error) {
+    if (!(error instanceof OutboxDamagedError)) throw error;
+    console.error(`raftpad: ${error.message}`);
+  }
+  const unsent = await salvageOutbox(outboxPath, files);
+  const keptIn = await moveAside(directory, [outboxPath]);
+  return { outbox: await openOutbox(outboxPath, options), keptIn, unsent };
+}
+
+async function moveAside(
+  directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>,
+  paths: readonly string[],
+): Promise<string> {
+  const keptIn = await unusedDamagedPath(directory, Date.now());
+  await moveToArchive(directory, paths, keptIn);
+  return keptIn;
+}

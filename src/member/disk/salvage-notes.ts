@@ -1,0 +1,196 @@
+import { NotesState } from '../../notes/state/state-machine.ts';
+import type { Command, NoteId } from '../../notes/types.ts';
+import { membersOf } from '../../raft/configuration.ts';
+import { SessionTable } from '../../raft/sessions.ts';
+import {
+  asLogIndex,
+  type CommandEntry,
+  type LogEntry,
+  type LogIndex,
+  type MemberId,
+  type SnapshotMetadata,
+} from '../../raft/types.ts';
+import type { SalvagedLog } from '../../storage/log/log-salvage.ts';
+import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
+import { decodeCommand } from '../raft/command-codec.ts';
+import { noteRecovery } from '../raft/note-recovery.ts';
+import { messageOf } from '../errors.ts';
+import { decodeSnapshotMetadata, restoreState } from './restore-state.ts';
+
+/** The readable notes of a member whose log or snapshots are damaged. */
+export interface ReadableNotes {
+  readonly notes: NotesState;
+  /** The index of the last entry in `notes`, at least 1. */
+  readonly index: LogIndex;
+  /** All entries up to this index were readable. */
+  readonly completeUpTo: LogIndex;
+  /** The index of the last known entry, readable or not. */
+  readonly reached: LogIndex;
+  /** Describes the unreadable parts in English, for experts. Programs must not depend on the text. */
+  readonly missing: readonly string[];
+}
+
+/**
+ * Restores notes from the newest readable snapshot and the log after it. Changes no files.
+ *
+ * After a gap in the log, edits of older notes no longer fit, because earlier edits may be missing. Commands that need no
+ * earlier state still apply: new notes and their edits, titles, deletions, names and registers.
+ *
+ * @param upTo the last entry to use. Later entries may never have been committed.
+ */
+export async function readNotes(snapshotsPath: string, log: SalvagedLog, upTo = Infinity): Promise<ReadableNotes> {
+  const missing = log.problems.slice(0, mostProblems).map(shortened);
+  const { snapshot, notes } = await newestReadable(snapshotsPath, missing);
+  const replay = new LogReplay(notes, snapshot);
+  for (const [count, entry] of log.entries.entries()) {
+    if (entry.index > upTo) break;
+    replay.take(entry);
+    if (count % entriesAtOnce === 0) await new Promise((resolve) => setImmediate(resolve));
+  }
+  const { completeUpTo, lastIndex, unusable } = replay;
+  const reached = asLogIndex(Math.max(Math.min(log.reachedIndex, upTo), lastIndex));
+  if (completeUpTo < reached) {
+    missing.push(
+      `Some of the entries ${completeUpTo + 1} to ${reached} cannot be read` +
+        (unusable === 0 ? '.' : `, so ${unusable} later changes cannot be applied.`),
+    );
+  }
+  return { notes, index: asLogIndex(Math.max(lastIndex, 1)), completeUpTo, reached, missing };
+}
+
+const entriesAtOnce = 1_000;
+const mostProblems = 50;
+const shortened = (problem: string): string => problem.slice(0, 500);
+
+async function newestReadable(
+  path: string,
+  missing: string[],
+): Promise<{ readonly snapshot: SnapshotMetadata | null; readonly notes: NotesState }> {
+  try {
+    const { store, damaged } = await openSnapshotStore(path);
+    for (const error of damaged) missing.push(shortened(error.message));
+    for (const stored of store.all) {
+      try {
+        return { snapshot: decodeSnapshotMetadata(stored.metadata), notes: await restoreState(store, stored) };
+      } catch (error) {
+        missing.push(shortened(`The snapshot of entry ${stored.id.index} cannot be read: ${messageOf(error)}`));
+      }
+    }
+  } catch (error) {
+    missing.push(shortened(`The snapshots cannot be read: ${messageOf(error)}`));
+  }
+  return { snapshot: null, notes: new NotesState() };
+}
+
+/** Applies a log as a member does, and after a gap only the commands that need no earlier state. */
+class LogReplay {
+  readonly #notes: NotesState;
+  readonly #sessions: SessionTable;
+  #lastIndex: LogIndex;
+  #completeUpTo: LogIndex;
+  #unusable = 0;
+  /** Notes created after the last gap, whose edits are complete. Null: the log has no gap so far. */
+  #completeNotes: Set<NoteId> | null = null;
+
+  constructor(notes: NotesState, snapshot: SnapshotMetadata | null) {
+    this.#notes = notes;
+    if (snapshot !== null) notes.configured(membersOf(snapshot.configuration));
+    this.#sessions = new SessionTable(snapshot?.sessions);
+    this.#lastIndex = snapshot?.index ?? asLogIndex(0);
+    this.#completeUpTo = this.#lastIndex;
+  }
+
+  get lastIndex(): LogIndex {
+    return this.#lastIndex;
+  }
+
+  get completeUpTo(): LogIndex {
+    return this.#completeUpTo;
+  }
+
+  /** The number of readable commands that could not be applied. */
+  get unusable(): number {
+    return this.#unusable;
+  }
+
+  /** Call in the order of the log. */
+  take(entry: LogEntry): void {
+    const { index } = entry;
+    if (index <= this.#lastIndex) return;
+    if (index > this.#lastIndex + 1) {
+      this.#completeNotes = new Set();
+      // Further steps must not claim that the notes have seen the missing ones.
+      this.#notes.beginEpoch({ index, member: '' }, entry.term);
+    }
+    this.#lastIndex = index;
+    if (entry.kind === 'command') this.#apply(entry);
+    if (entry.kind === 'configuration') {
+      this.#notes.configured(membersOf(entry.configuration));
+      noteRecovery(this.#notes, entry);
+    }
+    if (this.#completeNotes === null) this.#completeUpTo = index;
+  }
+
+  #apply({ index, member, sequence, payload }: CommandEntry): void {
+    const disposition = this.#sessions.admit(member, sequence);
+    // After a gap, earlier sequence numbers are missing, so `out-of-order` is expected there.
+    if (disposition === 'duplicate' || (disposition === 'out-of-order' && this.#completeNotes === null)) return;
+    const command = this.#read(payload);
+    if (command === null) return;
+    if (!this.#fits(command)) {
+      this.#unusable += 1;
+      return;
+    }
+    const { events } = this.#notes.apply(this.#renumbered(command, member), { index, member });
+    for (const event of events) if (event.type === 'note-created') this.#completeNotes?.add(event.note);
+  }
+
+  /** After a gap, earlier commands may be missing. The note would reject the command as out of order. */
+  #renumbered(command: Command, member: MemberId): Command {
+    if (command.type === 'merge-note' || command.type === 'update-links') return command;
+    if (!('sequence' in command) || this.#completeNotes === null || this.#completeNotes.has(command.note))
+      return command;
+    const sequence = this.#notes.lastSequence(command.note, member) + 1;
+    if (command.type !== 'delete-note') return { ...command, sequence };
+    return { ...command, sequence, base: this.#notes.document(command.note)?.version ?? 0 };
+  }
+
+  #read(payload: Uint8Array): Command | null {
+    try {
+      const command = decodeCommand(payload, this.#notes.featureLevel);
+      const isAboutNotes = command.type === 'digest-mark' || command.type === 'digest-report';
+      return isAboutNotes ? null : command;
+    } catch {
+      return null; // an unreadable command has no effect on any member
+    }
+  }
+
+  #fits(command: Command): boolean {
+    if (this.#completeNotes === null) return true;
+    switch (command.type) {
+      case 'edit-note':
+      case 'begin-revision':
+      case 'update-links':
+        return this.#completeNotes.has(command.note);
+      case 'compare-and-set-register':
+        return false; // the register's earlier value may be missing
+      case 'create-note':
+      case 'merge-note': // rejected if its base is missing
+      case 'rename-note':
+      case 'pin-note':
+      case 'delete-note':
+      case 'restore-note':
+      case 'empty-bin':
+      case 'set-register':
+      case 'introduce-member':
+      case 'raise-feature-level':
+      case 'name-cluster':
+      case 'create-invite':
+      case 'claim-invite':
+      case 'end-invite':
+        return true;
+      default:
+        return command satisfies never;
+    }
+  }
+}

@@ -1,0 +1,103 @@
+/** Notion ends each name with an ID. A database is a CSV file, and a folder beside it has a page for each row. */
+import { posix } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { tagNameOf } from '../folder-tags.ts';
+import { firstHeading, type AppPage } from './app-page.ts';
+
+const notionId = / [0-9a-f]{32}(?:_all)?$/i;
+
+export function isNotionName(name: string): boolean {
+  return notionId.test(name);
+}
+
+export function isNotionTable(file: string): boolean {
+  const { name, ext } = posix.parse(file);
+  return ext.toLowerCase() === '.csv' && isNotionName(name);
+}
+
+/** Returns the name of the file with all rows of a database. The file without `_all` has those of one view. */
+export function completeTableOf(file: string): string {
+  return file.replace(/(?:_all)?(\.csv)$/i, '_all$1');
+}
+
+/** Also removes the folder that Notion puts around an export. */
+export function withoutNotionIds(folder: string): string {
+  return folder
+    .split('/')
+    .filter((name) => !/^Export-[0-9a-f-]{36}/.test(name))
+    .map((name) => name.replace(notionId, ''))
+    .join('/');
+}
+
+/** Notion shortens file names. The first line has the whole title, and the next paragraph has the properties of the page. */
+export function notionPage(file: string, name: string, text: string): AppPage {
+  const [heading = ''] = /^\s*# .+\n*/.exec(text) ?? [];
+  const body = text.slice(heading.length);
+  const [properties = ''] = body.split('\n\n', 1);
+  const tagged = properties.replace(/(?<=^(?:Tags|标签): ).+/im, (tags) =>
+    tags
+      .split(',')
+      .flatMap((tag) => (tag.trim() === '' ? [] : `#${tagNameOf(tag)}`))
+      .join(' '),
+  );
+  return {
+    title: firstHeading(heading) ?? name.replace(notionId, ''),
+    text: heading + tagged + body.slice(properties.length),
+    folder: withoutNotionIds(posix.parse(file).dir),
+    updated: /^(?:Last edited(?: time)?|Updated|上次编辑时间): (.+)/im.exec(properties)?.[1],
+    created: /^(?:Created(?: time)?|创建时间): (.+)/im.exec(properties)?.[1],
+  };
+}
+
+/**
+ * Converts a database into a note with a table. Returns null if the CSV is broken.
+ *
+ * @param pageOf returns the file of the page with this title in this folder, or undefined
+ */
+export function notionTable(
+  file: string,
+  csv: string,
+  pageOf: (folder: string, title: string) => string | undefined,
+): AppPage | null {
+  const rows = rowsOf(csv);
+  if (rows === null) return null;
+  const { dir, name } = posix.parse(file);
+  const [title, folder] = [name.replace(notionId, ''), withoutNotionIds(dir)];
+  const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
+  if (width * rows.length > 1_000_000) return null;
+  const line = (cells: readonly string[]): string =>
+    `| ${Array.from({ length: width }, (_, column) => cells[column] ?? '').join(' | ')} |\n`;
+  const lines = rows.map(([first = '', ...others], index) => {
+    const page = index === 0 ? undefined : pageOf(posix.join(folder, title), first.trim());
+    const link = page === undefined ? cellOf(first) : `[](/${encodeURIComponent(page).replace(/[()]/g, '\\$&')})`;
+    return line([link, ...others.map(cellOf)]) + (index === 0 ? line(Array<string>(width).fill('---')) : '');
+  });
+  return { title, text: lines.join(''), folder };
+}
+
+/** A spreadsheet may have saved the file again, with another delimiter. */
+function rowsOf(csv: string): string[][] | null {
+  const [hint = '', declared] = /^sep=(.)\n/i.exec(csv) ?? [];
+  const header = /^.+/m.exec(csv.slice(0, 100_000).replace(/"[^"]*"/g, 'x'))?.[0] ?? '';
+  const [commonest = ','] = [',', ';', '\t'].sort((a, b) => header.split(b).length - header.split(a).length);
+  try {
+    const options = { delimiter: declared ?? commonest, relax_quotes: true, relax_column_count: true };
+    return parse(csv.slice(hint.length), options).filter((row) => row.some((cell) => cell.trim() !== ''));
+  } catch {
+    return null;
+  }
+}
+
+/** A cell is plain text, except for web addresses and for relations, which are `Title (path.md)`. */
+function cellOf(cell: string): string {
+  return cell
+    .trim()
+    .replace(
+      /(?<=^|, )([^,\n]{1,200}) \((\S{1,1000}\.md)\)(?=$|, )|https?:\/\/[^\s|]+|[\\`*_[\]<|$~{]|#(?=\S)|=(?==)|&(?=#?\w{1,32};)/g,
+      (found, title?: string, path?: string) => {
+        if (title !== undefined && path !== undefined) return `[${title.replace(/[[\]|\\]/g, ' ')}](<${path}>)`;
+        return found.length === 1 ? `\\${found}` : found;
+      },
+    )
+    .replaceAll('\n', '<br>');
+}

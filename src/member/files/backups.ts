@@ -1,0 +1,96 @@
+import type { BackupLine, Results } from '../../api/contract.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { BackupFile } from '../../storage/snapshot/backup-file.ts';
+import { DiskFullError } from '../../storage/errors.ts';
+import { collectReferences, referencesInTexts } from '../cluster/images/references.ts';
+import { attachmentsOf, notesIn, openBackup, saveBackup } from '../lifecycle/save-backup.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { ApiError } from '../errors.ts';
+import { requireOutside } from './user-files.ts';
+import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
+import type { FileWork } from './file-work.ts';
+import { notesSource, type NotesSources } from './notes-source.ts';
+import { importNotes, type Imported } from './note-import.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import type { MemberRecord } from '../shared/member-record.ts';
+
+export interface BackupsOptions extends NotesSources {
+  readonly directory: DataDirectory;
+  readonly record: MemberRecord;
+  readonly work: FileWork;
+}
+
+/**
+ * Saves the notes of a cluster in one file, and creates new clusters or new notes from it. A backup never restores a member,
+ * because that member would have forgotten its later votes and acknowledgements.
+ */
+export class Backups {
+  readonly #options: BackupsOptions;
+
+  constructor(options: BackupsOptions) {
+    this.#options = options;
+  }
+
+  save(path: string, copy?: string): Promise<Results['backup.save']> {
+    return this.#options.work.run('saving', async () => {
+      const source = await notesSource(this.#options, copy);
+      await requireOutside(this.#options.directory.path, path);
+      return await saveBackup(source, path, this.#options.record.file.name);
+    });
+  }
+
+  inspect(path: string): Promise<BackupLine> {
+    return this.#options.work.run('reading', async () => {
+      return (await openBackup(path)).description;
+    });
+  }
+
+  /** Creates a cluster from a backup. After a crash, either nothing or all of it is done. */
+  restore(path: string, clusterName: string | undefined, name: string | undefined): Promise<void> {
+    return this.#options.work.run('reading', async () => {
+      const { lifecycle } = this.#options;
+      lifecycle.requireNoCluster();
+      const { file, description } = await openBackup(path);
+      const notes = await this.#notesIn(file);
+      const newName = clusterName ?? description.clusterName;
+      await onDisk(() => lifecycle.create(newName, name, bootstrapFromNotes(notes, file, newName)));
+    });
+  }
+
+  /** Returns the folder with the damaged files. */
+  startAnew(clusterName: string | undefined): Promise<string> {
+    return this.#options.work.run('saving', () => onDisk(() => this.#options.lifecycle.startAnew(clusterName)));
+  }
+
+  import(path: string, mark: string, timeoutMs: number): Promise<Imported> {
+    return this.#options.work.run('reading', async () => {
+      const cluster = this.#options.lifecycle.requireCluster();
+      const { file } = await openBackup(path);
+      const notes = await this.#notesIn(file);
+      const progress = this.#options.work.progress('importing');
+      await importImages(cluster, file, notes);
+      return await importNotes(cluster, notes, { mark, timeoutMs, progress });
+    });
+  }
+
+  #notesIn(file: BackupFile): Promise<NotesState> {
+    return notesIn(file, (done) => this.#options.work.progress('reading')(done, file.plainBytes));
+  }
+}
+
+/** An import has no history, so the images of earlier versions stay out of the cluster. */
+async function importImages({ parts }: Cluster, file: BackupFile, notes: NotesState): Promise<void> {
+  const shown = await collectReferences(referencesInTexts(notes));
+  for await (const [content, described] of attachmentsOf(file)) {
+    if (shown.has(described.name)) await parts.attachments.add(content, described);
+  }
+}
+
+/** Reports a full data disk as `storage-failed`, because the person cannot choose another path as for a backup file. */
+async function onDisk<T>(run: () => Promise<T>): Promise<T> {
+  try {
+    return await run();
+  } catch (error) {
+    throw error instanceof DiskFullError ? new ApiError('storage-failed', error.message) : error;
+  }
+}

@@ -1,0 +1,71 @@
+import type { ImportPreview, ImportReport, Params, Results } from '../../api/contract.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { temporaryIn } from '../../storage/files/temporary-names.ts';
+import { noEffectError } from '../raft/proposals.ts';
+import { fileError } from '../shared/file-errors.ts';
+import type { FileWork } from './file-work.ts';
+import { exportNotes } from './note-export.ts';
+import { importFolder, previewFolder, type FolderImportOptions } from './note-import.ts';
+import { notesSource, type NotesSources } from './notes-source.ts';
+import { requireOutside } from './user-files.ts';
+
+export interface MarkdownFoldersOptions extends NotesSources {
+  readonly directory: DataDirectory;
+  readonly work: FileWork;
+}
+
+/** Exports notes to a folder of Markdown files, and imports such a folder. */
+export class MarkdownFolders {
+  readonly #options: MarkdownFoldersOptions;
+  #cancellation = new AbortController();
+
+  constructor(options: MarkdownFoldersOptions) {
+    this.#options = options;
+  }
+
+  export(
+    parent: string,
+    { untitled = '', copy, note: only }: Omit<Params<'notes.export'>, 'path'>,
+  ): Promise<Results['notes.export']> {
+    return this.#options.work.run('exporting', async () => {
+      const { directory, lifecycle } = this.#options;
+      const { notes: state, cluster, attachments, shown } = await notesSource(this.#options, copy);
+      await requireOutside(directory.path, temporaryIn(parent));
+      // Unlike a backup, an export contains drafts and waiting edits, because the person sees them.
+      const list = copy === undefined && lifecycle.readOnly === null ? lifecycle.requireNotes().parts.noteList : shown;
+      const notes = (list?.lines() ?? state.notes())
+        .filter(({ note }) => only === undefined || note === only)
+        .map(({ note, title, changedAtMs }) => ({
+          title,
+          changedAtMs,
+          text: () => list?.textOf(note) ?? state.note(note)?.text ?? '',
+        }));
+      const name = only === undefined ? cluster.name : notes[0]?.title;
+      if (name === undefined) throw noEffectError('unknown-note');
+      const progress = this.#options.work.progress('exporting');
+      try {
+        return await exportNotes(parent, notes, { name, untitled, attachments, progress });
+      } catch (error) {
+        throw fileError(error, 'file-unwritable');
+      }
+    });
+  }
+
+  preview(path: string): Promise<ImportPreview> {
+    return previewFolder(path);
+  }
+
+  import(path: string, options: Omit<FolderImportOptions, 'progress' | 'signal'>): Promise<ImportReport> {
+    const { signal } = this.#cancellation;
+    return this.#options.work.run('importing', () => {
+      const progress = this.#options.work.progress('importing');
+      return importFolder(this.#options.lifecycle.requireNotes(), path, { ...options, progress, signal });
+    });
+  }
+
+  /** Also cancels the imports that wait for their turn. */
+  cancelImports(): void {
+    this.#cancellation.abort();
+    this.#cancellation = new AbortController();
+  }
+}

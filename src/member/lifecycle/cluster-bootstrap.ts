@@ -1,0 +1,89 @@
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import { configurationOfOne } from '../../raft/configuration.ts';
+import { createCluster, emptyRestored } from '../../raft/raft.ts';
+import { asTerm, type MemberId, type SnapshotMetadata, type VoteRule } from '../../raft/types.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { openLogStore, type OpenedLog } from '../../storage/log/log-store.ts';
+import type { BackupFile } from '../../storage/snapshot/backup-file.ts';
+import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
+import type { LogWrite } from '../../storage/types.ts';
+import { AttachmentStore } from '../cluster/images/attachment-store.ts';
+import { encodeSnapshotMetadata, interruptible } from '../disk/restore-state.ts';
+import { attachmentsOf } from './save-backup.ts';
+
+/**
+ * Writes the first files of a new cluster with `self` as its only member. They have no effect until `member.json` names
+ * the cluster.
+ */
+export type ClusterBootstrap = (directory: DataDirectory, self: MemberId) => Promise<void>;
+
+/** Creates the log of a laptop that joins a cluster. The leader of that epoch fills the log. */
+export async function createEmptyLog(directory: DataDirectory, epoch = 0): Promise<void> {
+  const { store } = await openLog(directory);
+  try {
+    const hardState = { ...emptyRestored.hardState, epoch };
+    const write = { resetTo: null, truncateFrom: null, entries: [], hardState, mustSync: true };
+    if (epoch > 0) await store.write(write);
+  } finally {
+    await store.close();
+  }
+}
+
+export function emptyBootstrap(votes?: VoteRule): ClusterBootstrap {
+  return (directory, self) => {
+    const { entries, hardState } = createCluster(self, votes);
+    return writeLog(directory, { resetTo: null, truncateFrom: null, entries, hardState, mustSync: true });
+  };
+}
+
+/**
+ * Starts a cluster with the notes of an earlier one, in its first snapshot. The new log continues after the last entry of
+ * the earlier one, so that later changes have higher indexes. The snapshot contains no sessions: with the earlier sequence
+ * numbers, the new cluster would ignore its first commands as duplicates.
+ */
+export function bootstrapFromNotes(notes: NotesState, backup: BackupFile, clusterName: string): ClusterBootstrap {
+  const { index } = backup;
+  return async (directory, self) => {
+    await restoreImages(directory, backup);
+    // The command that names the cluster follows later. A crash before its commit must not restore the earlier name.
+    notes.apply({ type: 'name-cluster', name: clusterName }, { index, member: self });
+    const term = asTerm(1);
+    const snapshot: SnapshotMetadata = {
+      index,
+      term,
+      configuration: configurationOfOne(self),
+      configurationIndex: index,
+      sessions: [],
+    };
+    const { store } = await openSnapshotStore(directory.snapshotsPath, { files: directory.files });
+    await store.write(snapshot, encodeSnapshotMetadata(snapshot), interruptible(notes.capture().chunks()));
+    const hardState = { epoch: 0, term, votedFor: self, commitIndex: index };
+    await writeLog(directory, { resetTo: { index, term }, truncateFrom: null, entries: [], hardState, mustSync: true });
+  };
+}
+
+async function restoreImages({ attachmentsPath, files }: DataDirectory, backup: BackupFile): Promise<void> {
+  const attachments = new AttachmentStore(attachmentsPath, files);
+  try {
+    for await (const [content, described] of attachmentsOf(backup)) await attachments.addCopy(content, described);
+    await attachments.close();
+  } catch (error) {
+    await attachments.close();
+    // The backup still has these images, and the disk may be full.
+    await files.removeTree(attachmentsPath);
+    throw error;
+  }
+}
+
+async function writeLog(directory: DataDirectory, write: LogWrite): Promise<void> {
+  const { store } = await openLog(directory);
+  try {
+    await store.write(write);
+  } finally {
+    await store.close();
+  }
+}
+
+function openLog({ logPath, logSizes, files }: DataDirectory): Promise<OpenedLog> {
+  return openLogStore(logPath, { ...logSizes, files });
+}

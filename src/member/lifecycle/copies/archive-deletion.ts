@@ -1,0 +1,88 @@
+import { basename, join } from 'node:path';
+import type { DataDirectory } from '../../../storage/data-directory.ts';
+import {
+  emptyDeletedFolder,
+  unfinishedDeletions,
+  deletionPath,
+  startDeletion,
+  finishDeletion,
+} from '../../../storage/archive.ts';
+import type { ArchivedClusterRecord, MemberFile } from '../../../storage/types.ts';
+import { ApiError, messageOf } from '../../errors.ts';
+import type { MemberRecord } from '../../shared/member-record.ts';
+
+/**
+ * Deletes `left/<folder>` and its entry in `member.json`. The folder is renamed first. After a crash before that, everything
+ * still exists. After a later crash, `finishDeletions` deletes the rest at the next start.
+ *
+ * @param hidden called after the rename
+ * @returns a folder with files that could not be deleted yet. Null: all are deleted
+ * @throws ApiError `copy-in-use`, `copy-not-deleted`: nothing was deleted
+ */
+export async function deleteArchive(
+  directory: Pick<DataDirectory, 'leftPath' | 'files'>,
+  record: MemberRecord,
+  folder: string,
+  hidden: () => void,
+): Promise<string | null> {
+  if (isInUse(record.file, folder)) {
+    throw new ApiError('copy-in-use', 'This laptop still needs the files of this copy. Nothing was deleted.');
+  }
+  let isThere: boolean;
+  try {
+    isThere = await startDeletion(directory, folder);
+  } catch (error) {
+    const keptIn = join(directory.leftPath, folder);
+    throw new ApiError(
+      'copy-not-deleted',
+      `The copy could not be deleted. All of its files are still in ${keptIn}. (${messageOf(error)})`,
+    );
+  }
+  hidden();
+  if (!isThere) {
+    await record.save((file) => without(file, [folder]));
+    return null;
+  }
+  try {
+    // Delete the contents before writing `member.json`, because a full disk has no space for the write.
+    await emptyDeletedFolder(directory, folder).catch(() => undefined); // retried below
+    await record.save((file) => without(file, [folder]));
+    await finishDeletion(directory, folder);
+    return null;
+  } catch (error) {
+    const remainsIn = deletionPath(directory, folder);
+    console.error(`raftpad: some files of a deleted copy remain in ${remainsIn}: ${messageOf(error)}`);
+    return remainsIn;
+  }
+}
+
+/** Finishes interrupted deletions after a start. Resolves when `member.json` is updated. The files are deleted later. */
+export async function finishDeletions(
+  directory: Pick<DataDirectory, 'leftPath' | 'files'>,
+  record: MemberRecord,
+): Promise<void> {
+  const folders = await unfinishedDeletions(directory);
+  if (folders.length === 0) return;
+  const isListed = record.file.kept?.some(({ folder }) => folders.includes(folder)) === true;
+  if (isListed) await record.save((file) => without(file, folders));
+  for (const folder of folders) {
+    void finishDeletion(directory, folder).catch((error: unknown) => {
+      console.error(`raftpad: a deleted copy could not be removed: ${messageOf(error)}`);
+    });
+  }
+}
+
+/** A person who deletes the newest copy has seen the notice about this laptop's removal, so the notice is cleared too. */
+function without(file: MemberFile, folders: readonly string[]): Partial<MemberFile> {
+  const isDeleted = ({ folder }: ArchivedClusterRecord): boolean => folders.includes(folder);
+  const { kept = [], removed } = file;
+  const last = kept.at(-1);
+  const isOfRemoval = last !== undefined && isDeleted(last);
+  return { kept: kept.filter((each) => !isDeleted(each)), removed: isOfRemoval ? null : removed };
+}
+
+/** Detects a folder that still receives files, or that `saveUnmergedTexts` still has to read. */
+function isInUse({ leaving, kept, repair }: MemberFile, folder: string): boolean {
+  const last = leaving === true ? kept?.at(-1)?.folder : undefined;
+  return last === folder || (repair !== undefined && basename(repair.keptIn) === folder);
+}

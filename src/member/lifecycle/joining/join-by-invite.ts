@@ -1,0 +1,201 @@
+import type { InvitationLine, InviteFailure, Phase } from '../../../api/contract.ts';
+import { InviteLinkError, parseInviteLink } from '../../../network/invite/invite-link.ts';
+import type { Network } from '../../../network/network.ts';
+import type { Invitation, InviteAnswer, KnownMember } from '../../../network/types.ts';
+import { fitName } from '../../../notes/text/names.ts';
+import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import { pause, type Approval } from './join-by-request.ts';
+import { ApiError } from '../../errors.ts';
+import { fingerprint } from '../../shared/names.ts';
+
+export type JoinByInviteOutcome =
+  | { readonly type: 'approved'; readonly approval: Approval }
+  | { readonly type: 'failed'; readonly reason: InviteFailure }
+  | { readonly type: 'cancelled' };
+
+/** Each round asks all candidates again, because one may be waking up or may not have received the invite yet. */
+const maxRounds = 10;
+/** Laptops that answer are usually up to date, so an invite that they do not know rarely appears later. */
+const maxRoundsWhenNotKnown = 3;
+const pauseMs = 500;
+/** A firewall may drop all packets, and the next candidate must get a chance. */
+const attemptLimitMs = 30_000;
+/**
+ * Limits the candidates nearby, because any laptop can claim to be in the cluster. Each one must prove that it knows the
+ * invite.
+ */
+const maxNearby = 8;
+
+/** Joins a cluster with an invite: asks the inviter first, then other members, until one admits this laptop. */
+export class JoinByInvite {
+  readonly clusterName: string;
+  readonly inviter: string;
+  readonly #network: Pick<Network, 'joinByInvite' | 'nearby'>;
+  readonly #invitation: Invitation;
+  readonly #sinceMs: number;
+  readonly #abort = new AbortController();
+
+  constructor(network: Pick<Network, 'joinByInvite' | 'nearby'>, invitation: Invitation, nowMs: number) {
+    const { clusterName, inviter } = invitationLine(invitation, null);
+    this.clusterName = clusterName;
+    this.inviter = inviter;
+    this.#network = network;
+    this.#invitation = invitation;
+    this.#sinceMs = nowMs;
+  }
+
+  phase(): Phase {
+    return {
+      type: 'joining',
+      clusterName: this.clusterName,
+      inviter: this.inviter,
+      inviterFingerprint: fingerprint(this.#invitation.inviter.member),
+      sinceMs: this.#sinceMs,
+    };
+  }
+
+  cancel(): void {
+    this.#abort.abort();
+  }
+
+  async run(): Promise<JoinByInviteOutcome> {
+    const { signal } = this.#abort;
+    let reason: InviteFailure = 'unreachable';
+    for (let round = 1; round <= maxRounds; round += 1) {
+      if (round > 1) await pause(pauseMs, signal);
+      reason = 'unreachable';
+      for (const { member, addresses } of this.#candidates()) {
+        const answer = await this.#ask(member, addresses);
+        if (signal.aborted) return { type: 'cancelled' };
+        const outcome = answer === null ? 'unreachable' : outcomeOf(answer);
+        if (typeof outcome !== 'string') return { type: 'approved', approval: outcome };
+        // This laptop has proved that it knows the invite, so all other members would answer the same.
+        if (outcome === 'expired' || outcome === 'used' || outcome === 'revoked') {
+          return { type: 'failed', reason: outcome };
+        }
+        if (weight[outcome] > weight[reason]) reason = outcome;
+      }
+      if (reason === 'not-known' && round >= maxRoundsWhenNotKnown) break;
+    }
+    if (signal.aborted) return { type: 'cancelled' };
+    // No member of today knows an invite of the first release, so only its link can tell that it has expired.
+    return { type: 'failed', reason: invitationLine(this.#invitation, null).expired ? 'expired' : reason };
+  }
+
+  async #ask(member: MemberId, addresses: readonly string[]): Promise<InviteAnswer | null> {
+    const attempt = new AbortController();
+    const abort = (): void => attempt.abort();
+    const timer = setTimeout(abort, attemptLimitMs);
+    this.#abort.signal.addEventListener('abort', abort);
+    try {
+      return await this.#network.joinByInvite({ peer: member, addresses }, this.#invitation, attempt.signal);
+    } catch {
+      return null;
+    } finally {
+      clearTimeout(timer);
+      this.#abort.signal.removeEventListener('abort', abort);
+    }
+  }
+
+  #candidates(): readonly Pick<KnownMember, 'member' | 'addresses'>[] {
+    const { inviter, others, clusterId } = this.#invitation;
+    const nearby = this.#network
+      .nearby()
+      .filter(({ peer, cluster }) => cluster?.id === clusterId && peer !== inviter.member)
+      .filter(({ peer }) => others.every((other) => other.member !== peer))
+      .slice(0, maxNearby)
+      .map(({ peer, addresses }) => ({ member: peer, addresses }));
+    return [inviter, ...others, ...nearby];
+  }
+}
+
+/** The reason with the highest weight is shown, because it helps the person most. */
+const weight: Readonly<Record<InviteFailure, number>> = {
+  unreachable: 0,
+  'not-known': 1,
+  busy: 2,
+  'no-majority': 3,
+  'cluster-full': 4,
+  expired: 5,
+  used: 5,
+  revoked: 5,
+};
+
+function outcomeOf(answer: InviteAnswer): InviteFailure | Approval {
+  switch (answer.type) {
+    case 'approved':
+      return answer;
+    case 'refused':
+      return answer.reason;
+    case 'not-known':
+      return answer.type;
+    default:
+      return answer satisfies never;
+  }
+}
+
+const codes = {
+  'not-an-invite': 'not-an-invite',
+  'cut-off': 'invite-cut-off',
+  damaged: 'invite-damaged',
+  newer: 'invite-newer',
+} as const;
+
+/** Throws ApiError. */
+export function readInvitation(link: string): Invitation {
+  try {
+    return parseInviteLink(link, supportedFeatureLevel);
+  } catch (error) {
+    if (error instanceof InviteLinkError) throw new ApiError(codes[error.problem], error.message);
+    throw error;
+  }
+}
+
+/** Describes an invite for the window. `ownClusterId` null: this laptop is in no cluster. */
+export function invitationLine(
+  { clusterId, clusterName, inviter, expiresAtMs }: Invitation,
+  ownClusterId: string | null,
+): InvitationLine {
+  return {
+    clusterId,
+    clusterName: fitName(clusterName, clusterId.slice(0, 8)),
+    inviter: fitName(inviter.name, fingerprint(inviter.member)),
+    inviterFingerprint: fingerprint(inviter.member),
+    expiresAtMs: expiresAtMs ?? null,
+    expired: expiresAtMs !== undefined && Date.now() >= expiresAtMs,
+    standing: ownClusterId === null ? 'none' : ownClusterId === clusterId ? 'same' : 'other',
+  };
+}
+
+export function joiningError(reason: InviteFailure, clusterName: string): ApiError {
+  switch (reason) {
+    case 'expired':
+      return new ApiError('invite-expired', 'This invite has expired. Ask for a new one.');
+    case 'used':
+      return new ApiError(
+        'invite-used',
+        'This invite was used already. Each invite admits one laptop. Ask for a new one.',
+      );
+    case 'revoked':
+      return new ApiError('invite-revoked', 'This invite was revoked. Ask for a new one.');
+    case 'not-known':
+      return new ApiError('unknown-invite', `The reachable laptops of ${clusterName} do not know this invite.`);
+    case 'unreachable':
+      return new ApiError('unreachable', `No laptop of ${clusterName} answers. Is one of them awake on this network?`);
+    case 'no-majority':
+      return new ApiError(
+        'no-majority',
+        `Too few laptops of ${clusterName} are awake to admit another one. Try again later.`,
+      );
+    case 'cluster-full':
+      return new ApiError(
+        'invite-failed',
+        `${clusterName} has the maximum number of laptops. One of them must leave first.`,
+      );
+    case 'busy':
+      return new ApiError('busy', `The laptops of ${clusterName} were busy the whole time. Try again.`);
+    default:
+      return reason satisfies never;
+  }
+}

@@ -1,0 +1,171 @@
+import type { Phase } from '../../../api/contract.ts';
+import { BadAddressError, IncompatibleVersionError, UnreachableError } from '../../../network/errors.ts';
+import type { Network } from '../../../network/network.ts';
+import type { JoinAnswer, NearbyPeer } from '../../../network/types.ts';
+import { fitName } from '../../../notes/text/names.ts';
+import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
+import { ApiError } from '../../errors.ts';
+import { fingerprint } from '../../shared/names.ts';
+
+type Failure = Extract<Phase, { type: 'join-failed' }>['reason'];
+export type Approval = Extract<JoinAnswer, { type: 'approved' }>;
+
+export type JoinByRequestOutcome =
+  | { readonly type: 'approved'; readonly approval: Approval }
+  | { readonly type: 'refused'; readonly by: string }
+  | { readonly type: 'failed'; readonly reason: Failure }
+  | { readonly type: 'cancelled' };
+
+const maxAttempts = 5;
+/** While too many other laptops ask to join, the request waits about as long as people need to decide about them. */
+const maxAttemptsWhenBusy = 60;
+const pauseMs = 1_000;
+
+/** Asks to join a cluster, and waits for the decision of a person. Retries through other laptops of the cluster. */
+export class JoinByRequest {
+  readonly clusterName: string;
+  readonly sinceMs: number;
+  readonly #network: Network;
+  readonly #clusterId: string;
+  readonly #abort = new AbortController();
+  readonly #onChange: () => void;
+  #via: NearbyPeer;
+  #code: string | null = null;
+
+  constructor(
+    network: Network,
+    via: NearbyPeer,
+    cluster: { id: string; name: string },
+    nowMs: number,
+    onChange: () => void,
+  ) {
+    this.#network = network;
+    this.#via = via;
+    this.#clusterId = cluster.id;
+    this.clusterName = fitName(cluster.name, cluster.id.slice(0, 8));
+    this.sinceMs = nowMs;
+    this.#onChange = onChange;
+  }
+
+  phase(): Phase {
+    return {
+      type: 'asking',
+      clusterName: this.clusterName,
+      via: fitName(this.#via.name, fingerprint(this.#via.peer)),
+      viaFingerprint: fingerprint(this.#via.peer),
+      sinceMs: this.sinceMs,
+      code: this.#code,
+    };
+  }
+
+  cancel(): void {
+    this.#abort.abort();
+  }
+
+  async run(): Promise<JoinByRequestOutcome> {
+    const { signal } = this.#abort;
+    for (let attempt = 1; ; attempt++) {
+      const show = (code: string | null): void => {
+        this.#code = code;
+        this.#onChange();
+      };
+      const answer = await this.#network.join(this.#via, this.#clusterId, show, signal).catch(() => null);
+      if (signal.aborted) return { type: 'cancelled' };
+      if (answer?.type === 'approved') return { type: 'approved', approval: answer };
+      // Each request is a new chance for a man in the middle to hit the same code, so only few are sent automatically.
+      const hadCode = this.#code !== null;
+      show(null);
+      if (answer?.type === 'refused') return { type: 'refused', by: fitName(answer.by, '?') };
+      const reason = failureIn(answer);
+      const canRetry = reason === 'busy' || reason === 'unreachable';
+      const limit = reason === 'busy' && !hadCode ? maxAttemptsWhenBusy : maxAttempts;
+      if (!canRetry || attempt >= limit) return { type: 'failed', reason };
+      await pause(pauseMs, signal);
+      this.#chooseNextLaptop();
+    }
+  }
+
+  #chooseNextLaptop(): void {
+    const { epoch } = this.#via.cluster ?? {};
+    const isOne = ({ cluster }: NearbyPeer): boolean => cluster?.id === this.#clusterId && cluster.epoch === epoch;
+    const others = this.#network.nearby().filter(isOne);
+    const next = others[(others.findIndex((peer) => peer.peer === this.#via.peer) + 1) % Math.max(1, others.length)];
+    if (next === undefined) return;
+    this.#via = next;
+    this.#onChange();
+  }
+}
+
+function failureIn(answer: JoinAnswer | null): Failure {
+  if (answer?.type !== 'unavailable') return 'unreachable';
+  // Only a valid answer to a repair request, so the other laptop misbehaves.
+  if (answer.reason === 'no-majority') return 'unreachable';
+  return answer.reason === 'other-epoch' ? 'other-cluster' : answer.reason;
+}
+
+export function pause(ms: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const timer = setTimeout(done, ms);
+    signal.addEventListener('abort', done, { once: true });
+    function done(): void {
+      clearTimeout(timer);
+      signal.removeEventListener('abort', done);
+      resolve();
+    }
+  });
+}
+
+/** The cluster that a person chose: one nearby, or the cluster of the laptop at an address. */
+export type JoinTarget =
+  { readonly clusterId: string; readonly epoch?: number | undefined } | { readonly address: string };
+
+const helloTimeoutMs = 10_000;
+
+/**
+ * Finds a laptop of the chosen cluster.
+ *
+ * @throws ApiError `bad-address`, `unreachable`, `other-version`, `newer-version`, `no-cluster`, `unknown-cluster`
+ */
+export async function findCluster(
+  network: Network,
+  target: JoinTarget,
+): Promise<{ readonly via: NearbyPeer; readonly cluster: NonNullable<NearbyPeer['cluster']> }> {
+  const via = 'address' in target ? await helloAt(network, target.address) : nearbyOf(network, target);
+  if (via.cluster === null) {
+    const who = fitName(via.name, fingerprint(via.peer));
+    throw new ApiError('no-cluster', `${who} is in no cluster. Create one there first.`);
+  }
+  if ((via.cluster.featureLevel ?? 1) > supportedFeatureLevel) {
+    const name = fitName(via.cluster.name, fingerprint(via.peer));
+    throw new ApiError(
+      'newer-version',
+      `${name} uses features of a newer Raftpad. Update Raftpad on this laptop first.`,
+    );
+  }
+  return { via, cluster: via.cluster };
+}
+
+async function helloAt(network: Network, address: string): Promise<NearbyPeer> {
+  try {
+    return await network.hello(address, AbortSignal.timeout(helloTimeoutMs));
+  } catch (error) {
+    if (error instanceof BadAddressError) throw new ApiError('bad-address', error.message);
+    if (error instanceof IncompatibleVersionError) {
+      throw new ApiError(error.mismatch === 'newer' ? 'newer-version' : 'other-version', error.message);
+    }
+    if (error instanceof UnreachableError) throw new ApiError('unreachable', error.message);
+    throw error;
+  }
+}
+
+function nearbyOf(
+  network: Network,
+  { clusterId, epoch }: { readonly clusterId: string; readonly epoch?: number | undefined },
+): NearbyPeer {
+  const isOne = ({ cluster }: NearbyPeer): boolean =>
+    cluster?.id === clusterId && (epoch === undefined || epoch === (cluster.epoch ?? 0));
+  const peer = network.nearby().find(isOne);
+  if (peer === undefined)
+    throw new ApiError('unknown-cluster', 'No laptop of that cluster is on this network any more.');
+  return peer;
+}

@@ -1,0 +1,180 @@
+import type { InvitationLine, Phase } from '../../../api/contract.ts';
+import type { Network } from '../../../network/network.ts';
+import type { NearbyPeer } from '../../../network/types.ts';
+import { ApiError } from '../../errors.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
+import type { MemberRecord } from '../../shared/member-record.ts';
+import { requireName } from '../../shared/names.ts';
+import type { SerialQueue } from '../../shared/serial-queue.ts';
+import { invitationLine, JoinByInvite, joiningError, readInvitation } from './join-by-invite.ts';
+import {
+  findCluster,
+  JoinByRequest,
+  type Approval,
+  type JoinByRequestOutcome,
+  type JoinTarget,
+} from './join-by-request.ts';
+
+/** The way into a cluster after its members have approved this laptop. */
+export interface ClusterEntry {
+  /** Throws ApiError if this laptop is in a cluster. */
+  requireNoCluster(): void;
+  join(approval: Approval): Promise<void>;
+}
+
+export interface JoiningOptions {
+  readonly record: MemberRecord;
+  readonly network: Network;
+  readonly events: MemberEvents;
+  readonly entry: ClusterEntry;
+  /** Contains every entry into a cluster and every exit. */
+  readonly transitions: SerialQueue;
+}
+
+/** The attempts of this laptop to join a cluster, by a request or an invite. Only one can run at a time. */
+export class Joining {
+  readonly #options: JoiningOptions;
+  #request: JoinByRequest | null = null;
+  #byInvite: JoinByInvite | null = null;
+  #isFindingCluster = false;
+  /** The phase after a failed attempt, until the person dismisses it. */
+  #lastFailure: Phase | null = null;
+
+  constructor(options: JoiningOptions) {
+    this.#options = options;
+  }
+
+  /** Null: no attempt is running, and no failure is left to show. */
+  phase(): Phase | null {
+    return this.#request?.phase() ?? this.#byInvite?.phase() ?? this.#lastFailure;
+  }
+
+  cancel(): void {
+    this.#request?.cancel();
+    this.#byInvite?.cancel();
+  }
+
+  /** Cancels the attempt and ignores its outcome, because this laptop is in a cluster now. */
+  end(): void {
+    this.cancel();
+    this.#request = null;
+    this.#byInvite = null;
+    this.#lastFailure = null;
+  }
+
+  /** Returns false if there was no failure. */
+  dismissFailure(): boolean {
+    const failed = this.#lastFailure !== null;
+    this.#lastFailure = null;
+    return failed;
+  }
+
+  /** Resolves when the request is sent. `phase()` shows the decision. Throws ApiError. */
+  async request(target: JoinTarget, name: string | undefined): Promise<void> {
+    const { entry, network, transitions } = this.#options;
+    this.#requireIdle(name);
+    this.#isFindingCluster = true;
+    try {
+      const { via, cluster } = await findCluster(network, target);
+      await this.#saveName(name);
+      // This laptop may be entering another cluster at this moment.
+      await transitions.run(() => {
+        entry.requireNoCluster();
+        this.#send(via, cluster);
+        return Promise.resolve();
+      });
+    } finally {
+      this.#isFindingCluster = false;
+    }
+  }
+
+  #send(via: NearbyPeer, cluster: { readonly id: string; readonly name: string }): void {
+    const { network, events, transitions } = this.#options;
+    const request = new JoinByRequest(network, via, cluster, Date.now(), () => events.updateStatus());
+    this.#request = request;
+    this.#lastFailure = null;
+    events.updateStatus();
+    request
+      .run()
+      .then((outcome) => transitions.run(() => this.#answered(request, outcome)))
+      .catch((error: unknown) => events.halt(error));
+  }
+
+  async #answered(request: JoinByRequest, outcome: JoinByRequestOutcome): Promise<void> {
+    if (this.#request !== request) return;
+    const { clusterName } = request;
+    switch (outcome.type) {
+      case 'cancelled':
+        break;
+      case 'refused':
+        this.#lastFailure = { type: 'refused', clusterName, by: outcome.by };
+        break;
+      case 'failed':
+        this.#lastFailure = { type: 'join-failed', clusterName, reason: outcome.reason };
+        break;
+      case 'approved':
+        // The phase stays `asking` until the laptop has joined. Otherwise it would briefly be `alone`.
+        await this.#options.entry.join(outcome.approval);
+        break;
+      default:
+        outcome satisfies never;
+    }
+    this.#request = null;
+    this.#options.events.updateStatus();
+  }
+
+  /** Throws ApiError. */
+  readInvite(link: string): InvitationLine {
+    return invitationLine(readInvitation(link), this.#options.record.file.cluster?.id ?? null);
+  }
+
+  /** Resolves when this laptop is a member. Throws ApiError if the attempt fails, and `phase()` shows the failure too. */
+  async byInvite(link: string, name: string | undefined): Promise<void> {
+    const { network, events, transitions, entry } = this.#options;
+    const invitation = readInvitation(link);
+    this.#requireIdle(name);
+    const attempt = new JoinByInvite(network, invitation, Date.now());
+    this.#byInvite = attempt;
+    this.#lastFailure = null;
+    try {
+      await this.#saveName(name);
+      events.updateStatus();
+      const outcome = await attempt.run();
+      await transitions.run(async () => {
+        // This laptop may have entered another cluster meanwhile, which ended this attempt.
+        if (this.#byInvite !== attempt) throw cancelledError();
+        const { clusterName, inviter } = attempt;
+        switch (outcome.type) {
+          case 'cancelled':
+            throw cancelledError();
+          case 'failed':
+            this.#lastFailure = { type: 'invite-failed', clusterName, inviter, reason: outcome.reason };
+            throw joiningError(outcome.reason, clusterName);
+          case 'approved':
+            await entry.join(outcome.approval).catch((error: unknown) => events.halt(error));
+            return;
+          default:
+            outcome satisfies never;
+        }
+      });
+    } finally {
+      if (this.#byInvite === attempt) this.#byInvite = null;
+      events.updateStatus();
+    }
+  }
+
+  #requireIdle(name: string | undefined): void {
+    this.#options.entry.requireNoCluster();
+    if (name !== undefined) requireName(name);
+    if (this.#request !== null || this.#byInvite !== null || this.#isFindingCluster) throw alreadyJoiningError();
+  }
+
+  async #saveName(name: string | undefined): Promise<void> {
+    const { record } = this.#options;
+    if (name !== undefined && name !== record.file.name) await record.save({ name });
+  }
+}
+
+const alreadyJoiningError = (): ApiError =>
+  new ApiError('already-asking', 'This laptop is already joining a cluster. Cancel that first.');
+const cancelledError = (): ApiError => new ApiError('refused', 'Joining was cancelled. Nothing was changed.');

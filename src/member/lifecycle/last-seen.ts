@@ -1,0 +1,97 @@
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { MemberLine, MemberStatus } from '../../api/contract.ts';
+import { membersOf } from '../../raft/configuration.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
+import { readWhole } from '../../storage/files/file-layer.ts';
+import type { ClusterParts } from '../cluster/cluster-parts.ts';
+import { messageOf } from '../errors.ts';
+import type { MemberEvents } from '../shared/member-events.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
+import type { CurrentCluster } from './current-cluster.ts';
+
+const fileName = 'seen.json';
+const unseenAfterMs = 14 * 24 * 3_600_000;
+const saveIntervalMs = 3_600_000;
+
+/** `sequence`: the last command of the member that this laptop had applied at that time. */
+const sightings = z.record(z.string(), z.object({ atMs: z.number(), sequence: z.number() }));
+type Sightings = z.infer<typeof sightings>;
+
+/**
+ * Remembers when each other member was last seen, also across restarts. A connection counts, and so do new commands of the
+ * member: a laptop that returns from a long journey must not take everybody else for gone.
+ */
+export class LastSeen {
+  readonly #directory: Pick<DataDirectory, 'path' | 'files'>;
+  readonly #writes = new SerialQueue();
+  #sightings: Sightings = {};
+  #savedAtMs = 0;
+  #stopWatching = (): void => undefined;
+
+  constructor(directory: Pick<DataDirectory, 'path' | 'files'>) {
+    this.#directory = directory;
+  }
+
+  /** Without a readable file, the two weeks begin again. */
+  async start(current: CurrentCluster, events: MemberEvents): Promise<void> {
+    const { path, files } = this.#directory;
+    try {
+      await removeTemporaries(path, fileName, files);
+      const text = Buffer.from(await readWhole(join(path, fileName), files)).toString('utf8');
+      this.#sightings = sightings.parse(JSON.parse(text));
+    } catch {
+      this.#sightings = {};
+    }
+    const look = (): void => {
+      if (current.cluster !== null) this.#look(current.cluster.parts);
+    };
+    const stopListening = events.statusChanged.listen(look);
+    // The status of an idle cluster may not change for weeks.
+    const timer = setInterval(() => events.updateStatus(), saveIntervalMs).unref();
+    this.#stopWatching = () => {
+      stopListening();
+      clearInterval(timer);
+      look();
+    };
+  }
+
+  /** Resolves when the file is written. */
+  stop(): Promise<void> {
+    this.#stopWatching();
+    return this.#save();
+  }
+
+  unseen(members: readonly MemberLine[]): MemberStatus['unseen'] {
+    return members.flatMap(({ member, connected }) => {
+      const sinceMs = this.#sightings[member]?.atMs ?? Infinity;
+      return !connected && Date.now() - sinceMs >= unseenAfterMs ? [{ member, sinceMs }] : [];
+    });
+  }
+
+  #look({ self, consensus, connected }: ClusterParts): void {
+    const nowMs = Date.now();
+    const sequences = new Map(consensus.snapshotMetadata()?.sessions);
+    const before = this.#sightings;
+    this.#sightings = {};
+    for (const member of membersOf(consensus.status().configuration)) {
+      const known = before[member];
+      const sequence = sequences.get(member) ?? 0;
+      const isSeen = known === undefined || connected.has(member) || sequence > known.sequence;
+      if (member !== self) this.#sightings[member] = isSeen ? { atMs: nowMs, sequence } : known;
+    }
+    const hasNewMember = Object.keys(this.#sightings).some((member) => before[member] === undefined);
+    if (hasNewMember || Math.abs(nowMs - this.#savedAtMs) >= saveIntervalMs) void this.#save();
+  }
+
+  async #save(): Promise<void> {
+    if (Object.keys(this.#sightings).length === 0) return;
+    const { path, files } = this.#directory;
+    this.#savedAtMs = Date.now();
+    const bytes = Buffer.from(JSON.stringify(this.#sightings));
+    await this.#writes
+      .run(() => writeFileDurably(join(path, fileName), bytes, files))
+      .catch((error: unknown) => console.error(`raftpad: ${fileName} could not be saved: ${messageOf(error)}`));
+  }
+}

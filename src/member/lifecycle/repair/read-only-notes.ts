@@ -1,0 +1,91 @@
+import { join } from 'node:path';
+import type { Damage, Phase } from '../../../api/contract.ts';
+import type { DataDirectory } from '../../../storage/data-directory.ts';
+import { makeDirectoryDurably } from '../../../storage/files/durable-file.ts';
+import { clusterPaths, moveToArchive, unusedDamagedPath } from '../../../storage/archive.ts';
+import type { MemberFile } from '../../../storage/types.ts';
+import { AttachmentStore, type AttachmentReader } from '../../cluster/images/attachment-store.ts';
+import { type BackupSource, notesIn, openBackup, saveBackup } from '../save-backup.ts';
+import type { DamageDiagnosis } from '../../disk/diagnose-damage.ts';
+import { bootstrapFromNotes, type ClusterBootstrap } from '../cluster-bootstrap.ts';
+import { readNotes, type ReadableNotes } from '../../disk/salvage-notes.ts';
+
+/**
+ * The readable notes of a damaged cluster without other members. They are the only copy, so this laptop neither changes the
+ * files nor repairs them.
+ */
+export class ReadOnlyNotes {
+  readonly #cluster: NonNullable<MemberFile['cluster']>;
+  readonly #ownName: string;
+  readonly #damage: Damage;
+  readonly #readable: ReadableNotes;
+  readonly #attachments: AttachmentReader;
+
+  static async read(
+    { damage, salvaged }: Extract<DamageDiagnosis, { type: 'alone' }>,
+    { snapshotsPath, attachmentsPath, files }: DataDirectory,
+    { cluster, name }: MemberFile,
+  ): Promise<ReadOnlyNotes> {
+    if (cluster === null) throw new Error('no cluster to read');
+    const attachments = new AttachmentStore(attachmentsPath, files);
+    return new ReadOnlyNotes(cluster, name, damage, await readNotes(snapshotsPath, salvaged), attachments);
+  }
+
+  private constructor(
+    cluster: NonNullable<MemberFile['cluster']>,
+    ownName: string,
+    damage: Damage,
+    readable: ReadableNotes,
+    attachments: AttachmentReader,
+  ) {
+    this.#cluster = cluster;
+    this.#ownName = ownName;
+    this.#damage = damage;
+    this.#readable = readable;
+    this.#attachments = attachments;
+  }
+
+  phase(): Extract<Phase, { type: 'read-only' }> {
+    const { completeUpTo, reached } = this.#readable;
+    return { type: 'read-only', clusterName: this.#clusterName, damage: this.#damage, completeUpTo, reached };
+  }
+
+  source(): BackupSource {
+    const { notes, index, missing } = this.#readable;
+    return {
+      notes,
+      attachments: this.#attachments,
+      capture: () => ({ index, state: notes.capture() }),
+      cluster: { id: this.#cluster.id, name: this.#clusterName, members: [this.#ownName] },
+      waiting: 0,
+      missing,
+    };
+  }
+
+  /** Writes a backup of the notes into a new folder, which will also contain the damaged files. */
+  async backUp(directory: DataDirectory, now: number): Promise<NonNullable<MemberFile['anew']>> {
+    const keptIn = await unusedDamagedPath(directory, now);
+    await makeDirectoryDurably(directory.damagedPath);
+    await makeDirectoryDurably(keptIn);
+    await saveBackup(this.source(), backupIn(keptIn), this.#ownName);
+    return { keptIn, clusterName: this.#clusterName };
+  }
+
+  get #clusterName(): string {
+    return this.#readable.notes.clusterName() || this.#cluster.name;
+  }
+}
+
+/** Moves the damaged files next to their backup, and starts a new cluster with the notes of the backup. */
+export async function bootstrapFromBackup(
+  directory: DataDirectory,
+  { keptIn, clusterName }: NonNullable<MemberFile['anew']>,
+): Promise<ClusterBootstrap> {
+  await moveToArchive(directory, clusterPaths(directory), keptIn);
+  const { file } = await openBackup(backupIn(keptIn));
+  return bootstrapFromNotes(await notesIn(file, () => undefined), file, clusterName);
+}
+
+function backupIn(keptIn: string): string {
+  return join(keptIn, 'readable.raftpad');
+}

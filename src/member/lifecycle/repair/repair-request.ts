@@ -1,0 +1,128 @@
+import type { RepairStep } from '../../../api/contract.ts';
+import type { Network } from '../../../network/network.ts';
+import type { JoinAnswer, KnownMember, Removed } from '../../../network/types.ts';
+import { fitName } from '../../../notes/text/names.ts';
+import { type Approval, pause } from '../joining/join-by-request.ts';
+import { fingerprint } from '../../shared/names.ts';
+
+export type RepairOutcome =
+  { readonly type: 'approved'; readonly approval: Approval } | Removed | { readonly type: 'cancelled' };
+
+/** Longer than all steps of a member that can answer. */
+const answerLimitMs = 25_000;
+/** The pause between rounds. A member accepts one request every five seconds, without a limit on their number. */
+const firstPauseMs = 500;
+const longestPauseMs = 6_000;
+
+/**
+ * Asks the known members to admit this laptop again after it lost its log. Repeats this until one of them agrees, or a
+ * majority of them says that this laptop was removed. Unknown laptops are never asked, because the admitting member
+ * determines the notes that this laptop receives.
+ */
+export class RepairRequest {
+  readonly #network: Pick<Network, 'askForRepair' | 'nearby'>;
+  readonly #clusterId: string;
+  readonly #epoch: number | undefined;
+  readonly #others: readonly KnownMember[];
+  readonly #onChange: () => void;
+  readonly #abort = new AbortController();
+  #step: RepairStep;
+
+  constructor(
+    network: Pick<Network, 'askForRepair' | 'nearby'>,
+    { clusterId, epoch }: { readonly clusterId: string; readonly epoch: number | undefined },
+    others: readonly KnownMember[],
+    onChange: () => void,
+  ) {
+    this.#network = network;
+    this.#clusterId = clusterId;
+    this.#epoch = epoch;
+    this.#others = others;
+    this.#onChange = onChange;
+    this.#step = this.#looking();
+  }
+
+  get step(): RepairStep {
+    return this.#step;
+  }
+
+  cancel(): void {
+    this.#abort.abort();
+  }
+
+  async run(): Promise<RepairOutcome> {
+    const removalWitnesses = new Set<KnownMember>();
+    for (let pauseMs = firstPauseMs; !this.#isCancelled(); pauseMs = Math.min(2 * pauseMs, longestPauseMs)) {
+      let step = this.#looking();
+      for (const other of this.#seenFirst()) {
+        if (this.#step.type === 'looking' && this.#isSeen(other)) this.#goTo({ type: 'asking', by: nameOf(other) });
+        const answer = await this.#ask(other);
+        if (this.#isCancelled()) return { type: 'cancelled' };
+        if (answer?.type === 'approved' && this.#isExpectedCluster(answer)) {
+          return { type: 'approved', approval: answer };
+        }
+        if (answer?.type === 'removed' && removalWitnesses.add(other).size > this.#others.length / 2) return answer;
+        step = nextStep(answer, other, step);
+      }
+      this.#goTo(step);
+      await pause(pauseMs, this.#abort.signal);
+    }
+    return { type: 'cancelled' };
+  }
+
+  /** Null: the member did not answer in time. */
+  async #ask(other: KnownMember): Promise<JoinAnswer | null> {
+    const attempt = new AbortController();
+    const giveUp = (): void => attempt.abort();
+    const timer = setTimeout(giveUp, answerLimitMs);
+    this.#abort.signal.addEventListener('abort', giveUp, { once: true });
+    try {
+      return await this.#network.askForRepair(other, this.#clusterId, attempt.signal, this.#epoch);
+    } catch {
+      return null;
+    } finally {
+      clearTimeout(timer);
+      this.#abort.signal.removeEventListener('abort', giveUp);
+    }
+  }
+
+  #isExpectedCluster({ clusterId, epoch }: Approval): boolean {
+    return clusterId === this.#clusterId && (this.#epoch === undefined || epoch === this.#epoch);
+  }
+
+  #isCancelled(): boolean {
+    return this.#abort.signal.aborted;
+  }
+
+  #seenFirst(): readonly KnownMember[] {
+    const seen = this.#others.filter((other) => this.#isSeen(other));
+    return [...seen, ...this.#others.filter((other) => !seen.includes(other))];
+  }
+
+  #isSeen({ member }: KnownMember): boolean {
+    return this.#network.nearby().some(({ peer }) => peer === member);
+  }
+
+  #looking(): RepairStep {
+    return { type: 'looking', known: this.#others.map(nameOf) };
+  }
+
+  #goTo(step: RepairStep): void {
+    this.#step = step;
+    this.#onChange();
+  }
+}
+
+/** Returns the step to show after another answer: the one that is closest to success. */
+function nextStep(answer: JoinAnswer | null, other: KnownMember, before: RepairStep): RepairStep {
+  if (answer?.type !== 'unavailable') return before;
+  // A member of the own epoch may still agree. Only the person can decide to join the other epoch.
+  if (answer.reason === 'other-epoch') return { type: 'recovered', by: nameOf(other), elsewhere: [] };
+  if (answer.reason === 'no-majority') {
+    return before.type === 'recovered' ? before : { type: 'no-majority', by: nameOf(other) };
+  }
+  const isWorking = answer.reason === 'busy' || answer.reason === 'timed-out';
+  return isWorking && before.type === 'looking' ? { type: 'asking', by: nameOf(other) } : before;
+}
+
+const nameOf = ({ member, name }: KnownMember): string => fitName(name, fingerprint(member));

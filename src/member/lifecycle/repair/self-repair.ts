@@ -1,0 +1,206 @@
+import { basename } from 'node:path';
+import type { Damage, Phase, RecoveredElsewhere, RepairStep } from '../../../api/contract.ts';
+import type { Network } from '../../../network/network.ts';
+import { asMemberId } from '../../../raft/types.ts';
+import type { DataDirectory } from '../../../storage/data-directory.ts';
+import { moveToArchive, unusedDamagedPath, unusedLeftPath } from '../../../storage/archive.ts';
+import type { ArchivedClusterRecord, MemberAddress, MemberFile, RepairRecord } from '../../../storage/types.ts';
+import { shareAttachments } from '../../disk/share-attachments.ts';
+import { ApiError } from '../../errors.ts';
+import type { Approval } from '../joining/join-by-request.ts';
+import { recoveredElsewhere } from '../../cluster/membership/majority-recovery.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
+import type { MemberRecord } from '../../shared/member-record.ts';
+import { createEmptyLog } from '../cluster-bootstrap.ts';
+import { RepairRequest, type RepairOutcome } from './repair-request.ts';
+
+export interface SelfRepairOptions {
+  readonly directory: DataDirectory;
+  readonly record: MemberRecord;
+  readonly network: Pick<Network, 'askForRepair' | 'nearby'>;
+  readonly events: Pick<MemberEvents, 'updateStatus'>;
+}
+
+/**
+ * Replaces the cluster files of this laptop with data from the other members: after damage, and to join another epoch of
+ * the cluster (`rejoin`).
+ *
+ * A laptop with a damaged log must not vote, because it has forgotten entries that it acknowledged. So `member.json`
+ * records the repair before any file is moved. From then on the member does not use `log/`, even after a crash, until the
+ * others have admitted this laptop again as a new learner. For a rejoin no file is moved before that, so that the person
+ * can cancel it.
+ */
+export class SelfRepair {
+  readonly #options: SelfRepairOptions;
+  #request: RepairRequest | null = null;
+
+  constructor(options: SelfRepairOptions) {
+    this.#options = options;
+  }
+
+  /** Null: no repair is in progress. */
+  phase(): Extract<Phase, { type: 'repairing' | 'rejoining' }> | null {
+    const { cluster, repair } = this.#options.record.file;
+    if (cluster === null || repair === undefined) return null;
+    const { damage, over, keptIn, sinceMs } = repair;
+    const step = this.#step(repair);
+    const { name: clusterName } = cluster;
+    if (over !== undefined) return { type: 'rejoining', clusterName, by: over.by, keptIn, step, sinceMs };
+    if (damage === null) throw new Error('a repair needs damage');
+    return { type: 'repairing', clusterName, damage, keptIn, step, sinceMs };
+  }
+
+  #step(repair: RepairRecord): RepairStep {
+    if (repair.letIn) return { type: 'catching-up' };
+    const step = this.#request?.step;
+    if (step === undefined) return { type: 'looking', known: repair.members.map(({ name }) => name) };
+    return step.type === 'recovered' ? { ...step, elsewhere: this.elsewhere() } : step;
+  }
+
+  /** Returns other epochs of the cluster than the one that this laptop asks to join. Only known laptops count. */
+  elsewhere(): readonly RecoveredElsewhere[] {
+    const { network, record } = this.#options;
+    const { cluster, repair, epoch, members = [] } = record.file;
+    if (cluster === null || repair === undefined) return [];
+    const known = new Set([...members, ...repair.members].map(({ member }) => member));
+    return recoveredElsewhere(network.nearby(), {
+      clusterId: cluster.id,
+      epoch: repair.over?.epoch ?? epoch ?? null,
+      before: [],
+      isKnown: (peer) => known.has(peer),
+    });
+  }
+
+  /** True while the other members have not admitted this laptop. Do not use `log/` and `snapshots/` then. */
+  get awaitsAdmission(): boolean {
+    return this.#options.record.file.repair?.letIn === false;
+  }
+
+  /** Records the repair. All files of the cluster must be closed. Call `requestAdmission` next. */
+  async begin(damage: Damage, members: readonly MemberAddress[]): Promise<void> {
+    const { directory, record } = this.#options;
+    const sinceMs = Date.now();
+    const keptIn = await unusedDamagedPath(directory, sinceMs);
+    await record.save({ repair: { damage, keptIn, sinceMs, members, letIn: false } });
+  }
+
+  /** Records that this laptop joins another epoch of the cluster. Otherwise like `begin`. */
+  async beginRejoin({ epoch, by, laptops }: RecoveredElsewhere): Promise<void> {
+    const { directory, record, network } = this.#options;
+    const { cluster, repair, members = [] } = record.file;
+    if (cluster === null) throw new Error('a rejoin needs a cluster');
+    const addressesOf = (member: string): readonly string[] => [
+      ...(network.nearby().find(({ peer }) => peer === member)?.addresses ?? []),
+      ...(members.find((known) => known.member === member)?.addresses ?? []),
+    ];
+    const targets = laptops.map(({ member, name }) => ({ member, name, addresses: [...addressesOf(member)] }));
+    const sinceMs = Date.now();
+    const keptIn = repair?.keptIn ?? (await unusedLeftPath(directory, cluster.id, sinceMs));
+    const damage = repair?.damage ?? null;
+    const over = { epoch, by, from: cluster.name, decided: false };
+    this.cancel();
+    await record.save({ repair: { damage, over, keptIn, sinceMs, members: targets, letIn: false } });
+  }
+
+  /**
+   * Cancels a rejoin. Returns true if the files are intact and can be opened again. Returns false if they are damaged, so
+   * that the repair in this laptop's own epoch continues.
+   *
+   * @throws ApiError `refused`, if no rejoin is in progress or the other members have already admitted this laptop
+   */
+  async cancelRejoin(): Promise<boolean> {
+    const { record } = this.#options;
+    const { repair } = requireRepair(record.file);
+    if (repair.over === undefined) throw new ApiError('refused', 'This laptop is not joining a recovered cluster.');
+    if (repair.over.decided) {
+      throw new ApiError('refused', 'This laptop has joined the recovered cluster already. Leave the cluster instead.');
+    }
+    this.cancel();
+    const isIntact = repair.damage === null;
+    const members = record.file.members ?? repair.members;
+    await record.save({ repair: isIntact ? undefined : { ...repair, over: undefined, members } });
+    return isIntact;
+  }
+
+  /** Moves damaged files away, then asks the other members until there is an outcome. */
+  async requestAdmission(): Promise<RepairOutcome> {
+    const { network, record, events } = this.#options;
+    const { cluster, repair } = requireRepair(record.file);
+    const others = repair.members.map((other) => ({ ...other, member: asMemberId(other.member) }));
+    const epoch = repair.over?.epoch ?? record.file.epoch;
+    const request = new RepairRequest(network, { clusterId: cluster.id, epoch }, others, () => events.updateStatus());
+    this.#request = request;
+    events.updateStatus();
+    if (repair.damage !== null) await this.#archiveFiles(repair);
+    return await request.run();
+  }
+
+  cancel(): void {
+    this.#request?.cancel();
+    this.#request = null;
+  }
+
+  /** Creates an empty log, like that of a new member, after the other members have admitted this laptop. */
+  async admitted(approval: Approval): Promise<void> {
+    const { clusterId: id, clusterName: name, configurationIndex, term, epoch, members } = approval;
+    const { record, directory } = this.#options;
+    const { repair: before } = requireRepair(record.file);
+    if (before.over?.decided === false) {
+      await record.save({ repair: { ...before, over: { ...before.over, decided: true } } });
+    }
+    const { repair } = requireRepair(record.file);
+    // A crash may have left the log of an earlier admission. This one is newer.
+    await this.#archiveFiles(repair);
+    await createEmptyLog(directory, epoch);
+    await record.save({
+      cluster: { id, name, introduction: { configurationIndex, term, epoch, members } },
+      members,
+      epoch,
+      repair: { ...repair, letIn: true },
+    });
+  }
+
+  /** Ends the repair. This laptop has received all data and votes again. */
+  async finish(): Promise<void> {
+    requireRepair(this.#options.record.file);
+    await this.#options.record.save((file) => ({ repair: undefined, ...archiveOfRejoin(file) }));
+  }
+
+  async #archiveFiles({ keptIn, over }: RepairRecord): Promise<void> {
+    const { directory } = this.#options;
+    const { logPath, snapshotsPath, outboxPath } = directory;
+    // Waiting edits do not fit the notes of another epoch.
+    const edits = over?.decided === true ? [outboxPath] : [];
+    await moveToArchive(directory, [...edits, snapshotsPath, logPath], keptIn);
+    // The images stay, because the other members may lack them. The notes of the earlier epoch need them too.
+    if (over?.decided === true) await shareAttachments(directory.path, keptIn);
+  }
+}
+
+function requireRepair({ cluster, repair }: MemberFile): {
+  readonly cluster: NonNullable<MemberFile['cluster']>;
+  readonly repair: RepairRecord;
+} {
+  if (cluster === null || repair === undefined) throw new Error('no repair is in progress');
+  return { cluster, repair };
+}
+
+/** Returns the list of archived clusters with the files from before a finished rejoin. Empty: there was no rejoin. */
+export function archiveOfRejoin({ repair, kept }: MemberFile): Pick<MemberFile, 'kept'> {
+  // Damaged files are in `damaged/` and not in the archive.
+  if (repair?.over === undefined || !repair.letIn || repair.damage !== null) return {};
+  const { keptIn, over, sinceMs: atMs } = repair;
+  return {
+    kept: withArchived(kept, { folder: basename(keptIn), cameOver: true, clusterName: over.from, by: null, atMs }),
+  };
+}
+
+/** Limits the list in `member.json`. The files of older clusters stay on disk. */
+const maxArchived = 50;
+
+export function withArchived(
+  kept: readonly ArchivedClusterRecord[] = [],
+  added: ArchivedClusterRecord,
+): readonly ArchivedClusterRecord[] {
+  return [...kept, added].slice(-maxArchived);
+}

@@ -1,0 +1,148 @@
+import { z } from 'zod';
+import { isImageName, typeOfAttachment } from '../../api/attachments.ts';
+import type { BackupLine, Results } from '../../api/contract.ts';
+import type { StateCapture } from '../../notes/state/state-capture.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import { limits } from '../../notes/types.ts';
+import type { LogIndex } from '../../raft/types.ts';
+import type { BackupAttachment } from '../../storage/snapshot/backup-attachments.ts';
+import { BackupError, readBackup, writeBackup, type BackupFile } from '../../storage/snapshot/backup-file.ts';
+import type { AttachmentReader } from '../cluster/images/attachment-store.ts';
+import { identifyAs, identifyImage, type Attachment } from '../cluster/images/identify-image.ts';
+import { collectReferences, referencesInHistory, referencesInTexts } from '../cluster/images/references.ts';
+import { ApiError } from '../errors.ts';
+import { fileError } from '../shared/file-errors.ts';
+import { appVersion } from '../shared/version.ts';
+import { interruptible, restoreStateFrom } from '../disk/restore-state.ts';
+
+/** The notes for a backup: of a running cluster, of an archived one, or the readable part of damaged files. */
+export interface BackupSource {
+  readonly notes: NotesState;
+  readonly attachments: AttachmentReader;
+  /** Captures the notes, and the index of the last applied entry. Null: this laptop has received nothing yet. */
+  readonly capture: () => { readonly index: LogIndex; readonly state: StateCapture } | null;
+  readonly cluster: { readonly id: string; readonly name: string; readonly members: readonly string[] };
+  /** The number of edits that no majority has. The backup does not contain them. */
+  readonly waiting: number;
+  /** Describes the unreadable parts. Null: everything was readable. */
+  readonly missing: readonly string[] | null;
+  /** The notes with their drafts and waiting edits, for text files. Absent: they are the same as `notes`. */
+  readonly shown?: {
+    lines(): readonly { readonly note: string; readonly title: string; readonly changedAtMs: number }[];
+    textOf(note: string): string;
+  };
+}
+
+/**
+ * Writes the current notes into a backup file. Other work goes on meanwhile.
+ *
+ * @param savedBy the name of this laptop
+ * @throws ApiError
+ */
+export async function saveBackup(source: BackupSource, path: string, savedBy: string): Promise<Results['backup.save']> {
+  const { notes: state, cluster, waiting, missing } = source;
+  const captured = source.capture();
+  if (captured === null) {
+    throw new ApiError('refused', 'This laptop has received no notes of its cluster yet. Wait until it has caught up.');
+  }
+  const { index } = captured;
+  const notes = state.notes().length;
+  // A backup has no bin, so it must not reveal the images of deleted notes either.
+  const names = await collectReferences(referencesInHistory(state, state.texts()));
+  const absent = new Set<string>();
+  async function* attachments(): AsyncGenerator<BackupAttachment> {
+    for (const name of names) {
+      const content = await source.attachments.read(name);
+      if (content === null) absent.add(name);
+      else yield { type: isImageName(name) ? null : typeOfAttachment(name), content };
+    }
+  }
+  const metadata = backupMetadata.parse({
+    savedAtMs: Date.now(),
+    appVersion,
+    savedBy,
+    cluster: { ...cluster, members: [...cluster.members] },
+    notes,
+    missing: missing === null ? null : [...missing],
+  });
+  const data = interruptible(captured.state.forBackup().chunks());
+  try {
+    const { bytes } = await writeBackup(path, index, Buffer.from(JSON.stringify(metadata)), data, attachments());
+    const { size: missingImages } = await collectReferences(referencesInTexts(state), absent);
+    return { path, bytes, notes, index, waiting, missingImages };
+  } catch (error) {
+    throw fileError(error, 'file-unwritable');
+  }
+}
+
+const name = z.string().min(1).max(1024);
+
+/** The metadata of a backup file: JSON in UTF-8. Older versions of Raftpad ignore fields that they do not know. */
+const backupMetadata = z.object({
+  savedAtMs: z.int().min(0),
+  appVersion: z.string().max(100),
+  /** The name of the laptop that saved the backup. */
+  savedBy: name,
+  /** Contains names only, so that nobody can use a backup to act as a member. */
+  cluster: z.object({ id: z.string().max(64), name, members: z.array(name).max(1_000) }),
+  notes: z.int().min(0).max(limits.notes),
+  /** Describes what could not be read of damaged files. Null: nothing is missing. */
+  missing: z.array(z.string().max(1_000)).max(100).nullable(),
+});
+
+export interface OpenedBackup {
+  readonly file: BackupFile;
+  readonly description: BackupLine;
+}
+
+/** Checks every byte of a backup. Throws ApiError. */
+export async function openBackup(path: string): Promise<OpenedBackup> {
+  try {
+    const file = await readBackup(path);
+    const metadata = parseMetadata(file.metadata);
+    if (metadata === null) throw new BackupError('damaged', 'The description of its contents cannot be read.');
+    // The log of a new cluster continues after this index.
+    if (file.index < 1 || file.index > maxIndex)
+      throw new BackupError('damaged', 'The index of its last entry is invalid.');
+    const { cluster, savedBy, savedAtMs, notes, missing } = metadata;
+    const { id: clusterId, name: clusterName, members } = cluster;
+    const { index, bytes, imageCount: images, fileCount: files } = file;
+    return {
+      file,
+      description: { clusterId, clusterName, members, savedBy, savedAtMs, notes, images, files, index, bytes, missing },
+    };
+  } catch (error) {
+    throw fileError(error, 'file-unreadable');
+  }
+}
+
+const maxIndex = 2 ** 48;
+
+function parseMetadata(bytes: Uint8Array): z.infer<typeof backupMetadata> | null {
+  try {
+    return backupMetadata.safeParse(JSON.parse(Buffer.from(bytes).toString('utf8'))).data ?? null;
+  } catch {
+    return null;
+  }
+}
+
+/** Reads the notes of a backup. Calls `progress` with the number of bytes read, out of `plainBytes`. Throws ApiError. */
+export async function notesIn(file: BackupFile, progress: (bytes: number) => void): Promise<NotesState> {
+  try {
+    if (!file.isEarlier) return await restoreStateFrom(file.data(), progress);
+    const { convertBackup } = await import('../disk/conversion/earlier-snapshot.ts');
+    return await convertBackup(file);
+  } catch (error) {
+    throw fileError(error, 'file-unreadable');
+  }
+}
+
+/** Yields the content and the description of each attachment in a backup. Throws ApiError. */
+export async function* attachmentsOf(file: BackupFile): AsyncGenerator<readonly [Uint8Array, Attachment]> {
+  try {
+    for await (const { type, content } of file.attachments())
+      yield [content, await (type === null ? identifyImage(content) : identifyAs(content, type))];
+  } catch (error) {
+    throw error instanceof ApiError ? error : fileError(error, 'file-unreadable');
+  }
+}

@@ -1,0 +1,50 @@
+import type { VoteRule } from '../../raft/types.ts';
+import type { ClusterParts } from '../cluster/cluster-parts.ts';
+import { ApiError } from '../errors.ts';
+import type { MemberEvents } from '../shared/member-events.ts';
+import type { CurrentCluster } from './current-cluster.ts';
+
+/** A leader of an earlier level would ignore the rule, and drop it with its next change of the members. */
+const leastFeatureLevel = 2;
+const choiceTimeoutMs = 10_000;
+
+/**
+ * Sets the rule for the votes of absent members. Resolves when that is committed.
+ *
+ * @throws ApiError
+ */
+export async function setVotes(parts: ClusterParts, votes: VoteRule, timeoutMs: number): Promise<void> {
+  const { self, notes, directory, consensus } = parts;
+  if (notes.featureLevel < leastFeatureLevel) {
+    const names = notes.membersBelow(leastFeatureLevel).map((member) => directory.nameOf(member));
+    const advice = names.length === 0 ? 'Try again in a moment.' : `Update Raftpad on ${names.join(', ')} first.`;
+    throw new ApiError('refused', `The cluster does not support this rule yet. Nothing was changed. ${advice}`);
+  }
+  await consensus.change([{ type: 'set-votes', member: self, votes }], timeoutMs);
+}
+
+/** Sets this rule in each cluster in which nobody has chosen one, as soon as all members support it. */
+export function chooseVotesOnce(current: CurrentCluster, events: MemberEvents, votes: VoteRule): void {
+  let isChoosing = false;
+  const choose = async (parts: ClusterParts): Promise<void> => {
+    // The log of this laptop may lack the choice of another one.
+    await parts.consensus.read(choiceTimeoutMs);
+    if (isUndecided(parts)) await setVotes(parts, votes, choiceTimeoutMs);
+  };
+  events.statusChanged.listen(() => {
+    const parts = current.cluster?.parts;
+    if (isChoosing || parts === undefined || !isUndecided(parts)) return;
+    isChoosing = true;
+    choose(parts)
+      .catch((error: unknown) => {
+        // The next change of the status tries again.
+        if (!(error instanceof ApiError)) events.halt(error);
+      })
+      .finally(() => (isChoosing = false));
+  });
+}
+
+function isUndecided({ notes, consensus }: ClusterParts): boolean {
+  const { configuration, leader } = consensus.status();
+  return configuration.votes === undefined && leader !== null && notes.featureLevel >= leastFeatureLevel;
+}

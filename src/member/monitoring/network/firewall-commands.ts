@@ -1,0 +1,58 @@
+import type { FirewallLine, Platform } from '../../../api/network.ts';
+
+const mdnsPort = 5353;
+
+/**
+ * Returns commands that allow Raftpad in common firewalls, those for this platform first. The installers set the same
+ * rules (`build/installers/`).
+ *
+ * @param program the executable of this app
+ */
+export function firewallCommands(port: number, platform: Platform, program: string): readonly FirewallLine[] {
+  const lines: Readonly<Record<Exclude<Platform, 'other'>, readonly FirewallLine[]>> = {
+    linux: [
+      { firewall: 'ufw', command: `sudo ufw allow ${port}/tcp && sudo ufw allow ${mdnsPort}/udp` },
+      {
+        firewall: 'firewalld',
+        command: `sudo firewall-cmd --permanent --add-port=${port}/tcp --add-port=${mdnsPort}/udp && sudo firewall-cmd --reload`,
+      },
+    ],
+    windows: windowsLines(platform === 'windows' ? program : String.raw`C:\Program Files\Raftpad\Raftpad.exe`),
+    // The firewall of macOS allows programs instead of ports.
+    macos: [{ firewall: 'macos', command: macosCommand(platform === 'macos' ? program : '/Applications/Raftpad.app') }],
+  };
+  const own = platform === 'other' ? [] : lines[platform];
+  const all = [...lines.linux, ...lines.windows, ...lines.macos];
+  return [...own, ...all.filter((line) => !own.includes(line))];
+}
+
+/**
+ * If a person cancels the question of Windows about a program, Windows adds rules that block the program. They are
+ * stronger than rules that allow a port, so they must be removed first. The new rule applies to the local subnet only, but
+ * to every network profile of Windows.
+ */
+function windowsLines(program: string): readonly FirewallLine[] {
+  const quoted = `'${program.replaceAll("'", "''")}'`;
+  return [
+    {
+      firewall: 'windows',
+      command: [
+        `Get-NetFirewallApplicationFilter -Program ${quoted} -ErrorAction SilentlyContinue | Get-NetFirewallRule | Remove-NetFirewallRule`,
+        `New-NetFirewallRule -DisplayName Raftpad -Direction Inbound -Action Allow -Program ${quoted} -RemoteAddress LocalSubnet`,
+      ].join('; '),
+    },
+    {
+      firewall: 'windows-netsh',
+      command: [
+        `netsh advfirewall firewall delete rule name=all program="${program}"`,
+        `netsh advfirewall firewall add rule name=Raftpad dir=in action=allow program="${program}" remoteip=localsubnet`,
+      ].join(' & '),
+    },
+  ];
+}
+
+function macosCommand(program: string): string {
+  const tool = '/usr/libexec/ApplicationFirewall/socketfilterfw';
+  const quoted = `'${program.replaceAll("'", String.raw`'\''`)}'`;
+  return `sudo ${tool} --add ${quoted} && sudo ${tool} --unblockapp ${quoted}`;
+}

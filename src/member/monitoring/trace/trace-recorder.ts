@@ -1,0 +1,179 @@
+import { tracedEntries, type TracedEntries, type TracedEvent } from '../../../api/trace.ts';
+import type { Raft } from '../../../raft/raft.ts';
+import { asLogIndex } from '../../../raft/types.ts';
+import type { Configuration, Effect, Input, LogEntry, MemberId, Message, TraceEvent } from '../../../raft/types.ts';
+import { KeptEvents, type KeptEvent } from './kept-events.ts';
+import { eventTimeMs, type RecordedEvent } from './recorded-event.ts';
+import { TraceFeed } from './trace-feed.ts';
+import { Confirmations, describeMessage, isHeartbeat } from './traced-message.ts';
+
+type PersistEffect = Extract<Effect, { type: 'persist' }>;
+
+/** Shorter than the interval of heartbeats. Commit notices can follow each other within 2 ms. */
+const heartbeatIntervalMs = 100;
+
+/**
+ * Records the events of this member. Always keeps the changes of role, vote and configuration for ten minutes. Records all
+ * other events only while somebody reads them.
+ */
+export class TraceRecorder {
+  readonly #raft: Pick<Raft, 'status' | 'electionStatus' | 'entries'>;
+  readonly #kept = new KeptEvents();
+  readonly #feeds = new Set<TraceFeed>();
+  readonly #sentConfirmations = new Confirmations();
+  readonly #receivedConfirmations = new Confirmations();
+  /** The last time at which the connection to each peer ended while somebody watched. */
+  readonly disconnectedAtMs = new Map<MemberId, number>();
+  #heartbeatAtMs = -Infinity;
+
+  constructor(raft: Pick<Raft, 'status' | 'electionStatus' | 'entries'>) {
+    this.#raft = raft;
+  }
+
+  /** Starts to record all events. Close the feed afterwards. */
+  watch(): TraceFeed {
+    if (this.#feeds.size === 0) {
+      this.disconnectedAtMs.clear();
+      this.#sentConfirmations.clear();
+      this.#receivedConfirmations.clear();
+    }
+    const feed = new TraceFeed({ state: () => this.#state(), closed: (closed) => this.#feeds.delete(closed) });
+    this.#feeds.add(feed);
+    return feed;
+  }
+
+  /** Returns up to `count` kept events that come after event `number`, and after the time `afterMs`. */
+  kept(number: number, afterMs: number, count: number): readonly KeptEvent[] {
+    return this.#kept.after(number, afterMs, count, eventTimeMs());
+  }
+
+  /** To be called after each step, before its effects are carried out. This runs for every command, so it must be cheap. */
+  stepped(input: Input, effects: readonly Effect[]): void {
+    if (this.#feeds.size > 0) return this.#recordStep(input, effects);
+    for (const effect of effects) {
+      if (effect.type !== 'trace') continue;
+      const { type } = effect.event;
+      if (type === 'role' || type === 'vote' || type === 'configuration') this.#recordCoreEvent(effect.event);
+    }
+  }
+
+  /** To be called when the message has left. */
+  sent(to: MemberId, message: Message): void {
+    if (this.#feeds.size === 0) return;
+    const { term } = message;
+    if (isHeartbeat(message)) {
+      const nowMs = performance.now();
+      if (nowMs - this.#heartbeatAtMs < heartbeatIntervalMs) return;
+      this.#heartbeatAtMs = nowMs;
+      this.#record({ type: 'heartbeat', term });
+    } else if (!this.#sentConfirmations.isRepeated(to, message)) {
+      this.#record({ type: 'sent', id: message.event, to, ...describeMessage(message), term });
+    }
+  }
+
+  /** The entries up to `index` are on the disk. */
+  stored(index: number, tookMs: number): void {
+    if (this.#feeds.size > 0) this.#record({ type: 'stored', index, tookMs });
+  }
+
+  #recordStep(input: Input, effects: readonly Effect[]): void {
+    if (input.type === 'message') this.#received(input.from, input.message);
+    if (input.type === 'peer-disconnected') {
+      this.disconnectedAtMs.set(input.peer, eventTimeMs());
+      this.#sentConfirmations.disconnected(input.peer);
+      this.#receivedConfirmations.disconnected(input.peer);
+    }
+    let write = effects.find((effect): effect is PersistEffect => effect.type === 'persist') ?? null;
+    const hasNewLog = write !== null && write.resetTo !== null;
+    for (const effect of effects) {
+      if (effect.type !== 'trace') continue;
+      if (write !== null && (effect.event.type === 'append' || effect.event.type === 'truncate')) {
+        this.#logChanged(write);
+        write = null;
+      }
+      this.#recordCoreEvent(effect.event);
+    }
+    if (hasNewLog) for (const feed of this.#feeds) feed.push(this.#state());
+  }
+
+  #received(from: MemberId, message: Message): void {
+    if (isHeartbeat(message) || this.#receivedConfirmations.isRepeated(from, message)) return;
+    this.#record({ type: 'received', id: message.event, from });
+  }
+
+  #logChanged({ truncateFrom, entries }: PersistEffect): void {
+    if (truncateFrom !== null) this.#record({ type: 'truncated', from: truncateFrom });
+    for (const run of runsOf(entries)) this.#record({ type: 'appended', ...run });
+  }
+
+  #recordCoreEvent(event: TraceEvent): void {
+    const traced = fromCore(event);
+    if (traced !== null) this.#record(traced);
+  }
+
+  #record(event: RecordedEvent['event']): void {
+    const recorded = { atMs: eventTimeMs(), event };
+    if (event.type === 'role' || event.type === 'vote' || event.type === 'group') this.#kept.add(recorded);
+    for (const feed of this.#feeds) feed.push(recorded);
+  }
+
+  #state(): RecordedEvent {
+    const { role, term, leader, commitIndex, lastIndex, durableIndex, snapshotIndex, configuration } =
+      this.#raft.status();
+    const { votedFor } = this.#raft.electionStatus();
+    const entries = this.#raft.entries(asLogIndex(Math.max(1, lastIndex - tracedEntries + 1)), lastIndex);
+    const log = { commitIndex, lastIndex, durableIndex, snapshotIndex, log: runsOf(entries) };
+    return {
+      atMs: eventTimeMs(),
+      event: { type: 'state', role, term, leader, votedFor, ...log, ...groupOf(configuration) },
+    };
+  }
+}
+
+function runsOf(entries: readonly LogEntry[]): TracedEntries[] {
+  const runs: TracedEntries[] = [];
+  let from = entries[0]?.index;
+  entries.forEach(({ index, term, kind }, position) => {
+    const next = entries[position + 1];
+    if (next?.term === term && next.kind === kind) return;
+    runs.push({ from: from ?? index, to: index, term, kind });
+    from = next?.index;
+  });
+  return runs;
+}
+
+const groupOf = ({ voters, votersOutgoing, learners }: Configuration) => ({ voters, votersOutgoing, learners });
+
+/** Returns null for an event that the live view does not show, or learns from an effect. */
+function fromCore(event: TraceEvent): Exclude<TracedEvent, { type: 'lost' }> | null {
+  switch (event.type) {
+    case 'role':
+      return event;
+    case 'vote': {
+      const { term, candidate, granted, preVote: isPreVote } = event;
+      return { type: 'vote', term, candidate, granted, isPreVote };
+    }
+    case 'commit':
+      return { type: 'committed', index: event.index };
+    case 'configuration':
+      return { type: 'group', index: event.index, ...groupOf(event.configuration) };
+    case 'transfer':
+      return event.phase === 'begun' ? { type: 'transfer', to: event.to } : null;
+    case 'snapshot':
+      if (event.phase === 'taken') return { type: 'snapshot-taken', index: event.index };
+      if (event.phase === 'installed') return { type: 'snapshot-installed', index: event.index };
+      return event.phase === 'sending' ? { type: 'snapshot-sent', index: event.index, to: event.to } : null;
+    case 'step-down':
+      return { type: 'stepped-down', reason: event.reason };
+    case 'append':
+    case 'truncate':
+    case 'apply':
+    case 'compact':
+    case 'input':
+    case 'message-sent':
+    case 'message-received':
+    case 'other-epoch':
+    case 'rejected-message':
+      return null;
+  }
+}

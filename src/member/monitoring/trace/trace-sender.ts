@@ -1,0 +1,45 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { RequestResponder } from '../../../network/types.ts';
+import { eventTimeMs, type RecordedEvent } from './recorded-event.ts';
+import { decodeTraceAsk, encodeTraceAnswer, maxEvents, maxPastEventsInAnswer } from './trace-codec.ts';
+import type { TraceFeed } from './trace-feed.ts';
+import type { TraceRecorder } from './trace-recorder.ts';
+
+/** A quiet member answers at least this often, so that both sides notice a dead stream. */
+const longestWaitMs = 2_000;
+/** Events that follow each other within this time share an answer. */
+const batchMs = 10;
+
+/** Sends the events of this member to one watcher: first the kept ones, then the state, and then all others. */
+export class TraceSender implements RequestResponder {
+  readonly #recorder: TraceRecorder;
+  #feed: TraceFeed | null = null;
+  #afterMs: number | null = null;
+  #lastNumber = 0;
+
+  constructor(recorder: TraceRecorder) {
+    this.#recorder = recorder;
+  }
+
+  async answer(request: Uint8Array): Promise<Uint8Array> {
+    const askedAtMs = performance.now();
+    const { afterMs } = decodeTraceAsk(request);
+    const answer = (events: readonly RecordedEvent[], isPast: boolean): Uint8Array =>
+      encodeTraceAnswer({ events, isPast, sentAtMs: eventTimeMs(), heldMs: performance.now() - askedAtMs });
+    if (this.#feed === null) {
+      this.#afterMs ??= afterMs ?? 0;
+      const past = this.#recorder.kept(this.#lastNumber, this.#afterMs, maxPastEventsInAnswer);
+      this.#lastNumber = past.at(-1)?.number ?? this.#lastNumber;
+      if (past.length > 0) return answer(past, true);
+      this.#feed = this.#recorder.watch();
+    } else {
+      await this.#feed.ready(longestWaitMs);
+      await delay(batchMs);
+    }
+    return answer(this.#feed.take(maxEvents), false);
+  }
+
+  close(): void {
+    this.#feed?.close();
+  }
+}

@@ -1,0 +1,142 @@
+import type { Events } from '../../../api/contract.ts';
+import type { TraceLine } from '../../../api/trace.ts';
+import type { Network } from '../../../network/network.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import { EventOrder } from './event-order.ts';
+import { FollowedMember } from './followed-member.ts';
+import { eventTimeMs, type RecordedEvent } from './recorded-event.ts';
+import type { TraceFeed } from './trace-feed.ts';
+import type { TraceRecorder } from './trace-recorder.ts';
+
+const intervalMs = 75;
+/** In one event. Nothing more is read from a member of which this many lines wait. */
+const maxLines = 1_000;
+/** The first kept events wait this long for members that answer slowly. */
+const longestStartMs = 1_000;
+
+export interface WatchedCluster {
+  readonly parts: { readonly consensus: { readonly recorder: TraceRecorder } };
+  members(): readonly MemberId[];
+}
+
+export interface TraceWatcher {
+  /** True if the watcher has not read the last events yet. */
+  isBehind(): boolean;
+  notify(topic: 'trace', batch: Events['trace']): void;
+}
+
+export interface TraceWatchOptions {
+  readonly network: Pick<Network, 'self' | 'isConnected' | 'watch'>;
+  /** Returns the present cluster of this laptop. */
+  readonly cluster: () => WatchedCluster | null;
+  readonly watcher: TraceWatcher;
+}
+
+/**
+ * Sends the events of all connected members to one watcher. If the watcher reads slowly, this laptop stops asking for events,
+ * and the members drop the oldest ones (`TraceFeed`).
+ */
+export class TraceWatch {
+  readonly #options: TraceWatchOptions;
+  readonly #timer: NodeJS.Timeout;
+  #session: ClusterWatch | null = null;
+
+  constructor(options: TraceWatchOptions) {
+    this.#options = options;
+    this.#timer = setInterval(() => this.#tick(), intervalMs);
+    this.#tick();
+  }
+
+  stop(): void {
+    clearInterval(this.#timer);
+    this.#session?.stop();
+  }
+
+  #tick(): void {
+    const cluster = this.#options.cluster();
+    if (this.#session?.cluster !== cluster) {
+      this.#session?.stop();
+      this.#session = cluster === null ? null : new ClusterWatch(cluster, this.#options);
+    }
+    if (!this.#options.watcher.isBehind()) this.#session?.update();
+  }
+}
+
+/** The events of one cluster, from the moment when the watcher began. */
+class ClusterWatch {
+  readonly cluster: WatchedCluster;
+  readonly #options: TraceWatchOptions;
+  readonly #followed = new Map<MemberId, FollowedMember>();
+  readonly #order = new EventOrder();
+  readonly #own: TraceFeed;
+  readonly #startedAtMs = performance.now();
+  #isStarting = true;
+  /** Kept events that were not sent yet. */
+  #past: TraceLine[];
+
+  constructor(cluster: WatchedCluster, options: TraceWatchOptions) {
+    this.cluster = cluster;
+    this.#options = options;
+    const { recorder } = cluster.parts.consensus;
+    this.#past = this.#ownLines(recorder.kept(0, 0, Infinity));
+    this.#own = recorder.watch();
+  }
+
+  stop(): void {
+    this.#own.close();
+    for (const followed of this.#followed.values()) followed.disconnect();
+  }
+
+  /** To be called regularly. Asks for events, and sends those that are ready. */
+  update(): void {
+    const { watcher } = this.#options;
+    const nowMs = eventTimeMs();
+    this.#ask(nowMs);
+    if (this.#isStarting && this.#isAnyoneMissing()) return;
+    this.#receive();
+    const past = this.#past.splice(0, maxLines);
+    if (past.length > 0) watcher.notify('trace', { lines: past, isPast: true });
+    if (this.#isStarting && this.#past.length > 0) return;
+    this.#isStarting = false;
+    const lines = this.#order.take(nowMs, maxLines);
+    if (lines.length > 0) watcher.notify('trace', { lines, isPast: false });
+  }
+
+  #ask(nowMs: number): void {
+    const { network } = this.#options;
+    const connected = new Set(this.cluster.members().filter((member) => network.isConnected(member)));
+    for (const member of connected) {
+      if (!this.#followed.has(member)) this.#followed.set(member, new FollowedMember(member, network));
+    }
+    for (const [member, followed] of this.#followed) {
+      if (connected.has(member)) {
+        if (this.#order.waiting(member) < maxLines) followed.ask();
+      } else if (followed.isLive) {
+        this.#order.add(member, followed.take('live'));
+        // The exact time, because the election after a crash is over before the next update.
+        const atMs = this.cluster.parts.consensus.recorder.disconnectedAtMs.get(member) ?? nowMs;
+        this.#order.add(member, [{ member, atMs, event: { type: 'lost' } }]);
+        followed.disconnect();
+      }
+    }
+  }
+
+  #isAnyoneMissing(): boolean {
+    if (performance.now() - this.#startedAtMs > longestStartMs) return false;
+    return [...this.#followed.values()].some(({ isLive }) => !isLive);
+  }
+
+  #receive(): void {
+    const { self } = this.#options.network;
+    const past = [...this.#followed.values()].flatMap((followed) => followed.take('past'));
+    if (past.length > 0) this.#past = [...this.#past, ...past].sort((a, b) => a.atMs - b.atMs);
+    if (this.#order.waiting(self) < maxLines) {
+      this.#order.add(self, this.#ownLines(this.#own.take(maxLines)));
+    }
+    for (const [member, followed] of this.#followed) this.#order.add(member, followed.take('live'));
+  }
+
+  #ownLines(events: readonly RecordedEvent[]): TraceLine[] {
+    return events.map(({ atMs, event }) => ({ member: this.#options.network.self, atMs, event }));
+  }
+}

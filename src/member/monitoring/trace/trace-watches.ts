@@ -1,0 +1,33 @@
+import { ApiError } from '../../errors.ts';
+import { TraceWatch, type TraceWatcher, type TraceWatchOptions } from './trace-watch.ts';
+
+/** Each watch has a stream with every member. */
+const maxWatches = 4;
+
+/** The clients of this laptop that watch the cluster. */
+export class TraceWatches {
+  readonly #options: Omit<TraceWatchOptions, 'watcher'>;
+  readonly #watches = new Map<TraceWatcher, TraceWatch>();
+
+  constructor(options: Omit<TraceWatchOptions, 'watcher'>) {
+    this.#options = options;
+  }
+
+  /** Throws ApiError `refused` if too many clients watch. */
+  setWatching(watcher: TraceWatcher, isWatching: boolean): void {
+    const watch = this.#watches.get(watcher);
+    if (isWatching === (watch !== undefined)) return;
+    if (watch !== undefined) {
+      this.#watches.delete(watcher);
+      return watch.stop();
+    }
+    if (this.#watches.size >= maxWatches) {
+      throw new ApiError('refused', `${maxWatches} programs watch the events of this laptop already.`);
+    }
+    this.#watches.set(watcher, new TraceWatch({ ...this.#options, watcher }));
+  }
+
+  stop(): void {
+    for (const watcher of this.#watches.keys()) this.setWatching(watcher, false);
+  }
+}

@@ -1,0 +1,65 @@
+import type { TracedMessageKind } from '../../../api/trace.ts';
+import type { MemberId, Message } from '../../../raft/types.ts';
+
+/** Describes a message without its content. `index`: the last entry or snapshot that it carries or confirms; 0: none. */
+export function describeMessage(message: Message): { readonly kind: TracedMessageKind; readonly index: number } {
+  switch (message.type) {
+    case 'append-request':
+      return { kind: 'entries', index: message.entries.at(-1)?.index ?? 0 };
+    case 'append-accepted':
+      return { kind: 'stored', index: message.matchIndex };
+    case 'append-rejected':
+      return { kind: 'conflict', index: message.rejectedIndex };
+    case 'pre-vote-request':
+    case 'vote-request':
+      return { kind: message.type, index: 0 };
+    case 'pre-vote-response':
+      return { kind: message.granted ? 'pre-vote' : 'no-vote', index: 0 };
+    case 'vote-response':
+      return { kind: message.granted ? 'vote' : 'no-vote', index: 0 };
+    case 'snapshot-offer':
+      return { kind: 'snapshot', index: message.snapshot.index };
+    case 'propose':
+      return { kind: 'command', index: 0 };
+    case 'timeout-now':
+      return { kind: 'campaign-now', index: 0 };
+    case 'snapshot-accepted':
+    case 'propose-held':
+    case 'change-request':
+    case 'change-response':
+    case 'transfer-request':
+    case 'transfer-response':
+    case 'read-request':
+    case 'read-response':
+      return { kind: 'other', index: 0 };
+  }
+}
+
+/** Tells if the message is a heartbeat or a commit notice. These are frequent, and are traced together. */
+export function isHeartbeat(message: Message): boolean {
+  return message.type === 'append-request' && message.entries.length === 0;
+}
+
+/**
+ * Finds the answers to heartbeats: they confirm no new entry. The sender and the receiver of a message use the same rule, so
+ * both trace it or neither does.
+ */
+export class Confirmations {
+  readonly #lastIndexes = new Map<MemberId, number>();
+
+  isRepeated(peer: MemberId, message: Message): boolean {
+    if (message.type !== 'append-accepted') return false;
+    const { matchIndex } = message;
+    if (matchIndex <= (this.#lastIndexes.get(peer) ?? -1)) return true;
+    this.#lastIndexes.set(peer, matchIndex);
+    return false;
+  }
+
+  disconnected(peer: MemberId): void {
+    this.#lastIndexes.delete(peer);
+  }
+
+  clear(): void {
+    this.#lastIndexes.clear();
+  }
+}

@@ -1,0 +1,24 @@
+import type { ErrorCode } from '../../api/contract.ts';
+import { SnapshotError } from '../../notes/encoding/snapshot-error.ts';
+import { DiskFullError, errorCode } from '../../storage/errors.ts';
+import { BackupError } from '../../storage/snapshot/backup-file.ts';
+import { ApiError, messageOf } from '../errors.ts';
+
+/** Converts an error of a backup or text file into an ApiError. Errors of the system get the code `otherwise`. */
+export function fileError(error: unknown, otherwise: 'file-unreadable' | 'file-unwritable'): unknown {
+  if (error instanceof ApiError) return error;
+  if (error instanceof BackupError) return new ApiError(codeOf[error.problem], error.message);
+  if (error instanceof SnapshotError) {
+    return new ApiError(error.problem === 'newer-format' ? 'backup-newer' : 'backup-damaged', error.message);
+  }
+  if (error instanceof DiskFullError) return new ApiError('file-unwritable', error.message);
+  if (errorCode(error) === null) return error;
+  const what = otherwise === 'file-unwritable' ? 'The file could not be written' : 'The file could not be read';
+  return new ApiError(otherwise, `${what}: ${messageOf(error).replace(/\.$/, '')}. Nothing else was changed.`);
+}
+
+const codeOf = {
+  'not-a-backup': 'not-a-backup',
+  damaged: 'backup-damaged',
+  newer: 'backup-newer',
+} as const satisfies Record<BackupError['problem'], ErrorCode>;

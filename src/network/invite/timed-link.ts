@@ -1,0 +1,28 @@
+/**
+ * The invite links of the first release. Their first byte is 1, as at feature level 1, so only the body tells them apart:
+ * field 4 is the time at which the invite expires, in seconds, and the numbers of the later fields are one higher.
+ */
+import { reader, writer } from 'protons-runtime';
+import { wholeNumber } from '../../wire/checks.ts';
+
+const timeField = 4;
+const wireTypes = { varint: 0, bytes: 2 } as const;
+
+/** Returns the time, and the rest as a message InviteLink. Null: the body has no time. Throws if the body is malformed. */
+export function readTimedBody(body: Uint8Array): { readonly body: Uint8Array; readonly expiresAtMs: number } | null {
+  const input = reader(body);
+  const output = writer();
+  let seconds: number | null = null;
+  while (input.pos < input.len) {
+    const tag = input.uint32();
+    const [field, wireType] = [tag >>> 3, tag & 7];
+    if (field === timeField && wireType === wireTypes.varint) {
+      seconds = input.uint64Number();
+    } else if (wireType === wireTypes.bytes) {
+      output.uint32(((field > timeField ? field - 1 : field) << 3) | wireType).bytes(input.bytes());
+    } else {
+      input.skipType(wireType);
+    }
+  }
+  return seconds === null ? null : { body: output.finish(), expiresAtMs: wholeNumber(seconds * 1_000, 'expiresAtS') };
+}

@@ -1,0 +1,29 @@
+import type { ChangeSet, Text } from '@codemirror/state';
+import type { Edit } from '../text/rebase.ts';
+
+/** The search for the ends of a word stops here, for languages without spaces. */
+const longestWord = 30;
+
+/**
+ * Returns true if `merge` changes the effect of waiting `edits`: rebasing them could glue two words, or leave a fragment of a
+ * deleted line. Both apply to `text`.
+ */
+export function disturbs(merge: ChangeSet, edits: Edit, text: Text): boolean {
+  const places: { from: number; to: number; isBehindWord: boolean }[] = [];
+  merge.iterChanges((from, to, _fromB, _toB, inserted) => {
+    places.push({ from, to, isBehindWord: from === to && /^\s/.test(inserted.sliceString(0, 1)) });
+  });
+  let [next, isDisturbed] = [0, false];
+  edits.changes.desc.iterChangedRanges((from, to) => {
+    const start = from - wordLength(text.sliceString(Math.max(0, from - longestWord), from), /\S*$/);
+    const end = to + wordLength(text.sliceString(to, to + longestWord), /^\S*/);
+    while ((places[next]?.to ?? Infinity) < start) next += 1;
+    for (let i = next; !isDisturbed && (places[i]?.from ?? Infinity) <= end; i += 1)
+      isDisturbed = !(edits.continues && from === to && places[i]?.isBehindWord === true && places[i]?.from === to);
+  });
+  return isDisturbed;
+}
+
+function wordLength(text: string, word: RegExp): number {
+  return word.exec(text)?.[0].length ?? 0;
+}

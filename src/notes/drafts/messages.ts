@@ -1,0 +1,60 @@
+/** The messages with which neighbours share drafts. docs/merging.md describes the protocol. */
+import type { ChangeJson, EditorId, NoteId } from '../types.ts';
+
+/** Names one version of a note: a hash of its clock, in 16 hexadecimal digits. */
+export type VersionId = string;
+
+/** The notes are compared in this many groups, by the first two digits of their IDs. */
+export const groupCount = 256;
+
+/** An edit of a draft. `editor` and `sequence` name it wherever it is applied. */
+export interface DraftEdit {
+  /** The version that `changes` applies to. */
+  readonly base: VersionId;
+  readonly editor: EditorId;
+  readonly sequence: number;
+  readonly changes: ChangeJson;
+  readonly continues: boolean;
+  readonly atMs: number;
+}
+
+/** An edit that a writer has ordered, with its stamp. */
+export interface DraftStep extends DraftEdit {
+  readonly writer: string;
+  readonly step: number;
+}
+
+export interface ListedNote {
+  readonly note: NoteId;
+  readonly id: VersionId;
+}
+
+export type DraftMessage =
+  /** The sender has no leader. It reaches `standIn` over `hops` links, the first of them to `parent`. */
+  | { readonly type: 'apart'; readonly standIn: EditorId; readonly hops: number; readonly parent: EditorId | null }
+  /** The sender has a leader. */
+  | { readonly type: 'led' }
+  /** One 32-bit hash for each group of notes. */
+  | { readonly type: 'summary'; readonly hashes: readonly number[] }
+  /** Answers a summary with all notes of the groups that differ. */
+  | { readonly type: 'list'; readonly groups: readonly number[]; readonly notes: readonly ListedNote[] }
+  | NoteMessage;
+
+export type NoteMessage = { readonly note: NoteId } & (
+  | /** Asks for the receiver's version. `isWhole`: the sender could not read a difference. */
+    { readonly type: 'want'; readonly isWhole: boolean }
+    /**
+     * A version, encoded as its difference from `base`, the previous version of this note on this link. `follows`: the
+     * stand-in has replaced that version with this one, and rejects all edits that it has not ordered yet.
+     */
+  | {
+      readonly type: 'version';
+      readonly base: VersionId | null;
+      readonly bytes: Uint8Array;
+      readonly follows: VersionId | null;
+    }
+  | ({ readonly type: 'edit'; readonly standIn: EditorId } & DraftEdit)
+  | ({ readonly type: 'step' } & DraftStep)
+  /** The `members` have this version on disk. */
+  | { readonly type: 'saved'; readonly id: VersionId; readonly members: readonly EditorId[] }
+);

@@ -1,0 +1,69 @@
+import type { EditorId } from '../types.ts';
+import type { DraftMessage } from './messages.ts';
+
+export type Standing = Extract<DraftMessage, { type: 'apart' | 'led' }>;
+type Apart = Extract<Standing, { type: 'apart' }>;
+
+/** Ends the search for a stand-in that has left, in which its neighbours point to each other. */
+const maximumHops = 8;
+
+/**
+ * Laptops without a leader form a tree, whose root is the stand-in: the smallest ID that they reach. No election is needed.
+ * With two stand-ins, drafts only differ for a while.
+ */
+export class Neighbours {
+  readonly #self: EditorId;
+  readonly #heard = new Map<EditorId, { readonly standing: Standing; readonly atMs: number }>();
+
+  constructor(self: EditorId) {
+    this.#self = self;
+  }
+
+  heard(peer: EditorId, standing: Standing, atMs: number): void {
+    this.#heard.set(peer, { standing, atMs });
+  }
+
+  forget(peer: EditorId): void {
+    this.#heard.delete(peer);
+  }
+
+  /** A laptop whose lid was closed keeps its connections for a long time. */
+  forgetSilent(nowMs: number, silenceMs: number): void {
+    for (const [peer, { atMs }] of this.#heard) if (Math.abs(nowMs - atMs) > silenceMs) this.#heard.delete(peer);
+  }
+
+  isApart(peer: EditorId): boolean {
+    return this.#heard.get(peer)?.standing.type === 'apart';
+  }
+
+  isChild(peer: EditorId): boolean {
+    const standing = this.#heard.get(peer)?.standing;
+    return standing?.type === 'apart' && standing.parent === this.#self;
+  }
+
+  children(): EditorId[] {
+    return [...this.#heard.keys()].filter((peer) => this.isChild(peer));
+  }
+
+  /** Returns a neighbour that has a leader, if any. */
+  relay(): EditorId | null {
+    const led = [...this.#heard].filter(([, { standing }]) => standing.type === 'led');
+    return led.map(([peer]) => peer).sort()[0] ?? null;
+  }
+
+  /** Returns the place of this laptop in the tree. */
+  place(): Apart {
+    let best: Apart = { type: 'apart', standIn: this.#self, hops: 0, parent: null };
+    for (const [peer, { standing }] of this.#heard) {
+      if (standing.type === 'led' || standing.parent === this.#self || standing.hops >= maximumHops) continue;
+      const place = { ...standing, hops: standing.hops + 1, parent: peer };
+      if (isBetter(place, best)) best = place;
+    }
+    return best;
+  }
+}
+
+function isBetter(a: Apart, b: Apart): boolean {
+  if (a.standIn !== b.standIn) return a.standIn < b.standIn;
+  return a.hops === b.hops ? (a.parent ?? '') < (b.parent ?? '') : a.hops < b.hops;
+}

@@ -1,0 +1,66 @@
+/** A draft on disk: a whole version, followed by small records. The first byte of a record is its kind. */
+import { decodeDraft, draftLimits, encodeDraft } from '../stamps/encoding.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import { applyStep } from '../stamps/steps.ts';
+import { parseChanges } from '../text/change-json.ts';
+import { differenceOf, withDifference } from './byte-difference.ts';
+import type { DraftStep } from './messages.ts';
+
+const kinds = { whole: 1, difference: 2, steps: 3 } as const;
+
+export function wholeRecord(version: StampedNote): Uint8Array {
+  return record(kinds.whole, encodeDraft(version));
+}
+
+export function differenceRecord(version: StampedNote, previous: StampedNote): Uint8Array {
+  return record(kinds.difference, differenceOf(encodeDraft(version), encodeDraft(previous)));
+}
+
+export function stepsRecord(steps: readonly DraftStep[]): Uint8Array {
+  const rows = steps.map((each) => [each.writer, each.step, each.editor, each.sequence, each.atMs, each.changes]);
+  return record(kinds.steps, new TextEncoder().encode(JSON.stringify(rows)));
+}
+
+/** Returns the version after all records, or null if one is missing or damaged. */
+export function replayRecords(records: readonly (Uint8Array | undefined)[]): StampedNote | null {
+  let version: StampedNote | null = null;
+  for (const each of records) {
+    if (each === undefined) return null;
+    version = afterRecord(version, each[0], each.subarray(1));
+    if (version === null) return null;
+  }
+  return version;
+}
+
+function afterRecord(version: StampedNote | null, kind: number | undefined, bytes: Uint8Array): StampedNote | null {
+  if (kind === kinds.whole) return decodeDraft(bytes);
+  if (version === null) return null;
+  if (kind === kinds.steps) return parseRows(bytes)?.reduce(afterRow, version) ?? null;
+  const whole = kind === kinds.difference ? withDifference(encodeDraft(version), bytes, draftLimits.bytes) : null;
+  return whole === null ? null : decodeDraft(whole);
+}
+
+function afterRow(version: StampedNote | null, row: unknown): StampedNote | null {
+  if (version === null || !Array.isArray(row)) return null;
+  const [writer, step, editor, sequence, atMs, json] = row as unknown[];
+  const changes = parseChanges(json, version.text.length);
+  if (changes === null || typeof writer !== 'string' || typeof editor !== 'string') return null;
+  if (typeof step !== 'number' || typeof sequence !== 'number' || typeof atMs !== 'number') return null;
+  return applyStep(version, changes, { writer, step }, { editor, sequence, atMs });
+}
+
+function parseRows(bytes: Uint8Array): unknown[] | null {
+  try {
+    const rows: unknown = JSON.parse(new TextDecoder().decode(bytes));
+    return Array.isArray(rows) ? rows : null;
+  } catch {
+    return null;
+  }
+}
+
+function record(kind: number, bytes: Uint8Array): Uint8Array {
+  const result = new Uint8Array(1 + bytes.length);
+  result[0] = kind;
+  result.set(bytes, 1);
+  return result;
+}

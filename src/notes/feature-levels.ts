@@ -1,0 +1,55 @@
+/**
+ * The feature levels of the state machine, and every rule in which they differ. A released level never changes: members of
+ * different releases must get the same results, digests and snapshots from the same log. A new rule therefore gets a field
+ * here, which has the old behaviour at the released levels.
+ */
+
+/**
+ * The highest level that this version supports. A log begins at level 1, and the leader raises the level as soon as every member
+ * supports a higher one. The new rules apply from the entry that raises the level.
+ */
+export const supportedFeatureLevel = 2;
+
+export interface LevelRules {
+  /** See state-format.ts. */
+  readonly snapshotFormat: number;
+  /** Notes have the stamps of src/notes/stamps/, and `merge-note` exists. */
+  readonly hasStamps: boolean;
+  /** An imported note remembers that its time is older than its place in the log (`NoteSummary.dated`). */
+  readonly keepsDates: boolean;
+  /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
+  readonly separatesDeletions: boolean;
+  /** The size and the number of the revisions of one note. The oldest revisions leave first. */
+  readonly noteRevisionBytes: number;
+  readonly noteRevisions: number;
+  /** A revision ends above this number of changed places, because each edit takes time for all of them. */
+  readonly revisionPlaces: number;
+}
+
+/** Released. */
+const level1: LevelRules = {
+  snapshotFormat: 1,
+  hasStamps: false,
+  keepsDates: false,
+  separatesDeletions: false,
+  noteRevisionBytes: 256 * 1024,
+  noteRevisions: Infinity,
+  revisionPlaces: Infinity,
+};
+
+const level2: LevelRules = {
+  snapshotFormat: 2,
+  hasStamps: true,
+  keepsDates: true,
+  separatesDeletions: true,
+  // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
+  noteRevisionBytes: 8 * 1024 * 1024,
+  // The bytes of level 1 allow almost these numbers, so a note has at most these when the level rises.
+  noteRevisions: 25_000,
+  revisionPlaces: 30_000,
+};
+
+/** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */
+export function rulesOf(featureLevel: number): LevelRules {
+  return featureLevel < 2 ? level1 : level2;
+}

@@ -1,0 +1,146 @@
+import type { SessionDraft } from '../local/session-draft.ts';
+import type { FineMerge } from '../merging/merge-finely.ts';
+import { covers } from '../stamps/clock.ts';
+import { untoldFindings, type MergeFinding } from '../stamps/findings.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import { mergeCommands } from '../state/merge-commands.ts';
+import type { MergeCommand } from '../state/staged-merges.ts';
+import type { NoEffectReason, NoteId, Outcome } from '../types.ts';
+import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
+import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
+
+interface Attempt {
+  readonly commands: readonly MergeCommand[];
+  readonly version: StampedNote;
+  /** Null: the version belongs to a neighbour, which tries again by itself. */
+  readonly draft: SessionDraft | null;
+  /** From the merge of this attempt. This laptop shows all of them, because their authors may never return. */
+  readonly findings: readonly MergeFinding[];
+}
+
+/** Few, so that thousands of drafts do not hold up the edits of other notes. */
+const maximumUnderWay = 32;
+/** A neighbour offers further versions again after its next comparison. */
+const maximumRelayed = 256;
+/** After this many attempts, the log may merge with its own simple rule: others write too fast for the finer one. */
+const exactAttempts = 8;
+const maximumAttempts = 2 * exactAttempts;
+
+/**
+ * Brings drafts to the log. The laptop merges a draft with the committed note, and the log takes the result only if the note
+ * has not changed meanwhile. The draft itself stays as it is until the note covers it, so any number of laptops can bring it.
+ */
+export class Bringing {
+  readonly #parts: LaptopParts;
+  readonly #inUse: NotesInUse;
+  readonly #drafts: DraftKeeper;
+  /** Null: the own draft of the note. */
+  readonly #wanted = new Map<NoteId, FineMerge | null>();
+  readonly #underWay = new Map<NoteId, Attempt>();
+  readonly #failures = new WeakMap<SessionDraft, number>();
+  /** Commands that are not proposed yet. The parts of two merges must not mix. */
+  #unsent: MergeCommand[] = [];
+
+  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper) {
+    this.#parts = parts;
+    this.#inUse = inUse;
+    this.#drafts = drafts;
+  }
+
+  /** True if `advance` has work. */
+  get isWanted(): boolean {
+    return this.#wanted.size > 0 || this.#unsent.length > 0;
+  }
+
+  bringOwn(note: NoteId): void {
+    if ((this.#underWay.get(note)?.draft ?? null) === null) this.#wanted.set(note, null);
+  }
+
+  /** Proposes the version of a neighbour without a leader, if it still covers the committed note. */
+  relay(note: NoteId, relayed: FineMerge): void {
+    if (this.#wanted.size >= maximumRelayed || this.#drafts.isRejected(note, relayed.note)) return;
+    if (this.#wanted.get(note) !== null) this.#wanted.set(note, relayed);
+  }
+
+  /** Requires a leader, and a log that has caught up. */
+  advance(): void {
+    for (const [note, relayed] of this.#wanted) {
+      if (this.#underWay.size >= maximumUnderWay) break;
+      if (this.#underWay.has(note)) continue;
+      this.#wanted.delete(note);
+      this.#start(note, relayed);
+    }
+    this.#propose();
+  }
+
+  /** Gives up all attempts, because their answers may never come. */
+  stop(): void {
+    for (const { commands } of this.#underWay.values()) for (const each of commands) this.#parts.host.withdraw(each);
+    this.#underWay.clear();
+    this.#wanted.clear();
+    this.#unsent = [];
+  }
+
+  /** A merge that this laptop proposed was applied. */
+  answered(command: MergeCommand, outcome: Outcome, index: number): void {
+    const { note } = command;
+    const attempt = this.#underWay.get(note);
+    // A withdrawn attempt, or one from before a restart, can be answered too.
+    if (attempt?.commands[0]?.delta !== command.delta || command.part < command.parts - 1) return;
+    this.#underWay.delete(note);
+    const { draft, version, findings } = attempt;
+    const open = this.#inUse.open.get(note);
+    const reason = outcome.type === 'no-effect' ? outcome.reason : null;
+    if (draft === null) {
+      if (reason === 'too-large' || reason === 'too-many') this.#drafts.rememberRejected(note, version);
+    } else if (reason === null) {
+      [draft.findings, draft.untold] = [[...draft.findings, ...findings], []];
+      this.#failures.delete(draft);
+    } else if (reason !== 'duplicate-edit' && open?.session.draft === draft)
+      this.#failed({ open, draft }, reason, index);
+  }
+
+  #start(note: NoteId, relayed: FineMerge | null): void {
+    const { self, notes, host, outbox } = this.#parts;
+    const committed = notes.stamped(note);
+    const draft = relayed === null ? (this.#inUse.open.get(note)?.session.draft ?? null) : null;
+    const brought = relayed?.note ?? draft?.version;
+    if (brought === undefined) return;
+    const isAhead = committed === null || covers(brought.clock, committed.clock);
+    if (!isAhead && relayed !== null) return;
+    const { note: version, findings } = isAhead
+      ? { note: brought, findings: [] }
+      : this.#drafts.merge(committed, brought, () => this.#drafts.writer.singleStamp());
+    const onlyIfCovers = draft === null || (this.#failures.get(draft) ?? 0) < exactAttempts;
+    const own = untoldFindings([...(draft?.untold ?? []), ...findings], (editor) => editor === self);
+    const commands = mergeCommands(note, version, committed, {
+      onlyIfCovers,
+      atMs: host.now(),
+      findings: relayed?.findings ?? own,
+    });
+    const attempt = { commands, version, draft, findings };
+    this.#underWay.set(note, attempt);
+    outbox.afterWrite(() => {
+      if (this.#underWay.get(note) !== attempt) return;
+      this.#unsent.push(...commands);
+      this.#propose();
+    });
+  }
+
+  #propose(): void {
+    const { host } = this.#parts;
+    for (let [next] = this.#unsent; next !== undefined; [next] = this.#unsent) {
+      if (host.propose(next) === 'busy') return this.#parts.wantsTick();
+      this.#unsent.shift();
+    }
+  }
+
+  #failed(each: OpenDraft, reason: NoEffectReason, index: number): void {
+    const failures = (this.#failures.get(each.draft) ?? 0) + 1;
+    this.#failures.set(each.draft, failures);
+    if (reason === 'note-deleted') this.#inUse.purged(each.open.session.note, index);
+    else if (reason === 'too-large' || reason === 'too-many' || failures >= maximumAttempts)
+      this.#drafts.reject(each, reason);
+    else if (reason === 'false-clock') this.#drafts.repairClock(each);
+  }
+}

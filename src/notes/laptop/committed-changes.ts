@@ -1,0 +1,107 @@
+import type { NoteCommand } from '../local/listed-commands.ts';
+import type { AcceptedEdit, NoEffectReason, NoteId, NotesEvent } from '../types.ts';
+import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
+
+/** Brings the changes of the log, in order, to the notes in use. A note with a draft skips the edits. */
+export class CommittedChanges {
+  readonly #parts: LaptopParts;
+  readonly #inUse: NotesInUse;
+
+  constructor(parts: LaptopParts, inUse: NotesInUse) {
+    this.#parts = parts;
+    this.#inUse = inUse;
+  }
+
+  happened(event: NotesEvent, index: number): void {
+    if (event.type === 'note-edited') this.#edited(event.note, event, index);
+    else if (event.type === 'note-deleted') this.#deleted(event.note);
+    else if (event.type === 'note-purged') this.#inUse.purged(event.note, index);
+    else if (event.type === 'note-created') this.#inUse.retry(event.note);
+  }
+
+  /** A command of this laptop was applied. `reason`: the reason if it had no effect. */
+  settled(command: NoteCommand, index: number, reason: NoEffectReason | null): void {
+    const open = this.#inUse.open.get(command.note);
+    if (open === undefined) return;
+    const { session } = open;
+    if (reason === 'edit-out-of-order' && session.renumber(command, this.#parts.notes)) {
+      this.#parts.outbox.save(session);
+    } else if (command.type === 'edit-note') {
+      if (reason === null) return; // see `#edited`
+      const { change, lost } = session.refused(command.sequence, reason);
+      this.#inUse.emit(open, change);
+      if (lost !== null) this.#inUse.reportLost(session.note, open.title, lost);
+      this.#settled(open, lost === null ? index : reason);
+    } else if (session.settled(command)) {
+      // After a restart, a command is sent again although it may already have been applied.
+      const isDone = reason === null || reason === 'note-exists' || reason === 'duplicate-edit';
+      const isDeleted = command.type === 'delete-note' && reason === 'note-deleted'; // by someone else
+      if (this.#inUse.document(command.note) !== null) this.#settled(open, isDone || isDeleted ? index : reason);
+      else if (reason === 'note-deleted') this.#inUse.purged(command.note, index);
+      else this.#inUse.rejected(open, reason ?? 'unknown-note');
+    }
+  }
+
+  /** A snapshot replaced the state: everything up to `index` was applied at once. */
+  snapshotInstalled(index: number): void {
+    const { notes } = this.#parts;
+    for (const note of [...this.#inUse.behind.keys()]) this.#inUse.retry(note);
+    for (const [note, open] of [...this.#inUse.open]) {
+      const { session } = open;
+      if (this.#inUse.document(note) === null) {
+        if (notes.isDeleted(note) || !(session.isNew || session.hasDraft)) this.#inUse.purged(note, index);
+        continue;
+      }
+      for (const change of session.caughtUp(notes)) this.#inUse.emit(open, change);
+      this.#settled(open, index);
+    }
+  }
+
+  /** Merges the edits of feature level 1 that have waited long. This laptop must have caught up with the log. */
+  mergeByLine(open: NoteInUse, index: number): void {
+    const { notes, host } = this.#parts;
+    const { session, title } = open;
+    const name = notes.member(session.editor)?.name ?? session.editor;
+    const time = host.localTime(session.changedAtMs ?? host.now());
+    const { change, hasTwoVersions } = session.merge(notes, { name, time }, host.now());
+    this.#inUse.emit(open, change);
+    if (hasTwoVersions) host.report({ type: 'merged', note: session.note, title, hasTwoVersions, doubtAt: null });
+    open.waitingSinceMs = null;
+    this.#inUse.refresh(open);
+    this.#settled(open, index);
+  }
+
+  #edited(note: NoteId, edit: AcceptedEdit, index: number): void {
+    if (this.#inUse.behind.has(note)) return this.#inUse.retry(note);
+    const open = this.#inUse.open.get(note);
+    if (open === undefined || open.session.isApart || open.session.hasDraft) return;
+    const wasWaiting = open.session.isWaiting;
+    this.#inUse.emit(open, open.session.applied(edit), edit.editor);
+    if (wasWaiting) this.#settled(open, index);
+  }
+
+  /** The note is in the bin now. Waiting changes of this laptop are still sent, and bring the note back. */
+  #deleted(note: NoteId): void {
+    this.#inUse.retry(note);
+    const open = this.#inUse.open.get(note);
+    if (open === undefined) this.#inUse.forgetIfSaved(note);
+    else this.#inUse.leaveIfDeleted(open);
+  }
+
+  #settled(open: NoteInUse, result: number | NoEffectReason): void {
+    if (!open.session.isWaiting) this.#verify(open);
+    this.#inUse.settled(open, result);
+    this.#inUse.leaveIfDeleted(open);
+    this.#inUse.dropIdle();
+  }
+
+  /** Without waiting commands, the local text must equal the confirmed one. Corrects the windows if it does not. */
+  #verify(open: NoteInUse): void {
+    const { note } = open.session;
+    const confirmed = this.#inUse.document(note);
+    const repair = confirmed === null ? null : open.session.verify(confirmed.text);
+    if (repair === null) return;
+    this.#parts.host.report({ type: 'repaired', note });
+    this.#inUse.emit(open, repair);
+  }
+}

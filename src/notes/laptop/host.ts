@@ -1,0 +1,70 @@
+/** The ports of `LocalNotes`: everything that is not pure. */
+import type { DraftMessage } from '../drafts/messages.ts';
+import type { DocumentChange } from '../local/document-change.ts';
+import type { LostEdits } from '../local/saved-session.ts';
+import type { Command, EditorId, NoEffectReason, NoteId } from '../types.ts';
+
+/** No method may call `LocalNotes` to change something before it returns. */
+export interface LocalHost {
+  /** The wall clock, which also runs while the laptop sleeps. */
+  now(): number;
+  /** Returns an unpredictable number from 0 to below 1. */
+  random(): number;
+  /** See `VersionAuthor.time`. */
+  localTime(atMs: number): string;
+  /** Returns the same note ID for the same seed. */
+  derivedId(seed: string): NoteId;
+  /** Asks for a call of `takeWrite`, after the write that is under way. */
+  wantsWrite(): void;
+  /** Asks for one call of `tick`, in about 100 ms. */
+  wantsTick(): void;
+  /** `busy`: too many commands wait. */
+  propose(command: Command): 'proposed' | 'busy' | 'too-large';
+  /** Stops sending a proposed command. The log may have the command already. */
+  withdraw(command: Command): void;
+  /** Asks for a call of `caughtUp` when this laptop has applied all that is committed now. May fail silently. */
+  catchUp(): void;
+  send(peer: EditorId, message: DraftMessage): void;
+  report(event: LocalEvent): void;
+}
+
+export type LocalEvent = { readonly note: NoteId } & (
+  | /** For the windows. `by`: the author of an edit that the log or a stand-in has ordered. */
+    {
+      readonly type: 'text';
+      readonly epoch: string;
+      readonly change: DocumentChange;
+      readonly by?: EditorId | undefined;
+    }
+    /** The title, the text, the waiting changes or the holders of the note may have changed. */
+  | { readonly type: 'changed' }
+  /** The note no longer exists for the windows. */
+  | { readonly type: 'gone' }
+  /** The commands up to `upTo` (see `NoteSession.accepted`) are committed at a log index, or rejected. */
+  | { readonly type: 'settled'; readonly upTo: number; readonly result: number | NoEffectReason }
+  | ({ readonly type: 'lost'; readonly title: string } & LostEdits)
+  /** The note `former` left the bin, so the changes of this laptop are in a new note. */
+  | { readonly type: 'rescued'; readonly title: string; readonly former: NoteId }
+  /** `doubtAt`: the position where the merge may have changed the meaning. */
+  | {
+      readonly type: 'merged';
+      readonly title: string;
+      readonly hasTwoVersions: boolean;
+      readonly doubtAt: number | null;
+    }
+  /** The local text differed from the log. This is a fault in Raftpad. */
+  | { readonly type: 'repaired' }
+);
+
+export interface FoundText {
+  readonly note: NoteId;
+  readonly title: string;
+  readonly text: string;
+}
+
+/** Persist `found` first, then the records in order. After a crash, any prefix of the records is consistent. */
+export interface LocalWrite {
+  readonly found: readonly FoundText[];
+  /** Entries of the outbox. Null deletes one. */
+  readonly records: readonly (readonly [key: string, value: Uint8Array | null])[];
+}

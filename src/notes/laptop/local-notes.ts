@@ -1,0 +1,176 @@
+import type { DraftMessage } from '../drafts/messages.ts';
+import type { DocumentChange } from '../local/document-change.ts';
+import type { NoteSession } from '../local/note-session.ts';
+import type { OutboxEntries } from '../local/outbox-records.ts';
+import type { Applied } from '../state/applied.ts';
+import type { ApplyContext, Command, EditorId, NoteId } from '../types.ts';
+import { Dispatcher } from './dispatcher.ts';
+import type { LocalWrite } from './host.ts';
+import { NotesInUse, type LaptopParts } from './notes-in-use.ts';
+import { OutboxWriter } from './outbox-writer.ts';
+
+/**
+ * The notes as one laptop has them: the committed notes with its drafts and waiting changes. Each change is shown at once and
+ * persisted. It then goes to the log, or without a leader to the neighbours. The member only drives this object.
+ */
+export class LocalNotes {
+  readonly #parts: LaptopParts;
+  readonly #inUse: NotesInUse;
+  readonly #dispatcher: Dispatcher;
+  #wantsTick = false;
+
+  constructor({ self, notes, host }: Pick<LaptopParts, 'self' | 'notes' | 'host'>) {
+    const wantsTick = (): void => {
+      if (!this.#wantsTick) host.wantsTick();
+      this.#wantsTick = true;
+    };
+    this.#parts = { self, notes, host, wantsTick, outbox: new OutboxWriter(host) };
+    this.#inUse = new NotesInUse(this.#parts);
+    this.#dispatcher = new Dispatcher(this.#parts, this.#inUse);
+  }
+
+  /**
+   * Reads the outbox, after the replay of the log.
+   *
+   * @param unsent the entries of a damaged outbox, whose text is reported as lost
+   */
+  restore(entries: OutboxEntries, unsent: OutboxEntries): void {
+    this.#parts.outbox.restore(entries);
+    this.#inUse.restore(entries, unsent);
+    this.#dispatcher.start();
+  }
+
+  // People. Change a session directly, and then call `changed`.
+
+  create(note: NoteId, title: string): NoteSession | 'note-exists' | 'note-deleted' {
+    if (this.#parts.notes.isDeleted(note)) return 'note-deleted';
+    return this.#inUse.isKnown(note) ? 'note-exists' : this.#inUse.create(note, title).session;
+  }
+
+  /** Returns an existing note. `behind`: its waiting edits need changes that this laptop has not received again yet. */
+  take(note: NoteId): NoteSession | 'unknown-note' | 'behind' {
+    const session = this.session(note);
+    const exists = session === undefined ? this.#parts.notes.document(note) !== null : this.exists(session);
+    return exists || this.isBehind(note) ? this.use(note) : 'unknown-note';
+  }
+
+  /** Like `take`, also for a note in the bin. */
+  use(note: NoteId): NoteSession | 'unknown-note' | 'behind' {
+    const open = this.#inUse.use(note);
+    return typeof open === 'string' ? open : open.session;
+  }
+
+  /** Like `take`, for a client that will call `close`. */
+  open(note: NoteId): NoteSession | 'unknown-note' | 'behind' {
+    const session = this.take(note);
+    const open = this.#inUse.open.get(note);
+    if (open?.session === session) open.clients += 1;
+    return session;
+  }
+
+  close(note: NoteId): void {
+    const open = this.#inUse.open.get(note);
+    if (open === undefined) return;
+    open.clients -= 1;
+    if (open.clients === 0) this.#inUse.leaveIfDeleted(open);
+    this.#inUse.dropIdle();
+  }
+
+  /** The session has accepted a command. `change`: its effect on the text. */
+  changed(session: NoteSession, change?: DocumentChange): void {
+    const open = this.#inUse.open.get(session.note);
+    if (open?.session !== session) return;
+    if (change !== undefined) this.#inUse.emit(open, change);
+    this.#inUse.changed(open);
+    this.#dispatcher.changed(open);
+  }
+
+  /** Returns the session of a note that is in use. */
+  session(note: NoteId): NoteSession | undefined {
+    return this.#inUse.open.get(note)?.session;
+  }
+
+  sessions(): NoteSession[] {
+    return Array.from(this.#inUse.open.values(), ({ session }) => session);
+  }
+
+  /** Returns the notes that clients have open. */
+  openNotes(): NoteId[] {
+    return [...this.#inUse.open].filter(([, { clients }]) => clients > 0).map(([note]) => note);
+  }
+
+  titleOf(note: NoteId): string {
+    return this.#inUse.open.get(note)?.title ?? this.#inUse.document(note)?.title ?? '';
+  }
+
+  /** See `NotesInUse.exists`. */
+  exists(session: NoteSession): boolean {
+    return this.#inUse.exists(session);
+  }
+
+  isBehind(note: NoteId): boolean {
+    return this.#inUse.behind.has(note);
+  }
+
+  /** Returns the number of own commands that are not committed. */
+  waitingCount(): number {
+    let count = this.#inUse.behind.size;
+    for (const { session } of this.#inUse.open.values()) count += session.waitingCount;
+    return count;
+  }
+
+  // The log
+
+  /** Call this after each `NotesState.apply`. */
+  applied(command: Command, context: ApplyContext, result: Applied): void {
+    this.#dispatcher.applied(command, context, result);
+  }
+
+  snapshotInstalled(index: number): void {
+    this.#dispatcher.snapshotInstalled(index);
+  }
+
+  leaderChanged(isHeard: boolean): void {
+    this.#dispatcher.leaderChanged(isHeard);
+  }
+
+  /** Answers `LocalHost.catchUp`. */
+  caughtUp(): void {
+    this.#dispatcher.caughtUp();
+  }
+
+  /** Call this before the laptop goes on alone with its own log. */
+  prepareRecovery(): void {
+    this.#dispatcher.prepareRecovery();
+  }
+
+  // Neighbours: members of the same epoch, at feature level 2
+
+  connected(peer: EditorId): void {
+    this.#dispatcher.connected(peer);
+  }
+
+  disconnected(peer: EditorId): void {
+    this.#dispatcher.disconnected(peer);
+  }
+
+  received(peer: EditorId, message: DraftMessage): void {
+    this.#dispatcher.received(peer, message);
+  }
+
+  // Time and disk
+
+  tick(): void {
+    this.#wantsTick = false;
+    this.#dispatcher.tick();
+  }
+
+  /** Returns the next write, if any. Call `written` before the next call. */
+  takeWrite(): LocalWrite | null {
+    return this.#parts.outbox.take((session) => this.#dispatcher.launch(session));
+  }
+
+  written(): void {
+    this.#parts.outbox.written();
+  }
+}

@@ -1,0 +1,265 @@
+import type { DocumentChange } from '../local/document-change.ts';
+import type { NoteCommand } from '../local/listed-commands.ts';
+import { NoteSession } from '../local/note-session.ts';
+import { savedSessions, type OutboxEntries } from '../local/outbox-records.ts';
+import { savedText, savedTitle, unsentText, type LostEdits } from '../local/saved-session.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { NoteDocument } from '../state/notebook.ts';
+import type { NotesState } from '../state/state-machine.ts';
+import type { EditorId, NoEffectReason, NoteId } from '../types.ts';
+import type { LocalHost } from './host.ts';
+import type { OutboxWriter } from './outbox-writer.ts';
+
+/** The collaborators of all parts of `LocalNotes`. */
+export interface LaptopParts {
+  readonly self: EditorId;
+  readonly notes: NotesState;
+  readonly host: LocalHost;
+  readonly outbox: OutboxWriter;
+  /** Like `LocalHost.wantsTick`, but may be called again before the tick. */
+  wantsTick(): void;
+}
+
+export interface NoteInUse {
+  readonly session: NoteSession;
+  /** Outlasts the note, for the notices about its end. */
+  title: string;
+  /** The number of clients that have the note open. */
+  clients: number;
+  /** The note that the waiting edits apply to, from which a draft begins. Null: the note is new, or has no stamps. */
+  committed: StampedNote | null;
+  /** The last command for the log. */
+  proposal: NoteCommand | null;
+  /** The time since which a change of the text waits without an answer. */
+  waitingSinceMs: number | null;
+}
+
+/** Sessions without clients and waiting commands are kept up to this number, for scripts that edit now and then. */
+const idleSessions = 32;
+
+/** Opens and ends the sessions of notes that have clients, waiting commands or a draft. No waiting text ends with its session. */
+export class NotesInUse {
+  readonly #parts: LaptopParts;
+  readonly #open = new Map<NoteId, NoteInUse>();
+  /** Commands from the outbox whose note is still older than the version that they refer to, after a restart. */
+  readonly #behind = new Map<NoteId, unknown>();
+  /** Notes that were read from the outbox or rescued, and have not sent anything yet. */
+  readonly #arrived: NoteInUse[] = [];
+  /** The number of sessions at which the idle ones are dropped. */
+  #dropAt = idleSessions;
+
+  constructor(parts: LaptopParts) {
+    this.#parts = parts;
+  }
+
+  get open(): ReadonlyMap<NoteId, NoteInUse> {
+    return this.#open;
+  }
+
+  get behind(): ReadonlyMap<NoteId, unknown> {
+    return this.#behind;
+  }
+
+  /** `unsent`: a damaged outbox. Some commands may be missing, so their text is shown to the person instead of sent. */
+  restore(entries: OutboxEntries, unsent: OutboxEntries): void {
+    for (const [note, kept] of savedSessions(entries)) this.#restoreNote(note, kept);
+    for (const [note, kept] of savedSessions(unsent)) this.#reportUnsent(note, kept);
+  }
+
+  /** Tries again to restore the commands of a note that was behind. */
+  retry(note: NoteId): void {
+    const kept = this.#behind.get(note);
+    if (this.#behind.delete(note)) this.#restoreNote(note, kept);
+  }
+
+  takeArrived(): readonly NoteInUse[] {
+    return this.#arrived.splice(0).filter((open) => this.#open.get(open.session.note) === open);
+  }
+
+  isKnown(note: NoteId): boolean {
+    const { notes } = this.#parts;
+    return this.#open.has(note) || this.#behind.has(note) || notes.document(note) !== null || notes.isDeleted(note);
+  }
+
+  create(note: NoteId, title: string): NoteInUse {
+    const { self: editor, host } = this.#parts;
+    return this.enter(NoteSession.create({ note, editor, epoch: this.newEpoch() }, title, host.now()));
+  }
+
+  /** Returns a note that exists or is in the bin. */
+  use(note: NoteId): NoteInUse | 'unknown-note' | 'behind' {
+    const present = this.#open.get(note);
+    if (present !== undefined) return present;
+    if (this.#behind.has(note)) return 'behind';
+    this.dropIdle(); // first, because the new session is idle too
+    return this.#begin(note, this.#parts.outbox.savedIdle(note));
+  }
+
+  enter(session: NoteSession): NoteInUse {
+    const open = { session, title: '', clients: 0, committed: null, proposal: null, waitingSinceMs: null };
+    this.#open.set(session.note, open);
+    this.refresh(open);
+    return open;
+  }
+
+  /** Call this when the session has processed all changes of the log. */
+  refresh(open: NoteInUse): void {
+    const { note, title } = open.session;
+    open.title = title ?? this.document(note)?.title ?? open.title;
+    open.committed = this.#parts.notes.stamped(note);
+    open.session.draft?.compareWith(open.committed);
+  }
+
+  /** False if the note is in the bin and no waiting change brings it back, or if a waiting change deletes it. */
+  exists(session: NoteSession): boolean {
+    return !session.isDeleted && (session.isWaiting || this.#parts.notes.document(session.note) !== null);
+  }
+
+  document(note: NoteId): NoteDocument | null {
+    const { notes } = this.#parts;
+    return notes.document(note) ?? notes.deletedDocument(note);
+  }
+
+  /** Persists and reports a change of the waiting commands or the draft. */
+  changed(open: NoteInUse): void {
+    const { outbox, host } = this.#parts;
+    open.title = open.session.title ?? open.title;
+    outbox.save(open.session);
+    host.report({ type: 'changed', note: open.session.note });
+  }
+
+  /** Some commands may be settled. Their callers get `result`. */
+  settled(open: NoteInUse, result: number | NoEffectReason): void {
+    const { note, settledCount: upTo } = open.session;
+    this.#parts.host.report({ type: 'settled', note, upTo, result });
+    this.changed(open);
+  }
+
+  emit({ session }: NoteInUse, change: DocumentChange, by?: EditorId): void {
+    this.#parts.host.report({ type: 'text', note: session.note, epoch: session.position().epoch, change, by });
+  }
+
+  /** Ends the session if the note is in the bin, and no waiting change brings it back. */
+  leaveIfDeleted({ session, clients }: NoteInUse): void {
+    if (session.isWaiting || this.exists(session)) return;
+    this.#parts.host.report({ type: 'gone', note: session.note });
+    // A window may still send what was typed before it knew of the deletion.
+    if (clients > 0) return;
+    this.#open.delete(session.note);
+    this.#parts.outbox.forget(session.note);
+  }
+
+  forgetIfSaved(note: NoteId): void {
+    const { outbox } = this.#parts;
+    if (outbox.has(note) && !this.#behind.has(note)) outbox.forget(note);
+  }
+
+  /** The note left the bin for ever. Waiting changes of this laptop go into a new note, with the local text. */
+  purged(note: NoteId, index: number): void {
+    const kept = this.#behind.get(note);
+    this.#behind.delete(note);
+    const open = this.#open.get(note);
+    if (open === undefined) return kept === undefined ? this.forgetIfSaved(note) : this.#rescueSaved(note, kept);
+    const { session, title } = open;
+    const isWanted = session.changedAtMs !== null && session.waitingCount > 0 && !session.isDeleted;
+    if (isWanted) this.#rescue(note, title, session.text.toString());
+    this.#end(session, session.isDeleted ? index : 'note-deleted');
+  }
+
+  /** The note could not be created. */
+  rejected({ session, title }: NoteInUse, reason: NoEffectReason): void {
+    const text = session.text.length > 0 ? session.text.toString() : title;
+    if (text !== '') this.reportLost(session.note, title, { text, reason });
+    this.#end(session, reason);
+  }
+
+  reportLost(note: NoteId, title: string, lost: LostEdits): void {
+    const { outbox, host } = this.#parts;
+    if (lost.text !== '') outbox.keep({ note, title, text: lost.text });
+    host.report({ type: 'lost', note, title, ...lost });
+  }
+
+  dropIdle(): void {
+    if (this.#open.size <= this.#dropAt) return;
+    for (const [note, { clients, session }] of this.#open) {
+      if (this.#open.size <= idleSessions) break;
+      if (clients === 0 && !session.isWaiting) this.#open.delete(note);
+    }
+    // Thousands of drafts must not be searched again for each new session.
+    this.#dropAt = Math.floor(this.#open.size / idleSessions) + Math.max(idleSessions, this.#open.size) - 1;
+  }
+
+  newEpoch(): string {
+    return Math.floor(this.#parts.host.random() * 2 ** 52).toString(16);
+  }
+
+  #end({ note, isDeleted }: NoteSession, result: number | NoEffectReason): void {
+    const { outbox, host } = this.#parts;
+    this.#open.delete(note);
+    outbox.forget(note);
+    host.report({ type: 'settled', note, upTo: Infinity, result });
+    if (!isDeleted) host.report({ type: 'gone', note });
+    host.report({ type: 'changed', note });
+  }
+
+  #restoreNote(note: NoteId, kept: unknown): void {
+    const { notes } = this.#parts;
+    const open = this.#begin(note, kept);
+    const isPurged = notes.isDeleted(note) && this.document(note) === null;
+    if (typeof open === 'string') {
+      // The log has not reached the version or the creation of the note yet. Then the commands wait.
+      if (open === 'unknown-note' && isPurged) this.#rescueSaved(note, kept);
+      else this.#behind.set(note, kept);
+    } else if (isPurged) this.purged(note, 0);
+    else if (open.session.isWaiting) this.#arrived.push(open);
+    else {
+      // The log has the edits or the draft, or a crash has left their records behind.
+      if (unsentText(kept) !== null || this.#parts.outbox.hasRecords(note)) this.#parts.outbox.save(open.session);
+      this.leaveIfDeleted(open);
+      this.dropIdle();
+    }
+  }
+
+  /** Without a saved base, only the waiting changes are left of the note. */
+  #rescueSaved(note: NoteId, kept: unknown): void {
+    const text = savedText(kept) ?? unsentText(kept);
+    if (text !== null) this.#rescue(note, savedTitle(kept) ?? '', text);
+    this.#parts.outbox.forget(note);
+  }
+
+  /** Creates a new note with the text of one that is gone. */
+  #rescue(former: NoteId, title: string, text: string): void {
+    const { self, host } = this.#parts;
+    // After a crash, the same ID prevents a second copy.
+    const note = host.derivedId(`${former} ${self}`);
+    if (this.isKnown(note)) return;
+    const open = this.create(note, title);
+    if (text !== '') open.session.edit([{ from: 0, to: 0, insert: text }], host.now());
+    this.changed(open);
+    this.#arrived.push(open);
+    host.report({ type: 'rescued', note, title, former });
+  }
+
+  #begin(note: NoteId, saved: unknown): NoteInUse | 'unknown-note' | 'behind' {
+    const { notes, self: editor, outbox } = this.#parts;
+    const result = NoteSession.open(notes, { note, editor, epoch: this.newEpoch(), saved, willSend: true });
+    if (result.type !== 'open') return result.type === 'behind' ? 'behind' : 'unknown-note';
+    const open = this.enter(result.session);
+    if (result.lost === null) return open;
+    this.reportLost(note, open.title, result.lost);
+    // Otherwise, each start would find the text again, even after the person has deleted it.
+    outbox.save(open.session);
+    return open;
+  }
+
+  /** Shows the person the text from a damaged outbox that is not in the note. */
+  #reportUnsent(note: NoteId, saved: unknown): void {
+    const { notes, self: editor } = this.#parts;
+    const result = NoteSession.open(notes, { note, editor, epoch: '', saved });
+    const opened = result.type === 'open' ? result : null;
+    const text =
+      opened?.lost?.text ?? unsentText(opened === null || opened.session.hasDraft ? saved : opened.session.toSave());
+    const title = savedTitle(saved) ?? notes.document(note)?.title ?? '';
+    if (text !== null && text !== '') this.reportLost(note, title, { reason: 'damaged', text });
+  }
+}

@@ -1,0 +1,173 @@
+import { differenceRecord, stepsRecord, wholeRecord } from '../drafts/saved-draft.ts';
+import type { NoteSession } from '../local/note-session.ts';
+import { baseKey, draftKey, encodeJson, savedSession, type OutboxEntries } from '../local/outbox-records.ts';
+import type { SessionDraft } from '../local/session-draft.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { NoteId } from '../types.ts';
+import type { FoundText, LocalHost, LocalWrite } from './host.ts';
+
+type Records = [key: string, value: Uint8Array | null][];
+
+/** The records of a draft in the outbox. */
+interface StoredDraft {
+  readonly draft: SessionDraft;
+  readonly version: StampedNote;
+  readonly first: number;
+  readonly count: number;
+}
+
+/** A draft is written whole again after this many records, so that a start stays fast. */
+const maximumRecords = 500;
+
+/** Collects the changed notes for the next write, and holds back the effects that must wait for the disk. */
+export class OutboxWriter {
+  readonly #host: Pick<LocalHost, 'wantsWrite'>;
+  /** The first entry of each note. An idle session leaves its numbers there. */
+  readonly #sessions = new Map<NoteId, Uint8Array>();
+  /** The other keys of each note. */
+  readonly #keys = new Map<NoteId, Set<string>>();
+  readonly #drafts = new Map<NoteId, StoredDraft>();
+  /** The versions of the saved base texts. */
+  readonly #bases = new Map<NoteId, number>();
+  /** Null: the note leaves the outbox. */
+  readonly #changed = new Map<NoteId, NoteSession | null>();
+  #nextRecord = 0;
+  #found: FoundText[] = [];
+  #afterNext: (() => void)[] = [];
+  /** Null: no write is under way. */
+  #afterPresent: (() => void)[] | null = null;
+
+  constructor(host: Pick<LocalHost, 'wantsWrite'>) {
+    this.#host = host;
+  }
+
+  restore(entries: OutboxEntries): void {
+    for (const [key, value] of entries) {
+      const [note = '', kind, number] = key.split('/');
+      if (kind === undefined) this.#sessions.set(note, value);
+      else this.#keysOf(note).add(key);
+      this.#nextRecord = Math.max(this.#nextRecord, (Number(number) || 0) + 1);
+    }
+    // A crash came between the records of a note.
+    for (const note of this.#keys.keys()) if (!this.#sessions.has(note)) this.forget(note);
+  }
+
+  /** Returns the saved state of a note that has no session, for `NoteSession.open`. */
+  savedIdle(note: NoteId): unknown {
+    const changed = this.#changed.get(note);
+    const bytes = changed === undefined ? this.#sessions.get(note) : changed && encodeJson(changed.toSave());
+    return bytes === undefined || bytes === null ? null : savedSession(new Map([[note, bytes]]), note);
+  }
+
+  has(note: NoteId): boolean {
+    return this.#sessions.has(note) || this.#changed.has(note);
+  }
+
+  /** Returns true if the outbox has a draft or a base text of the note. */
+  hasRecords(note: NoteId): boolean {
+    return this.#keys.has(note);
+  }
+
+  save(session: NoteSession): void {
+    this.#changed.set(session.note, session);
+    this.#host.wantsWrite();
+  }
+
+  forget(note: NoteId): void {
+    // Behind all other notes: a rescued text must be on disk before its former note is gone.
+    this.#changed.delete(note);
+    this.#changed.set(note, null);
+    this.#host.wantsWrite();
+  }
+
+  /** Persists a text in `found/`, before the next change of the outbox. */
+  keep(text: FoundText): void {
+    this.#found.push(text);
+    this.#host.wantsWrite();
+  }
+
+  /** Runs `effect` when all changes so far are on disk. Effects keep their order. */
+  afterWrite(effect: () => void): void {
+    if (this.#changed.size > 0) this.#afterNext.push(effect);
+    else if (this.#afterPresent === null) effect();
+    else this.#afterPresent.push(effect);
+  }
+
+  /** `prepare` may change a session for the last time before the write. */
+  take(prepare: (session: NoteSession) => void): LocalWrite | null {
+    if (this.#changed.size === 0 && this.#found.length === 0) return null;
+    const records: Records = [];
+    for (const [note, session] of this.#changed) {
+      if (session !== null) prepare(session);
+      this.#write(note, session, records);
+    }
+    const write = { found: this.#found, records };
+    [this.#afterPresent, this.#afterNext, this.#found] = [this.#afterNext, [], []];
+    this.#changed.clear();
+    return write;
+  }
+
+  written(): void {
+    // An effect can add further ones.
+    for (const effect of this.#afterPresent ?? []) effect();
+    this.#afterPresent = null;
+  }
+
+  #write(note: NoteId, session: NoteSession | null, records: Records): void {
+    const keys = this.#keysOf(note);
+    const put = (key: string, value: Uint8Array): void => {
+      keys.add(key);
+      records.push([key, value]);
+    };
+    const previous = this.#drafts.get(note);
+    const stored = this.#writeDraft(note, session?.draft ?? null, put);
+    const base = session?.isApart === true ? session.base : null;
+    if (base === null) this.#bases.delete(note);
+    else if (this.#bases.get(note) !== base.version) {
+      this.#bases.set(note, base.version);
+      put(baseKey(note), encodeJson({ ...base, text: base.text.toString() }));
+    }
+    const range = stored === null ? {} : { records: [stored.first, stored.count] };
+    const bytes = session === null ? null : encodeJson({ ...session.toSave(), ...range });
+    if (bytes === null) this.#sessions.delete(note);
+    else this.#sessions.set(note, bytes);
+    records.push([note, bytes]);
+
+    if (stored !== null && stored.first === previous?.first) return;
+    const needed = [stored && draftKey(note, stored.first), base && baseKey(note)];
+    for (const key of keys) if (!needed.includes(key) && keys.delete(key)) records.push([key, null]);
+    if (keys.size === 0) this.#keys.delete(note);
+  }
+
+  #writeDraft(
+    note: NoteId,
+    draft: SessionDraft | null,
+    put: (key: string, value: Uint8Array) => void,
+  ): StoredDraft | null {
+    const previous = this.#drafts.get(note);
+    this.#drafts.delete(note);
+    if (draft === null) return null;
+    const { version } = draft;
+    const steps = draft.takeUnsaved();
+    let stored: StoredDraft = { draft, version, first: this.#nextRecord, count: 1 };
+    if (previous?.draft !== draft || previous.count >= maximumRecords) {
+      // The outbox names the old records until this write is complete, so the new ones need other numbers.
+      this.#nextRecord += maximumRecords;
+      put(draftKey(note, stored.first), wholeRecord(version));
+    } else if (version === previous.version) {
+      stored = previous;
+    } else {
+      const { first, count } = previous;
+      stored = { draft, version, first, count: count + 1 };
+      put(draftKey(note, first + count), steps ? stepsRecord(steps) : differenceRecord(version, previous.version));
+    }
+    this.#drafts.set(note, stored);
+    return stored;
+  }
+
+  #keysOf(note: NoteId): Set<string> {
+    const keys = this.#keys.get(note) ?? new Set();
+    this.#keys.set(note, keys);
+    return keys;
+  }
+}

@@ -1,0 +1,60 @@
+import { versionId } from '../drafts/version-id.ts';
+import type { FineMerge } from '../merging/merge-finely.ts';
+import { covers } from '../stamps/clock.ts';
+import type { EditorId, NoteId } from '../types.ts';
+import type { Bringing } from './bringing.ts';
+import type { LaptopParts } from './notes-in-use.ts';
+import type { Room } from './room.ts';
+
+/**
+ * Serves the neighbours that cannot reach the leader of this laptop. They get the committed notes and do all merging. This
+ * laptop only proposes their results.
+ */
+export class Relaying {
+  readonly #parts: LaptopParts;
+  readonly #room: Room;
+  readonly #bringing: Bringing;
+  readonly #served = new Set<EditorId>();
+  readonly #changed = new Set<NoteId>();
+
+  constructor(parts: LaptopParts, room: Room, bringing: Bringing) {
+    this.#parts = parts;
+    this.#room = room;
+    this.#bringing = bringing;
+  }
+
+  serve(peer: EditorId): void {
+    this.#served.add(peer);
+  }
+
+  committed(note: NoteId): void {
+    if (this.#served.size === 0) return;
+    this.#changed.add(note);
+    this.#parts.wantsTick();
+  }
+
+  receivedVersion(from: EditorId, note: NoteId, relayed: FineMerge): void {
+    const { notes } = this.#parts;
+    const version = relayed.note;
+    const clock = notes.clock(note);
+    if (clock !== null && !covers(version.clock, clock)) this.#send(from, note);
+    else if (clock === null ? !notes.isDeleted(note) : !covers(clock, version.clock))
+      this.#bringing.relay(note, relayed);
+  }
+
+  tick(): void {
+    for (const peer of this.#served) {
+      if (this.#room.isApart || !this.#room.neighbours.isApart(peer)) this.#served.delete(peer);
+      else for (const note of this.#changed) this.#send(peer, note);
+    }
+    this.#changed.clear();
+  }
+
+  #send(peer: EditorId, note: NoteId): void {
+    const { notes, self } = this.#parts;
+    const version = notes.document(note) === null ? null : notes.stamped(note);
+    if (version === null) return;
+    this.#room.sendVersion(peer, note, version);
+    this.#room.send(peer, { type: 'saved', note, id: versionId(version.clock), members: [self] });
+  }
+}

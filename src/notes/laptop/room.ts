@@ -1,0 +1,176 @@
+import { DraftLink } from '../drafts/link.ts';
+import type { DraftMessage, ListedNote, NoteMessage, VersionId } from '../drafts/messages.ts';
+import { Neighbours, type Standing } from '../drafts/neighbours.ts';
+import { groupOf, summaryOf, versionId } from '../drafts/version-id.ts';
+import type { MergeFinding } from '../stamps/findings.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { EditorId, NoteId } from '../types.ts';
+import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
+
+type Place = Extract<Standing, { type: 'apart' }>;
+
+const announceMs = 1_000;
+const silenceMs = 3_500;
+/** Changes are sent at once. The comparison only repairs what a change of roles has dropped. */
+const compareMs = 5_000;
+
+/** The neighbours of this laptop: their roles, the messages to them, and the comparison of all notes with them. */
+export class Room {
+  readonly neighbours: Neighbours;
+  readonly #parts: LaptopParts;
+  readonly #inUse: NotesInUse;
+  readonly #links = new Map<EditorId, DraftLink>();
+  /** Null: this laptop has a leader, or has lost it only a moment ago. */
+  #place: Place | null = null;
+  #relay: EditorId | null = null;
+  #announcedAtMs = 0;
+  #comparedAtMs = 0;
+
+  constructor(parts: LaptopParts, inUse: NotesInUse) {
+    this.#parts = parts;
+    this.#inUse = inUse;
+    this.neighbours = new Neighbours(parts.self);
+  }
+
+  get isApart(): boolean {
+    return this.#place !== null;
+  }
+
+  get isEmpty(): boolean {
+    return this.#links.size === 0;
+  }
+
+  /** The next laptop on the way to the stand-in. Null: this laptop is the stand-in, or is not apart. */
+  get parent(): EditorId | null {
+    return this.#place?.parent ?? null;
+  }
+
+  get standIn(): EditorId {
+    return this.#place?.standIn ?? this.#parts.self;
+  }
+
+  /** The neighbour with a leader that brings the drafts of this laptop. */
+  get relay(): EditorId | null {
+    return this.#relay;
+  }
+
+  connected(peer: EditorId): void {
+    this.#links.set(peer, new DraftLink());
+    this.neighbours.forget(peer);
+    if (this.#place !== null) this.send(peer, this.#place);
+  }
+
+  disconnected(peer: EditorId): void {
+    this.#links.delete(peer);
+    this.neighbours.forget(peer);
+  }
+
+  link(peer: EditorId): DraftLink | undefined {
+    return this.#links.get(peer);
+  }
+
+  /** Takes the best place among the neighbours. Returns true if the way to the stand-in has changed. */
+  arrange(): boolean {
+    const [before, place, relay] = [this.#place, this.neighbours.place(), this.neighbours.relay()];
+    const isNewRelay = relay !== this.#relay;
+    [this.#place, this.#relay] = [place, relay];
+    const isNewParent = place.parent !== before?.parent;
+    const isNewWay = isNewParent || place.standIn !== before.standIn;
+    if (isNewWay || place.hops !== before.hops) this.#announce(place);
+    this.#compareWith([isNewParent ? place.parent : null, isNewRelay ? relay : null]);
+    return isNewWay;
+  }
+
+  /** This laptop has a leader again. */
+  leave(): void {
+    if (this.#place !== null) this.#announce({ type: 'led' });
+    this.#place = this.#relay = null;
+  }
+
+  tick(nowMs: number): void {
+    this.neighbours.forgetSilent(nowMs, silenceMs);
+    if (this.#place === null) return;
+    if (Math.abs(nowMs - this.#announcedAtMs) >= announceMs) this.#announce(this.#place);
+    if (Math.abs(nowMs - this.#comparedAtMs) >= compareMs) this.#compareWith([this.parent, this.#relay]);
+  }
+
+  /** Sends a message when everything before it is on disk. */
+  send(peer: EditorId, message: DraftMessage): void {
+    const link = this.#links.get(peer);
+    this.#parts.outbox.afterWrite(() => {
+      if (link !== undefined && this.#links.get(peer) === link) this.#parts.host.send(peer, message);
+    });
+  }
+
+  sendVersion(peer: EditorId, note: NoteId, version: StampedNote, options: VersionOptions = {}): void {
+    const { follows = null, isWhole = false, findings = [] } = options;
+    const packed = this.#links.get(peer)?.pack(note, { note: version, findings }, isWhole);
+    if (packed !== undefined) this.send(peer, { type: 'version', note, ...packed, follows });
+  }
+
+  sendDown(message: NoteMessage): void {
+    for (const child of this.neighbours.children()) this.send(child, message);
+  }
+
+  /** Answers with the notes of the groups that differ. */
+  answerSummary(peer: EditorId, hashes: readonly number[]): void {
+    if (this.#links.get(peer)?.takesSummary(this.#parts.host.now()) !== true) return;
+    const listed = this.#listed();
+    const own = summaryOf(listed);
+    const groups = [...own.keys()].filter((group) => own[group] !== hashes[group]);
+    const notes = listed.filter(({ note }) => own[groupOf(note)] !== hashes[groupOf(note)]);
+    if (groups.length > 0) this.send(peer, { type: 'list', groups, notes });
+  }
+
+  /** Returns the notes of which a neighbour has another version, and those that only this laptop has. */
+  differences(groups: readonly number[], notes: readonly ListedNote[]): { other: NoteId[]; onlyHere: NoteId[] } {
+    const [differing, theirs] = [new Set(groups), new Set(notes.map(({ note }) => note))];
+    const state = this.#parts.notes;
+    const isWanted = ({ note, id }: ListedNote): boolean => {
+      const own = this.#idOf(note);
+      return own === null ? !state.isDeleted(note) : own !== id;
+    };
+    return {
+      other: notes.filter(isWanted).map(({ note }) => note),
+      onlyHere: this.#notes().filter((note) => differing.has(groupOf(note)) && !theirs.has(note)),
+    };
+  }
+
+  #announce(standing: Standing): void {
+    this.#announcedAtMs = this.#parts.host.now();
+    for (const peer of this.#links.keys()) this.send(peer, standing);
+  }
+
+  #compareWith(peers: readonly (EditorId | null)[]): void {
+    if (peers.every((peer) => peer === null)) return;
+    this.#comparedAtMs = this.#parts.host.now();
+    const hashes = summaryOf(this.#listed());
+    for (const peer of peers) if (peer !== null) this.send(peer, { type: 'summary', hashes });
+  }
+
+  #listed(): ListedNote[] {
+    return this.#notes().flatMap((note) => {
+      const id = this.#idOf(note);
+      return id === null ? [] : { note, id };
+    });
+  }
+
+  /** A laptop with a leader shares only committed notes. */
+  #notes(): NoteId[] {
+    const committed = this.#parts.notes.texts().map(({ note }) => note);
+    const drafts = this.isApart ? [...this.#inUse.open].filter(([, { session }]) => session.hasDraft) : [];
+    return [...new Set([...committed, ...drafts.map(([note]) => note)])];
+  }
+
+  #idOf(note: NoteId): VersionId | null {
+    const draft = this.isApart ? this.#inUse.open.get(note)?.session.draft : null;
+    const clock = draft?.version.clock ?? this.#parts.notes.clock(note);
+    return clock === null ? null : versionId(clock);
+  }
+}
+
+export interface VersionOptions {
+  readonly findings?: readonly MergeFinding[];
+  readonly follows?: VersionId | null;
+  readonly isWhole?: boolean;
+}

@@ -1,0 +1,280 @@
+import type { DraftMessage, DraftStep, NoteMessage, VersionId } from '../drafts/messages.ts';
+import { versionId } from '../drafts/version-id.ts';
+import { covers, hasSeen } from '../stamps/clock.ts';
+import { findingsAbout, untoldFindings, type MergeFinding } from '../stamps/findings.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import { limits, type EditorId, type NoteId } from '../types.ts';
+import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
+import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
+import type { Room, VersionOptions } from './room.ts';
+
+type MessageOfType<Type> = Extract<DraftMessage, { type: Type }>;
+
+/** The same request for a note is not repeated within this time. */
+const askAgainMs = 1_000;
+
+/**
+ * Shares the drafts of a laptop without a leader. Edits and versions go up to the stand-in, which orders and merges them. Its
+ * steps and versions come down to all. Only the stand-in merges, so merging comes to rest.
+ */
+export class Sharing {
+  readonly #parts: LaptopParts;
+  readonly #inUse: NotesInUse;
+  readonly #drafts: DraftKeeper;
+  readonly #room: Room;
+  /** The last request to the parent for each note: the offered version, or null for its own. */
+  readonly #asked = new Map<NoteId, { readonly id: VersionId | null; readonly atMs: number }>();
+  /** Notes whose holders the neighbours learn at the next tick. */
+  readonly #toConfirm = new Set<NoteId>();
+  /** Notes that the relay gets at the next tick. */
+  readonly #toRelay = new Set<NoteId>();
+
+  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper, room: Room) {
+    this.#parts = parts;
+    this.#inUse = inUse;
+    this.#drafts = drafts;
+    this.#room = room;
+  }
+
+  /** The way to the stand-in has changed, so nobody will answer the edits that are under way. */
+  restart(): void {
+    this.#asked.clear();
+    for (const open of [...this.#inUse.open.values()]) {
+      const { note, draft, hasWaitingText } = open.session;
+      if (hasWaitingText) this.writeAlone(open);
+      else if (draft?.isAhead === true) this.#publish({ open, draft });
+      if (draft !== null) this.#toConfirm.add(note);
+    }
+  }
+
+  /** Passes on the waiting edits and titles of a note. */
+  advance(open: NoteInUse): void {
+    const { session } = open;
+    const { parent, standIn } = this.#room;
+    if (!session.hasWaitingText) return;
+    if (parent === null || session.isNew) return this.writeAlone(open);
+    const draft = this.#drafts.begin(open)?.draft;
+    if (draft === undefined) return;
+    const { note } = session;
+    if (draft.waiting.sentEdit !== null) return;
+    if (draft.isAhead) return this.#offer(note);
+    if (draft.waiting.title !== null) return this.writeAlone(open);
+    const edit = draft.takeForSending();
+    this.#parts.outbox.save(session);
+    if (edit !== null) this.#room.send(parent, { type: 'edit', note, standIn, ...edit });
+  }
+
+  /** Makes the waiting edits and titles of a note steps of this laptop, and shares the result. */
+  writeAlone(open: NoteInUse): void {
+    const before = open.session.draftId ?? (open.committed === null ? null : versionId(open.committed.clock));
+    const each = this.#drafts.begin(open);
+    if (each === null) return;
+    if (!each.draft.waiting.isEmpty) this.#drafts.takeWaiting(each);
+    this.#publish(each, before);
+  }
+
+  received(from: EditorId, message: Exclude<NoteMessage, { type: 'version' | 'want' }>): void {
+    const { parent, neighbours } = this.#room;
+    if (message.type === 'saved') this.#confirmed(message);
+    else if (message.type === 'step' && from === parent) this.#takeStep(message);
+    else if (message.type === 'edit' && neighbours.isChild(from)) this.#takeEdit(from, message);
+  }
+
+  receivedList(from: EditorId, { groups, notes }: MessageOfType<'list'>): void {
+    const { parent, relay } = this.#room;
+    if (from !== parent && from !== relay) return;
+    const { other, onlyHere } = this.#room.differences(groups, notes);
+    for (const note of other) this.#room.send(from, { type: 'want', note, isWhole: false });
+    for (const note of onlyHere) {
+      if (from === parent) this.#offer(note);
+      else this.#toRelay.add(note);
+    }
+  }
+
+  receivedVersion(from: EditorId, note: NoteId, version: StampedNote, options: VersionOptions): void {
+    const { parent, neighbours } = this.#room;
+    const isChild = neighbours.isChild(from);
+    if (from !== parent && !isChild && neighbours.isApart(from)) return;
+    this.#drafts.distrust(note, version.clock);
+    const own = this.#drafts.newest(note);
+    if (from === parent) this.#follow(note, version, options);
+    else if (own === null || !covers(own.clock, version.clock)) this.include(note, version);
+    else if (isChild) this.#room.sendVersion(from, note, own);
+    else if (!covers(version.clock, own.clock)) this.#toRelay.add(note);
+  }
+
+  /** Takes a version with unseen steps into the shared draft. */
+  include(note: NoteId, version: StampedNote): void {
+    if (this.#drafts.isRejected(note, version)) return;
+    const { parent } = this.#room;
+    if (parent !== null) return this.#room.sendVersion(parent, note, version);
+    const own = this.#drafts.newest(note);
+    const each = this.#drafts.beginFor(note, version);
+    if (each === null) return;
+    const { draft } = each;
+    const before = own === null ? null : draft.id;
+    const { note: merged, findings } = this.#drafts.merge(version, draft.version, () =>
+      this.#drafts.writer.nextStamp(),
+    );
+    // People can shorten two separate drafts, but cannot edit a text above the limit.
+    if (merged.text.length > limits.noteLength) return;
+    // The stand-in looks at the changes of people who are not here.
+    const { self } = this.#parts;
+    draft.findings = findings.filter(
+      ({ editors }) => editors.includes(self) || !editors.some((editor) => this.#room.neighbours.isApart(editor)),
+    );
+    this.#keepUntold(draft, findings);
+    this.#drafts.adopt(each, merged);
+    this.#publish(each, before, findings);
+  }
+
+  tick(nowMs: number): void {
+    const { parent, relay } = this.#room;
+    for (const [note, { atMs }] of this.#asked) if (Math.abs(nowMs - atMs) >= askAgainMs) this.#asked.delete(note);
+    for (const note of this.#toConfirm) {
+      const draft = this.#inUse.open.get(note)?.session.draft ?? null;
+      if (draft === null) continue;
+      const message = { type: 'saved', note, id: draft.id, members: [this.#parts.self, ...draft.holders] } as const;
+      if (parent !== null) this.#room.send(parent, message);
+      this.#room.sendDown(message);
+    }
+    for (const note of this.#toRelay) {
+      const version = this.#drafts.newest(note);
+      if (relay === null || version === null) continue;
+      const draft = this.#inUse.open.get(note)?.session.draft ?? null;
+      this.#room.sendVersion(relay, note, version, { findings: draft?.untold ?? [] });
+      if (draft !== null) draft.untold = [];
+    }
+    this.#toConfirm.clear();
+    this.#toRelay.clear();
+  }
+
+  /** Shares a draft that this laptop has changed by itself since the version `before`. */
+  #publish({ open, draft }: OpenDraft, before: VersionId | null = null, findings: readonly MergeFinding[] = []): void {
+    const { note } = open.session;
+    this.#changed(note);
+    if (this.#room.parent !== null) return this.#offer(note);
+    draft.isAhead = false;
+    const steps = (before === null ? null : draft.changesSince(before))?.map(({ step }) => step);
+    if (steps?.every((step) => step !== null) !== true)
+      return this.#sendVersionDown(note, draft.version, { follows: before, findings });
+    for (const step of steps) this.#room.sendDown({ type: 'step', note, ...step });
+  }
+
+  /** Sends the own version to the stand-in. Later edits wait for the result. */
+  #offer(note: NoteId): void {
+    const open = this.#inUse.open.get(note);
+    const draft = open?.session.draft ?? null;
+    if (open !== undefined && draft !== null) {
+      if (draft.waiting.sentEdit !== null) this.#drafts.takeWaiting({ open, draft });
+      draft.isAhead = true;
+    }
+    const [{ parent }, version] = [this.#room, this.#drafts.newest(note)];
+    if (parent !== null && version !== null && this.#mayAsk(note, versionId(version.clock)))
+      this.#room.sendVersion(parent, note, version);
+  }
+
+  #mayAsk(note: NoteId, id: VersionId | null): boolean {
+    if (this.#asked.get(note)?.id === id) return false;
+    this.#asked.set(note, { id, atMs: this.#parts.host.now() });
+    return true;
+  }
+
+  /** Takes the version of the parent, or offers the own one if the parent lacks some of it. */
+  #follow(note: NoteId, version: StampedNote, { follows = null, findings = [] }: VersionOptions): void {
+    const own = this.#drafts.newest(note);
+    const present = this.#inUse.open.get(note)?.session.draft ?? null;
+    const ownFindings = findingsAbout(findings, this.#parts.self);
+    if (present !== null && ownFindings.length > 0) present.findings = ownFindings;
+    if (own !== null && !covers(version.clock, own.clock)) return this.#offer(note);
+    this.#asked.delete(note);
+    const isSame = own !== null && covers(own.clock, version.clock);
+    if (isSame ? present === null : this.#drafts.isRejected(note, version)) return;
+    const each = this.#drafts.beginFor(note, version);
+    if (each === null) return;
+    const { open, draft } = each;
+    if (!isSame) {
+      const isNext = follows === draft.id;
+      // Any other version may contain the edit that is under way.
+      if (!isNext && draft.waiting.sentEdit !== null) return this.#offer(note);
+      if (!this.#drafts.adopt(each, version)) return this.#offer(note);
+      this.#keepUntold(draft, findings);
+    }
+    // The children have not seen the own steps of this laptop.
+    if (!isSame || draft.isAhead)
+      this.#sendVersionDown(note, version, { follows: draft.isAhead ? null : follows, findings });
+    draft.isAhead = false;
+    this.#changed(note);
+    this.advance(open);
+  }
+
+  #takeEdit(from: EditorId, edit: MessageOfType<'edit'>): void {
+    const { note } = edit;
+    const { parent } = this.#room;
+    if (edit.standIn !== this.#room.standIn || this.#parts.notes.member(edit.editor) === undefined) return;
+    if (parent !== null) return this.#room.send(parent, edit);
+    const each = this.#draftAt(note, edit.base);
+    const step = each?.draft.order(edit, this.#drafts.writer) ?? null;
+    const own = this.#drafts.newest(note);
+    if (each !== null && step !== null) this.#apply(each, step);
+    else if (own !== null) this.#room.sendVersion(from, note, own);
+  }
+
+  #takeStep(step: MessageOfType<'step'>): void {
+    const { note, writer } = step;
+    if (writer === this.#drafts.writer.name) return;
+    const each = this.#draftAt(note, step.base);
+    if (each !== null && this.#apply(each, step)) return this.advance(each.open);
+    const [{ parent }, own] = [this.#room, this.#drafts.newest(note)];
+    if (own !== null && hasSeen(own.clock, step)) return;
+    if (each?.draft.isAhead === true) this.#offer(note);
+    else if (parent !== null && this.#mayAsk(note, null))
+      this.#room.send(parent, { type: 'want', note, isWhole: false });
+  }
+
+  /** Returns the draft of a note. A draft begins only if the committed note is `base`. */
+  #draftAt(note: NoteId, base: VersionId): OpenDraft | null {
+    const clock = this.#parts.notes.clock(note);
+    const hasDraft = this.#inUse.open.get(note)?.session.hasDraft === true;
+    return hasDraft || (clock !== null && versionId(clock) === base) ? this.#drafts.beginFor(note) : null;
+  }
+
+  #apply({ open, draft }: OpenDraft, step: DraftStep): boolean {
+    const { note } = open.session;
+    const effect = draft.apply(step);
+    if (effect === null) return false;
+    if (effect === 'confirmed') open.waitingSinceMs = draft.waiting.isEmpty ? null : this.#parts.host.now();
+    draft.isAhead = false;
+    this.#inUse.emit(open, open.session.show(effect === 'confirmed' ? null : effect), step.editor);
+    this.#inUse.changed(open);
+    this.#room.sendDown({ ...step, type: 'step', note });
+    this.#changed(note);
+    return true;
+  }
+
+  #confirmed({ note, id, members }: MessageOfType<'saved'>): void {
+    const { self, notes, host } = this.#parts;
+    const draft = this.#inUse.open.get(note)?.session.draft;
+    if (draft?.id !== id) return;
+    const { holders } = draft;
+    const known = holders.size;
+    for (const member of members) if (member !== self && notes.member(member) !== undefined) holders.add(member);
+    if (holders.size > known) host.report({ type: 'changed', note });
+    if (holders.size > known || members.length <= holders.size) this.#toConfirm.add(note);
+  }
+
+  #keepUntold(draft: OpenDraft['draft'], findings: readonly MergeFinding[]): void {
+    const isHere = (editor: EditorId): boolean => editor === this.#parts.self || this.#room.neighbours.isApart(editor);
+    if (findings.length > 0) draft.untold = untoldFindings([...draft.untold, ...findings], isHere);
+  }
+
+  #sendVersionDown(note: NoteId, version: StampedNote, options: VersionOptions): void {
+    for (const child of this.#room.neighbours.children()) this.#room.sendVersion(child, note, version, options);
+  }
+
+  #changed(note: NoteId): void {
+    if (this.#room.isEmpty) return;
+    this.#toConfirm.add(note);
+    if (this.#room.relay !== null) this.#toRelay.add(note);
+  }
+}

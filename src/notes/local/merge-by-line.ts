@@ -1,0 +1,45 @@
+import { ChangeSet, type Text } from '@codemirror/state';
+import type { NoteDocument } from '../state/notebook.ts';
+import { applyChanges } from '../text/apply-changes.ts';
+import { mergeLines } from '../text/merge-lines.ts';
+import type { VersionAuthor } from '../text/second-version.ts';
+import { diffText } from '../text/text-diff.ts';
+import type { SessionNotes } from './saved-session.ts';
+import type { WaitingCommands } from './waiting-commands.ts';
+
+interface TextsApart {
+  /** The confirmed text that the waiting edits apply to. */
+  readonly base: Text;
+  readonly present: NoteDocument;
+  readonly author: VersionAuthor;
+  readonly nowMs: number;
+}
+
+/** A merge blocks the member, and rebasing over a full history can take seconds. */
+const maximumRebasedEdits = 1_000;
+
+/**
+ * Merges edits of feature level 1, which have no stamps, with the changes of the others. Afterwards, `waiting` applies to the
+ * present text. `ofLocal` leads from the local text to the merged one.
+ */
+export function mergeByLine(
+  state: SessionNotes,
+  waiting: WaitingCommands,
+  { base, present: { version, text }, author, nowMs }: TextsApart,
+): { readonly ofLocal: ChangeSet; readonly hasTwoVersions: boolean } {
+  const { note, editor, sentEdit } = waiting;
+  const local = waiting.localText(base);
+  const missed = state.history(note, waiting.version);
+  const isAccepted = sentEdit?.sequence === state.lastAccepted(note, editor);
+  const common = isAccepted ? applyChanges(sentEdit.changes, base) : base;
+  const { text: merged, quoting } = mergeLines(common, text, local, author);
+  waiting.rejoin(nowMs);
+  // Separate edits keep their revisions, so they stay if rebasing leads to the same text.
+  const isRebased = missed !== null && missed.length <= maximumRebasedEdits;
+  if (isRebased) for (const edit of missed) waiting.applied(edit, ChangeSet.fromJSON(edit.changes));
+  if (isRebased && waiting.localText(text).eq(merged)) waiting.sendAgain();
+  else waiting.skipTo(version, { changes: diffText(text, merged), sinceMs: nowMs });
+  waiting.settledUpTo(state.lastSequence(note, editor));
+  // The quote marks come first, so that the cursor of a person who is typing stays in the own version.
+  return { ofLocal: quoting.compose(diffText(applyChanges(quoting, local), merged)), hasTwoVersions: !quoting.empty };
+}

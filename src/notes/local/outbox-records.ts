@@ -1,0 +1,53 @@
+/**
+ * The entries of a note in the outbox:
+ *
+ *     NOTE          the waiting commands, as JSON. Names the records of the draft, so it is written after them
+ *     NOTE/draft/N  a record of the draft (saved-draft.ts)
+ *     NOTE/base     at feature level 1: the text that the waiting edits apply to, as JSON
+ */
+import { replayRecords } from '../drafts/saved-draft.ts';
+import type { NoteId } from '../types.ts';
+import { isCount, isRecord } from './listed-commands.ts';
+
+export type OutboxEntries = ReadonlyMap<string, Uint8Array>;
+
+export function baseKey(note: NoteId): string {
+  return `${note}/base`;
+}
+
+export function draftKey(note: NoteId, number: number): string {
+  return `${note}/draft/${number}`;
+}
+
+/** Returns `savedSession` for each note. */
+export function savedSessions(entries: OutboxEntries): Map<NoteId, unknown> {
+  const notes = [...entries.keys()].filter((key) => !key.includes('/'));
+  return new Map(notes.map((note) => [note, savedSession(entries, note)]));
+}
+
+/** Returns the value for `NoteSession.open`, which also handles entries that cannot be read. Null: nothing is saved. */
+export function savedSession(entries: OutboxEntries, note: NoteId): unknown {
+  const saved = decodeJson(entries.get(note));
+  if (!isRecord(saved)) return saved;
+  const { draft, records } = saved;
+  const base = decodeJson(entries.get(baseKey(note)));
+  if (!isRecord(draft)) return { ...saved, base };
+  const [first, count] = Array.isArray(records) ? (records as unknown[]) : [];
+  if (!isCount(first) || !isCount(count) || count > entries.size) return 'damaged';
+  const version = replayRecords(Array.from({ length: count }, (_, i) => entries.get(draftKey(note, first + i))));
+  return version === null ? 'damaged' : { ...saved, draft: { ...draft, version } };
+}
+
+export function encodeJson(value: unknown): Uint8Array {
+  return encoder.encode(JSON.stringify(value));
+}
+
+const [encoder, decoder] = [new TextEncoder(), new TextDecoder()];
+
+function decodeJson(bytes: Uint8Array | undefined): unknown {
+  try {
+    return bytes === undefined ? null : JSON.parse(decoder.decode(bytes));
+  } catch {
+    return 'damaged';
+  }
+}

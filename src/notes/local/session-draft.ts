@@ -1,0 +1,260 @@
+import { ChangeSet, type ChangeDesc } from '@codemirror/state';
+import { disturbs } from '../drafts/disturbance.ts';
+import type { DraftEdit, DraftStep, VersionId } from '../drafts/messages.ts';
+import { highestSequence, type OwnWriter } from '../drafts/own-writer.ts';
+import { versionId } from '../drafts/version-id.ts';
+import type { MergeFinding } from '../stamps/findings.ts';
+import { hasSeen, isWriter, type Stamp, type Writer } from '../stamps/clock.ts';
+import { changeBetween } from '../stamps/difference.ts';
+import type { EditName } from '../stamps/lines.ts';
+import { newNote, type StampedNote } from '../stamps/stamped-note.ts';
+import { applyStep, repeatEdit, retitle } from '../stamps/steps.ts';
+import { changesToJson, parseChanges } from '../text/change-json.ts';
+import { rebaseOver, type Edit } from '../text/rebase.ts';
+import { keepsPairs } from '../text/unicode.ts';
+import { limits, type EditorId, type NoteId } from '../types.ts';
+import { isCount, isRecord } from './listed-commands.ts';
+import { WaitingCommands, type TakenText } from './waiting-commands.ts';
+
+/** A recent change of a draft. */
+export interface RecentChange extends Edit {
+  /** The version before the change. */
+  readonly base: VersionId;
+  /** Null: a merge, a new title, or an edit that was made again. */
+  readonly step: DraftStep | null;
+  readonly editor: EditorId | null;
+}
+
+/** The author and the time of the last change of a draft. */
+export type DraftChange = Pick<EditName, 'editor' | 'atMs'>;
+
+/** An edit that is older is made again by its author. */
+const recentChanges = 200;
+
+/** A version of a note that is ahead of the log, and the edits of this laptop that are not steps of it yet. */
+export class SessionDraft {
+  /** The other members that have the present version on disk. */
+  readonly holders = new Set<EditorId>();
+  /** True if the draft contains changes of this laptop. */
+  isOwn = false;
+  /** True from an own step or a foreign merge until the stand-in has the draft. Edits wait meanwhile. */
+  isAhead = false;
+  /** The last step of the log that this laptop had applied when the draft began. No neighbour can falsify it. */
+  firstLogStep = 0;
+  /** The findings of merges that the person learns as soon as the window has the merged text. */
+  findings: readonly MergeFinding[] = [];
+  /** The findings about people who are not in the room. They travel through the log. */
+  untold: readonly MergeFinding[] = [];
+  /** Own names as a writer about which a clock has made a false claim. Their lines have new stamps. */
+  readonly distrusted = new Set<Writer>();
+  /** See `OwnWriter.secret`. */
+  readonly secret: number;
+
+  #version: StampedNote;
+  #waiting: WaitingCommands;
+  #committed: StampedNote | null = null;
+  /** Leads from `#committed` to the draft. Null: not calculated yet. */
+  #uncommitted: ChangeDesc | null = null;
+  readonly #recent: RecentChange[] = [];
+  #lastChange: DraftChange | null;
+  /** The steps since `takeUnsaved`. Null: the draft has also changed in another way. */
+  #unsaved: DraftStep[] | null = null;
+
+  /** `waiting` applies to the text of `version`. */
+  constructor(version: StampedNote, waiting: WaitingCommands, secret: number) {
+    this.secret = secret;
+    this.#version = version;
+    this.#waiting = waiting;
+    this.#lastChange = lastChangeOf(version);
+  }
+
+  static begin(version: StampedNote, note: NoteId, editor: EditorId, writer: OwnWriter): SessionDraft {
+    return new SessionDraft(version, new WaitingCommands(note, editor, 0, writer.newSequences()), writer.secret);
+  }
+
+  /** Reads the result of `toJSON`, with the decoded `version` (see `savedSession`). Returns null if it is invalid. */
+  static restore(json: unknown): SessionDraft | null {
+    if (!isRecord(json)) return null;
+    const version = json['version'] as StampedNote;
+    const waiting = WaitingCommands.restore(json['waiting']);
+    if (waiting === null || (waiting.changes()?.length ?? version.text.length) !== version.text.length) return null;
+    const draft = new SessionDraft(version, waiting, isCount(json['secret']) ? json['secret'] : 0);
+    draft.isOwn = json['isOwn'] === true;
+    draft.isAhead = true;
+    draft.firstLogStep = isCount(json['firstLogStep']) ? json['firstLogStep'] : 0;
+    return draft;
+  }
+
+  get version(): StampedNote {
+    return this.#version;
+  }
+
+  get id(): VersionId {
+    return versionId(this.#version.clock);
+  }
+
+  get waiting(): WaitingCommands {
+    return this.#waiting;
+  }
+
+  get lastChange(): DraftChange | null {
+    return this.#lastChange;
+  }
+
+  /** Sets the committed note for `pendingChanges`. Null: the log does not have the note. */
+  compareWith(committed: StampedNote | null): void {
+    if (committed !== this.#committed) this.#uncommitted = null;
+    this.#committed = committed;
+  }
+
+  /** Returns the change from the committed text to the local one. */
+  pendingChanges(): ChangeDesc {
+    const version = this.#version;
+    this.#uncommitted ??= changeBetween(this.#committed ?? newNote('', null), version).desc;
+    const waiting = this.#waiting.changes();
+    return waiting === null ? this.#uncommitted : this.#uncommitted.composeDesc(waiting.desc);
+  }
+
+  /** Returns the changes after a version, or null if it is unknown or too old. */
+  changesSince(id: VersionId): readonly RecentChange[] | null {
+    if (id === this.id) return [];
+    const at = this.#recent.map(({ base }) => base).lastIndexOf(id);
+    return at === -1 ? null : this.#recent.slice(at);
+  }
+
+  /** Returns the part of the session's entry in the outbox. The version has records of its own. */
+  toJSON(): object {
+    return { isOwn: this.isOwn, firstLogStep: this.firstLogStep, secret: this.secret, waiting: this.#waiting };
+  }
+
+  takeUnsaved(): readonly DraftStep[] | null {
+    const steps = this.#unsaved;
+    this.#unsaved = [];
+    return steps;
+  }
+
+  /** Returns the next edit for the stand-in, if none is on its way. */
+  takeForSending(): DraftEdit | null {
+    const command = this.#waiting.takeForSending();
+    if (command?.type !== 'edit-note') return null;
+    const { sequence, changes, continues = false, atMs = 0 } = command;
+    return { base: this.id, editor: this.#waiting.editor, sequence, changes, continues, atMs };
+  }
+
+  /** Makes the waiting commands steps of this laptop. The local text stays as it is. */
+  takeWaiting(writer: OwnWriter): void {
+    const { note, editor } = this.#waiting;
+    this.take(this.#waiting.takeText(), writer, false);
+    // A restored outbox must not use its numbers again.
+    this.#waiting = new WaitingCommands(note, editor, 0, writer.newSequences());
+  }
+
+  /** Makes commands steps of this laptop. `wasProposed`: `sent` went to the log. */
+  take({ commands, sent }: TakenText, writer: OwnWriter, wasProposed: boolean): void {
+    const { editor } = this.#waiting;
+    for (const [i, command] of commands.entries()) {
+      const { atMs } = command;
+      if ('title' in command) {
+        const name = { editor, sequence: writer.nextSequence(), atMs };
+        this.#replace(retitle(this.#version, command.title, writer.nextStamp(), name), null);
+      } else if (command.type !== 'edit-note') continue;
+      else if (i === 0 && sent?.type === 'edit-note') {
+        // Rule 3: the edit may have arrived.
+        const name = { editor, sequence: sent.sequence, atMs: sent.atMs ?? 0 };
+        this.#replace(
+          repeatEdit(this.#version, command.changes, writer.nextStamp(), name, wasProposed),
+          command,
+          editor,
+        );
+      } else this.#step(command, { editor, sequence: writer.nextSequence(), atMs }, writer.nextStamp());
+      this.isOwn = this.isAhead = true;
+      this.#lastChange = { editor, atMs };
+    }
+  }
+
+  /**
+   * Orders the edit of a neighbour, as the stand-in. Returns the step that `apply` takes, or null if the edit is invalid, a
+   * duplicate, or older than a merge: the author sends it again after it has seen the merge.
+   */
+  order(edit: DraftEdit, writer: OwnWriter): DraftStep | null {
+    const { editor, sequence, continues, atMs } = edit;
+    const since = this.changesSince(edit.base);
+    if (since === null) return null;
+    if (since.some(({ step }) => step === null || (step.editor === editor && step.sequence === sequence))) return null;
+    const made = parseChanges(edit.changes, since[0]?.changes.length ?? this.#version.text.length);
+    if (made === null) return null;
+    const { changes } = since.reduce<Edit>(rebaseOver, { changes: made, continues });
+    if (changes.newLength > limits.noteLength) return null;
+    const step = { base: this.id, editor, sequence, changes: changesToJson(changes), continues, atMs };
+    return { ...step, ...writer.nextStamp() };
+  }
+
+  /** Applies a step of the stand-in. Returns its effect on the local text, or null if the step does not fit. */
+  apply(step: DraftStep): Edit | 'confirmed' | null {
+    const { text, clock } = this.#version;
+    if (step.base !== this.id || !isWriter(step.writer) || step.sequence > highestSequence || hasSeen(clock, step))
+      return null;
+    const changes = parseChanges(step.changes, text.length);
+    if (changes === null || changes.newLength > limits.noteLength || !keepsPairs(changes, text)) return null;
+    const { editor, sequence, atMs, continues, writer } = step;
+    this.#step({ changes, continues }, { editor, sequence, atMs }, { writer, step: step.step });
+    this.#lastChange = { editor, atMs };
+    const meant = this.#waiting.applied({ ...step, version: this.#waiting.version + 1 }, changes);
+    if (meant.type === 'remote') return meant.edit;
+    this.isOwn = true;
+    return 'confirmed';
+  }
+
+  /**
+   * Continues with a version that covers the draft, and returns its effect on the local text. The edit in flight must not be
+   * part of that version, and is sent again. Returns null, and changes nothing, if the waiting edits must become steps first.
+   *
+   * @param typingAt a position in the local text, whose line does not move
+   */
+  adopt(version: StampedNote, typingAt: number | null): Edit | null {
+    const waiting = this.#waiting.asOneEdit();
+    const at = typingAt === null ? null : (waiting?.changes.invertedDesc.mapPos(typingAt) ?? typingAt);
+    const changes = changeBetween(this.#version, version, at);
+    if (waiting !== null && disturbs(changes, waiting, this.#version.text)) return null;
+    const edit = { changes, continues: false };
+    this.#replace(version, edit);
+    this.#lastChange = lastChangeOf(version);
+    return this.#waiting.replaced(edit);
+  }
+
+  /** Changes stamps, but no text. */
+  restamp(version: StampedNote): void {
+    this.#replace(version, null);
+    this.isAhead = true;
+  }
+
+  #step(edit: Edit, name: EditName, stamp: Stamp): void {
+    const { changes, continues } = edit;
+    const step = { base: this.id, ...name, ...stamp, changes: changesToJson(changes), continues };
+    this.#unsaved?.push(step);
+    this.#uncommitted = this.#uncommitted?.composeDesc(changes.desc) ?? null;
+    this.#continueWith(applyStep(this.#version, changes, stamp, name), {
+      changes,
+      continues,
+      step,
+      editor: name.editor,
+    });
+  }
+
+  #replace(version: StampedNote, edit: Edit | null, editor: EditorId | null = null): void {
+    this.#unsaved = this.#uncommitted = null;
+    const changes = edit?.changes ?? ChangeSet.empty(version.text.length);
+    this.#continueWith(version, { changes, continues: false, step: null, editor });
+  }
+
+  #continueWith(version: StampedNote, change: Omit<RecentChange, 'base'>): void {
+    if (this.#recent.push({ ...change, base: this.id }) > 2 * recentChanges) this.#recent.splice(0, recentChanges);
+    this.#version = version;
+    this.holders.clear();
+  }
+}
+
+function lastChangeOf({ title, runs, earlier }: StampedNote): DraftChange | null {
+  const edits = [title.edit, ...runs.slice().map(({ edit }) => edit), earlier.at(-1)?.replacedBy ?? null];
+  return edits.reduce((last, edit) => (edit !== null && edit.atMs >= (last?.atMs ?? 0) ? edit : last));
+}

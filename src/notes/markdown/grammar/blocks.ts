@@ -1,0 +1,173 @@
+/** The blocks that notes have in addition to those of CommonMark, except for tables. */
+import type { BlockContext, BlockParser, Element, Line, MarkdownConfig } from '@lezer/markdown';
+
+/** A list counts twice. Deeper lines stay text, so that no reader of the tree overflows the stack. */
+const maxDepth = 64;
+
+const footnoteStart = /^\[\^[^\s[\]]{1,100}\]:/;
+const footnoteIndentation = 4;
+
+const tooDeep: BlockParser = {
+  name: 'TooDeep',
+  before: 'IndentedCode',
+  parse: (context, line) => context.depth > maxDepth && addLine(context, line, 'Paragraph', []),
+};
+
+const task: BlockParser = {
+  name: 'Task',
+  after: 'SetextHeading',
+  leaf(context, { content }) {
+    if (!/^\[[ xX]\](?:\s|$)/.test(content) || context.parentType().name !== 'ListItem') return null;
+    return {
+      nextLine: () => false,
+      finish(_context, leaf) {
+        const { start, content: text } = leaf;
+        const marker = context.elt('TaskMarker', start, start + 3);
+        const children = [marker, ...context.parser.parseInline(text.slice(3), marker.to)];
+        context.addLeafElement(leaf, context.elt('Task', start, start + text.length, children));
+        return true;
+      },
+    };
+  },
+};
+
+/** `> [!warning] Title` */
+const calloutTitle: BlockParser = {
+  name: 'CalloutTitle',
+  parse(context, line) {
+    if (context.parentType().name !== 'Blockquote') return false;
+    const [mark] = /^\[![^\s[\]]{1,60}\](?![([])[+-]?/.exec(restOf(line)) ?? [];
+    const from = context.lineStart + line.pos;
+    if (mark === undefined) return false;
+    return addLine(context, line, 'CalloutTitle', [context.elt('CalloutMark', from, from + mark.length)]);
+  },
+};
+
+/** `[^label]: text`, with further paragraphs indented below it. */
+const footnote: BlockParser = {
+  name: 'FootnoteDefinition',
+  parse(context, line) {
+    const [label] = footnoteStart.exec(restOf(line)) ?? [];
+    if (label === undefined) return false;
+    const from = context.lineStart + line.pos;
+    context.startComposite('FootnoteDefinition', line.pos);
+    context.addElement(context.elt('FootnoteLabel', from, from + label.length));
+    line.moveBase(line.skipSpace(line.pos + label.length));
+    return null;
+  },
+  endLeaf: (_context, line) => footnoteStart.test(restOf(line)),
+};
+
+function continuesFootnote(context: BlockContext, line: Line): boolean {
+  if (line.next >= 0 && line.indent < line.baseIndent + footnoteIndentation) return false;
+  line.moveBaseColumn(line.baseIndent + footnoteIndentation);
+  // The `>` of a blank line may be the last part of the footnote, and Lezer expects a reused block to end with its line.
+  const quoteMark = line.next < 0 ? line.markers.pop() : undefined;
+  if (quoteMark !== undefined)
+    line.addMarker(context.elt('QuoteMark', quoteMark.from, context.lineStart + line.text.length));
+  return true;
+}
+
+/** A line such as `$$x$$ is small` is text with a formula in it. */
+const beginsFormula = (line: Line): boolean => /^\$\$(?:(?!.*\$\$)|(?:(?!\$\$).)+\$\$\s*$)/.test(restOf(line));
+const beginsComment = (line: Line): boolean => /^%%(?!.*%%)/.test(restOf(line));
+
+const formula: BlockParser = {
+  name: 'BlockFormula',
+  parse: (context, line) => beginsFormula(line) && addEnclosed(context, line, 'BlockFormula', 'FormulaMark'),
+  endLeaf: (_context, line) => beginsFormula(line),
+};
+
+const comment: BlockParser = {
+  name: 'CommentBlock',
+  parse: (context, line) => beginsComment(line) && addEnclosed(context, line, 'Comment', 'CommentMark'),
+  // The mark may also close a comment that has begun within the paragraph.
+  endLeaf: (_context, line, leaf) => beginsComment(line) && leaf.content.split('%%').length % 2 === 1,
+};
+
+/**
+ * An item without text may follow a paragraph, because every item is empty before its first letter. As an underline, a single
+ * dash would make a heading.
+ */
+const emptyItem: BlockParser = {
+  name: 'EmptyItem',
+  endLeaf: (_context, line) => /^(?:-\s*|(?:[+*]|1[.)])\s+)$/.test(restOf(line)),
+};
+
+/** The rule of Lezer loses the `>` in front of an underline. */
+const quotedUnderline: BlockParser = {
+  name: 'QuotedUnderline',
+  before: 'SetextHeading',
+  leaf: () => ({
+    nextLine(context, line, leaf) {
+      const isQuoted = line.markers.length > 0 && isInSameContainer(context, line) && line.indent < line.baseIndent + 4;
+      const underline = isQuoted ? /^(?:=+|-+)(?=\s*$)/.exec(restOf(line))?.[0] : undefined;
+      if (underline === undefined) return false;
+      const from = context.lineStart + line.pos;
+      const mark = context.elt('HeaderMark', from, from + underline.length);
+      const children = [...context.parser.parseInline(leaf.content, leaf.start), ...line.markers, mark];
+      const name = underline.startsWith('=') ? 'SetextHeading1' : 'SetextHeading2';
+      context.addLeafElement(leaf, context.elt(name, leaf.start, context.lineStart + line.text.length, children));
+      context.nextLine();
+      return true;
+    },
+    finish: () => false,
+  }),
+};
+
+export const blockSyntax: MarkdownConfig = {
+  defineNodes: [
+    ...['Task', 'CalloutTitle'].map((name) => ({ name, block: true })),
+    { name: 'FootnoteDefinition', block: true, composite: continuesFootnote },
+    ...['BlockFormula', 'TaskMarker', 'CalloutMark', 'FootnoteLabel'],
+  ],
+  // HTML stays text, and Markdown between its tags is formatted.
+  remove: ['HTMLBlock'],
+  parseBlock: [tooDeep, task, calloutTitle, footnote, formula, comment, emptyItem, quotedUnderline],
+};
+
+const restOf = (line: Line): string => line.text.slice(line.pos);
+
+/** Returns false for a line that lacks the marks of an enclosing quote or list. Lezer has no public way to ask this. */
+export const isInSameContainer = (context: BlockContext, line: Line): boolean =>
+  (line as Line & { readonly depth: number }).depth >= context.depth;
+
+/** Makes a block of the rest of the line. */
+function addLine(context: BlockContext, line: Line, name: string, marks: readonly Element[]): true {
+  const from = context.lineStart + line.pos;
+  const textFrom = marks.at(-1)?.to ?? from;
+  const content = context.parser.parseInline(line.text.slice(textFrom - context.lineStart), textFrom);
+  context.addElement(context.elt(name, from, context.lineStart + line.text.length, [...marks, ...content]));
+  context.nextLine();
+  return true;
+}
+
+/**
+ * Reads from the two marks at the start of the line to the next two, also across empty lines. Without an end, the lines are a
+ * paragraph, so that nothing disappears.
+ */
+function addEnclosed(context: BlockContext, line: Line, name: 'BlockFormula' | 'Comment', markName: string): true {
+  const from = context.lineStart + line.pos;
+  const marks = restOf(line).slice(0, 2);
+  const inline = (start: number, end?: number): Element[] =>
+    context.parser.parseInline(line.text.slice(start, end), context.lineStart + start);
+  const content: Element[] = [];
+  for (let start = line.pos + 2; ; start = line.pos) {
+    const close = line.text.indexOf(marks, start);
+    const lineEnd = context.lineStart + line.text.length;
+    if (name === 'Comment') for (const each of inline(start, close < 0 ? undefined : close)) content.push(each);
+    if (close >= 0) {
+      const to = context.lineStart + close + 2;
+      const children = [context.elt(markName, from, from + 2), ...content, context.elt(markName, to - 2, to)];
+      const element = context.elt(name, from, to, children);
+      context.addElement(context.elt('Paragraph', from, lineEnd, [element, ...inline(close + 2)]));
+      context.nextLine();
+      return true;
+    }
+    if (!context.nextLine() || !isInSameContainer(context, line)) {
+      context.addElement(context.elt('Paragraph', from, lineEnd, content));
+      return true;
+    }
+    content.push(...line.markers);
+  }
+}

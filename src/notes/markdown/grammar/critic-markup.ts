@@ -1,0 +1,69 @@
+/**
+ * The marks of comments. They can stand anywhere in a text, also across bold text and links. So the other rules read the text
+ * without them, and the marks are then put into the nodes that these rules have found.
+ */
+import type { Element, InlineContext, MarkdownConfig, MarkdownParser } from '@lezer/markdown';
+import {
+  criticMarkAt,
+  criticMarksIn,
+  criticPattern,
+  mayHaveCriticMarks,
+  signaturePattern,
+  type CriticMark,
+} from '../../text/critic-marks.ts';
+import { codePattern } from './literals.ts';
+
+const markOrCode = new RegExp(String.raw`${codePattern.source}|\\\x60|${criticPattern}`, 'g');
+const signature = new RegExp(signaturePattern);
+
+/** `inner` has all other rules. */
+export function criticSyntax(inner: MarkdownParser): MarkdownConfig {
+  const parse = (context: InlineContext): number => {
+    const marks = mayHaveCriticMarks(context.text) ? marksOutsideCode(context) : [];
+    if (marks.length === 0) return -1;
+    for (const element of parseAround(marks, context, inner)) context.addElement(element);
+    return context.end;
+  };
+  return {
+    defineNodes: ['PassageMark', 'CriticComment'],
+    parseInline: [{ name: 'CriticMarkup', before: 'NoteInline', parse }],
+  };
+}
+
+/** Code shows marks as text. But backticks that someone types around a thread must not reveal it. */
+function marksOutsideCode({ text, offset }: InlineContext): CriticMark[] {
+  return [...text.matchAll(markOrCode)].flatMap(({ 0: found, 1: ticks, index }) => {
+    if (ticks === undefined) return found === '\\`' ? [] : criticMarkAt(offset + index, found);
+    const marks = signature.test(found) ? criticMarksIn(found) : [];
+    return marks.map(({ from, source }) => criticMarkAt(offset + index + from, source));
+  });
+}
+
+/** Lezer has no public way to read the children of an element. */
+type Parent = Element & { readonly children: readonly Element[] };
+
+function parseAround(marks: readonly CriticMark[], context: InlineContext, inner: MarkdownParser): Element[] {
+  const { offset, end } = context;
+  const bare = [...marks, { from: end }].map(({ from }, i) => context.slice(marks[i - 1]?.to ?? offset, from));
+  let [next, shift] = [0, 0];
+  /** Takes the marks up to a position in the bare text. */
+  const takeMarks = (position: number, into: Element[]): void => {
+    for (let mark = marks[next]; mark !== undefined && mark.from - shift <= position; mark = marks[++next]) {
+      into.push(context.elt(mark.type === 'comment' ? 'CriticComment' : 'PassageMark', mark.from, mark.to));
+      shift += mark.source.length;
+    }
+  };
+  // A mark at the edge of a node stays outside, so the first and the last child remain the node's own marks.
+  const withMarks = (elements: readonly Element[], last: number): Element[] => {
+    const result: Element[] = [];
+    for (const element of elements) {
+      takeMarks(element.from, result);
+      const from = element.from + shift;
+      const children = withMarks((element as Parent).children, element.to - 1);
+      result.push(context.elt(inner.nodeSet.types[element.type]?.name ?? '', from, element.to + shift, children));
+    }
+    takeMarks(last, result);
+    return result;
+  };
+  return withMarks(inner.parseInline(bare.join(''), offset), end);
+}

@@ -1,0 +1,71 @@
+/** The marks that come in pairs around formatted text. */
+import { InlineContext, type DelimiterType } from '@lezer/markdown';
+import type { InlineRule, InlineText } from './inline-rule.ts';
+
+const strikethrough: DelimiterType = { resolve: 'Strikethrough', mark: 'StrikethroughMark' };
+const highlight: DelimiterType = { resolve: 'Highlight', mark: 'HighlightMark' };
+const subscript: DelimiterType = { resolve: 'Subscript', mark: 'ScriptMark' };
+const superscript: DelimiterType = { resolve: 'Superscript', mark: 'ScriptMark' };
+
+const run = /([*_~=])\1*/y;
+/** Longer runs are lines to write on, or decoration. */
+const longestRun = 16;
+const script = /<(\/?)su([bp])>/iy;
+const attribute = String.raw`\s+[a-z:_][\w.:-]*(?:\s*=\s*(?:[^\s"'=<>\x60]+|'[^'<]*'|"[^"<]*"))?`;
+const htmlTag = new RegExp(String.raw`<[a-z][\w-]*(?:${attribute})*\s*/?>`, 'iy');
+
+export const emphasisRules: readonly InlineRule[] = [
+  {
+    nodes: ['Strikethrough', 'StrikethroughMark', 'Highlight', 'HighlightMark'],
+    starts: '*_~=',
+    parse(text, start) {
+      const [marks = ''] = text.match(run, start) ?? [];
+      const end = start + marks.length;
+      if (marks.length <= longestRun) addRun(text, marks, start, end);
+      return end;
+    },
+  },
+  {
+    nodes: ['Subscript', 'Superscript', 'ScriptMark', 'HTMLTag'],
+    starts: '<',
+    parse(text, start) {
+      const [tag, slash, letter] = text.match(script, start) ?? [];
+      // Other HTML stays text. The node keeps its attributes from being read as tags or emphasis.
+      if (tag === undefined) return text.addMatch('HTMLTag', htmlTag, start);
+      const type = letter?.toLowerCase() === 'b' ? subscript : superscript;
+      text.addDelimiter(type, start, start + tag.length, slash === '', slash === '/');
+      return start + tag.length;
+    },
+  },
+];
+
+function addRun(text: InlineText, marks: string, from: number, to: number): void {
+  const { context } = text;
+  const before = Array.from(context.slice(Math.max(context.offset, from - 2), from)).at(-1) ?? ' ';
+  const [after = ' '] = context.slice(to, to + 2);
+  const opens = flanks(after, before);
+  const closes = flanks(before, after);
+  // `2*3*4` is a product.
+  if (/^\d\*\d$/.test(before + marks + after)) return;
+  if (marks.startsWith('*')) text.addDelimiter(InlineContext.emphasisAsterisk, from, to, opens, closes);
+  else if (marks === '~~') text.addDelimiter(strikethrough, from, to, opens, closes);
+  // `a==b` is a comparison.
+  else if (marks === '==' && !/^[a-z\d]{2}$/i.test(before + after))
+    text.addDelimiter(highlight, from, to, opens, closes);
+  // An underscore within a word is part of the word.
+  else if (marks.startsWith('_') && !(isLetter(before) && isLetter(after)))
+    text.addDelimiter(InlineContext.emphasisUnderscore, from, to, opens, closes);
+}
+
+const punctuation = /[\p{P}!-/:-@[-`{-~]/u;
+const eastAsian = /[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{scx=Hangul}\u3000-\u303f\uff00-\uffef]/u;
+const isLetter = (character: string): boolean => !/[\s\p{P}\p{S}]/u.test(character);
+
+/**
+ * Returns true if a mark can enclose the character `inner`. CommonMark wants a space outside of a mark that has punctuation
+ * inside. Chinese, Japanese and Korean have no space there.
+ */
+function flanks(inner: string, outer: string): boolean {
+  if (/\s/.test(inner)) return false;
+  return !punctuation.test(inner) || !isLetter(outer) || eastAsian.test(inner + outer);
+}

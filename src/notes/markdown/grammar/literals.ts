@@ -1,0 +1,65 @@
+/** The constructs that need no partner elsewhere in the paragraph. Other marks have no effect across their borders. */
+import { tagAt } from '../../text/tags-and-links.ts';
+import type { InlineRule } from './inline-rule.ts';
+
+/** The length of the backticks has a limit, because each length without a partner reads the rest of the paragraph. */
+export const codePattern = /(?<!(?<!\\)`)(`{1,16})(?!`)[^]*?(?<!`)\1(?!`)/y;
+
+/** The rule of Pandoc: no space within the marks, and no digit after them. Text that begins with a number, such as `$3, or 2$`, is a price. */
+export const formulaPattern =
+  /\$\$(?!\s*\$)(?:\\.|[^\\$\n])+\$\$|\$(?![\s$]|[-+]?\d[\d.,]*[\s,$])(?:\\.|[^\\$\n])+(?<!\s)\$(?!\d)/y;
+
+const escape = /\\[!-/:-@[-`{-~]/y;
+const hardBreak = /\\(?=\n)/y;
+const entity = /&(?:#\d{1,7}|#x[a-f\d]{1,6}|[a-z][a-z\d]{1,31});/iy;
+const lineBreak = /<br\s*\/?>/iy;
+const comment = /%%([^]*?)%%/y;
+const blockId = /(?<=^|\s|\]\])\^[a-z\d-]{1,64}(?=\s*$)/iy;
+
+export const literalRules: readonly InlineRule[] = [
+  {
+    nodes: ['Escape', 'HardBreak'],
+    starts: '\\',
+    parse: (text, start) => text.addMatch('Escape', escape, start) ?? text.addMatch('HardBreak', hardBreak, start),
+  },
+  { nodes: ['Entity'], starts: '&', parse: (text, start) => text.addMatch('Entity', entity, start) },
+  { nodes: ['LineBreak'], starts: '<', parse: (text, start) => text.addMatch('LineBreak', lineBreak, start) },
+  { nodes: ['BlockId'], starts: '^', parse: (text, start) => text.addMatch('BlockId', blockId, start) },
+  {
+    nodes: ['InlineCode', 'CodeMark'],
+    starts: '`',
+    parse(text, start) {
+      const [code, ticks = ''] = text.match(codePattern, start) ?? [];
+      if (code === undefined) return null;
+      return text.addEnclosed('InlineCode', 'CodeMark', ticks.length, start, start + code.length);
+    },
+  },
+  {
+    nodes: ['InlineFormula', 'FormulaMark'],
+    starts: '$',
+    parse(text, start) {
+      const [formula] = text.match(formulaPattern, start) ?? [];
+      if (formula === undefined) return null;
+      const size = formula.startsWith('$$') ? 2 : 1;
+      return text.addEnclosed('InlineFormula', 'FormulaMark', size, start, start + formula.length);
+    },
+  },
+  {
+    nodes: ['Comment', 'CommentMark'],
+    starts: '%',
+    parse(text, start) {
+      const [, words] = text.match(comment, start) ?? [];
+      if (words === undefined) return null;
+      const content = text.context.parser.parseInline(words, start + 2);
+      return text.addEnclosed('Comment', 'CommentMark', 2, start, start + words.length + 4, content);
+    },
+  },
+  {
+    nodes: ['NoteTag'],
+    starts: '#',
+    parse(text, start) {
+      const tag = tagAt(text.context.text, start - text.context.offset);
+      return tag === null ? null : text.add('NoteTag', start, start + tag.length);
+    },
+  },
+];

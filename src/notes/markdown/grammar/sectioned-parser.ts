@@ -1,0 +1,259 @@
+/**
+ * Parses a long text in sections, so that a keystroke costs the same in a short note and in a long one.
+ *
+ * The Markdown parser reuses unchanged blocks one by one and rebalances all of them after every change. In a note of 1 MB, that
+ * took 10 to 21 ms for each letter. With sections, the tree has some hundred nodes at its top instead of thousands.
+ */
+import { NodeType, Parser, Tree, TreeFragment } from '@lezer/common';
+import type { Input, PartialParse } from '@lezer/common';
+import type { MarkdownParser } from '@lezer/markdown';
+import { frontMatterTree } from './front-matter.ts';
+
+interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** In characters. Smaller sections cost more at the top of the tree, larger ones cost more for each change. */
+const usualSize = 8_000;
+
+/** Node IDs are unique within one tree. The Markdown parser uses numbers below 200. */
+const sectionType = NodeType.define({ id: 999, name: 'Section' });
+
+/** The tree has a `FrontMatter` node, if any, and `Section` nodes. The nodes in a section are the same as without sections. */
+export class SectionedParser extends Parser {
+  readonly #inner: MarkdownParser;
+  readonly #size: number;
+
+  constructor(inner: MarkdownParser, size = usualSize) {
+    super();
+    this.#inner = inner;
+    this.#size = size;
+  }
+
+  createParse(input: Input, fragments: readonly TreeFragment[], ranges: readonly Range[]): PartialParse {
+    return new SectionedParse(this.#inner, this.#size, input, fragments, ranges);
+  }
+}
+
+interface OldSection {
+  /** Its number in the old tree. */
+  readonly index: number;
+  readonly fragment: TreeFragment;
+  readonly from: number;
+  /** The present position of its end. */
+  readonly to: number;
+}
+
+class SectionedParse implements PartialParse {
+  parsedPos: number;
+  stoppedAt: number | null = null;
+
+  readonly #parser: Parser;
+  readonly #size: number;
+  readonly #input: Input;
+  readonly #fragments: readonly TreeFragment[];
+  readonly #start: number;
+  readonly #end: number;
+  readonly #sections: Tree[] = [];
+  readonly #positions: number[] = [];
+  #top: NodeType | null = null;
+  /** The parse of the next section. `size` is the requested length. */
+  #next: { readonly parse: PartialParse; readonly size: number } | null = null;
+
+  constructor(
+    parser: MarkdownParser,
+    size: number,
+    input: Input,
+    fragments: readonly TreeFragment[],
+    ranges: readonly Range[],
+  ) {
+    this.#parser = parser;
+    this.#size = size;
+    this.#input = input;
+    this.#fragments = fragments;
+    this.#start = ranges[0]?.from ?? 0;
+    this.#end = ranges.at(-1)?.to ?? input.length;
+    this.parsedPos = this.#start;
+    // The last line of the front matter decides what its first line is, so the Markdown parser cannot read it.
+    const frontMatter = frontMatterTree(parser, input);
+    if (frontMatter === null) return;
+    this.#add(frontMatter);
+    this.parsedPos = Math.min(this.#end, this.parsedPos + 1);
+  }
+
+  stopAt(position: number): void {
+    this.stoppedAt = position;
+  }
+
+  advance(): Tree | null {
+    if (this.#next === null) {
+      if (this.#top !== null && this.#isFinished()) return this.#finish(this.#top);
+      if (!this.#reuseSections()) this.#begin(this.#size);
+      return null;
+    }
+    const tree = this.#next.parse.advance();
+    if (tree !== null) this.#addSection(tree, this.#next.size, this.#next.parse.parsedPos);
+    return null;
+  }
+
+  #isFinished(): boolean {
+    return this.parsedPos >= this.#end || (this.stoppedAt !== null && this.parsedPos > this.stoppedAt);
+  }
+
+  #finish(top: NodeType): Tree {
+    return new Tree(top, this.#sections, this.#positions, this.parsedPos - this.#start);
+  }
+
+  /** Starts to parse a section of about `size` characters. */
+  #begin(size: number): void {
+    const from = this.parsedPos;
+    // A section that ends where an old one ended allows the next old section to be reused.
+    const oldEnd = size === this.#size ? this.#oldSectionAround(from)?.to : undefined;
+    const stop = oldEnd !== undefined && oldEnd > from && oldEnd - from <= 2 * size ? oldEnd : from + size;
+    const parse = this.#parser.startParse(this.#input, this.#fragmentsBetween(from, stop + size), [
+      { from, to: this.#end },
+    ]);
+    if (stop < this.#end) parse.stopAt(stop);
+    this.#next = { parse, size };
+  }
+
+  /** Adds the parsed blocks, except for the last one. The end of the section may have cut that one off. */
+  #addSection(tree: Tree, size: number, stoppedAt: number): void {
+    const from = this.parsedPos;
+    this.#next = null;
+    this.#top ??= tree.type;
+    let length = tree.length;
+    // A quote or a list already includes the line at which the parser has stopped.
+    if (stoppedAt < this.#end) {
+      const last = lastOfSeveralBlocks(tree);
+      length = last === null ? 0 : this.#startOfLine(from + last) - from;
+      if (length <= 0) return this.#begin(size * 4); // a single block is longer than the section
+      tree = beginningOf(tree, length);
+    }
+    this.#add(new Tree(sectionType, tree.children, tree.positions, length));
+  }
+
+  #add(section: Tree): void {
+    this.#sections.push(section);
+    this.#positions.push(this.parsedPos - this.#start);
+    this.parsedPos += section.length;
+  }
+
+  /**
+   * Reuses the old sections from this position on, as long as their text and the next two lines are unchanged. These decide where
+   * the last block ends: a table, for example, begins where the second line has dashes. That end does not matter if it lies
+   * behind the place where the parse stops.
+   */
+  #reuseSections(): boolean {
+    const from = this.parsedPos;
+    const old = this.#oldSectionAround(from);
+    if (old?.from !== from) return false;
+    const { tree, to, offset } = old.fragment;
+    const hasSameEnd = to >= this.#end && tree.length === this.#end + offset;
+    const changedLine = this.#startOfLine(Math.min(to, this.#end - 1));
+    const limit = hasSameEnd ? this.#end : this.#startOfLine(this.#startOfLine(changedLine - 1) - 1);
+    const mayEndEarly = this.stoppedAt !== null && this.stoppedAt < limit;
+    for (const section of tree.children.slice(old.index)) {
+      if (!(section instanceof Tree) || this.parsedPos + section.length > (mayEndEarly ? to : limit)) break;
+      this.#top ??= tree.type;
+      this.#add(section);
+    }
+    return this.parsedPos > from;
+  }
+
+  #oldSectionAround(position: number): OldSection | null {
+    const fragment = this.#fragments.find(({ from, to }) => from <= position && position < to);
+    if (fragment === undefined) return null;
+    const { children, positions } = fragment.tree;
+    const index = sectionIndexAt(fragment.tree, position + fragment.offset);
+    const tree = children[index];
+    const start = positions[index];
+    if (!(tree instanceof Tree) || tree.type !== sectionType || start === undefined) return null;
+    const end = start + tree.length;
+    // A change in the section has moved its end. The next unchanged part of the text shows by how much.
+    const unchanged =
+      fragment.to + fragment.offset >= end ? fragment : this.#fragments.find(({ from }) => from >= fragment.to);
+    return {
+      index,
+      fragment,
+      from: start - fragment.offset,
+      to: unchanged === undefined ? this.#end : end - unchanged.offset,
+    };
+  }
+
+  /** The old blocks in a part of the text, as the Markdown parser can reuse them. */
+  #fragmentsBetween(from: number, to: number): TreeFragment[] {
+    const result: TreeFragment[] = [];
+    for (const { from: unchanged, to: changeAt, tree, offset } of this.#fragments) {
+      // The Markdown parser would reuse the first block of the text even if its indentation was deleted.
+      const start = unchanged === 0 && offset !== 0 ? 1 : unchanged;
+      const end = changeAt < this.#end ? this.#startOfTextAbove(changeAt) : changeAt;
+      if (end <= from || start > to) continue;
+      for (let index = Math.max(0, sectionIndexAt(tree, from + offset)); index < tree.children.length; index += 1) {
+        const section = tree.children[index];
+        const sectionStart = (tree.positions[index] ?? 0) - offset;
+        if (sectionStart > to) break;
+        if (!(section instanceof Tree) || section.type !== sectionType) continue;
+        const first = Math.max(sectionStart, start, from);
+        const last = Math.min(sectionStart + section.length, end);
+        if (last <= first || first > to) continue;
+        // With an open end, the parser does not reuse the last block. The next section may extend it.
+        result.push(new TreeFragment(first, last, section, -sectionStart, first > sectionStart, true));
+      }
+    }
+    return result;
+  }
+
+  /** Returns the start of the last line with text above a position. A footnote can continue after empty lines. */
+  #startOfTextAbove(position: number): number {
+    let start = this.#startOfLine(position);
+    while (start > this.#start) {
+      const end = start - 1;
+      start = this.#startOfLine(end);
+      if (/[^\s>]/.test(this.#input.read(start, end))) break;
+    }
+    return start;
+  }
+
+  #startOfLine(position: number): number {
+    for (let end = position; end > this.#start; end -= 64) {
+      const start = Math.max(this.#start, end - 64);
+      const lineBreak = this.#input.read(start, end).lastIndexOf('\n');
+      if (lineBreak >= 0) return start + lineBreak + 1;
+    }
+    return this.#start;
+  }
+}
+
+function sectionIndexAt({ positions }: Tree, position: number): number {
+  const after = positions.findIndex((start) => start > position);
+  return (after === -1 ? positions.length : after) - 1;
+}
+
+/** Returns the start of the last block. Null: the tree has fewer than two blocks. */
+function lastOfSeveralBlocks(tree: Tree): number | null {
+  const cursor = tree.cursor();
+  if (!cursor.lastChild()) return null;
+  const { from } = cursor;
+  return cursor.prevSibling() ? from : null;
+}
+
+/** Returns the blocks that start before `to`. The parser puts long lists of blocks into nameless groups. */
+function beginningOf(tree: Tree, to: number): Tree {
+  const children: (typeof tree.children)[number][] = [];
+  const positions: number[] = [];
+  const collect = (group: Tree, offset: number): void => {
+    for (const [index, child] of group.children.entries()) {
+      const from = offset + (group.positions[index] ?? 0);
+      if (from >= to) return;
+      if (child instanceof Tree && child.type.isAnonymous && from + child.length > to) collect(child, from);
+      else {
+        children.push(child);
+        positions.push(from);
+      }
+    }
+  };
+  collect(tree, 0);
+  return new Tree(tree.type, children, positions, to);
+}

@@ -1,0 +1,115 @@
+/** The tables of GitHub. Unlike there, a bar in a link to a note, in code or in a formula need not be escaped. */
+import type { BlockContext, Element, LeafBlock, LeafBlockParser, Line, MarkdownConfig } from '@lezer/markdown';
+import { isInSameContainer } from './blocks.ts';
+import { codePattern, formulaPattern } from './literals.ts';
+
+/** Each pattern also matches what hides a bar: an escape, `[[Title|label]]` and `![plan|300](…)`. */
+const bars = /\\.|\[\[[^[\]]{1,600}\]\]|\|\d{1,4}(?:x\d{1,4})?\][([]|\|/g;
+const barsOutsideCode = new RegExp(`${bars.source}|${codePattern.source}|${formulaPattern.source}`, 'g');
+
+type Span = readonly [from: number, to: number];
+
+interface Row {
+  readonly bars: readonly number[];
+  readonly cells: readonly Span[];
+}
+
+/** Backticks and dollars of two cells must not join these cells. So they hide a bar only in a row with too many cells. */
+function splitRow(text: string, columns: number): Row {
+  const row = splitAt(bars, text);
+  return row.cells.length > columns ? splitAt(barsOutsideCode, text) : row;
+}
+
+/** Returns the positions of the bars that separate cells. */
+export function barsIn(text: string, pattern = bars): number[] {
+  const found: number[] = [];
+  for (const { 0: match, index } of text.matchAll(pattern)) if (match === '|') found.push(index);
+  return found;
+}
+
+function splitAt(pattern: RegExp, text: string): Row {
+  const found = barsIn(text, pattern);
+  const cells: Span[] = [];
+  let from = 0;
+  for (const to of [...found, text.length]) {
+    const cell = text.slice(from, to);
+    const { length } = cell.trim();
+    const start = from + (length === 0 ? Math.min(1, cell.length) : cell.length - cell.trimStart().length);
+    // The outer bars are optional.
+    if (length > 0 || (from > 0 && to < text.length)) cells.push([start, start + length]);
+    from = to + 1;
+  }
+  return { bars: found, cells };
+}
+
+/** Returns the number of columns if the lines are the head of a table and its dashes, or else 0. */
+function columnsOf(head: string, dashes: string): number {
+  if (!/^[|:-][\s|:-]*$/.test(dashes) || !dashes.includes('|')) return 0;
+  const { cells } = splitAt(bars, dashes);
+  if (!cells.every((cell) => /^:?-+:?$/.test(dashes.slice(...cell)))) return 0;
+  const row = splitRow(head, cells.length);
+  return row.bars.length > 0 && row.cells.length === cells.length ? cells.length : 0;
+}
+
+class TableReader implements LeafBlockParser {
+  /** Null before the second line. Zero: the paragraph is no table. */
+  #columns: number | null = null;
+  readonly #rows: Element[] = [];
+
+  nextLine(context: BlockContext, line: Line, leaf: LeafBlock): boolean {
+    const text = line.text.slice(line.pos);
+    const from = context.lineStart + line.pos;
+    if (!isInSameContainer(context, line)) {
+      this.#columns ??= 0;
+      return this.finish(context, leaf);
+    }
+    if (this.#columns === null) {
+      this.#columns = columnsOf(leaf.content, text);
+      if (this.#columns === 0) return false;
+      this.#addRow(context, 'TableHeader', leaf.content, leaf.start);
+      this.#rows.push(context.elt('TableDelimiter', from, from + text.length));
+    } else if (this.#columns > 0) this.#addRow(context, 'TableRow', text, from);
+    return false;
+  }
+
+  finish(context: BlockContext, leaf: LeafBlock): boolean {
+    if (this.#rows.length === 0) return false;
+    context.addLeafElement(leaf, context.elt('Table', leaf.start, leaf.start + leaf.content.length, this.#rows));
+    return true;
+  }
+
+  get isTable(): boolean {
+    return this.#rows.length > 0;
+  }
+
+  #addRow(context: BlockContext, name: string, text: string, start: number): void {
+    const row = splitRow(text, this.#columns ?? 0);
+    const children = [
+      ...row.cells.map(([from, to]) =>
+        context.elt(
+          'TableCell',
+          start + from,
+          start + to,
+          context.parser.parseInline(text.slice(from, to), start + from),
+        ),
+      ),
+      ...row.bars.map((bar) => context.elt('TableDelimiter', start + bar, start + bar + 1)),
+    ].sort((a, b) => a.from - b.from || a.to - b.to);
+    this.#rows.push(context.elt(name, start, start + text.length, children));
+  }
+}
+
+export const tableSyntax: MarkdownConfig = {
+  defineNodes: [{ name: 'Table', block: true }, 'TableHeader', 'TableRow', 'TableCell', 'TableDelimiter'],
+  parseBlock: [
+    {
+      name: 'Table',
+      before: 'SetextHeading',
+      leaf: (_context, { content }) => (content.includes('|') ? new TableReader() : null),
+      endLeaf: (context, line, { parsers }) =>
+        line.text.includes('|') &&
+        !parsers.some((parser) => parser instanceof TableReader && parser.isTable) &&
+        columnsOf(line.text.slice(line.pos), context.peekLine().replace(/^[\s>]+/, '')) > 0,
+    },
+  ],
+};

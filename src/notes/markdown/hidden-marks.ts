@@ -1,0 +1,124 @@
+/** The one list of the characters that readers do not see. The editor, the export, previews and the search follow it. */
+import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
+import { decodeHTMLStrict } from 'entities/decode';
+import { showsCalloutType } from './callouts.ts';
+import { addressNodeOf, isFirstBlock, linkTextOf, type ParsedNote, type SourceRange } from './parsed-note.ts';
+
+export interface HiddenMark extends SourceRange {
+  /** The text that readers see instead. Empty for most marks. */
+  readonly shown: string;
+}
+
+const mark = (from: number, to: number, shown = ''): HiddenMark => ({ from, to, shown });
+const none: readonly HiddenMark[] = [];
+
+/** Returns the marks of one node in the order of the text, without those of the nodes within it. */
+export function hiddenMarksOf(ref: SyntaxNodeRef, note: ParsedNote): readonly HiddenMark[] {
+  const { name, from, to } = ref;
+  switch (name) {
+    case 'Emphasis':
+    case 'StrongEmphasis':
+    case 'Strikethrough':
+    case 'Highlight':
+    case 'Subscript':
+    case 'Superscript':
+    case 'Autolink':
+    case 'InlineFormula':
+    case 'BlockFormula':
+      return [mark(from, ref.node.firstChild?.to ?? from), mark(ref.node.lastChild?.from ?? to, to)];
+    case 'InlineCode':
+      return codeMarks(ref.node, note);
+    case 'FencedCode':
+      return ref.node.getChildren('CodeMark').map((fence) => mark(fence.from, fence.to));
+    case 'Escape':
+    case 'HardBreak':
+    case 'InlineFootnote':
+      return [mark(from, from + 1)];
+    case 'Entity': {
+      const character = decodeHTMLStrict(note.textOf(ref));
+      return character === note.textOf(ref) ? none : [mark(from, to, character)];
+    }
+    case 'LineBreak':
+      return [mark(from, to, '\n')];
+    case 'Link':
+    case 'Image':
+      return linkMarks(ref.node, note);
+    case 'Reference':
+    case 'ImageReference':
+      return note.definitionOf(ref.node) === null ? none : linkMarks(ref.node, note);
+    case 'NoteLink':
+      return noteLinkMarks(ref, note);
+    case 'FootnoteReference':
+      return note.definitionOf(ref.node) === null ? none : [mark(from, from + 2), mark(to - 1, to)];
+    case 'FootnoteLabel':
+      return [mark(from, from + 2), mark(to - 2, to)];
+    case 'HeaderMark': {
+      const isOpening = ref.node.parent?.from === from;
+      const isSpaced = !isOpening && note.slice(from - 1, from + 1) === ' #';
+      return [isOpening ? withSpace(ref, note) : mark(isSpaced ? from - 1 : from, to)];
+    }
+    case 'QuoteMark':
+      return [withSpace(ref, note)];
+    case 'ListMark': {
+      const number = ref.node.parent === null ? null : note.numberOf(ref.node.parent);
+      return [withSpace(ref, note, number === null ? '' : `${number}${note.slice(to - 1, to)} `)];
+    }
+    case 'Task':
+      return isFirstBlock(ref.node) ? [withSpace({ from, to: from + 3 }, note)] : none;
+    case 'CalloutTitle':
+      return isFirstBlock(ref.node) ? calloutMarks(ref.node, note) : none;
+    case 'TableDelimiter':
+      return [mark(from, to, ' ')];
+    case 'HorizontalRule':
+    case 'FrontMatterMark':
+    case 'PassageMark':
+    case 'CriticComment':
+      return [mark(from, to)];
+    default:
+      return none;
+  }
+}
+
+function withSpace({ from, to }: SourceRange, note: ParsedNote, shown = ''): HiddenMark {
+  return mark(from, /[ \t]/.test(note.slice(to, to + 1)) ? to + 1 : to, shown);
+}
+
+/** One space at both ends keeps backticks in the code apart from the marks. In a table, `\|` is a bar in code too. */
+function codeMarks(code: SyntaxNode, note: ParsedNote): HiddenMark[] {
+  const from = code.firstChild?.to ?? code.from;
+  const to = code.lastChild?.from ?? code.to;
+  const text = note.slice(from, to);
+  const padding = text.startsWith(' ') && text.endsWith(' ') && text.trim() !== '' ? 1 : 0;
+  const escapes = text.includes('\\|') && isInTable(code) ? [...text.matchAll(/\\\|/g)] : [];
+  const backslashes = escapes.map(({ index }) => mark(from + index, from + index + 1));
+  return [mark(code.from, from + padding), ...backslashes, mark(to - padding, code.to)];
+}
+
+export function isInTable(node: SyntaxNode): boolean {
+  let block = node.parent;
+  while (block !== null && !block.type.is('Block')) block = block.parent;
+  return block?.name === 'Table';
+}
+
+/** A link without text shows its address. The name of an attachment has no meaning for readers. */
+function linkMarks(link: SyntaxNode, note: ParsedNote): readonly HiddenMark[] {
+  const text = linkTextOf(link);
+  const isPicture = link.name.startsWith('Image') && note.destinationOf(link)?.address.startsWith('attachments/');
+  const shown = text.from < text.to || isPicture === true ? text : addressNodeOf(link);
+  return shown === null ? none : [mark(link.from, shown.from), mark(shown.to, link.to)];
+}
+
+/** A link shows its label, or else its target. The label of an embedded image is its size. */
+function noteLinkMarks(link: SourceRange, note: ParsedNote): readonly HiddenMark[] {
+  const { from = link.from, label = null } = note.noteLinkOf(link) ?? {};
+  const end = link.to - 2;
+  const isSize = from > link.from && /^\s*\d+(?:x\d+)?$/.test(label ?? '');
+  const showsTarget = label === null || label.trim() === '' || isSize;
+  return [mark(link.from, showsTarget ? from + 2 : end - label.length), mark(end, link.to)];
+}
+
+function calloutMarks(title: SyntaxNode, note: ParsedNote): readonly HiddenMark[] {
+  const type = title.firstChild ?? title;
+  if (!showsCalloutType(title, note)) return [withSpace(type, note)];
+  return [mark(type.from, type.from + 2), mark(type.from + note.textOf(type).indexOf(']'), type.to)];
+}

@@ -1,0 +1,249 @@
+/** Writes a note as HTML. All text of the note is escaped, so the result needs no sanitiser. */
+import type { SyntaxNode } from '@lezer/common';
+import type { NoteLink } from '../text/tags-and-links.ts';
+import { calloutToneOf, showsCalloutType } from './callouts.ts';
+import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
+import { placeInAddress, placesOf, type LinkPlace } from './places.ts';
+import { ShownText } from './shown-text.ts';
+import { columnsOf, type TableColumn } from './table-columns.ts';
+
+/** The decisions that depend on where the HTML is shown. */
+export interface HtmlTarget {
+  /** Returns the `href` for an address outside the notes. Null: the address must not open. */
+  linkTo(address: string): string | null;
+  /** Returns the `href` for a link to a note, or to a place in this note if the title is empty. Null: there is no target. */
+  linkToNote(link: Pick<NoteLink, 'title' | 'heading'>): string | null;
+  /** Returns false for an image that appears as a link. */
+  showsImage(address: string): boolean;
+  /** Returns safe HTML. */
+  formula(tex: string, isBlock: boolean): string;
+  /** Returns safe HTML for the place of a comment. Without this method, comments are left out. */
+  comment?(position: number): string;
+  /** Stands before the anchor of each place, in its `id`. */
+  readonly idPrefix: string;
+}
+
+export function noteHtml(note: ParsedNote, target: HtmlTarget, places = placesOf(note)): string {
+  return new HtmlWriter(note, target, places).write();
+}
+
+const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+export const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (mark) => entities[mark] ?? mark);
+
+/** The HTML around the content of a node, or the HTML of the whole node. */
+type Markup = readonly [open: string, close: string] | string;
+
+const element = (tag: string, attributes = ''): Markup => [`<${tag}${attributes}>`, `</${tag}>`];
+const block = (tag: string, attributes = ''): Markup => [`<${tag}${attributes}>`, `</${tag}>\n`];
+const attribute = (name: string, value: string): string => (value === '' ? '' : ` ${name}="${escapeHtml(value)}"`);
+const contentOnly: Markup = ['', ''];
+
+const fixedMarkup: Readonly<Partial<Record<string, Markup>>> = {
+  FrontMatter: '',
+  Comment: '',
+  HorizontalRule: '<hr>\n',
+  BulletList: block('ul'),
+  OrderedList: block('ol'),
+  TableHeader: ['<thead><tr>', '</tr></thead>\n'],
+  TableRow: block('tr'),
+  Emphasis: element('em'),
+  StrongEmphasis: element('strong'),
+  Strikethrough: element('del'),
+  Highlight: element('mark'),
+  Subscript: element('sub'),
+  Superscript: element('sup'),
+  InlineCode: element('code'),
+  InlineFootnote: element('small'),
+  BlockId: element('small'),
+};
+
+/** Text stands only in these blocks. Between blocks, there are only marks and white space. */
+const textBlock = /^(?:Paragraph|Task|CalloutTitle|TableCell|LinkReference|(?:ATX|Setext)Heading\d)$/;
+
+class HtmlWriter {
+  readonly #note: ParsedNote;
+  readonly #target: HtmlTarget;
+  readonly #shown: ShownText;
+  /** The anchors of the places, by their range. */
+  readonly #anchors = new Map<string, string[]>();
+  /** The starts of the definitions that a link uses. */
+  readonly #used = new Set<number>();
+  #columns: readonly TableColumn[] = [];
+  #column = 0;
+  /** The end of the last link. HTML allows no link in a link. */
+  #linkEnd = 0;
+
+  constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkPlace[]) {
+    this.#note = note;
+    this.#target = target;
+    this.#shown = new ShownText(note);
+    for (const { from, to, anchor } of places) {
+      const anchors = this.#anchors.get(`${from} ${to}`) ?? [];
+      anchors.push(target.idPrefix + anchor);
+      this.#anchors.set(`${from} ${to}`, anchors);
+    }
+    note.tree.iterate({
+      enter: ({ name, node }) => {
+        const definition = name === 'Reference' || name === 'ImageReference' ? note.definitionOf(node) : null;
+        if (definition !== null) this.#used.add(definition.from);
+      },
+    });
+  }
+
+  /** Uses no recursion, because hostile text nests deeply. */
+  write(): string {
+    let html = '';
+    /** The end of the written text. Null between blocks. */
+    let written: number | null = null;
+    const closing: string[] = [];
+    const writeText = (to: number, isEnd = false): void => {
+      if (written === null || to <= written) return;
+      const text = this.#textOf({ from: written, to });
+      html += escapeHtml(isEnd ? text.trimEnd() : text).replaceAll('\n', '<br>\n');
+      written = to;
+    };
+    this.#note.tree.iterate({
+      enter: ({ name, from, to, node }) => {
+        if (name.endsWith('Mark')) return false;
+        writeText(from);
+        const markup = this.#markupOf(node);
+        if (typeof markup === 'string') {
+          html += markup;
+          if (written !== null) written = Math.max(written, to);
+          return false;
+        }
+        html += markup[0];
+        closing.push(markup[1]);
+        if (textBlock.test(name)) written = from;
+        return true;
+      },
+      leave: ({ name, to }) => {
+        const endsText = textBlock.test(name);
+        writeText(to, endsText);
+        html += closing.pop() ?? '';
+        if (endsText) written = null;
+      },
+    });
+    return html;
+  }
+
+  #textOf({ from, to }: SourceRange): string {
+    return this.#shown.text.slice(this.#shown.positionOf(from), this.#shown.positionOf(to));
+  }
+
+  #markupOf(node: SyntaxNode): Markup {
+    const markup = fixedMarkup[node.name] ?? this.#blockMarkup(node) ?? this.#inlineMarkup(node);
+    const anchors = node.type.is('Block') ? this.#anchors.get(`${node.from} ${node.to}`) : undefined;
+    if (anchors === undefined) return markup;
+    this.#anchors.delete(`${node.from} ${node.to}`);
+    const [first = '', ...others] = anchors.map((id) => attribute('id', id));
+    const withIds = (open: string): string =>
+      others.map((id) => `<a${id}></a>`).join('') +
+      (/^<(?!li|span)/.test(open) ? open.replace('>', () => `${first}>`) : `${open}<a${first}></a>`);
+    return typeof markup === 'string' ? withIds(markup) : [withIds(markup[0]), markup[1]];
+  }
+
+  #blockMarkup(node: SyntaxNode): Markup | null {
+    const note = this.#note;
+    switch (node.name) {
+      case 'Paragraph':
+        return node.parent?.name === 'ListItem' && isFirstBlock(node) ? contentOnly : block('p');
+      case 'Task': {
+        const tick = note.slice(node.from + 1, node.from + 2) === ' ' ? '' : '✓';
+        return isFirstBlock(node) ? [`<span class="box">${tick}</span>`, ''] : block('p');
+      }
+      case 'ListItem': {
+        const isTask = node.firstChild?.nextSibling?.name === 'Task';
+        return block('li', attribute('value', String(note.numberOf(node) ?? '')) + (isTask ? ' class="task"' : ''));
+      }
+      case 'Blockquote': {
+        const tone = calloutToneOf(node, note);
+        return block('blockquote', tone === null ? '' : ` class="callout ${tone}"`);
+      }
+      case 'CalloutTitle': {
+        const isType = showsCalloutType(node, note);
+        return block('p', isFirstBlock(node) ? ` class="callout-title${isType ? ' type' : ''}"` : '');
+      }
+      case 'FencedCode':
+      case 'CodeBlock':
+        return this.#code(node);
+      case 'LinkReference':
+        return this.#used.has(node.from) ? '' : block('p');
+      case 'FootnoteDefinition':
+        return block('div', ' class="footnote"');
+      case 'FootnoteLabel':
+        return `<sup>${escapeHtml(this.#textOf(node))}</sup> `;
+      case 'Table': {
+        this.#columns = columnsOf(node, note);
+        const width = this.#columns.reduce((sum, { least }) => sum + least + 1, 0);
+        return [`<div class="table" style="--width: ${width}"><table>\n`, '</table></div>\n'];
+      }
+      case 'TableCell': {
+        const before = node.prevSibling?.prevSibling ?? null;
+        this.#column = before === null ? 0 : this.#column + 1;
+        const { alignment = 'start', least = 0 } = this.#columns[this.#column] ?? {};
+        const isHead = node.parent?.name === 'TableHeader';
+        const styles = [
+          ...(alignment === 'start' ? [] : [`text-align: ${alignment === 'end' ? 'right' : 'center'}`]),
+          ...(isHead ? [`--least: ${least}`] : []),
+        ];
+        return element(isHead ? 'th' : 'td', attribute('style', styles.join('; ')));
+      }
+      default:
+        return node.name.includes('Heading') ? block(`h${node.name.slice(-1)}`) : null;
+    }
+  }
+
+  #code(node: SyntaxNode): string {
+    const [label = '', code = ''] = ['CodeInfo', 'CodeText'].map((name) =>
+      escapeHtml(node.getChildren(name).reduce((text, part) => text + this.#note.textOf(part), '')),
+    );
+    return `<pre>${label === '' ? '' : `<small>${label}\n</small>`}<code>${code}</code></pre>\n`;
+  }
+
+  #inlineMarkup(node: SyntaxNode): Markup {
+    const [note, target] = [this.#note, this.#target];
+    switch (node.name) {
+      case 'InlineFormula':
+      case 'BlockFormula':
+        return target.formula(note.formulaOf(node), node.name === 'BlockFormula');
+      case 'CriticComment':
+        return target.comment?.(node.from) ?? '';
+      case 'NoteTag':
+        return isTag(node) ? element('span', ' class="tag"') : contentOnly;
+      case 'NoteLink': {
+        const link = note.noteLinkOf(node);
+        return this.#link(node, link === null ? null : target.linkToNote(link));
+      }
+      case 'FootnoteReference': {
+        if (note.definitionOf(node) === null) return contentOnly;
+        const [open, close] = this.#link(node, target.linkToNote({ title: '', heading: note.textOf(node) }));
+        return [`<sup>${open}`, `${close}</sup>`];
+      }
+      default:
+        return this.#linkOrImage(node);
+    }
+  }
+
+  #linkOrImage(node: SyntaxNode): Markup {
+    const destination = this.#note.destinationOf(node);
+    if (destination === null) return contentOnly;
+    const { address } = destination;
+    const title = attribute('title', destination.title);
+    if (node.name.startsWith('Image') && this.#target.showsImage(address)) {
+      const description = escapeHtml(this.#textOf(node));
+      const width = attribute('width', String(this.#note.widthOf(node) ?? ''));
+      const image = `<img${attribute('src', address)} alt="${description}"${width}${title}>`;
+      return [`${image}<span class="caption">`, '</span>'];
+    }
+    const heading = placeInAddress(address);
+    if (heading !== null) return this.#link(node, this.#target.linkToNote({ title: '', heading }), title);
+    return this.#link(node, this.#target.linkTo(address), `${title} rel="noreferrer"`);
+  }
+
+  #link({ from, to }: SourceRange, href: string | null, attributes = ''): readonly [string, string] {
+    if (href === null || from < this.#linkEnd) return ['', ''];
+    this.#linkEnd = to;
+    return [`<a${attribute('href', href)}${attributes}>`, '</a>'];
+  }
+}

@@ -1,0 +1,60 @@
+/** The comments of a parsed note. */
+import { Tree } from '@lezer/common';
+import type { ThreadPlace } from '../text/comment-threads.ts';
+import { criticMarkAt, mayHaveCriticMarks, readComment, type CriticMark } from '../text/critic-marks.ts';
+import { ParsedNote, type SourceRange } from './parsed-note.ts';
+import type { ShownText } from './shown-text.ts';
+
+export const isCriticMark = (name: string): boolean => name === 'PassageMark' || name === 'CriticComment';
+
+/** Returns the marks that touch a range, in the order of the text. */
+export function criticMarksBetween(note: ParsedNote, { from, to }: SourceRange): CriticMark[] {
+  const marks: CriticMark[] = [];
+  note.tree.iterate({
+    from,
+    to,
+    enter(node) {
+      if (isCriticMark(node.name)) marks.push(criticMarkAt(node.from, note.textOf(node)));
+    },
+  });
+  return marks;
+}
+
+/** The editor reuses the sections that have not changed. Positions refer to the section. */
+const sectionMarks = new WeakMap<Tree, readonly CriticMark[]>();
+
+export function criticMarksOf(note: ParsedNote): CriticMark[] {
+  return note.tree.children.flatMap((section, index) => {
+    if (!(section instanceof Tree)) return [];
+    const from = note.tree.positions[index] ?? 0;
+    const known =
+      sectionMarks.get(section) ??
+      criticMarksBetween(note, { from, to: from + section.length })
+        .filter((mark) => mark.from >= from && mark.from < from + section.length)
+        .map((mark) => criticMarkAt(mark.from - from, mark.source));
+    sectionMarks.set(section, known);
+    return known.map((mark) => criticMarkAt(from + mark.from, mark.source));
+  });
+}
+
+/** Returns the shown text of a passage, in one line. */
+export function passageText(shown: ShownText, { from, to }: ThreadPlace): string {
+  return shown.text.slice(shown.positionOf(from), shown.positionOf(to)).replace(/\s+/g, ' ').trim();
+}
+
+/** Returns a text in which each comment is a visible remark, for readers without a margin. */
+export function withSpelledOutComments(text: string): string {
+  if (!mayHaveCriticMarks(text)) return text;
+  let [result, done] = ['', 0];
+  for (const { type, from, to, source } of criticMarksOf(ParsedNote.of(text))) {
+    result += text.slice(done, from) + (type === 'comment' ? remarkOf(source) : '');
+    done = to;
+  }
+  return result + text.slice(done);
+}
+
+function remarkOf(source: string): string {
+  const { signature, text } = readComment(source);
+  const words = `${signature === null ? '' : `${signature.name}: `}${text}`.replace(/\s+/g, ' ');
+  return `〔${words.replace(/[\\`*_~=[\]<>|$%{}&#]/g, '\\$&')}〕`;
+}

@@ -1,0 +1,214 @@
+import { Tree, type Parser, type SyntaxNode, type SyntaxNodeRef } from '@lezer/common';
+import { decodeHTMLStrict } from 'entities/decode';
+import { noteLinkAt, type NoteLink } from '../text/tags-and-links.ts';
+import { noteParser } from './grammar/note-parser.ts';
+
+/** Positions in UTF-16 units. */
+export interface SourceRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The `Text` of CodeMirror has this method. */
+interface Source {
+  sliceString(from: number, to: number): string;
+}
+
+export interface Destination {
+  /** Without escapes and angle brackets. */
+  readonly address: string;
+  readonly title: string;
+}
+
+interface Definition extends SourceRange, Destination {}
+
+/** A syntax tree with its text. Answers the questions that depend on other parts of the note. */
+export class ParsedNote {
+  readonly tree: Tree;
+  readonly #source: Source;
+  #definitions: Map<string, Definition> | null = null;
+  /** The number of each item by its position, for the lists that were asked for. */
+  readonly #numbers = new Map<number, number>();
+
+  constructor(tree: Tree, source: Source) {
+    this.tree = tree;
+    this.#source = source;
+  }
+
+  static of(text: string, tree = noteParser.parse(text)): ParsedNote {
+    return new ParsedNote(tree, { sliceString: (from, to) => text.slice(from, to) });
+  }
+
+  /** Yields after each block, so that a member stays responsive. */
+  static *inSteps(text: string, parser: Parser = noteParser): Generator<void, ParsedNote> {
+    const parse = parser.startParse(text);
+    for (let tree = parse.advance(); ; tree = parse.advance()) {
+      if (tree !== null) return ParsedNote.of(text, tree);
+      yield;
+    }
+  }
+
+  slice(from: number, to: number): string {
+    return this.#source.sliceString(Math.max(0, from), to);
+  }
+
+  textOf({ from, to }: SourceRange): string {
+    return this.slice(from, to);
+  }
+
+  /** Returns the definition of a `Reference`, `ImageReference` or `FootnoteReference`. Null: the brackets are text. */
+  definitionOf(node: SyntaxNode): Definition | null {
+    const definition = this.#definitionOfLabel(node);
+    return definition !== null && node.name === 'Reference' && this.#hasInnerLink(node) ? null : definition;
+  }
+
+  /** Returns where a link or an image leads. Null: the node is neither, or it is only a part of one. */
+  destinationOf(node: SyntaxNode): Destination | null {
+    switch (node.name) {
+      case 'Link':
+      case 'Image':
+      case 'LinkReference':
+        return this.#writtenDestination(node);
+      case 'Reference':
+      case 'ImageReference':
+        return this.definitionOf(node);
+      case 'Autolink':
+        return { address: this.slice(node.from + 1, node.to - 1), title: '' };
+      case 'URL':
+        return this.#isBare(node) ? { address: this.textOf(node), title: '' } : null;
+      default:
+        return null;
+    }
+  }
+
+  /** Reads a `NoteLink` node. The range of the result has no exclamation mark. */
+  noteLinkOf(node: SourceRange): NoteLink | null {
+    const text = this.textOf(node);
+    const link = noteLinkAt(text, text.indexOf('['));
+    return link === null ? null : { ...link, from: node.from + link.from, to: node.to };
+  }
+
+  /** Returns the shown number of a `ListItem`: the first item has its own, and the others count on. Null for a bullet. */
+  numberOf(item: SyntaxNode): number | null {
+    if (item.parent?.name !== 'OrderedList') return null;
+    if (!this.#numbers.has(item.from)) {
+      const items = item.parent.getChildren('ListItem');
+      const first = Number.parseInt(this.textOf(items[0]?.getChild('ListMark') ?? item));
+      for (const [index, { from }] of items.entries()) this.#numbers.set(from, first + index);
+    }
+    return this.#numbers.get(item.from) ?? null;
+  }
+
+  /** Returns the TeX of an `InlineFormula` or a `BlockFormula`, without the marks of quotes around it. */
+  formulaOf(node: SyntaxNode): string {
+    let formula = '';
+    for (let mark = node.firstChild; mark?.nextSibling; mark = mark.nextSibling)
+      formula += this.slice(mark.to, mark.nextSibling.from);
+    return formula;
+  }
+
+  /** Returns the width in `![plan|300](…)` or `![plan|300x200](…)`. The height always follows from the image. */
+  widthOf(image: SyntaxNode): number | null {
+    const size = image.getChild('ImageSize');
+    return size === null ? null : Number(/\d+/.exec(this.textOf(size))?.[0]) || null;
+  }
+
+  #definitionOfLabel(node: SyntaxNode): Definition | null {
+    this.#definitions ??= this.#readDefinitions();
+    if (this.#definitions.size === 0) return null;
+    const label = node.getChild('LinkLabel');
+    const from = node.from + (node.name === 'ImageReference' ? 1 : 0);
+    const range = label !== null && label.to - label.from > 2 ? label : { from, to: label?.from ?? node.to };
+    return range.to - range.from > 1_001 ? null : (this.#definitions.get(labelKey(this.textOf(range))) ?? null);
+  }
+
+  /** Brackets around a link are no link. */
+  #hasInnerLink(node: SyntaxNode): boolean {
+    for (const inner = node.cursor(); inner.next() && inner.from < node.to;)
+      if (inner.name === 'Reference' && this.#definitionOfLabel(inner.node) !== null) return true;
+    return false;
+  }
+
+  #isBare(url: SyntaxNode): boolean {
+    for (let outer = url.parent; outer !== null && !outer.type.is('BlockContext'); outer = outer.parent)
+      if (this.destinationOf(outer) !== null) return false;
+    return true;
+  }
+
+  #writtenDestination(node: SyntaxNode): Destination {
+    const url = addressNodeOf(node);
+    const title = node.getChild('LinkTitle');
+    return {
+      address: url === null ? '' : unescaped(this.textOf(url).replace(/^<(.*)>$/, '$1')),
+      title: title === null ? '' : unescaped(this.slice(title.from + 1, title.to - 1)),
+    };
+  }
+
+  /** The first definition of a label counts. */
+  #readDefinitions(): Map<string, Definition> {
+    const all = new Map<string, Definition>();
+    for (const [index, section] of this.tree.children.entries()) {
+      if (!(section instanceof Tree)) continue;
+      const start = this.tree.positions[index] ?? 0;
+      const known = sectionDefinitions.get(section) ?? this.#definitionsIn(start, start + section.length);
+      sectionDefinitions.set(section, known);
+      for (const [key, each] of known)
+        if (!all.has(key)) all.set(key, { ...each, from: start + each.from, to: start + each.to });
+    }
+    return all;
+  }
+
+  #definitionsIn(start: number, end: number): [string, Definition][] {
+    const found: [string, Definition][] = [];
+    const enter = ({ name, type, from, to, node }: SyntaxNodeRef): boolean => {
+      const label = name === 'LinkReference' || name === 'FootnoteDefinition' ? node.firstChild : null;
+      if (label !== null && from >= start && from < end) {
+        const key = labelKey(this.textOf(label).replace(/:$/, ''));
+        found.push([key, { ...this.#writtenDestination(node), from: from - start, to: to - start }]);
+      }
+      return name === 'Section' || type.is('BlockContext');
+    };
+    if (this.slice(start, end).includes(']:')) this.tree.iterate({ from: start, to: end, enter });
+    return found;
+  }
+}
+
+/** The editor reuses the sections that have not changed. Positions refer to the section. */
+const sectionDefinitions = new WeakMap<Tree, readonly [string, Definition][]>();
+
+const labelKey = (label: string): string =>
+  label
+    .slice(1, -1)
+    .replace(/\n[\s>]*/g, ' ')
+    .trim()
+    .replace(/\s+/g, ' ')
+    .toLowerCase()
+    .toUpperCase();
+
+const unescaped = (text: string): string =>
+  text.replace(/\\([!-/:-@[-`{-~])|&#?\w{1,32};/g, (entity, escaped?: string) => escaped ?? decodeHTMLStrict(entity));
+
+/** Returns the address of a `Link`, an `Image` or a `LinkReference`. The text of a link can contain addresses too. */
+export function addressNodeOf(node: SyntaxNode): SyntaxNode | null {
+  const textEnd = node.getChildren('LinkMark')[1]?.to ?? node.from;
+  return node.getChildren('URL').find(({ from }) => from >= textEnd) ?? null;
+}
+
+/** Returns the text between the first brackets of a link or an image, without the size of the image. */
+export function linkTextOf(node: SyntaxNode): SourceRange {
+  const [open, close] = node.getChildren('LinkMark');
+  return { from: open?.to ?? node.from, to: (node.getChild('ImageSize') ?? close)?.from ?? node.to };
+}
+
+/** Returns true for a `Task` or a `CalloutTitle` directly behind the mark of its item or quote. Later ones are paragraphs. */
+export function isFirstBlock(block: SyntaxNode): boolean {
+  const before = block.prevSibling;
+  return before !== null && before.name.endsWith('Mark') && before.prevSibling === null;
+}
+
+/** Returns false for a `NoteTag` in a heading with `#` marks, where it is text. */
+export function isTag(node: SyntaxNode): boolean {
+  let block = node.parent;
+  while (block !== null && !block.type.is('Block')) block = block.parent;
+  return block?.name.startsWith('ATXHeading') !== true;
+}

@@ -1,0 +1,101 @@
+/** The places in a note that a link can lead to: headings, blocks with `^id`, and footnotes. */
+import type { SyntaxNode } from '@lezer/common';
+import type { ParsedNote, SourceRange } from './parsed-note.ts';
+import { ShownText } from './shown-text.ts';
+
+export interface LinkPlace extends SourceRange {
+  /** The words of a heading, `^id` or `[^label]`. */
+  readonly name: string;
+  /** Unique in the note. For a heading, the same as on GitHub. */
+  readonly anchor: string;
+}
+
+/** Returns the places in the order of the text. A place begins where its node begins. */
+export function placesOf(note: ParsedNote): LinkPlace[] {
+  const places: LinkPlace[] = [];
+  const uses = new Map<string, number>();
+  const add = ({ from, to }: SourceRange, name: string, wanted: string): void => {
+    const count = uses.get(wanted) ?? 0;
+    uses.set(wanted, count + 1);
+    places.push({ from, to, name, anchor: count === 0 ? wanted : `${wanted}-${count}` });
+  };
+  note.tree.iterate({
+    enter({ name, from, to, node }) {
+      if (name.includes('Heading')) {
+        const words = new ShownText(note, node, ['Comment', 'BlockId']).text.trim();
+        add(node, words, slugOf(words));
+      } else if (name === 'BlockId') add(blockOf(node), note.slice(from, to), `block-${note.slice(from + 1, to)}`);
+      else if (name === 'FootnoteLabel')
+        add(node.parent ?? node, note.slice(from, to - 1), `footnote-${slugOf(note.slice(from, to))}`);
+    },
+  });
+  return places;
+}
+
+/**
+ * Finds the place for the part of a link behind its `#`. Obsidian leaves out some punctuation of a heading, and writes
+ * `Chapter#Section`. GitHub writes `day-2-boats`.
+ */
+export function findPlace(places: readonly LinkPlace[], wanted: string): LinkPlace | undefined {
+  const index = indexes.get(places) ?? indexOf(places);
+  indexes.set(places, index);
+  const key = plainKey(wanted);
+  const [exact] = index.get(`name ${key}`) ?? index.get(`anchor ${key}`) ?? [];
+  if (exact !== undefined) return exact;
+  const alike = (name: string): readonly LinkPlace[] =>
+    lettersOf(name) === '' ? [] : (index.get(`letters ${lettersOf(name)}`) ?? []);
+  let found: LinkPlace | undefined;
+  for (const name of key.split('#')) {
+    const start = found?.from ?? -1;
+    found = alike(name).find(({ from }) => from > start);
+  }
+  return found ?? alike(key)[0];
+}
+
+/** An export looks up each of its links. */
+const indexes = new WeakMap<readonly LinkPlace[], ReadonlyMap<string, readonly LinkPlace[]>>();
+
+function indexOf(places: readonly LinkPlace[]): Map<string, LinkPlace[]> {
+  const index = new Map<string, LinkPlace[]>();
+  for (const place of places) {
+    const name = plainKey(place.name);
+    for (const key of [`name ${name}`, `anchor ${place.anchor}`, `letters ${lettersOf(name)}`]) {
+      const known = index.get(key);
+      if (known === undefined) index.set(key, [place]);
+      else known.push(place);
+    }
+  }
+  return index;
+}
+
+/** Returns the place that an address such as `#day-2` names. Null: the address leads out of the note. */
+export function placeInAddress(address: string): string | null {
+  return address.startsWith('#') ? decodedAddress(address.slice(1)) : null;
+}
+
+export function decodedAddress(text: string): string {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    // Obsidian encodes only spaces, so a percent sign may stand for itself.
+    return text.replaceAll('%20', ' ');
+  }
+}
+
+const plainKey = (text: string): string => text.normalize('NFKC').trim().toLowerCase();
+const lettersOf = (text: string): string => text.replace(/[^\p{L}\p{M}\p{N}]/gu, '');
+const slugOf = (text: string): string =>
+  plainKey(text)
+    .replace(/[^\p{L}\p{M}\p{N}\s_-]/gu, '')
+    .replace(/\s/g, '-') || 'section';
+
+/** An ID in a paragraph of its own names the block above it, for example a table. */
+function blockOf(id: SyntaxNode): SourceRange {
+  let block = id;
+  while (!block.type.is('Block') && block.parent !== null) block = block.parent;
+  if (block.from < id.from) return block;
+  // The block above may be in the section above.
+  const cursor = block.cursor();
+  while (cursor.prev(false)) if (cursor.type.is('Block') && cursor.to <= block.from) return cursor.node;
+  return block;
+}

@@ -1,0 +1,110 @@
+/**
+ * Comments take no part in the merge of words, so they never cause two versions. Their marks are taken out of the texts, merged as a
+ * set, and put into each version of the result.
+ */
+import { numbering, threadsOf } from '../text/comment-threads.ts';
+import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../text/critic-marks.ts';
+import { groupBy } from './group-by.ts';
+import { otherSide, type Side } from './places.ts';
+import type { Effort } from './words/effort.ts';
+import { splitMarker } from './words/line-syntax.ts';
+import type { Both, MergedText } from './words/merge-words.ts';
+import { tokensOf } from './words/tokens.ts';
+import { wordChanges } from './words/word-changes.ts';
+
+interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
+  /** The same for this mark in each text that has it. */
+  readonly id: string;
+  /** The same for all marks of a thread. */
+  readonly thread: string;
+  /** The position in the text without marks. */
+  readonly at: number;
+}
+
+/** `merged`: the merge of `texts` without their marks. Without a `base`, no mark counts as removed. */
+export function withComments(merged: MergedText, base: string | null, texts: Both<string>, effort: Effort): MergedText {
+  const old = new Set(placedMarks(base ?? '').map(({ id }) => id));
+  const marks = [placedMarks(texts[0]), placedMarks(texts[1])] as const;
+  const ids = marks.map((side) => new Set(side.map(({ id }) => id)));
+  const isKept = ({ id }: PlacedMark): boolean => !old.has(id) || ids.every((side) => side.has(id));
+  const versionOf = (first: Side, text: string): string => {
+    const kept = [first, otherSide(first)].flatMap((side) => {
+      const map = positionsIn(text, withoutCriticMarks(texts[side]), effort);
+      const own = marks[side].filter((mark) => isKept(mark) && (side === first || ids[first]?.has(mark.id) !== true));
+      return own.map((mark) => ({ ...mark, at: map(mark) }));
+    });
+    return inserted(text, arranged(kept, old));
+  };
+  const [a, b] = merged.versions;
+  if (a !== b) return { ...merged, versions: [versionOf(0, a), versionOf(1, b)] };
+  // The side that has changed the words knows best where the marks belong.
+  const text = versionOf(withoutCriticMarks(texts[0]) === withoutCriticMarks(base ?? '') ? 1 : 0, a);
+  return { ...merged, versions: [text, text] };
+}
+
+function placedMarks(text: string): PlacedMark[] {
+  const marks = criticMarksIn(text);
+  const keys = new Map<CriticMark | null, string>();
+  for (const { key, places } of threadsOf(marks).threads)
+    for (const mark of places.flatMap(({ start, tail }) => [start, ...tail])) keys.set(mark, key);
+  const numbered = numbering();
+  let removed = 0;
+  return marks.map((mark) => {
+    const { type, source } = mark;
+    const key = keys.get(mark);
+    const at = mark.from - removed;
+    removed += source.length;
+    // A comment or a label names its thread itself.
+    const id = numbered(source.startsWith('{>>') ? source : `${source} ${key ?? ''}`);
+    return { type, source, id, thread: key ?? id, at };
+  });
+}
+
+/** Returns a function that finds the place of a mark in `after`. A passage takes in the words that replace its edge. */
+function positionsIn(after: string, before: string, effort: Effort): (mark: PlacedMark) => number {
+  const tokens = tokensOf(before);
+  const offsets = [0];
+  for (const token of tokens) offsets.push((offsets.at(-1) ?? 0) + token.length);
+  const changes = wordChanges(tokens, tokensOf(after), effort);
+  return ({ type, at }) => {
+    let shift = 0;
+    for (const change of changes) {
+      const [from = 0, to = 0] = [offsets[change.from], offsets[change.to]];
+      const { length } = change.insert.join('');
+      if (at < from || (at === from && (type !== 'start' || from < to))) break;
+      if (at < to) return behindMarker(after, from + shift + (type === 'start' ? 0 : length));
+      shift += length - (to - from);
+    }
+    return behindMarker(after, at + shift);
+  };
+}
+
+/** A mark before a bullet, or before the first bar of a row, would make text of it. */
+function behindMarker(text: string, position: number): number {
+  const start = position === 0 ? 0 : text.lastIndexOf('\n', position - 1) + 1;
+  const { marker, body } = splitMarker(text.slice(start));
+  return Math.max(position, start + marker.join('').length + (/^\| ?/.exec(body)?.[0].length ?? 0));
+}
+
+/** Gathers the comments of each thread behind its end: the old ones, and then the new ones by their time. */
+function arranged(marks: readonly PlacedMark[], old: ReadonlySet<string>): PlacedMark[] {
+  const timeOf = ({ source }: PlacedMark): number =>
+    Number(readComment(source).signature?.time.replace(/\D/g, '') ?? 0);
+  const rank = (mark: PlacedMark): number => (mark.type === 'end' ? -1 : old.has(mark.id) ? 0 : timeOf(mark));
+  const groups = [...groupBy(marks, ({ thread }) => thread).values()].flatMap((thread) => {
+    const starts = thread.filter(({ type }) => type === 'start');
+    const tail = thread.filter(({ type }) => type !== 'start').sort((a, b) => rank(a) - rank(b));
+    const at = tail[0]?.at ?? Infinity;
+    const gathered = [...starts.filter((start) => start.at >= at), ...tail].map((mark) => ({ ...mark, at }));
+    return [...starts.filter((start) => start.at < at).map((start) => [start]), gathered];
+  });
+  // One passage ends before the next one starts.
+  const place = (group: readonly PlacedMark[]): number =>
+    2 * (group[0]?.at ?? 0) + Number(group.at(-1)?.type === 'start');
+  return groups.sort((a, b) => place(a) - place(b)).flat();
+}
+
+function inserted(text: string, marks: readonly PlacedMark[]): string {
+  const parts = marks.map(({ at, source }, i) => text.slice(marks[i - 1]?.at ?? 0, at) + source);
+  return parts.join('') + text.slice(marks.at(-1)?.at ?? 0);
+}

@@ -1,0 +1,91 @@
+/**
+ * The little Markdown that a merge needs to know. It reads single lines, because half a merge is no valid document. A property test
+ * compares the results with the grammar.
+ */
+import { barsIn } from '../../markdown/grammar/tables.ts';
+
+/** The start of a line, such as `  - [ ] `. Each part may be empty. */
+export type Marker = readonly [indent: string, bullet: string, box: string];
+
+const markerPattern = /^([ \t>]*)(?:((?:[-+*]|\d{1,9}[.)])(?: +|$))(\[[ xX]\](?: |$))?|(#{1,6} +))?/;
+/** `* * *` is no item. */
+const rule = /^[ \t>]*([-*]) +\1 +\1[ *-]*$/;
+
+export function splitMarker(line: string): { readonly marker: Marker; readonly body: string } {
+  if (rule.test(line)) return { marker: ['', '', ''], body: line };
+  const [all = '', indent = '', bullet, box = '', heading] = markerPattern.exec(line) ?? [];
+  return { marker: [indent, bullet ?? heading ?? '', box], body: line.slice(all.length) };
+}
+
+export function isBlank(line: string): boolean {
+  return line.trim() === '';
+}
+
+export function isHeading(line: string): boolean {
+  return /^ {0,3}#{1,6} /.test(line);
+}
+
+export function isListItem(line: string): boolean {
+  return /^[^#]/.test(splitMarker(line).marker[1]);
+}
+
+export function isFence(line: string): boolean {
+  return /^(?:```[^`]*$|`{4}|~~~|\$\$\s*$)/.test(splitMarker(line).body);
+}
+
+/** A row of a table. `start` and `end` contain the outer bars, and the cells contain their spaces. */
+export interface TableRow {
+  readonly start: string;
+  readonly cells: readonly string[];
+  readonly end: string;
+}
+
+export function rowOf(line: string): TableRow | null {
+  const [indent] = splitMarker(line).marker;
+  const cells: string[] = [];
+  let from = indent.length;
+  for (const index of barsIn(line)) {
+    cells.push(line.slice(from, index));
+    from = index + 1;
+  }
+  if (cells.push(line.slice(from)) === 1) return null;
+  const start = cells[0] === '' ? `${indent}${cells.shift() ?? ''}|` : indent;
+  const end = cells.length > 1 && isBlank(cells.at(-1) ?? '') ? `|${cells.pop() ?? ''}` : '';
+  return { start, cells, end };
+}
+
+export function rowText({ start, cells, end }: TableRow): string {
+  return start + cells.join('|') + end;
+}
+
+/** Returns true for the row of dashes below the head of a table. */
+export function isRuler(line: string): boolean {
+  return line.includes('-') && rowOf(line)?.cells.every((cell) => /^:?-+:?$/.test(cell.trim())) === true;
+}
+
+/**
+ * Returns the index of the line that gives each line its meaning, or -1: the start of its code block, the head of its table, the
+ * item above it in a nested list, or else its heading.
+ */
+export function parentsOf(lines: readonly string[]): number[] {
+  let [heading, fence, table] = [-1, -1, -1];
+  const items: { readonly index: number; readonly indent: number }[] = [];
+  return lines.map((line, index) => {
+    if (fence >= 0) {
+      const parent = fence;
+      if (isFence(line)) fence = -1;
+      return parent;
+    }
+    if (table >= 0 && line.includes('|')) return table;
+    table = line.includes('|') && isRuler(lines[index + 1] ?? '') ? index : -1;
+    if (isBlank(line)) return heading;
+    if (isFence(line)) fence = index;
+    const indent = splitMarker(line).marker[0].length;
+    while ((items.at(-1)?.indent ?? -1) >= indent) items.pop();
+    const parent = items.at(-1)?.index ?? heading;
+    if (isListItem(line)) items.push({ index, indent });
+    if (!isHeading(line)) return parent;
+    heading = index;
+    return -1;
+  });
+}

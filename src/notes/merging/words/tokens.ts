@@ -1,0 +1,60 @@
+/** The smallest pieces of a text that a merge takes from one side. Joined, they give the text again. */
+
+/** Chinese and Japanese have no spaces between words. */
+const unspaced = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー]`;
+const letter = String.raw`(?:(?!${unspaced})[\p{L}\p{N}\p{M}\u200c\u200d])`;
+const pictograph = String.raw`\p{Extended_Pictographic}[\p{M}\p{Emoji_Modifier}\u{e0020}-\u{e007f}]*`;
+
+/** Each pattern that can fail has a maximum length, so the time is linear. */
+const token = new RegExp(
+  [
+    '(?<ticks>`{1,9})[^`\\n].{0,500}?(?<!`)\\k<ticks>(?!`)',
+    String.raw`\$[^\s\d$][^$\n]{0,500}(?<!\s)\$`,
+    String.raw`\[\[[^\[\]\n]{1,600}\]\]`,
+    String.raw`\[(?:[ xX]|\^[^\[\]\s]{1,50})\]`,
+    String.raw`\]\([^()\n]{0,1000}\)`,
+    String.raw`(?:https?://|www\.)[^\s|<>()，。]*[^\s|<>()，。.,;:!?*]`,
+    String.raw`</?[a-z]{1,10} ?/?>`,
+    String.raw`\\.`,
+    String.raw`\p{Regional_Indicator}{2}|[#*]\ufe0f?\u20e3|${pictograph}(?:\u200d${pictograph})*`,
+    '[〇零一二两三四五六七八九十百千万亿]+',
+    String.raw`${unspaced}\p{M}*`,
+    String.raw`[#@]?${letter}+(?:(?:['’./@_-]|(?<=\d)[,:](?=\d))${letter}+)*`,
+    String.raw`[^\S\n]+`,
+    String.raw`(?<mark>[*_~=%.-])\k<mark>*`,
+    String.raw`[^]\p{M}*`,
+  ].join('|'),
+  'gu',
+);
+const unspacedToken = new RegExp(`^${unspaced}`, 'u');
+
+export function tokensOf(text: string): string[] {
+  return text.match(token) ?? [];
+}
+
+export function wordsOf(text: string): string[] {
+  return tokensOf(text).filter(hasWords);
+}
+
+export function hasWords(text: string): boolean {
+  return /[\p{L}\p{N}\p{Extended_Pictographic}\p{Regional_Indicator}]/u.test(text);
+}
+
+export function isUnspaced(text: string): boolean {
+  return unspacedToken.test(text);
+}
+
+export function endsSentence(text: string): boolean {
+  return /^(?:\.+|[!?;。！？；|\n])$/.test(text);
+}
+
+/** Returns true for one half of a pair, such as `**` or a bracket. */
+export function isPairedMark(text: string): boolean {
+  return /^(?:[*_~`]+|==|%%|["“”()（）「」[\]]|\]\(.*|<\/?su[bp]>)$/.test(text);
+}
+
+/** Returns true if the texts would form one word. `isStrict`: also two Chinese or Japanese characters may form one. */
+export function wouldGlue(left: string, right: string, isStrict = false): boolean {
+  const ends = [Array.from(left.slice(-2)).at(-1) ?? '', Array.from(right.slice(0, 2))[0] ?? ''];
+  return ends.every((end) => /[\p{L}\p{N}\p{M}]/u.test(end) && (isStrict || !isUnspaced(end)));
+}

@@ -1,0 +1,35 @@
+import { withoutCriticMarks } from '../../text/critic-marks.ts';
+import { splitMarker } from './line-syntax.ts';
+import { wordsOf } from './tokens.ts';
+
+/** The words of a line, without their order, their case, comments and the line's marker. */
+export class WordBag {
+  readonly #counts = new Map<string, number>();
+  readonly size: number;
+
+  private constructor(words: readonly string[]) {
+    for (const word of words) this.#counts.set(word, (this.#counts.get(word) ?? 0) + 1);
+    this.size = words.length;
+  }
+
+  static of(line: string): WordBag {
+    return new WordBag(wordsOf(splitMarker(withoutCriticMarks(line)).body.toLowerCase()));
+  }
+
+  distinct(): string[] {
+    return [...this.#counts.keys()];
+  }
+
+  /** Returns the number of words that both bags have. */
+  shared(other: WordBag): number {
+    if (other.size < this.size) return other.shared(this);
+    let shared = 0;
+    for (const [word, count] of this.#counts) shared += Math.min(count, other.#counts.get(word) ?? 0);
+    return shared;
+  }
+
+  without(other: WordBag): WordBag {
+    const left = (word: string, count: number): number => Math.max(0, count - (other.#counts.get(word) ?? 0));
+    return new WordBag([...this.#counts].flatMap(([word, count]) => Array<string>(left(word, count)).fill(word)));
+  }
+}

@@ -1,0 +1,132 @@
+/** Finds the changes of one side as a person would describe them: in whole words, phrases and sentences. */
+import { diffArrays } from 'diff';
+import type { Effort } from './effort.ts';
+import { endsSentence, hasWords, isUnspaced } from './tokens.ts';
+
+/** Replaces the tokens `from` up to `to` of the base. */
+export interface WordChange {
+  readonly from: number;
+  readonly to: number;
+  readonly insert: readonly string[];
+  /** Little or nothing of a sentence is left, so words that the other side adds to this sentence have no place. */
+  readonly isRewrite?: boolean;
+}
+
+const maximumChangedTokens = 1_000;
+/** A few changes in a line are found even without any effort left. This takes linear time. */
+const freeChangedTokens = 8;
+
+export function wordChanges(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
+  const phrases = joinWhere(base, differences(base, changed, effort), (last, next) =>
+    isCoincidence(base.slice(last.to, next.from)),
+  );
+  const placed = phrases.map((change, i) =>
+    slide(base, change, (phrases[i - 1]?.to ?? -1) + 1, (phrases[i + 1]?.from ?? base.length + 1) - 1),
+  );
+  return joinWhere(
+    base,
+    [...placed, ...rewrittenSentences(base, placed)].sort((a, b) => a.from - b.from || a.to - b.to),
+    (last, next) => next.from <= last.to,
+  );
+}
+
+function differences(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
+  const shorter = Math.min(base.length, changed.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && base[start] === changed[start]) start += 1;
+  while (start + end < shorter && base.at(-1 - end) === changed.at(-1 - end)) end += 1;
+  const [removed, insert] = [base.slice(start, base.length - end), changed.slice(start, changed.length - end)];
+  if (removed.length + insert.length === 0) return [];
+  const whole = [{ from: start, to: start + removed.length, insert }];
+  if (removed.length === 0 || insert.length === 0) return whole;
+  const affordable = Math.min(maximumChangedTokens, effort.remaining / (removed.length + insert.length));
+  const parts = diffArrays(removed, insert, {
+    comparator: (a, b) => {
+      effort.spend(1);
+      return a === b;
+    },
+    maxEditLength: Math.max(freeChangedTokens, affordable),
+  });
+  if (parts === undefined) return whole;
+  let at = start;
+  return parts.flatMap(({ added, removed: isRemoved, value }) => {
+    const from = at;
+    if (!added) at += value.length;
+    return added || isRemoved ? [{ from, to: at, insert: added ? value : [] }] : [];
+  });
+}
+
+/** A space or a single character between two changes is equal by chance. */
+function isCoincidence(kept: readonly string[]): boolean {
+  return kept.length <= 1 && kept.every((token) => /^[^\S\n]/.test(token) || isUnspaced(token));
+}
+
+/** A change that only marks a rewrite inserts the tokens of its range that no other change replaces. */
+function joinWhere(
+  base: readonly string[],
+  changes: readonly WordChange[],
+  belongTogether: (last: WordChange, next: WordChange) => boolean,
+): WordChange[] {
+  const runs: { from: number; to: number; insert: string[]; isRewrite: boolean; done: number }[] = [];
+  const copyUpTo = (run: (typeof runs)[number], to: number): void => {
+    for (; run.done < to; run.done += 1) run.insert.push(base[run.done] ?? '');
+  };
+  for (const change of changes) {
+    let run = runs.at(-1);
+    if (run === undefined || !belongTogether(run, change))
+      runs.push((run = { from: change.from, to: change.to, insert: [], isRewrite: false, done: change.from }));
+    run.to = Math.max(run.to, change.to);
+    run.isRewrite ||= change.isRewrite === true;
+    if (change.isRewrite === true) continue;
+    copyUpTo(run, change.from);
+    for (const token of change.insert) run.insert.push(token);
+    run.done = change.to;
+  }
+  for (const run of runs) copyUpTo(run, run.to);
+  return runs.map(({ from, to, insert, isRewrite }) => ({ from, to, insert, ...(isRewrite && { isRewrite }) }));
+}
+
+/**
+ * “We go. ” before “We stay.” gives the same text as “go. We ” after “We ”. Moves an insertion or deletion to the last start
+ * of a sentence that gives the same text, or else as far right as possible, so that both sides choose the same place.
+ */
+function slide(base: readonly string[], change: WordChange, lowest: number, highest: number): WordChange {
+  const { from, to, insert } = change;
+  if (from < to && insert.length > 0) return change;
+  const moved = from < to ? base.slice(from, to) : insert;
+  const movedAt = (shift: number): string => moved.at(shift % moved.length) ?? '';
+  let [left, right] = [0, 0];
+  while (from + left > lowest && base[from + left - 1] === movedAt(left - 1)) left -= 1;
+  while (to + right < highest && base[to + right] === movedAt(right)) right += 1;
+  let shift = right;
+  while (shift >= left && !startsSentence(base, from + shift)) shift -= 1;
+  if (shift < left) shift = right;
+  return { from: from + shift, to: to + shift, insert: insert.map((_, i) => movedAt(shift + i)) };
+}
+
+function startsSentence(base: readonly string[], at: number): boolean {
+  const previous = base[at - 1]?.trim() === '' && base[at - 1] !== '\n' ? base[at - 2] : base[at - 1];
+  return previous === undefined || endsSentence(previous);
+}
+
+/** Returns the sentences that lost more than two thirds of their letters. The rest may be equal by chance. */
+function rewrittenSentences(base: readonly string[], changes: readonly WordChange[]): WordChange[] {
+  const isRemoved = new Uint8Array(base.length);
+  for (const { from, to } of changes) isRemoved.fill(1, from, to);
+  const sentences: WordChange[] = [];
+  let [from, to, letters, kept] = [0, 0, 0, 0];
+  for (const [i, token] of [...base, '\n'].entries()) {
+    if (endsSentence(token)) {
+      if (kept * 3 < letters) sentences.push({ from, to, insert: [], isRewrite: true });
+      [letters, kept] = [0, 0];
+    } else if (hasWords(token)) {
+      if (letters === 0) from = i;
+      to = i + 1;
+      // One long word or address must not outweigh the others.
+      const weight = Math.min(token.length, 5);
+      letters += weight;
+      if (isRemoved[i] === 0) kept += weight;
+    }
+  }
+  return sentences;
+}

@@ -1,0 +1,118 @@
+import { ChangeSet } from '@codemirror/state';
+import type { ByteReader } from '../encoding/byte-reader.ts';
+import { ByteReader as Reader } from '../encoding/byte-reader.ts';
+import { ByteWriter } from '../encoding/byte-writer.ts';
+import { changesToJson } from '../text/change-json.ts';
+import type { WireChange } from '../text/change-json.ts';
+import type { Edit } from '../text/rebase.ts';
+import { damaged } from '../encoding/snapshot-error.ts';
+import { limits } from '../types.ts';
+
+/** An edit in the history of a note. */
+export interface HistoryEdit extends Edit {
+  /** The number of the editor: the note counts its editors from 0. */
+  readonly author: number;
+  /** 0: a merge. */
+  readonly sequence: number;
+}
+
+/** The properties of a record that need no `ChangeSet`. Lengths are in UTF-16 units; `weight` see `weightOf`. */
+export interface EditShape {
+  readonly author: number;
+  readonly sequence: number;
+  readonly lengthBefore: number;
+  readonly lengthAfter: number;
+  readonly weight: number;
+}
+
+/** The maximum for an edit of the longest text. */
+export const maximumRecordBytes = 8 * limits.noteLength + 3 * limits.editLength + 64;
+
+const kinds = { keep: 0, delete: 1, replace: 2 } as const;
+
+const body = new ByteWriter();
+
+/**
+ * Appends an edit as a record, which needs a tenth of the memory of its `ChangeSet`:
+ *
+ *     record  = length of the rest in bytes, author, sequence, continues (0 or 1), part*
+ *     part    = length * 4 + kind, and for `replace` the inserted text (not empty)
+ *     kind    = 0 keep | 1 delete | 2 replace (deletes `length` units, which may be 0)
+ */
+export function writeEdit(writer: ByteWriter, edit: HistoryEdit): void {
+  const record = editBody(edit);
+  writer.number(record.length);
+  writer.bytes(record);
+}
+
+/** Returns the record without its length. Valid until the next call. */
+export function editBody({ author, sequence, changes, continues }: HistoryEdit): Uint8Array {
+  body.clear();
+  body.number(author);
+  body.number(sequence);
+  body.number(continues ? 1 : 0);
+  for (const part of changesToJson(changes)) {
+    if (typeof part === 'number') body.number(part * 4 + kinds.keep);
+    else if (part.length === 1) body.number(part[0] * 4 + kinds.delete);
+    else {
+      const [deleted, ...lines] = part;
+      body.number(deleted * 4 + kinds.replace);
+      body.text(lines.join('\n'));
+    }
+  }
+  return body.view();
+}
+
+/** Returns the next record without its length. */
+export function readRecord(reader: ByteReader): Uint8Array {
+  return reader.bytes(reader.number(maximumRecordBytes));
+}
+
+/** Checks a record for `readEdit`. Throws a `SnapshotError`. */
+export function checkRecord(record: Uint8Array): EditShape {
+  const reader = new Reader(record);
+  const author = reader.number();
+  const sequence = reader.number();
+  reader.number(1);
+  let lengthBefore = 0;
+  let lengthAfter = 0;
+  let inserted = 0;
+  let places = 0;
+  while (!reader.atEnd) {
+    const head = reader.number(limits.noteLength * 4 + 3);
+    const length = Math.floor(head / 4);
+    const kind = head % 4;
+    if (kind === kinds.replace) {
+      const units = reader.skipText();
+      if (units === 0) throw damaged('a change inserts nothing');
+      inserted += units;
+      lengthAfter += units;
+    } else {
+      if (kind !== kinds.keep && kind !== kinds.delete) throw damaged('a part of a change has an unknown kind');
+      if (length === 0) throw damaged('a part of a change is empty');
+      if (kind === kinds.keep) lengthAfter += length;
+    }
+    if (kind !== kinds.keep) places += 1;
+    lengthBefore += length;
+  }
+  if (inserted > (sequence === 0 ? limits.noteLength : limits.editLength)) throw damaged('a change inserts too much');
+  return { author, sequence, lengthBefore, lengthAfter, weight: inserted + places };
+}
+
+/** Requires a record that has passed `checkRecord`. */
+export function readEdit(record: Uint8Array): HistoryEdit {
+  const reader = new Reader(record);
+  const author = reader.number();
+  const sequence = reader.number();
+  const continues = reader.number() === 1;
+  const json: WireChange = [];
+  while (!reader.atEnd) {
+    const head = reader.number();
+    const length = Math.floor(head / 4);
+    const kind = head % 4;
+    if (kind === kinds.keep) json.push(length);
+    else if (kind === kinds.delete) json.push([length]);
+    else json.push([length, ...reader.text().split('\n')]);
+  }
+  return { author, sequence, changes: ChangeSet.fromJSON(json), continues };
+}

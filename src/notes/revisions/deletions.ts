@@ -1,0 +1,146 @@
+/**
+ * Finds large deletions in the newest revision, so that the text before them becomes a version.
+ *
+ * The first keystroke of a held Backspace looks like the correction of a typo. The newest revision therefore consists of pieces,
+ * and each deletion after new text begins a piece. A piece becomes a revision when it has deleted enough, and otherwise joins the
+ * piece before it. At most three pieces exist: the writing so far, the recent replacements, and the last deletion.
+ */
+import { ChangeSet } from '@codemirror/state';
+import type { ChangeDesc, Text } from '@codemirror/state';
+import { applyChanges } from '../text/apply-changes.ts';
+import { extendReverse } from './reverse-change.ts';
+import type { Revision } from './revision-record.ts';
+
+/** The pieces of one revision, oldest first. */
+export type Pieces = readonly [Revision, ...Revision[]];
+
+/** Revisions that ended, and the pieces of the newest one. */
+export interface Regrouped {
+  readonly ended: readonly Revision[];
+  readonly pieces: Pieces;
+}
+
+/** The size of a change in UTF-16 units. `length`: of the text before the change. */
+export interface ChangeSize {
+  readonly deleted: number;
+  readonly added: number;
+  readonly length: number;
+}
+
+export const mostPieces = 3;
+/** About two lines of English, or a paragraph of Chinese. */
+const largeDeletion = 150;
+const fewWords = 20;
+
+export function isLargeDeletion(size: ChangeSize): boolean {
+  return size.deleted >= largeDeletion || deletesMost(size);
+}
+
+export function deletesMost({ deleted, length }: ChangeSize): boolean {
+  return deleted > length / 2;
+}
+
+export function sizeOfChange(changes: ChangeDesc): ChangeSize {
+  const { length, newLength } = changes;
+  let deleted = 0;
+  changes.iterChangedRanges((from, to) => (deleted += to - from));
+  return { deleted, added: newLength - length + deleted, length };
+}
+
+/** `textLength`: the length of the text after the piece. */
+export function sizeOfPiece({ reverse }: Revision, textLength: number): ChangeSize {
+  let [deleted, added] = [0, 0];
+  for (const { from, to, insert } of reverse.splices) {
+    deleted += insert.length;
+    added += to - from;
+  }
+  return { deleted, added, length: textLength - added + deleted };
+}
+
+/** Returns true if the text after a piece has characters that the text before the piece lacks. */
+export function addsText({ reverse }: Revision): boolean {
+  return reverse.splices.some(({ from, to }) => to > from);
+}
+
+/** Returns at most two pieces, so that another one can begin. `text`, here and below: the text after the last piece. */
+export function withRoomForPiece(pieces: Pieces, text: Text): Pieces {
+  const [writing, second, third] = pieces;
+  if (second === undefined) return pieces;
+  if (third !== undefined && isCorrectionBefore(second, sizeOfPiece(third, text.length)))
+    return withRoomForPiece([joinAllButLast(pieces, text), third], text);
+  const recent = third === undefined ? second : joinPieces([second, third], text);
+  const { added, deleted } = sizeOfPiece(recent, text.length);
+  const isWritingAgain = added > 3 * deleted + fewWords;
+  return isWritingAgain ? [joinPieces([writing, recent], text)] : [writing, recent];
+}
+
+/** Returns true if a piece only corrected a word, and is not the beginning of the deletion that follows. */
+function isCorrectionBefore(piece: Revision, next: ChangeSize): boolean {
+  const { added, deleted } = sizeOfPiece(piece, next.length);
+  return deleted < fewWords && added >= deleted && (next.deleted > 2 * deleted || next.deleted > next.added + 1);
+}
+
+/** Makes a revision of the last pieces if they are a large deletion. */
+export function separateDeletion(pieces: Pieces, text: Text): Regrouped {
+  const [writing, second, third] = pieces;
+  if (second === undefined) return { ended: [], pieces };
+  const last = third ?? second;
+  const lastSize = sizeOfPiece(last, text.length);
+  if (isLargeDeletion(lastSize)) return { ended: [joinAllButLast(pieces, text)], pieces: [begun(last)] };
+  if (third === undefined) return { ended: [], pieces };
+  const recent = joinPieces([second, third], text);
+  const size = sizeOfPiece(recent, text.length);
+  if (!isLargeDeletion(size)) return { ended: [], pieces };
+  // The deletion may have begun with either piece, if the last one has deleted the greater part.
+  return lastSize.deleted > size.deleted / 2
+    ? { ended: [writing, begun(second)], pieces: [begun(third)] }
+    : { ended: [writing], pieces: [begun(recent)] };
+}
+
+/** Returns the revisions that a large deletion in a single edit ends. Smaller deletions directly before it belong to it. */
+export function endedByDeletion(pieces: Pieces, text: Text): readonly Revision[] {
+  const last = lastOf(pieces);
+  return pieces.length === 1 || addsText(last)
+    ? [joinPieces(pieces, text)]
+    : [joinAllButLast(pieces, text), begun(last)];
+}
+
+export function lastOf(pieces: Pieces): Revision {
+  return pieces.at(-1) ?? pieces[0];
+}
+
+/** Returns the authors of all pieces, in the order of their first edit. */
+export function authorsOf(pieces: Pieces): Revision['authors'] {
+  if (pieces.length === 1) return pieces[0].authors;
+  const authors = new Map<number, Revision['authors'][number]>();
+  for (const piece of pieces)
+    for (const each of piece.authors) if (!authors.has(each.editor)) authors.set(each.editor, each);
+  return [...authors.values()];
+}
+
+export function joinPieces(pieces: Pieces, text: Text): Revision {
+  if (pieces.length === 1) return pieces[0];
+  const last = lastOf(pieces);
+  const back = changesBack(last, text);
+  const before = applyChanges(back, text);
+  const earlier = joinPieces(allButLast(pieces), before);
+  const reverse = extendReverse(earlier.reverse, back.invert(text), before);
+  return { ...earlier, atMs: last.atMs, durationMs: last.durationMs, authors: authorsOf(pieces), reverse };
+}
+
+/** Returns the change from `text`, the text after a revision, to the text before the revision. */
+export function changesBack({ reverse }: Revision, text: Text): ChangeSet {
+  return ChangeSet.of(reverse.splices, text.length, '\n');
+}
+
+function joinAllButLast(pieces: Pieces, text: Text): Revision {
+  return joinPieces(allButLast(pieces), applyChanges(changesBack(lastOf(pieces), text), text));
+}
+
+function allButLast([first, ...others]: Pieces): Pieces {
+  return [first, ...others.slice(0, -1)];
+}
+
+function begun(piece: Revision): Revision {
+  return { ...piece, kind: 'writing' };
+}

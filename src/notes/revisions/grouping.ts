@@ -1,0 +1,111 @@
+/** Decides which revision an edit belongs to. */
+import type { ChangeSet, Text } from '@codemirror/state';
+import type { LevelRules } from '../feature-levels.ts';
+import { limits } from '../types.ts';
+import {
+  addsText,
+  authorsOf,
+  deletesMost,
+  endedByDeletion,
+  isLargeDeletion,
+  joinPieces,
+  lastOf,
+  separateDeletion,
+  sizeOfChange,
+  withRoomForPiece,
+} from './deletions.ts';
+import type { Pieces, Regrouped } from './deletions.ts';
+import { extendReverse, noChange } from './reverse-change.ts';
+import type { Revision } from './revision-record.ts';
+
+/** The origin of a command. Times are on the clock of the editor. */
+export interface Authorship {
+  /** The log index of the command. */
+  readonly index: number;
+  /** The number of the editor in the note. */
+  readonly editor: number;
+  readonly atMs: number;
+  /** The time of the editor's previous edit of the note, or 0. */
+  readonly previousAtMs: number;
+}
+
+/** An accepted edit with the texts around it. */
+export interface AuthoredEdit extends Authorship {
+  readonly changes: ChangeSet;
+  readonly before: Text;
+  readonly after: Text;
+}
+
+/** Adds an edit to the pieces of the newest revision, or begins a revision. */
+export function groupEdit(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelRules): Regrouped {
+  if (pieces === null) return beginAfter([], 'writing', edit);
+  const [first] = pieces;
+  const last = lastOf(pieces);
+  const authors = authorsOf(pieces);
+  const durationMs = durationWith({ ...last, authors }, edit);
+  const places = pieces.reduce((sum, { reverse }) => sum + reverse.splices.length, 0);
+  const endAll = (): Regrouped => beginAfter([joinPieces(pieces, edit.before)], 'writing', edit);
+  const size = sizeOfChange(edit.changes.desc);
+
+  if (first.kind === 'before-restore' && first.authors[0]?.editor === edit.editor) {
+    const meanwhile = joinPieces(pieces, edit.before);
+    return beginAfter([{ ...meanwhile, kind: 'writing', authors: meanwhile.authors.slice(1) }], 'restore', edit);
+  }
+  if (durationMs === null || places > rules.revisionPlaces) return endAll();
+  const { editor, atMs } = edit;
+  const author = authors.find((each) => each.editor === editor) ?? { editor, startMs: Math.max(0, atMs - durationMs) };
+  const extend = (piece: Revision): Revision => ({
+    ...piece,
+    atMs,
+    durationMs,
+    authors: piece.authors.some((each) => each.editor === editor) ? piece.authors : [...piece.authors, author],
+    reverse: extendReverse(piece.reverse, edit.changes, edit.before),
+  });
+  const extendLast = ([head, ...tail]: Pieces): Pieces =>
+    tail.length === 0 ? [extend(head)] : [head, ...tail.slice(0, -1), extend(last)];
+  if (!rules.separatesDeletions) return { ended: [], pieces: extendLast(pieces) };
+
+  if (first.kind === 'restore') {
+    // A large restoration arrives in several edits, which all have the same time.
+    const isPart = first.authors[0]?.editor === editor && first.atMs === atMs && !deletesMost(size);
+    return isPart ? { ended: [], pieces: extendLast(pieces) } : endAll();
+  }
+  if (size.deleted === 0) return { ended: [], pieces: extendLast(pieces) };
+  if (isLargeDeletion(size)) return beginAfter(endedByDeletion(pieces, edit.before), 'writing', edit);
+  // Without new text, the text before the last piece has everything that this edit deletes.
+  if (!addsText(last)) return separateDeletion(extendLast(pieces), edit.after);
+  const piece = extend({ ...emptyRevision('piece', edit), authors: [] });
+  return separateDeletion([...withRoomForPiece(pieces, edit.before), piece], edit.after);
+}
+
+export function emptyRevision(kind: Revision['kind'], { index, editor, atMs }: Authorship): Revision {
+  return { index, atMs, durationMs: 0, kind, authors: [{ editor, startMs: atMs }], reverse: noChange };
+}
+
+function beginAfter(ended: readonly Revision[], kind: Revision['kind'], edit: AuthoredEdit): Regrouped {
+  const reverse = extendReverse(noChange, edit.changes, edit.before);
+  return { ended, pieces: [{ ...emptyRevision(kind, edit), reverse }] };
+}
+
+/** Returns true if two times are less than a pause apart. A clock that jumps back makes a pause too. */
+export function isWithinPause(aMs: number, bMs: number): boolean {
+  return Math.abs(aMs - bMs) < limits.revisionPauseMs;
+}
+
+/**
+ * Returns the duration of a revision with one more edit, or null if the edit begins a new revision.
+ *
+ * The clocks of two people who write together may differ by hours. Each author's own clock therefore measures the duration, and
+ * can prove that no pause happened. Otherwise, each of their keystrokes would be a revision. An edit that waited on a laptop
+ * looks like one from a slow clock, and must not backdate later writing. Only the faster clock therefore joins the slower one.
+ */
+function durationWith(revision: Revision, { editor, atMs, previousAtMs }: Authorship): number | null {
+  const { authors, durationMs } = revision;
+  const author = authors.find((each) => each.editor === editor);
+  const followsLastEdit = isWithinPause(atMs, revision.atMs);
+  const endMs = ((author ?? authors[0])?.startMs ?? 0) + durationMs;
+  const continuesOwnWriting = isWithinPause(atMs, previousAtMs) && atMs > endMs - limits.revisionPauseMs;
+  if (!followsLastEdit && !continuesOwnWriting) return null;
+  const startMs = author?.startMs ?? (followsLastEdit ? revision.atMs : atMs) - durationMs;
+  return atMs - startMs > limits.revisionMs ? null : Math.max(0, atMs - startMs);
+}

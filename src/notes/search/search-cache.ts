@@ -1,0 +1,80 @@
+import type { Text } from '@codemirror/state';
+import type { NoteId } from '../types.ts';
+import { FoldedText } from './folded-text.ts';
+import { SearchedText } from './searched-text.ts';
+import { WordSieve } from './word-sieve.ts';
+
+/** The parsed texts of the last searches. A person's next letter mostly finds the same notes. */
+const parsedShare = 1 / 16;
+
+/**
+ * Keeps the work on each note for the next search, up to a total length. A character takes one byte, or two in a text that
+ * contains other letters than Latin ones.
+ */
+export class SearchCache {
+  readonly sieves: KeptResults<WordSieve>;
+  readonly texts: KeptResults<SearchedText>;
+
+  constructor(maxLength: number) {
+    // Each search reads the sieves in the same order, so dropping old ones would drop those that are needed next.
+    this.sieves = new KeptResults(maxLength, 'keep old', function* (text) {
+      return new WordSieve((yield* FoldedText.of(text)).folded);
+    });
+    this.texts = new KeptResults(maxLength * parsedShare, 'keep new', (text) => SearchedText.of(text));
+  }
+
+  /** Forgets all other notes. */
+  retain(notes: ReadonlySet<NoteId>): void {
+    this.sieves.retain(notes);
+    this.texts.retain(notes);
+  }
+
+  clear(): void {
+    this.retain(new Set());
+  }
+}
+
+class KeptResults<Result extends { readonly length: number }> {
+  readonly #maxLength: number;
+  readonly #whenFull: 'keep old' | 'keep new';
+  readonly #make: (text: Text) => Generator<void, Result>;
+  readonly #results = new Map<NoteId, { readonly text: Text; readonly result: Result }>();
+  #length = 0;
+
+  constructor(maxLength: number, whenFull: 'keep old' | 'keep new', make: (text: Text) => Generator<void, Result>) {
+    this.#maxLength = maxLength;
+    this.#whenFull = whenFull;
+    this.#make = make;
+  }
+
+  /** The total length of the kept results. */
+  get length(): number {
+    return this.#length;
+  }
+
+  *get(note: NoteId, text: Text): Generator<void, Result> {
+    const known = this.#results.get(note);
+    if (known?.text === text) return known.result;
+    const result = yield* this.#make(text);
+    // Another search may have added the note during the steps.
+    this.#delete(note);
+    const isFull = (): boolean => this.#length + result.length > this.#maxLength;
+    for (const oldest of this.#whenFull === 'keep new' ? this.#results.keys() : []) {
+      if (!isFull()) break;
+      this.#delete(oldest);
+    }
+    if (isFull()) return result;
+    this.#results.set(note, { text, result });
+    this.#length += result.length;
+    return result;
+  }
+
+  retain(notes: ReadonlySet<NoteId>): void {
+    for (const note of this.#results.keys()) if (!notes.has(note)) this.#delete(note);
+  }
+
+  #delete(note: NoteId): void {
+    this.#length -= this.#results.get(note)?.result.length ?? 0;
+    this.#results.delete(note);
+  }
+}

@@ -1,0 +1,50 @@
+/**
+ * Rules out most notes without parsing them: the grammar needs seconds for 50 MB. A sieve lets every note pass that shows a
+ * word, also if marks stand within the word. It may let other notes pass too.
+ */
+import { decodeHTMLStrict } from 'entities/decode';
+import { fold } from './fold.ts';
+
+/** Marks that contain letters: the address or title in a link, the size of an image, an HTML tag, an entity, a comment. */
+const letteredMarks =
+  /\]\((?:[^()\n]|\([^()\n]*\))*\)|\[\[[^[\]|]*\||\|\d+(?:x\d+)?(?=\])|<\/?su[bp]>|&#?\w+;|\{>>(?:(?!\{>>)[^])*?<<\}/g;
+/** Only the grammar knows whether the second brackets are a hidden label within a word. */
+const labelInWord = /\]\[[^[\]]*\][^\s.,;:()]/;
+const otherMarks = /[*_~=`[\]\\$^<>!{}]+/g;
+const anyMark = /[*_~=`[\]\\$^<>!&]/;
+const spaceOrPunctuation = /[\s!-/:-@[-`{-~]+/;
+
+export class WordSieve {
+  /** The text without anything that may be a mark. */
+  readonly #joined: string;
+  /** The removed letters. Readers see them in code, for example. */
+  readonly #removed: string;
+  readonly #passesAll: boolean;
+
+  /** `folded`: the folded Markdown. */
+  constructor(folded: string) {
+    const removed: string[] = [];
+    const remove = (mark: string): string => {
+      removed.push(mark);
+      return mark.startsWith('&') ? fold(decodeHTMLStrict(mark)) : '';
+    };
+    const hasMarks = anyMark.test(folded);
+    this.#passesAll = hasMarks && labelInWord.test(folded);
+    this.#joined = hasMarks ? folded.replace(letteredMarks, remove).replace(otherMarks, '') : folded;
+    this.#removed = removed.join('\n').replace(otherMarks, '');
+  }
+
+  get length(): number {
+    return this.#joined.length + this.#removed.length;
+  }
+
+  /** `parts`: see `sieveParts`. */
+  mayContain(parts: readonly string[]): boolean {
+    return this.#passesAll || parts.every((part) => this.#joined.includes(part) || this.#removed.includes(part));
+  }
+}
+
+/** Returns the parts of folded words or phrases that a sieve can look for. */
+export function sieveParts(words: readonly string[]): string[] {
+  return words.flatMap((word) => word.split(spaceOrPunctuation));
+}

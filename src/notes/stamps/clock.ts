@@ -1,0 +1,85 @@
+/** Writers, stamps and clocks. docs/merging.md explains them. */
+
+/** Orders edits: the log of one epoch, or a laptop under a random name. Has 1 to 32 letters, digits, `-` or `_`. */
+export type Writer = string;
+
+/** Names one step of a writer in one note: an edit, a new title or a merge. Steps count from 1. */
+export interface Stamp {
+  readonly writer: Writer;
+  readonly step: number;
+}
+
+/** The last step that a version has seen of each writer. The writer of the newest step comes last. */
+export type Clock = ReadonlyMap<Writer, number>;
+
+/** The stamp of a new note. Every clock has seen step 0. */
+export const firstStamp: Stamp = { writer: '-', step: 0 };
+
+/** A step forgets the oldest writers above this number. */
+const usualWriters = 256;
+/** A merge may exceed `usualWriters`, because its result must cover the version that it took in. */
+export const mostWriters = 2 * usualWriters;
+
+const logPrefix = 'log-';
+
+/** `epoch`: a number that differs between the epochs of a log. */
+export function logWriter(epoch: number): Writer {
+  return logPrefix + epoch.toString(36);
+}
+
+export function isLogWriter(writer: Writer): boolean {
+  return writer.startsWith(logPrefix);
+}
+
+export function isWriter(writer: string): boolean {
+  return /^[\w-]{1,32}$/.test(writer);
+}
+
+export function hasSeen(clock: Clock, { writer, step }: Stamp): boolean {
+  return (clock.get(writer) ?? 0) >= step;
+}
+
+/** Returns true if `clock` has seen all steps of `other`. */
+export function covers(clock: Clock, other: Clock): boolean {
+  for (const [writer, step] of other) if (!hasSeen(clock, { writer, step })) return false;
+  return true;
+}
+
+export function sameStamp(a: Stamp, b: Stamp): boolean {
+  return a.step === b.step && a.writer === b.writer;
+}
+
+/** Returns the next step of a writer, if the version with this clock contains all earlier steps of that writer. */
+export function nextStamp(clock: Clock, writer: Writer): Stamp {
+  return { writer, step: (clock.get(writer) ?? 0) + 1 };
+}
+
+/** Returns the step that made a version. A clock that has seen this step has seen the whole version. */
+export function newestStamp(clock: Clock): Stamp {
+  const last = [...clock].at(-1);
+  return last === undefined ? firstStamp : { writer: last[0], step: last[1] };
+}
+
+/**
+ * Returns the clock after a step. `merged`: the clock of the version that the step takes in.
+ *
+ * Forgetting a writer can bring a deleted line back, but loses none: only a step forgets, and no other version has seen that step.
+ */
+export function clockAfter(clock: Clock, stamp: Stamp, merged?: Clock): Clock {
+  const result = new Map(clock);
+  const setLast = (writer: Writer, step: number): void => {
+    result.delete(writer);
+    result.set(writer, step);
+  };
+  for (const [writer, step] of merged ?? []) if (!hasSeen(clock, { writer, step })) setLast(writer, step);
+  setLast(stamp.writer, Math.max(stamp.step, result.get(stamp.writer) ?? 0));
+  const forget = (limit: number, isKept: (writer: Writer) => boolean): void => {
+    for (const writer of result.keys()) {
+      if (result.size <= limit) return;
+      if (writer !== stamp.writer && !isKept(writer)) result.delete(writer);
+    }
+  };
+  forget(usualWriters, (writer) => isLogWriter(writer) || merged?.has(writer) === true);
+  forget(mostWriters, () => false);
+  return result;
+}

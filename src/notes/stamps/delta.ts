@@ -1,0 +1,70 @@
+/** The part of a draft that the log lacks. */
+import { firstStamp, hasSeen, newestStamp } from './clock.ts';
+import type { Clock, Stamp } from './clock.ts';
+import { draftVersions } from './draft-versions.ts';
+import type { DraftVersion } from './draft-versions.ts';
+import type { MergeFinding } from './findings.ts';
+import { LineRuns } from './line-runs.ts';
+import type { IdRun, LineRun, StampedLine, StampedText } from './lines.ts';
+import type { RepeatedEdit } from './repeated-edits.ts';
+import { linesOf } from './stamped-note.ts';
+import type { StampedNote } from './stamped-note.ts';
+
+export interface NoteDelta {
+  /** The newest step of the committed version that the sender knew. */
+  readonly base: Stamp;
+  readonly title: StampedText;
+  readonly clock: Clock;
+  readonly repeated: readonly RepeatedEdit[];
+  /** All lines of the draft. A line that `base` has seen has only its ID, and step 0 as its stamp. */
+  readonly runs: LineRuns;
+  /** The texts of the other lines. */
+  readonly texts: readonly string[];
+  /** For the history of the note, oldest first. The last one is the draft. */
+  readonly versions: readonly DraftVersion[];
+  /** From the merges that made the draft. The log only passes them on to their authors. */
+  readonly findings: readonly MergeFinding[];
+}
+
+/** `committed`: null if the log does not have the note. */
+export function deltaOf(
+  draft: StampedNote,
+  committed: StampedNote | null,
+  findings: readonly MergeFinding[],
+): NoteDelta {
+  const known: Clock = committed?.clock ?? new Map();
+  const lines = linesOf(draft);
+  const runs = draft.runs.slice().map((run) => (hasSeen(known, run.stamp) ? onlyIds(run) : run));
+  const { title, clock, repeated } = draft;
+  const texts = lines.filter(({ stamp }) => !hasSeen(known, stamp)).map(({ text }) => text);
+  return {
+    base: newestStamp(known),
+    title,
+    clock,
+    repeated,
+    runs: LineRuns.of(runs),
+    texts,
+    versions: draftVersions(draft, committed),
+    findings,
+  };
+}
+
+/**
+ * Returns the lines of the draft, for a merge with a version that has seen `base`. That version has the same or a later text of each
+ * line without a text, or has deleted the line.
+ */
+export function linesOfDelta({ runs, texts }: NoteDelta, committed: readonly StampedLine[]): StampedLine[] {
+  const known = new Map(committed.map((line) => [line.id, line]));
+  const lines: StampedLine[] = [];
+  let next = 0;
+  for (const { id, count, stamp, edit } of runs.slice())
+    for (let i = 0; i < count; i += 1) {
+      const line = stamp.step === 0 ? known.get(id + i) : { id: id + i, text: texts[next++] ?? '', stamp, edit };
+      if (line !== undefined) lines.push(line);
+    }
+  return lines;
+}
+
+function onlyIds({ id, count }: IdRun): LineRun {
+  return { id, count, stamp: firstStamp, edit: null };
+}

@@ -1,0 +1,139 @@
+import { ChangeSet } from '@codemirror/state';
+import type { Text } from '@codemirror/state';
+import type { Splice } from '../text/splices.ts';
+import type { StampedLine } from './lines.ts';
+import { equalEnds, equalKeys, pairInTurn, pairTexts, sharedEnds, successors } from './pair-lines.ts';
+import type { IndexPair, Pairing } from './pair-lines.ts';
+import { linesOf } from './stamped-note.ts';
+import type { StampedNote } from './stamped-note.ts';
+
+/**
+ * Returns the change from one version to another. Edits and cursors that are moved over it stay in their lines.
+ *
+ * @param typingAt a position in `before`. If lines have changed places, the others move around its line.
+ */
+export function changeBetween(before: StampedNote, after: StampedNote, typingAt: number | null = null): ChangeSet {
+  const [old, lines] = [linesOf(before), linesOf(after)];
+  const i = typingAt === null ? -1 : before.text.lineAt(typingAt).number - 1;
+  const j = i === -1 ? -1 : lines.findIndex(({ id, text }) => id === old[i]?.id && text === old[i].text);
+  const typedLine: Pairing<StampedLine> = () => (j === -1 ? [] : [[i, j]]);
+  return ChangeSet.of(
+    splicesOfLines(textsOf(old), textsOf(lines), pairInTurn(old, lines, [typedLine, ...pairings])),
+    before.text.length,
+    '\n',
+  );
+}
+
+/** Like `changeBetween`, for texts without IDs. */
+export function changeBetweenTexts(before: Text, after: Text): ChangeSet {
+  const [old, lines] = [before.toJSON(), after.toJSON()];
+  return ChangeSet.of(splicesOfLines(old, lines, pairTexts(old, lines)), before.length, '\n');
+}
+
+/** An equal text counts more than an equal ID: of two versions of a line, either one may keep the ID. */
+const pairings: readonly Pairing<StampedLine>[] = [
+  (before, after) => equalKeys(idsOf(before), idsOf(after)).filter(([i, j]) => before[i]?.text === after[j]?.text),
+  (before, after) =>
+    equalKeys(
+      before.map(({ text }) => text || null),
+      after.map(({ text }) => text || null),
+    ),
+  // A line became the second version, in a quote.
+  (before, after) =>
+    equalKeys(
+      before.map(({ text }) => text && `> ${text}`),
+      after.map(({ text }) => text || null),
+    ),
+  (before, after) => equalKeys(idsOf(before), idsOf(after)),
+  (before, after) => equalEnds(textsOf(before), textsOf(after)),
+  (before, after) => successors(textsOf(before), textsOf(after)),
+];
+
+/** Returns the change between two lists of lines, in which `pairs` are versions of the same line. */
+export function splicesOfLines(
+  before: readonly string[],
+  after: readonly string[],
+  pairs: readonly IndexPair[],
+): Splice[] {
+  const splices: Splice[] = [];
+  let at = 0;
+  const replace = (old: string, text: string): void => {
+    if (old !== text) for (const splice of splicesOfWords(old, text, at)) splices.push(splice);
+    at += old.length;
+  };
+  const replaceWhole = (old: string, text: string): void => {
+    if (old !== text) splices.push({ from: at, to: at + old.length, insert: text });
+    at += old.length;
+  };
+  let [nextOld, next] = [0, 0];
+  for (const [i, j] of pairs) {
+    // Lines come and go with the break after them, so that typing at the end of the line above stays there.
+    const ended = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+    if (nextOld > 0) at += 1;
+    if (i > nextOld || j > next) replaceWhole(ended(before.slice(nextOld, i)), ended(after.slice(next, j)));
+    replace(before[i] ?? '', after[j] ?? '');
+    [nextOld, next] = [i + 1, j + 1];
+  }
+  const rest = (lines: readonly string[]): string => (pairs.length === 0 ? lines : ['', ...lines]).join('\n');
+  replaceWhole(rest(before.slice(nextOld)), rest(after.slice(next)));
+  return splices;
+}
+
+/** Has no Unicode properties, because these differ between runtimes. Each Chinese or Japanese character is a word. */
+const wordPattern = / +|[^ \u2e80-\u{10ffff}]+|[^ ]/gu;
+/** The mark of a comment is one word, so that no edit that is moved over a change lands in it or deletes half of it. */
+const commentMark = /(\{>>#\w{6}<<\}\{==|\{==|==\}|\{>>[^{}]*<<\})/;
+/** Above this length, only the common start and end of a line stay. */
+const longestComparedLine = 20_000;
+
+const wordPairings: readonly Pairing<string>[] = [
+  equalEnds,
+  (before, after) => equalKeys(before.map(unlessBlank), after.map(unlessBlank)),
+  equalEnds,
+];
+
+/** Replaces only the changed words of a line that starts at `at`, so that a cursor between two changes stays. */
+function splicesOfWords(old: string, text: string, at: number): Splice[] {
+  const hasComments = commentMark.test(old) || commentMark.test(text);
+  if (!hasComments && old.length + text.length > longestComparedLine) return [withoutSharedEnds(old, text, at)];
+  const [before, after] = [wordsOf(old), wordsOf(text)];
+  const splices: Splice[] = [];
+  let [nextOld, next, from] = [0, 0, at];
+  for (const [i, j] of [...pairInTurn(before, after, wordPairings), [before.length, after.length] as const]) {
+    const [deleted, insert] = [before.slice(nextOld, i).join(''), after.slice(next, j).join('')];
+    const [shorter, longer] = deleted.length < insert.length ? [deleted, insert] : [insert, deleted];
+    const to = from + deleted.length;
+    const kept = hasComments && commentMark.test(longer + shorter) ? -1 : longer.indexOf(shorter);
+    if (kept === -1) splices.push({ from, to, insert });
+    else if (shorter === deleted) {
+      // A word that is being typed has grown.
+      splices.push(
+        { from, to: from, insert: insert.slice(0, kept) },
+        { from: to, to, insert: insert.slice(kept + deleted.length) },
+      );
+    } else splices.push({ from, to: from + kept, insert: '' }, { from: from + kept + insert.length, to, insert: '' });
+    [nextOld, next, from] = [i + 1, j + 1, to + (before[i]?.length ?? 0)];
+  }
+  return splices.filter((splice) => splice.from < splice.to || splice.insert !== '');
+}
+
+function wordsOf(line: string): string[] {
+  return line.split(commentMark).flatMap((part, i) => (i % 2 === 1 ? part : (part.match(wordPattern) ?? [])));
+}
+
+function withoutSharedEnds(old: string, text: string, at: number): Splice {
+  const { start, end } = sharedEnds(old, text);
+  return { from: at + start, to: at + old.length - end, insert: text.slice(start, text.length - end) };
+}
+
+function unlessBlank(word: string): string | null {
+  return word.startsWith(' ') ? null : word;
+}
+
+function idsOf(lines: readonly StampedLine[]): number[] {
+  return lines.map(({ id }) => id);
+}
+
+function textsOf(lines: readonly StampedLine[]): string[] {
+  return lines.map(({ text }) => text);
+}

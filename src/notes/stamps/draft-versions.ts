@@ -1,0 +1,181 @@
+/**
+ * Divides a draft into versions for the history, from the authors and times of its present and earlier lines. The laptop that brings
+ * the draft does this, so the rules can change without a feature level.
+ */
+import { isLargeDeletion } from '../revisions/deletions.ts';
+import { isWithinPause } from '../revisions/grouping.ts';
+import type { Splice } from '../text/splices.ts';
+import { limits } from '../types.ts';
+import { hasSeen } from './clock.ts';
+import { splicesOfLines } from './difference.ts';
+import type { EarlierLine } from './earlier-lines.ts';
+import { sameEdit } from './lines.ts';
+import type { EditName, LineId, StampedLine } from './lines.ts';
+import { equalKeys, sharedEnds } from './pair-lines.ts';
+import { linesOf } from './stamped-note.ts';
+import type { StampedNote } from './stamped-note.ts';
+
+export interface DraftVersion {
+  /** The first edit of each author, and the last edit of all. */
+  readonly edits: readonly EditName[];
+  /** Leads to the previous version. Empty in the first one, which follows the committed text. */
+  readonly back: readonly Splice[];
+}
+
+/** Above these limits, the oldest versions become one. */
+export const versionLimits = { versions: 24, edits: 65, places: 100_000, textLength: 2 * limits.noteLength } as const;
+
+/** A line gets a text, or is deleted. */
+interface LineEvent {
+  readonly id: LineId;
+  readonly text: string | null;
+  readonly edit: EditName | null;
+  /** Never before the previous event of the line, whatever the authors' clocks say. */
+  readonly atMs: number;
+  /** The number of characters that the event removes. */
+  readonly deleted: number;
+  readonly growth: number;
+}
+
+export function draftVersions(draft: StampedNote, committed: StampedNote | null): DraftVersion[] {
+  const [old, lines] = [committed === null ? [] : linesOf(committed), linesOf(draft)];
+  const known = committed?.clock ?? new Map<string, number>();
+  const earlier = draft.earlier.filter(({ until }) => !hasSeen(known, until));
+  const unseen = [...earlier, ...lines].filter(({ stamp }) => !hasSeen(known, stamp));
+  const groups = grouped(eventsOf(old, unseen, lines, earlier), committed?.text.length ?? 0);
+  const order = orderOf(old, earlier, lines);
+  const texts = new Map<LineId, string | null>(old.map(({ id, text }) => [id, text]));
+  const present = (): Pick<StampedLine, 'id' | 'text'>[] =>
+    order.flatMap((id) => {
+      const text = texts.get(id) ?? null;
+      return text === null ? [] : [{ id, text }];
+    });
+  const joined = groups.length - versionLimits.versions + 1;
+  const kept = joined > 1 ? [groups.slice(0, joined).flat(), ...groups.slice(joined)] : groups;
+  let before: ReturnType<typeof present> | null = null;
+  const versions = kept.map((events, i) => {
+    for (const { id, text } of events) texts.set(id, text);
+    const after = i === kept.length - 1 ? lines : present();
+    const back = before === null ? [] : splicesBetween(after, before);
+    before = after;
+    return { edits: events.flatMap(({ edit }) => edit ?? []), back };
+  });
+  return withinLimits(versions).map(({ edits, back }) => ({ edits: firstAndLast(edits), back }));
+}
+
+function eventsOf(
+  old: readonly StampedLine[],
+  unseen: readonly StampedLine[],
+  lines: readonly StampedLine[],
+  earlier: readonly EarlierLine[],
+): LineEvent[] {
+  const latest = new Map<LineId, Pick<LineEvent, 'text' | 'atMs'>>(old.map(({ id, text }) => [id, { text, atMs: 0 }]));
+  const events: LineEvent[] = [];
+  const add = (id: LineId, text: string | null, edit: EditName | null): void => {
+    const previous = latest.get(id) ?? { text: null, atMs: 0 };
+    if (previous.text === text) return;
+    const [was, is] = [previous.text === null ? '' : `${previous.text}\n`, text === null ? '' : `${text}\n`];
+    const { start, end } = sharedEnds(was, is);
+    const atMs = Math.max(previous.atMs, edit?.atMs ?? Infinity);
+    const event = { id, text, edit, atMs, deleted: was.length - start - end, growth: is.length - was.length };
+    latest.set(id, event);
+    events.push(event);
+  };
+  for (const { id, text, edit } of unseen) add(id, text, edit);
+  const deleters = new Map(
+    earlier.flatMap(({ id, replacedBy }) => (replacedBy === null ? [] : [[id, replacedBy] as const])),
+  );
+  const remaining = new Set(lines.map(({ id }) => id));
+  for (const id of [...latest.keys()]) if (!remaining.has(id)) add(id, null, deleters.get(id) ?? null);
+  const sequenceOf = ({ edit }: LineEvent): number => edit?.sequence ?? 0;
+  return events.sort((a, b) => (a.atMs === b.atMs ? sequenceOf(a) - sequenceOf(b) : a.atMs - b.atMs));
+}
+
+/** Begins a version after a pause, after an hour, and before a large deletion, like the revisions of the log. */
+function grouped(events: readonly LineEvent[], committedLength: number): LineEvent[][] {
+  const starts = new Set([0]);
+  let [length, startMs] = [committedLength, events[0]?.atMs ?? 0];
+  /** The present series of edits that delete more than they add. */
+  let deletion: { readonly start: number; readonly length: number; deleted: number } | null = null;
+  for (let i = 0, end = 0; i < events.length; i = end) {
+    const { edit, atMs } = events[i] ?? { edit: null, atMs: 0 };
+    let [deleted, growth] = [0, 0];
+    for (let next = events[end]; next !== undefined && sameEdit(next.edit, edit); next = events[++end]) {
+      deleted += next.deleted;
+      growth += next.growth;
+    }
+    const isLater = !isWithinPause(atMs, events[i - 1]?.atMs ?? atMs) || atMs - startMs > limits.revisionMs;
+    if (isLater && atMs !== Infinity) {
+      starts.add(i);
+      [startMs, deletion] = [atMs, null];
+    }
+    if (growth >= 0) deletion = null;
+    deletion ??= { start: i, length, deleted: 0 };
+    deletion.deleted += deleted;
+    if (edit !== null && isLargeDeletion({ ...deletion, added: 0 })) starts.add(deletion.start);
+    if (growth >= 0) deletion = null;
+    length += growth;
+  }
+  return [...starts].sort((a, b) => a - b).map((start, i, all) => events.slice(start, all[i + 1]));
+}
+
+/** Returns the IDs of all lines that a version can have. A deleted line follows the line that was above it. */
+function orderOf(
+  old: readonly StampedLine[],
+  earlier: readonly EarlierLine[],
+  lines: readonly StampedLine[],
+): LineId[] {
+  const below = new Map<LineId | null, LineId | null>(lines.map(({ id }, i) => [id, lines[i + 1]?.id ?? null]));
+  below.set(null, lines[0]?.id ?? null);
+  const insert = (id: LineId, above: LineId | null): void => {
+    if (below.has(id) || !below.has(above)) return;
+    below.set(id, below.get(above) ?? null).set(above, id);
+  };
+  // Undo the newest edit first, and each edit from the top.
+  const lastTexts = new Map(earlier.map((line) => [line.id, line]));
+  const deleted = earlier.filter((line) => lastTexts.get(line.id) === line);
+  for (let end = deleted.length, start = end - 1; end > 0; end = start--) {
+    while (start > 0 && sameEdit(deleted[start - 1]?.replacedBy ?? null, deleted[start]?.replacedBy ?? null))
+      start -= 1;
+    for (const { id, above } of deleted.slice(start, end)) insert(id, above);
+  }
+  for (const [i, { id }] of old.entries()) insert(id, old[i - 1]?.id ?? null);
+  for (const { id, above } of deleted) insert(id, below.has(above) ? above : null);
+  const order: LineId[] = [];
+  for (let id = below.get(null) ?? null; id !== null; id = below.get(id) ?? null) order.push(id);
+  return order;
+}
+
+function splicesBetween(
+  from: readonly Pick<StampedLine, 'id' | 'text'>[],
+  to: readonly Pick<StampedLine, 'id' | 'text'>[],
+): Splice[] {
+  const pairs = equalKeys(
+    from.map(({ id }) => id),
+    to.map(({ id }) => id),
+  );
+  return splicesOfLines(
+    from.map(({ text }) => text),
+    to.map(({ text }) => text),
+    pairs,
+  );
+}
+
+function withinLimits(versions: readonly DraftVersion[]): DraftVersion[] {
+  let [first, length] = [versions.length - 1, 0];
+  for (; first > 0; first -= 1) {
+    const back = versions[first]?.back ?? [];
+    length += back.reduce((sum, { insert }) => sum + insert.length + 1, 0);
+    if (length > versionLimits.textLength || back.length > versionLimits.places) break;
+  }
+  return [
+    { edits: versions.slice(0, first + 1).flatMap(({ edits }) => edits), back: [] },
+    ...versions.slice(first + 1),
+  ];
+}
+
+function firstAndLast(edits: readonly EditName[]): EditName[] {
+  const firsts = new Map<string, EditName>();
+  for (const edit of edits) if (!firsts.has(edit.editor)) firsts.set(edit.editor, edit);
+  return [...[...firsts.values()].slice(0, versionLimits.edits - 1), ...edits.slice(-1)];
+}

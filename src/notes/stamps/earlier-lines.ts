@@ -1,0 +1,56 @@
+/** A draft keeps earlier texts of its changed and deleted lines: as the base of a merge by word, and to name who deleted them. */
+import { limits } from '../types.ts';
+import type { Stamp } from './clock.ts';
+import type { EditName, LineId, StampedLine } from './lines.ts';
+import { sharedEnds } from './pair-lines.ts';
+
+export interface EarlierLine extends StampedLine {
+  /** The line above it at that time, to put a deleted line back into an earlier version. */
+  readonly above: LineId | null;
+  /** The step that changed or deleted this text. */
+  readonly until: Stamp;
+  /** The edit that changed or deleted this text. Null: a merge did. */
+  readonly replacedBy: EditName | null;
+}
+
+export const earlierLimits = { lines: 30_000, textLength: limits.noteLength } as const;
+const pauseMs = 2_000;
+const fewWords = 20;
+
+/** Returns false for the text between two keystrokes. Another writer that has this text keeps it with its own change. */
+export function isWorthKeeping(line: StampedLine, { stamp, edit, text }: StampedLine): boolean {
+  if (line.stamp.writer !== stamp.writer || edit === null || line.edit?.editor !== edit.editor) return true;
+  const { start, end } = sharedEnds(line.text, text);
+  return Math.abs(edit.atMs - line.edit.atMs) >= pauseMs || line.text.length - start - end >= fewWords;
+}
+
+/** Appends texts. Above the limits, only the first and the last text of each line stay, and then only the newest ones. */
+export function withEarlier(earlier: readonly EarlierLine[], more: readonly EarlierLine[]): readonly EarlierLine[] {
+  if (more.length === 0) return earlier;
+  const all = earlier.concat(more);
+  if (newestThatFit(all) === all.length) return all;
+  const ends = new Map<LineId, readonly [first: number, last: number]>();
+  for (const [i, { id }] of all.entries()) ends.set(id, [ends.get(id)?.[0] ?? i, i]);
+  const thinned = all.filter(({ id }, i) => ends.get(id)?.includes(i));
+  return thinned.slice(thinned.length - newestThatFit(thinned));
+}
+
+/** Joins lists, and keeps each text once. */
+export function joinEarlier(...lists: readonly (readonly EarlierLine[])[]): readonly EarlierLine[] {
+  const unique = new Map<string, EarlierLine>();
+  for (const line of lists.flat()) {
+    const key = `${line.id} ${line.stamp.writer} ${line.stamp.step} ${line.until.writer} ${line.until.step}`;
+    unique.set(key, line);
+  }
+  return withEarlier([], [...unique.values()]);
+}
+
+function newestThatFit(lines: readonly EarlierLine[]): number {
+  let [count, length] = [0, 0];
+  while (count < Math.min(lines.length, earlierLimits.lines)) {
+    length += lines[lines.length - 1 - count]?.text.length ?? 0;
+    if (length > earlierLimits.textLength) break;
+    count += 1;
+  }
+  return count;
+}

@@ -1,0 +1,182 @@
+/**
+ * The bytes of drafts, deltas and the stamps of committed notes. Numbers and texts are those of `ByteWriter`.
+ *
+ *     draft    = 1, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*
+ *     delta    = 1, stamps, title text, base stamp, count, version*, text*, findings (findings.ts)
+ *     version  = count, edit*, count, (kept units, replaced units, text)*
+ *     stamps   = clock, stamp and edit of the title, runs, repeated
+ *     clock    = count, stamp*
+ *     runs     = count, (lines, stamp, edit, id relative to the first ID of that edit)*
+ *     repeated = count, (edit, was proposed, count, fingerprint*)*
+ *     stamp    = 0 for step 0, or: name of the writer, step relative to the previous one
+ *     edit     = 0 if unknown, or: name of the editor, sequence and time relative to the previous ones
+ *     name     = position in the list of the names so far, from 1; after the end of the list, the new name follows
+ *     relative = 2 * distance, + 1 unless the value is lower; or 0, value
+ *
+ * With relative numbers, a line that one edit wrote takes half the bytes (`bench snapshot`).
+ */
+import { Text } from '@codemirror/state';
+import { ByteReader } from '../encoding/byte-reader.ts';
+import { ByteWriter } from '../encoding/byte-writer.ts';
+import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
+import { isTitle } from '../text/names.ts';
+import { limits } from '../types.ts';
+import type { EditorId } from '../types.ts';
+import type { Clock } from './clock.ts';
+import type { NoteDelta } from './delta.ts';
+import { versionLimits } from './draft-versions.ts';
+import type { DraftVersion } from './draft-versions.ts';
+import { earlierLimits } from './earlier-lines.ts';
+import { readFindings, writeFindings } from './findings.ts';
+import { StampReader } from './stamp-reader.ts';
+import { StampWriter } from './stamp-writer.ts';
+import type { StampedNote } from './stamped-note.ts';
+
+const format = 1;
+
+export const draftLimits = {
+  /** A merge of two notes can exceed the limit of a note. The log rejects such a draft. */
+  textLength: 2 * limits.noteLength,
+  /** The size of an encoded draft or delta. */
+  bytes: 32 * 1024 * 1024,
+} as const;
+
+export function encodeDraft(note: StampedNote): Uint8Array {
+  return encoded((bytes, out) => {
+    out.stamps(note);
+    bytes.text(note.title.text);
+    bytes.text(note.text.toString());
+    out.list(note.earlier, ({ id, above, stamp, edit, until, replacedBy, text }) => {
+      bytes.number(id);
+      bytes.number(above === null ? 0 : above + 1);
+      out.stamp(stamp);
+      out.edit(edit);
+      out.stamp(until);
+      out.edit(replacedBy);
+      bytes.text(text);
+    });
+  });
+}
+
+/** Returns null if the bytes are damaged or exceed a limit. */
+export function decodeDraft(encoding: Uint8Array): StampedNote | null {
+  return decoded(encoding, (bytes, input) => {
+    const { lines, title, ...stamps } = input.stamps(draftLimits.textLength + 1);
+    const stampedTitle = { ...title, text: readTitle(bytes) };
+    const text = Text.of(readText(bytes).split('\n'));
+    if (text.lines !== lines) throw damaged('the stamps do not fit the text');
+    const earlier = input.list(earlierLimits.lines, () => {
+      const [id, above] = [input.id(), bytes.number()];
+      const [stamp, edit, until, replacedBy] = [input.stamp(), input.edit(), input.stamp(), input.edit()];
+      return { id, above: above === 0 ? null : above - 1, stamp, edit, until, replacedBy, text: readLine(bytes) };
+    });
+    return { ...stamps, title: stampedTitle, text, earlier };
+  });
+}
+
+export function encodeDelta(delta: NoteDelta): Uint8Array {
+  return encoded((bytes, out) => {
+    out.stamps(delta);
+    bytes.text(delta.title.text);
+    out.stamp(delta.base);
+    out.list(delta.versions, ({ edits, back }) => {
+      out.list(edits, (edit) => out.edit(edit));
+      let end = 0;
+      out.list(back, ({ from, to, insert }) => {
+        bytes.number(from - end);
+        bytes.number(to - from);
+        bytes.text(insert);
+        end = to;
+      });
+    });
+    for (const text of delta.texts) bytes.text(text);
+    writeFindings(bytes, delta.findings);
+  });
+}
+
+/** Returns null if the bytes are damaged or exceed a limit. */
+export function decodeDelta(encoding: Uint8Array): NoteDelta | null {
+  return decoded(encoding, (bytes, input) => {
+    const { title, clock, runs, repeated } = input.stamps(draftLimits.textLength + 1);
+    const stampedTitle = { ...title, text: readTitle(bytes) };
+    const base = input.stamp();
+    const versions = input.list(versionLimits.versions, () => readVersion(bytes, input));
+    const texts: string[] = [];
+    for (const { stamp, count } of runs.slice())
+      for (let i = 0; stamp.step > 0 && i < count; i += 1) texts.push(readLine(bytes));
+    return { base, title: stampedTitle, clock, repeated, runs, texts, versions, findings: readFindings(bytes) };
+  });
+}
+
+/** Appends the stamps of a committed note. `editors` are known to the reader, and need no bytes. */
+export function writeStamps(bytes: ByteWriter, note: StampedNote, editors: Iterable<EditorId>): void {
+  new StampWriter(bytes, editors).stamps(note);
+}
+
+/** Reads the result of `writeStamps`, which `verifiedClock` has accepted. */
+export function readStamps(encoding: Uint8Array, title: string, text: Text, editors: Iterable<EditorId>): StampedNote {
+  const {
+    clock,
+    title: stamped,
+    runs,
+    repeated,
+  } = new StampReader(new ByteReader(encoding), editors).stamps(text.lines);
+  return { clock, title: { ...stamped, text: title }, runs, repeated, text, earlier: [] };
+}
+
+/** Returns the clock in the result of `writeStamps`. Throws a `SnapshotError` if any part is damaged. */
+export function verifiedClock(encoding: Uint8Array, text: Text, editors: Iterable<EditorId>): Clock {
+  const bytes = new ByteReader(encoding);
+  const { lines, clock } = new StampReader(bytes, editors).listedStamps(text.lines);
+  bytes.end();
+  if (lines !== text.lines) throw damaged('the stamps do not fit the text');
+  return clock;
+}
+
+function encoded(write: (bytes: ByteWriter, out: StampWriter) => void): Uint8Array {
+  const bytes = new ByteWriter();
+  bytes.number(format);
+  write(bytes, new StampWriter(bytes, []));
+  return bytes.view().slice();
+}
+
+function decoded<Value>(encoding: Uint8Array, read: (bytes: ByteReader, input: StampReader) => Value): Value | null {
+  const bytes = new ByteReader(encoding);
+  try {
+    if (encoding.length > draftLimits.bytes || bytes.number() !== format) return null;
+    const value = read(bytes, new StampReader(bytes, []));
+    return bytes.atEnd ? value : null;
+  } catch (error) {
+    if (error instanceof SnapshotError) return null;
+    throw error;
+  }
+}
+
+function readVersion(bytes: ByteReader, input: StampReader): DraftVersion {
+  const edits = input.list(versionLimits.edits, () => input.edit()).filter((edit) => edit !== null);
+  let to = 0;
+  const back = input.list(versionLimits.places, () => {
+    const from = to + bytes.number(limits.noteLength);
+    to = from + bytes.number(limits.noteLength);
+    return { from, to, insert: readText(bytes) };
+  });
+  return { edits, back };
+}
+
+function readText(bytes: ByteReader): string {
+  const text = bytes.text();
+  if (text.length > draftLimits.textLength || text.includes('\r')) throw damaged('a text is invalid');
+  return text;
+}
+
+function readTitle(bytes: ByteReader): string {
+  const title = bytes.text();
+  if (!isTitle(title)) throw damaged('a title is invalid');
+  return title;
+}
+
+function readLine(bytes: ByteReader): string {
+  const line = bytes.text();
+  if (/[\r\n]/.test(line)) throw damaged('a line contains a line break');
+  return line;
+}

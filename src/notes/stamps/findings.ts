@@ -1,0 +1,63 @@
+import type { ByteReader } from '../encoding/byte-reader.ts';
+import type { ByteWriter } from '../encoding/byte-writer.ts';
+import type { EditorId } from '../types.ts';
+import type { LineId } from './lines.ts';
+import { linesOf, type StampedNote } from './stamped-note.ts';
+
+/** A line of a merge that a person should read: it has two versions, or its meaning may have changed. */
+export interface MergeFinding {
+  readonly kind: 'two-versions' | 'doubt';
+  readonly line: LineId;
+  /** The known authors of the merged changes, at most two. */
+  readonly editors: readonly EditorId[];
+}
+
+/** The limit for each kind of finding in one merge. */
+export const findingsOfKind = 16;
+
+export function findingsAbout(findings: readonly MergeFinding[], member: EditorId): MergeFinding[] {
+  return findings.filter(({ editors }) => editors.includes(member));
+}
+
+/** Returns the newest findings that are about other people than those who were told, and names only these people. */
+export function untoldFindings(
+  findings: readonly MergeFinding[],
+  isTold: (editor: EditorId) => boolean,
+): MergeFinding[] {
+  return findings
+    .map((each) => ({ ...each, editors: each.editors.filter((editor) => !isTold(editor)) }))
+    .filter(({ editors }) => editors.length > 0)
+    .slice(-2 * findingsOfKind);
+}
+
+/** `doubtAt`: the start of the first doubted line. */
+export function summarize(
+  findings: readonly MergeFinding[],
+  note: StampedNote,
+): { readonly hasTwoVersions: boolean; readonly doubtAt: number | null } {
+  const doubted = new Set(findings.filter(({ kind }) => kind === 'doubt').map(({ line }) => line));
+  const index = doubted.size === 0 ? -1 : linesOf(note).findIndex(({ id }) => doubted.has(id));
+  return {
+    hasTwoVersions: findings.some(({ kind }) => kind === 'two-versions'),
+    doubtAt: index < 0 ? null : note.text.line(index + 1).from,
+  };
+}
+
+/** Writes `count, (is a doubt, line, count, editor*)*`. */
+export function writeFindings(bytes: ByteWriter, findings: readonly MergeFinding[]): void {
+  bytes.number(findings.length);
+  for (const { kind, line, editors } of findings) {
+    for (const each of [Number(kind === 'doubt'), line, editors.length]) bytes.number(each);
+    for (const editor of editors) bytes.text(editor);
+  }
+}
+
+/** Throws a `SnapshotError` if the bytes are damaged. */
+export function readFindings(bytes: ByteReader): MergeFinding[] {
+  const list = <Item>(limit: number, read: () => Item): Item[] => Array.from({ length: bytes.number(limit) }, read);
+  return list<MergeFinding>(2 * findingsOfKind, () => ({
+    kind: bytes.number(1) === 1 ? 'doubt' : 'two-versions',
+    line: bytes.number(),
+    editors: list(2, () => bytes.text()),
+  }));
+}

@@ -1,0 +1,80 @@
+import { Hasher, type Hash128 } from '../encoding/hash128.ts';
+import type { EditorId } from '../types.ts';
+import { sameStamp } from './clock.ts';
+import type { Stamp } from './clock.ts';
+
+/** Unique within a version of a note. The lines that one edit creates have consecutive IDs. */
+export type LineId = number;
+
+/** Names an edit, and so its author. An edit that is made again must have the same three values. */
+export interface EditName {
+  readonly editor: EditorId;
+  readonly sequence: number;
+  /** The time on the author's clock, or 0. */
+  readonly atMs: number;
+}
+
+/** The last change of a line or title. */
+export interface Stamped {
+  readonly stamp: Stamp;
+  /** Null: the author is not known, because the text is from before feature level 2. */
+  readonly edit: EditName | null;
+}
+
+export interface StampedText extends Stamped {
+  readonly text: string;
+}
+
+export interface StampedLine extends StampedText {
+  readonly id: LineId;
+}
+
+/** Consecutive lines with the IDs `id` to `id + count - 1`. */
+export interface IdRun {
+  readonly id: LineId;
+  readonly count: number;
+}
+
+/** Consecutive lines with the same last change. */
+export interface LineRun extends IdRun, Stamped {}
+
+const hasher = new Hasher();
+
+/** Returns 48 bits that depend only on `parts`, as an ID or as the fingerprint of a line. */
+export function derivedId(...parts: readonly (string | number)[]): LineId {
+  for (const part of parts) {
+    if (typeof part === 'string') hasher.text(part);
+    else hasher.number(part);
+  }
+  return idOf(hasher.finish());
+}
+
+function idOf(hash: Hash128): LineId {
+  return (hash[0] >>> 0) * 2 ** 16 + (hash[1] >>> 16);
+}
+
+/** Returns the ID of the first line that an edit creates. */
+export function firstIdOf({ editor, sequence, atMs }: EditName): LineId {
+  return idOf(hasher.text(editor).number(sequence).number(atMs).finish());
+}
+
+export function sameEdit(a: EditName | null, b: EditName | null): boolean {
+  return a === b || (a?.sequence === b?.sequence && a?.atMs === b?.atMs && a?.editor === b?.editor);
+}
+
+/** Appends a run, or extends the last one. */
+export function pushRun(runs: LineRun[], run: LineRun): void {
+  if (run.count === 0) return;
+  const last = runs.at(-1);
+  const continues =
+    last !== undefined &&
+    last.id + last.count === run.id &&
+    sameStamp(last.stamp, run.stamp) &&
+    sameEdit(last.edit, run.edit);
+  if (continues) runs[runs.length - 1] = { ...last, count: last.count + run.count };
+  else runs.push(run);
+}
+
+export function runOf({ id, stamp, edit }: Omit<StampedLine, 'text'>): LineRun {
+  return { id, count: 1, stamp, edit };
+}

@@ -1,0 +1,170 @@
+/** Merges two versions of a note by their stamps. The state machine uses these rules, so they change only with a feature level. */
+import { clockAfter, covers, hasSeen, isLogWriter, sameStamp } from './clock.ts';
+import type { Stamp } from './clock.ts';
+import { joinEarlier } from './earlier-lines.ts';
+import type { EarlierLine } from './earlier-lines.ts';
+import { derivedId } from './lines.ts';
+import type { LineId, StampedLine, StampedText } from './lines.ts';
+import { isRepeated, joinRepeated } from './repeated-edits.ts';
+import { fromLines, linesOf } from './stamped-note.ts';
+import type { StampedNote } from './stamped-note.ts';
+
+export type MergeSide = 'theirs' | 'own';
+
+/** The fate of one line in a merge. */
+export type AlignedLine =
+  /** Both sides have the line, and `line` is the later version. `side` has that version, and is null if both have it. */
+  | { readonly type: 'common'; readonly line: StampedLine; readonly side: MergeSide | null }
+  /** Only `side` has the line. It is new, or was changed there and deleted on the other side. */
+  | { readonly type: 'unseen'; readonly line: StampedLine; readonly side: MergeSide }
+  /** Only `side` has the line, because the other side deleted it. */
+  | { readonly type: 'deleted'; readonly line: StampedLine; readonly side: MergeSide }
+  /** Both sides changed the line, possibly to the same text. */
+  | { readonly type: 'conflict'; readonly theirs: StampedLine; readonly own: StampedLine };
+
+/**
+ * Returns the lines of a merge. Each line that it rewrites, chooses or keeps in two versions must get `stamp`. Order, IDs and texts
+ * must not depend on `stamp`, because several laptops merge the same versions.
+ */
+export type LineMerger = (theirs: StampedNote, own: StampedNote, stamp: Stamp) => readonly StampedLine[];
+
+/** Returns the version that covers the other one, without a step. Otherwise, merges them in the step `nextStamp()`. */
+export function mergeVersions(
+  theirs: StampedNote,
+  own: StampedNote,
+  nextStamp: () => Stamp,
+  merger: LineMerger = keepBoth,
+): StampedNote {
+  if (covers(theirs.clock, own.clock)) return theirs;
+  if (covers(own.clock, theirs.clock)) return own;
+  const stamp = nextStamp();
+  return mergedVersion(theirs, own, merger(theirs, own, stamp), stamp);
+}
+
+/** Completes the merge that gave `lines`. The result covers `own`, even if its clock must forget writers. It may be too long. */
+export function mergedVersion(
+  theirs: StampedNote,
+  own: StampedNote,
+  lines: readonly StampedLine[],
+  stamp: Stamp,
+): StampedNote {
+  return {
+    title: mergedTitle(theirs, own, stamp),
+    ...fromLines(lines, stamp),
+    clock: clockAfter(theirs.clock, stamp, own.clock),
+    repeated: joinRepeated(theirs.repeated, own.repeated),
+    earlier: isLogWriter(stamp.writer)
+      ? []
+      : joinEarlier(theirs.earlier, own.earlier, replacedLines([theirs, own], lines, stamp)),
+  };
+}
+
+/** The merger of the state machine: if both sides changed a line, both versions stay. */
+export function keepBoth(theirs: StampedNote, own: StampedNote, stamp: Stamp): StampedLine[] {
+  return alignLines(theirs, own, stamp).flatMap((each) => {
+    if (each.type === 'conflict') return bothVersions(each.theirs, each.own, stamp);
+    return each.type === 'deleted' ? [] : [each.line];
+  });
+}
+
+/** Returns all lines of both sides in the order of the merge. Lines that both sides have keep the order of `theirs`. */
+export function alignLines(theirs: StampedNote, own: StampedNote, stamp: Stamp): AlignedLine[] {
+  const [theirLines, ownLines] = [linesOf(theirs), linesOf(own)];
+  const theirIds = new Set(theirLines.map(({ id }) => id));
+  const alone = (line: StampedLine, side: MergeSide, other: StampedNote): LoneLine => {
+    const isKnown = hasSeen(other.clock, line.stamp) || isRepeated(other.repeated, line);
+    return { type: isKnown ? 'deleted' : 'unseen', line, side };
+  };
+  /** The own version of each common line, and the lines after it that only the own side has. */
+  const common = new Map<LineId, { readonly line: StampedLine; readonly after: LoneLine[] }>();
+  let ownGap: LoneLine[] = [];
+  let after = ownGap;
+  for (const line of ownLines) {
+    if (theirIds.has(line.id)) common.set(line.id, { line, after: (after = []) });
+    else after.push(alone(line, 'own', theirs));
+  }
+
+  const aligned: AlignedLine[] = [];
+  let theirGap: LoneLine[] = [];
+  const closeGap = (): void => {
+    for (const each of inOrder(theirGap, ownGap)) aligned.push(each);
+  };
+  for (const line of theirLines) {
+    const mine = common.get(line.id);
+    if (mine === undefined) {
+      theirGap.push(alone(line, 'theirs', own));
+      continue;
+    }
+    closeGap();
+    [theirGap, ownGap] = [[], mine.after];
+    aligned.push(onBothSides({ note: theirs, line }, { note: own, line: mine.line }, stamp));
+  }
+  closeGap();
+  return aligned;
+}
+
+type LoneLine = Extract<AlignedLine, { type: 'unseen' | 'deleted' }>;
+
+interface LineInNote {
+  readonly note: StampedNote;
+  readonly line: StampedLine;
+}
+
+function onBothSides(theirs: LineInNote, own: LineInNote, stamp: Stamp): AlignedLine {
+  const isSameText = theirs.line.text === own.line.text;
+  if (isSameText && sameStamp(theirs.line.stamp, own.line.stamp))
+    return { type: 'common', line: theirs.line, side: null };
+  if (hasSeen(theirs.note.clock, own.line.stamp)) return { type: 'common', line: theirs.line, side: 'theirs' };
+  if (hasSeen(own.note.clock, theirs.line.stamp)) return { type: 'common', line: own.line, side: 'own' };
+  const isTheirsCopy = isRepeated(own.note.repeated, theirs.line);
+  if (isTheirsCopy === isRepeated(theirs.note.repeated, own.line))
+    return { type: 'conflict', theirs: theirs.line, own: own.line };
+  return {
+    type: 'common',
+    line: { ...(isTheirsCopy ? own : theirs).line, stamp },
+    side: isTheirsCopy ? 'own' : 'theirs',
+  };
+}
+
+/** Orders the lines of both sides at one place, regardless of who merges. */
+function inOrder(a: readonly LoneLine[], b: readonly LoneLine[]): readonly LoneLine[] {
+  if (a.length === 0 || b.length === 0) return a.length === 0 ? b : a;
+  const firstId = (lines: readonly LoneLine[]): LineId => lines.find(({ type }) => type === 'unseen')?.line.id ?? 0;
+  return firstId(a) > firstId(b) ? b.concat(a) : a.concat(b);
+}
+
+/** Neither the order nor the IDs depend on who merges, so two laptops that merge the same versions make the same lines. */
+export function bothVersions(a: StampedLine, b: StampedLine, stamp: Stamp): StampedLine[] {
+  const [first, second] = a.text < b.text ? [a, b] : [b, a];
+  if (first.text === second.text) return [{ ...later(a, b), stamp }];
+  return [
+    { ...first, stamp },
+    { ...second, id: derivedId(second.id, second.stamp.writer, second.stamp.step), stamp },
+  ];
+}
+
+function mergedTitle(theirs: StampedNote, own: StampedNote, stamp: Stamp): StampedText {
+  if (hasSeen(theirs.clock, own.title.stamp)) return theirs.title;
+  if (hasSeen(own.clock, theirs.title.stamp)) return own.title;
+  return { ...later(theirs.title, own.title), stamp };
+}
+
+/** Chooses by the authors' clocks, and regardless of the order of the arguments. */
+function later<Part extends StampedText>(a: Part, b: Part): Part {
+  const keyOf = ({ text, edit }: Part): string => `${text}\n${edit?.editor ?? ''}`;
+  const lead = (a.edit?.atMs ?? 0) - (b.edit?.atMs ?? 0);
+  return lead > 0 || (lead === 0 && keyOf(a) >= keyOf(b)) ? a : b;
+}
+
+function replacedLines(sides: readonly StampedNote[], merged: readonly StampedLine[], until: Stamp): EarlierLine[] {
+  const stamps = new Map(merged.map(({ id, stamp }) => [id, stamp]));
+  const isReplaced = ({ id, stamp }: StampedLine): boolean => {
+    const now = stamps.get(id);
+    return now === undefined || !sameStamp(now, stamp);
+  };
+  return sides.flatMap((side) =>
+    linesOf(side).flatMap((line, i, lines) =>
+      isReplaced(line) ? [{ ...line, above: lines[i - 1]?.id ?? null, until, replacedBy: null }] : [],
+    ),
+  );
+}

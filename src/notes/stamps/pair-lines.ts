@@ -1,0 +1,133 @@
+/**
+ * Pairs the lines of two texts. The state machine uses these rules, so they change only with a feature level. They are therefore
+ * separate from text-diff.ts, and use no library.
+ */
+import { wholePairsLength } from '../text/unicode.ts';
+
+/** The indexes of one line before and after a change. */
+export type IndexPair = readonly [before: number, after: number];
+/** Returns pairs in ascending order. */
+export type Pairing<Line> = (before: readonly Line[], after: readonly Line[]) => IndexPair[];
+
+/** Pairs equal lines first, so that pasting over the whole text changes little. Any two empty lines look alike, so they come later. */
+export function pairTexts(before: readonly string[], after: readonly string[]): IndexPair[] {
+  return pairInTurn(before, after, textPairings);
+}
+
+const textPairings: readonly Pairing<string>[] = [
+  equalEnds,
+  (before, after) =>
+    equalKeys(
+      before.map((line) => line || null),
+      after.map((line) => line || null),
+    ),
+  equalEnds,
+  successors,
+];
+
+/** Applies each pairing to the gaps that the previous ones left. */
+export function pairInTurn<Line>(
+  before: readonly Line[],
+  after: readonly Line[],
+  pairings: readonly Pairing<Line>[],
+): IndexPair[] {
+  const pairs: IndexPair[] = [];
+  const fill = ([i, j]: IndexPair, end: IndexPair, turn: number): void => {
+    const pairing = pairings[turn];
+    if (pairing === undefined || i === end[0] || j === end[1]) return;
+    let start: IndexPair = [i, j];
+    for (const [a, b] of pairing(before.slice(i, end[0]), after.slice(j, end[1]))) {
+      fill(start, [i + a, j + b], turn + 1);
+      pairs.push([i + a, j + b]);
+      start = [i + a + 1, j + b + 1];
+    }
+    fill(start, end, turn + 1);
+  };
+  fill([0, 0], [before.length, after.length], 0);
+  return pairs;
+}
+
+/** Pairs the equal lines at the start and at the end. */
+export function equalEnds(before: readonly string[], after: readonly string[]): IndexPair[] {
+  const shorter = Math.min(before.length, after.length);
+  const pairs: IndexPair[] = [];
+  while (pairs.length < shorter && before[pairs.length] === after[pairs.length])
+    pairs.push([pairs.length, pairs.length]);
+  let end = 0;
+  while (end < shorter - pairs.length && before.at(-1 - end) === after.at(-1 - end)) end += 1;
+  for (; end > 0; end -= 1) pairs.push([before.length - end, after.length - end]);
+  return pairs;
+}
+
+/** Pairs the most lines with equal keys that kept their order. The nth line with a key meets the nth one. Null meets nothing. */
+export function equalKeys<Key>(before: readonly (Key | null)[], after: readonly (Key | null)[]): IndexPair[] {
+  interface Chain {
+    readonly pair: IndexPair;
+    readonly previous: Chain | undefined;
+  }
+  const places = new Map<Key | null, number[]>();
+  for (let j = after.length - 1; j >= 0; j -= 1) {
+    const key = after[j] ?? null;
+    if (key !== null && places.get(key)?.push(j) === undefined) places.set(key, [j]);
+  }
+  /** For each length, the chain that ends earliest in `after`. */
+  const chains: Chain[] = [];
+  for (const [i, key] of before.entries()) {
+    const j = places.get(key)?.pop();
+    if (j === undefined) continue;
+    const length = firstNotBelow(chains.length, (n) => (chains[n]?.pair[1] ?? j) < j);
+    chains[length] = { pair: [i, j], previous: chains[length - 1] };
+  }
+  const pairs: IndexPair[] = [];
+  for (let chain = chains.at(-1); chain !== undefined; chain = chain.previous) pairs.push(chain.pair);
+  return pairs.reverse();
+}
+
+function firstNotBelow(length: number, isBelow: (index: number) => boolean): number {
+  let [low, high] = [0, length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (isBelow(middle)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+const mostComparisons = 400;
+
+/**
+ * Pairs changed lines with their successors. In a split or join, the longest part continues the line. An empty line has no successor,
+ * because two people who fill it write two lines.
+ */
+export function successors(before: readonly string[], after: readonly string[]): IndexPair[] {
+  if (before.length === 1 && after.length === 1) return before[0] === '' ? [] : [[0, 0]];
+  if (before.length * after.length > mostComparisons) {
+    const inPlace = before.length === after.length ? before : [];
+    return inPlace.flatMap((line, i) => (likeness(line, after[i] ?? '') > 0 ? [[i, i] as const] : []));
+  }
+  let best = { i: 0, j: 0, likeness: 0 };
+  for (const [i, old] of before.entries())
+    for (const [j, line] of after.entries()) {
+      const each = likeness(old, line);
+      if (each > best.likeness) best = { i, j, likeness: each };
+    }
+  const { i, j } = best;
+  return best.likeness === 0 ? [] : pairInTurn(before, after, [() => [[i, j]], successors]);
+}
+
+/** Returns the length of the common start and end, or 0 if that is less than half of the shorter line. */
+function likeness(a: string, b: string): number {
+  const { start, end } = sharedEnds(a, b);
+  return 2 * (start + end) >= Math.min(a.length, b.length) ? start + end : 0;
+}
+
+/** Returns the lengths of the common start and end, which do not overlap or split a surrogate pair. */
+export function sharedEnds(a: string, b: string): { readonly start: number; readonly end: number } {
+  const shorter = Math.min(a.length, b.length);
+  let start = 0;
+  while (start < shorter && a[start] === b[start]) start += 1;
+  start = wholePairsLength(a, start);
+  let end = 0;
+  while (end < shorter - start && a[a.length - 1 - end] === b[b.length - 1 - end]) end += 1;
+  return { start, end: wholePairsLength(a, a.length - end) < a.length - end ? end - 1 : end };
+}

@@ -1,0 +1,40 @@
+/** An edit that was sent and not answered is made again. It may have arrived, so the note remembers the lines that it wrote. */
+import { derivedId, sameEdit } from './lines.ts';
+import type { EditName, StampedLine } from './lines.ts';
+
+export interface RepeatedEdit {
+  readonly edit: EditName;
+  /** True if the edit was sent to the log, where a merge must use up its sequence number. */
+  readonly wasProposed: boolean;
+  /** The fingerprints of the written lines. */
+  readonly lines: readonly number[];
+}
+
+/** Beyond these limits, a line can be repeated if someone changed or deleted it after the edit. */
+export const repeatLimits = { edits: 32, lines: 256 } as const;
+
+export function repeatedEdit(edit: EditName, wasProposed: boolean, written: readonly StampedLine[]): RepeatedEdit {
+  // People continue at the end of their edit.
+  return { edit, wasProposed, lines: written.slice(-repeatLimits.lines).map(fingerprintOf) };
+}
+
+/** Returns true if `line` is a copy of a line that one of the edits wrote. A later change back to the same text is no copy. */
+export function isRepeated(repeated: readonly RepeatedEdit[], line: StampedLine): boolean {
+  return repeated.some(({ edit, lines }) => sameEdit(edit, line.edit) && lines.includes(fingerprintOf(line)));
+}
+
+/** Keeps the newest edits of both lists. */
+export function joinRepeated(known: readonly RepeatedEdit[], more: readonly RepeatedEdit[]): readonly RepeatedEdit[] {
+  const added = more.filter((each) => !known.some((other) => isSame(each, other)));
+  return added.length === 0 ? known : [...known, ...added].slice(-repeatLimits.edits);
+}
+
+function isSame(a: RepeatedEdit, b: RepeatedEdit): boolean {
+  return (
+    sameEdit(a.edit, b.edit) && a.lines.length === b.lines.length && a.lines.every((line, i) => line === b.lines[i])
+  );
+}
+
+function fingerprintOf({ id, text }: StampedLine): number {
+  return derivedId(id, text);
+}

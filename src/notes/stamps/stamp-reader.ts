@@ -1,0 +1,128 @@
+import type { ByteReader } from '../encoding/byte-reader.ts';
+import { damaged } from '../encoding/snapshot-error.ts';
+import { limits } from '../types.ts';
+import { firstStamp, isWriter, mostWriters } from './clock.ts';
+import type { Clock, Stamp } from './clock.ts';
+import { LineRuns } from './line-runs.ts';
+import { firstIdOf } from './lines.ts';
+import type { EditName, LineId, LineRun, Stamped } from './lines.ts';
+import { repeatLimits } from './repeated-edits.ts';
+import type { RepeatedEdit } from './repeated-edits.ts';
+import type { Series } from './stamp-writer.ts';
+import type { StampedNote } from './stamped-note.ts';
+
+/** Leaves room to count on. */
+const largestNumber = 2 ** 50;
+
+interface ReadStamps<Runs = LineRuns> extends Pick<StampedNote, 'clock' | 'repeated'> {
+  readonly runs: Runs;
+  readonly title: Stamped;
+  readonly lines: number;
+}
+
+/** Reads the output of a `StampWriter`. Throws a `SnapshotError` if it is invalid. */
+export class StampReader {
+  readonly #bytes: ByteReader;
+  readonly #names: string[];
+  readonly #previous: Record<Series, number> = { step: 0, sequence: 0, time: 0 };
+  /** Most stamps have the writer of the one before. */
+  #checkedWriter: string | null = null;
+
+  constructor(bytes: ByteReader, knownNames: Iterable<string>) {
+    this.#bytes = bytes;
+    this.#names = [...knownNames];
+  }
+
+  stamps(mostLines: number): ReadStamps {
+    const { runs, ...others } = this.listedStamps(mostLines);
+    return { ...others, runs: LineRuns.of(runs) };
+  }
+
+  /** Enough to verify the stamps, and faster. */
+  listedStamps(mostLines: number): ReadStamps<readonly LineRun[]> {
+    const clock = this.#clock();
+    const title = { stamp: this.stamp(), edit: this.edit() };
+    const runs = this.#runs(mostLines);
+    const repeated = this.list(repeatLimits.edits, () => this.#repeated());
+    return { clock, title, runs, repeated, lines: runs.reduce((sum, { count }) => sum + count, 0) };
+  }
+
+  #clock(): Clock {
+    const stamps = this.list(mostWriters, () => this.stamp());
+    const clock = new Map(stamps.map(({ writer, step }) => [writer, step]));
+    if (clock.size < stamps.length || stamps.includes(firstStamp)) throw damaged('a clock is invalid');
+    return clock;
+  }
+
+  #runs(mostLines: number): LineRun[] {
+    let left = mostLines;
+    const runs = this.list(mostLines, () => {
+      const count = this.#bytes.number(left);
+      const stamp = this.stamp();
+      const edit = this.edit();
+      left -= count;
+      return { id: this.#relative(edit === null ? 0 : firstIdOf(edit)), count, stamp, edit };
+    });
+    let end = 0;
+    for (const { id, count } of [...runs].sort((a, b) => a.id - b.id)) {
+      if (id < end || count === 0) throw damaged('a line has no unique ID');
+      end = id + count;
+    }
+    if (end > largestNumber) throw damaged('the ID of a line is too large');
+    return runs;
+  }
+
+  id(): LineId {
+    return this.#bytes.number(largestNumber);
+  }
+
+  stamp(): Stamp {
+    const writer = this.#name();
+    if (writer === null) return firstStamp;
+    const step = (this.#previous.step = this.#relative(this.#previous.step));
+    if (step === 0 || (writer !== this.#checkedWriter && !isWriter(writer))) throw damaged('a stamp is invalid');
+    this.#checkedWriter = writer;
+    return { writer, step };
+  }
+
+  edit(): EditName | null {
+    const editor = this.#name();
+    if (editor === null) return null;
+    const previous = this.#previous;
+    previous.sequence = this.#relative(previous.sequence);
+    previous.time = this.#relative(previous.time);
+    return { editor, sequence: previous.sequence, atMs: previous.time };
+  }
+
+  list<Item>(most: number, read: () => Item): Item[] {
+    const items: Item[] = [];
+    for (let left = this.#bytes.number(most); left > 0; left -= 1) items.push(read());
+    return items;
+  }
+
+  #repeated(): RepeatedEdit {
+    const edit = this.edit();
+    if (edit === null) throw damaged('a repeated edit has no name');
+    const wasProposed = this.#bytes.number(1) === 1;
+    return { edit, wasProposed, lines: this.list(repeatLimits.lines, () => this.id()) };
+  }
+
+  #relative(expected: number): number {
+    const code = this.#bytes.number();
+    if (code === 0) return this.#bytes.number();
+    const value = code % 2 === 0 ? expected - code / 2 : expected + (code - 1) / 2;
+    if (value < 0 || !Number.isSafeInteger(value)) throw damaged('a number is out of range');
+    return value;
+  }
+
+  #name(): string | null {
+    const position = this.#bytes.number(this.#names.length + 1);
+    if (position === 0) return null;
+    const known = this.#names[position - 1];
+    if (known !== undefined) return known;
+    const name = this.#bytes.text();
+    if (name === '' || name.length > limits.idLength) throw damaged('a name is invalid');
+    this.#names.push(name);
+    return name;
+  }
+}

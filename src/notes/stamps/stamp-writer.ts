@@ -1,0 +1,87 @@
+import type { ByteWriter } from '../encoding/byte-writer.ts';
+import type { Clock, Stamp } from './clock.ts';
+import { firstIdOf } from './lines.ts';
+import type { EditName, LineRun } from './lines.ts';
+import type { StampedNote } from './stamped-note.ts';
+
+/** The numbers that are written as a difference to their previous value. */
+export type Series = 'step' | 'sequence' | 'time';
+
+export function storableTime(atMs: number): number {
+  return Number.isSafeInteger(atMs) && atMs >= 0 ? atMs : 0;
+}
+
+/** Writes the parts that encoding.ts describes. */
+export class StampWriter {
+  readonly #bytes: ByteWriter;
+  readonly #names = new Map<string, number>();
+  readonly #previous: Record<Series, number> = { step: 0, sequence: 0, time: 0 };
+
+  constructor(bytes: ByteWriter, knownNames: Iterable<string>) {
+    this.#bytes = bytes;
+    for (const name of knownNames) this.#names.set(name, this.#names.size);
+  }
+
+  stamps({ clock, title, runs, repeated }: Pick<StampedNote, 'clock' | 'title' | 'runs' | 'repeated'>): void {
+    this.#clock(clock);
+    this.stamp(title.stamp);
+    this.edit(title.edit);
+    this.#runs(runs.slice());
+    this.list(repeated, ({ edit, wasProposed, lines }) => {
+      this.edit(edit);
+      this.#bytes.number(Number(wasProposed));
+      this.list(lines, (line) => this.#bytes.number(line));
+    });
+  }
+
+  #clock(clock: Clock): void {
+    this.list([...clock], ([writer, step]) => this.stamp({ writer, step }));
+  }
+
+  #runs(runs: readonly LineRun[]): void {
+    this.list(runs, ({ id, count, stamp, edit }) => {
+      this.#bytes.number(count);
+      this.stamp(stamp);
+      this.edit(edit);
+      this.#relative(id, edit === null ? 0 : firstIdOf(edit));
+    });
+  }
+
+  stamp({ writer, step }: Stamp): void {
+    this.#name(step === 0 ? null : writer);
+    if (step > 0) this.#next('step', step);
+  }
+
+  edit(edit: EditName | null): void {
+    this.#name(edit?.editor ?? null);
+    if (edit === null) return;
+    this.#next('sequence', edit.sequence);
+    this.#next('time', storableTime(edit.atMs));
+  }
+
+  list<Item>(items: readonly Item[], write: (item: Item) => void): void {
+    this.#bytes.number(items.length);
+    for (const item of items) write(item);
+  }
+
+  #name(name: string | null): void {
+    if (name === null) return this.#bytes.number(0);
+    const known = this.#names.get(name);
+    this.#bytes.number(1 + (known ?? this.#names.size));
+    if (known !== undefined) return;
+    this.#names.set(name, this.#names.size);
+    this.#bytes.text(name);
+  }
+
+  #next(series: Series, value: number): void {
+    this.#relative(value, this.#previous[series]);
+    this.#previous[series] = value;
+  }
+
+  #relative(value: number, expected: number): void {
+    const difference = value - expected;
+    const isNear = Math.abs(difference) < 2 ** 40;
+    this.#bytes.number(isNear ? 2 * Math.abs(difference) + (difference < 0 ? 0 : 1) : 0);
+    if (!isNear) this.#bytes.number(value);
+  }
+}

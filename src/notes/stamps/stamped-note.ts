@@ -1,0 +1,63 @@
+import { Text } from '@codemirror/state';
+import { firstStamp } from './clock.ts';
+import type { Clock, Stamp } from './clock.ts';
+import type { EarlierLine } from './earlier-lines.ts';
+import { LineRuns } from './line-runs.ts';
+import { derivedId, runOf } from './lines.ts';
+import type { EditName, LineId, StampedLine, StampedText } from './lines.ts';
+import type { RepeatedEdit } from './repeated-edits.ts';
+
+/** A version of a note: a committed note or a draft. An object never changes, so a draft begins as the committed object. */
+export interface StampedNote {
+  readonly title: StampedText;
+  readonly text: Text;
+  /** Has as many lines as `text`. */
+  readonly runs: LineRuns;
+  readonly clock: Clock;
+  readonly repeated: readonly RepeatedEdit[];
+  /** Oldest first. Empty in a committed note. */
+  readonly earlier: readonly EarlierLine[];
+}
+
+const oneEmptyLine = LineRuns.of([{ id: 0, count: 1, stamp: firstStamp, edit: null }]);
+
+/** Returns a note before its first step. The log and a laptop that create the same note get the same version. */
+export function newNote(title: string, edit: EditName | null): StampedNote {
+  const stamped = { text: title, stamp: firstStamp, edit };
+  return { title: stamped, text: Text.empty, runs: oneEmptyLine, clock: new Map(), repeated: [], earlier: [] };
+}
+
+/** Returns a note whose whole content is from one step, without known authors. */
+export function stampWhole(title: string, text: Text, stamp: Stamp): StampedNote {
+  return {
+    title: { text: title, stamp, edit: null },
+    text,
+    runs: LineRuns.of([{ id: derivedId(stamp.writer, stamp.step), count: text.lines, stamp, edit: null }]),
+    clock: new Map([[stamp.writer, stamp.step]]),
+    repeated: [],
+    earlier: [],
+  };
+}
+
+/** Returns the lines from `from` to before `to`, counted from 0. */
+export function linesOf({ text, runs }: Pick<StampedNote, 'text' | 'runs'>, from = 0, to = text.lines): StampedLine[] {
+  const texts = text.iterLines(from + 1, to + 1);
+  const lines: StampedLine[] = [];
+  for (const { id, count, stamp, edit } of runs.slice(from, to))
+    for (let i = 0; i < count; i += 1) lines.push({ id: id + i, text: texts.next().value, stamp, edit });
+  return lines;
+}
+
+/** The reverse of `linesOf`, for the step `stamp`. Replaces an ID that occurs again, and no lines by one empty line. */
+export function fromLines(lines: readonly StampedLine[], stamp: Stamp): Pick<StampedNote, 'text' | 'runs'> {
+  if (lines.length === 0)
+    return fromLines([{ id: derivedId(stamp.writer, stamp.step), text: '', stamp, edit: null }], stamp);
+  const used = new Set<LineId>();
+  const runs = lines.map((line, i) => {
+    let { id } = line;
+    while (used.has(id)) id = derivedId(id, i, stamp.writer, stamp.step);
+    used.add(id);
+    return runOf(id === line.id ? line : { id, stamp, edit: line.edit });
+  });
+  return { text: Text.of(lines.map(({ text }) => text)), runs: LineRuns.of(runs) };
+}

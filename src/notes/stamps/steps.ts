@@ -1,0 +1,141 @@
+/** The steps of a writer, except merges. The caller chooses the stamp, and must never use one twice for a note. */
+import type { ChangeSet, Text } from '@codemirror/state';
+import { applyChanges } from '../text/apply-changes.ts';
+import { clockAfter, isLogWriter } from './clock.ts';
+import type { Stamp } from './clock.ts';
+import { isWorthKeeping, withEarlier } from './earlier-lines.ts';
+import type { EarlierLine } from './earlier-lines.ts';
+import { LineRuns } from './line-runs.ts';
+import { derivedId, firstIdOf, runOf } from './lines.ts';
+import type { EditName, LineId, Stamped, StampedLine } from './lines.ts';
+import { pairTexts } from './pair-lines.ts';
+import { joinRepeated, repeatedEdit } from './repeated-edits.ts';
+import { linesOf } from './stamped-note.ts';
+import type { StampedNote } from './stamped-note.ts';
+
+/** Applies an edit. Its new lines get the same IDs wherever it is applied. */
+export function applyStep(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: EditName): StampedNote {
+  return keystroke(note, changes, stamp, edit) ?? stepOf(note, changes, stamp, edit).after;
+}
+
+/** Makes an edit again that was sent and not answered. `wasProposed`: it was sent to the log, not to a stand-in. */
+export function repeatEdit(
+  note: StampedNote,
+  changes: ChangeSet,
+  stamp: Stamp,
+  edit: EditName,
+  wasProposed: boolean,
+): StampedNote {
+  const { after, written } = stepOf(note, changes, stamp, edit);
+  return { ...after, repeated: joinRepeated(note.repeated, [repeatedEdit(edit, wasProposed, written)]) };
+}
+
+export function retitle(note: StampedNote, title: string, stamp: Stamp, edit: EditName): StampedNote {
+  return { ...note, title: { text: title, stamp, edit }, clock: clockAfter(note.clock, stamp) };
+}
+
+/** Gives a new stamp to the lines and the title whose stamp is in doubt, for example after a false claim about their writer. */
+export function restamp(note: StampedNote, isInDoubt: (stamp: Stamp) => boolean, stamp: Stamp): StampedNote {
+  const renew = <Part extends Stamped>(part: Part): Part => (isInDoubt(part.stamp) ? { ...part, stamp } : part);
+  const runs = LineRuns.of(note.runs.slice().map(renew));
+  return { ...note, title: renew(note.title), runs, clock: clockAfter(note.clock, stamp) };
+}
+
+/** Gives the result of `stepOf` for the log's change within one line, and null otherwise. Halves the time to apply a keystroke. */
+function keystroke(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: EditName): StampedNote | null {
+  if (!isLogWriter(stamp.writer)) return null;
+  let [first, last] = [Infinity, 0];
+  changes.desc.iterChangedRanges((from, to) => ([first, last] = [Math.min(first, from), to]));
+  if (first === Infinity) return null;
+  const old = note.text.lineAt(first);
+  if (last > old.to || old.length === 0) return null;
+  const text = applyChanges(changes, note.text);
+  if (text.lines !== note.text.lines || text.line(old.number).text === old.text) return null;
+  const { title, repeated, earlier } = note;
+  return {
+    title,
+    text,
+    runs: note.runs.restamp(old.number - 1, { stamp, edit }),
+    clock: clockAfter(note.clock, stamp),
+    repeated,
+    earlier,
+  };
+}
+
+function stepOf(
+  note: StampedNote,
+  changes: ChangeSet,
+  stamp: Stamp,
+  edit: EditName,
+): { after: StampedNote; written: StampedLine[] } {
+  const text = applyChanges(changes, note.text);
+  const written: StampedLine[] = [];
+  const replaced: EarlierLine[] = [];
+  let { runs } = note;
+  let nextId: LineId | undefined;
+  const newId = (): LineId => {
+    nextId ??= firstFreeId(note.runs, edit, text.lines);
+    return nextId++;
+  };
+  for (const { from, to, newFrom, newTo } of changedLines(changes, note.text, text)) {
+    const old = linesOf(note, from, to);
+    const texts = [...text.iterLines(newFrom + 1, newTo + 1)];
+    const pairs = pairTexts(
+      old.map((line) => line.text),
+      texts,
+    );
+    const predecessors = new Map(pairs.map(([i, j]) => [j, old[i]]));
+    const lines = texts.map((each, j) => {
+      const before = predecessors.get(j);
+      if (before?.text === each) return before;
+      const line = { id: before?.id ?? newId(), text: each, stamp, edit };
+      written.push(line);
+      return line;
+    });
+    runs = runs.replace(newFrom, newFrom + old.length, lines.map(runOf));
+    if (isLogWriter(stamp.writer)) continue;
+    const heirs = new Map(pairs.map(([i, j]) => [i, lines[j]]));
+    for (const [i, line] of old.entries()) {
+      const heir = heirs.get(i);
+      if (heir === undefined || (heir !== line && isWorthKeeping(line, heir)))
+        replaced.push({ ...line, above: old[i - 1]?.id ?? idAbove(note.runs, from), until: stamp, replacedBy: edit });
+    }
+  }
+  const { title, repeated } = note;
+  const earlier = withEarlier(note.earlier, replaced);
+  return { after: { title, text, runs, clock: clockAfter(note.clock, stamp), repeated, earlier }, written };
+}
+
+/** The lines from `from` to before `to` became those from `newFrom` to before `newTo`. */
+interface ChangedLines {
+  readonly from: number;
+  readonly to: number;
+  readonly newFrom: number;
+  readonly newTo: number;
+}
+
+function changedLines(changes: ChangeSet, before: Text, after: Text): ChangedLines[] {
+  const places: ChangedLines[] = [];
+  changes.desc.iterChangedRanges((fromA, toA, fromB, toB) => {
+    const from = before.lineAt(fromA).number - 1;
+    const touched = (places.at(-1)?.to ?? 0) > from ? places.pop() : undefined;
+    places.push({
+      from: touched?.from ?? from,
+      to: before.lineAt(toA).number,
+      newFrom: touched?.newFrom ?? after.lineAt(fromB).number - 1,
+      newTo: after.lineAt(toB).number,
+    });
+  });
+  return places;
+}
+
+/** The IDs of an edit are taken only if its name was used before, for example by a laptop that was restored from a backup. */
+function firstFreeId(runs: LineRuns, edit: EditName, count: number): LineId {
+  let id = firstIdOf(edit);
+  while (runs.usesId(id, count)) id = derivedId(id);
+  return id;
+}
+
+function idAbove(runs: LineRuns, line: number): LineId | null {
+  return line === 0 ? null : (runs.slice(line - 1, line)[0]?.id ?? null);
+}

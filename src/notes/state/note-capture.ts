@@ -1,0 +1,40 @@
+import type { Text } from '@codemirror/state';
+import type { HistoryCapture } from '../recent-edits/note-history.ts';
+import type { Revisions } from '../revisions/revisions.ts';
+import type { EditorId, HeldTitle, NoteId } from '../types.ts';
+import type { NoteStamps } from './note-stamps.ts';
+
+/** The progress of one editor in one note. */
+export interface EditorProgress {
+  /** The editors of a note are numbered from 0, in the order of their first command. */
+  readonly number: number;
+  /** The last processed sequence number. */
+  readonly sequence: number;
+  /** The sequence number of the last accepted edit. */
+  readonly accepted: number;
+  /** The version of the note after the last processed edit. The next edit must not have an older base. */
+  readonly version: number;
+  /** The time of the last accepted edit on the editor's clock, or 0. */
+  readonly atMs: number;
+}
+
+/** A note at one moment. Its values are shared with the note and never change. */
+export interface NoteCapture {
+  readonly id: NoteId;
+  readonly title: string;
+  readonly pinned: boolean;
+  readonly text: Text;
+  readonly changedIndex: number;
+  readonly changedBy: string;
+  readonly changedAtMs: number;
+  /** See `NoteSummary.dated`. */
+  readonly isDated: boolean;
+  /** Sorted by number. */
+  readonly editors: ReadonlyMap<EditorId, EditorProgress>;
+  readonly history: HistoryCapture;
+  readonly revisions: Revisions;
+  /** Null at feature level 1. */
+  readonly stamps: NoteStamps | null;
+  /** Oldest first, and the present title last. Empty at feature level 1. */
+  readonly titles: readonly HeldTitle[];
+}

@@ -1,0 +1,39 @@
+import { Hasher } from '../encoding/hash128.ts';
+import type { Hash128 } from '../encoding/hash128.ts';
+import type { NoteCapture } from './note-capture.ts';
+import { stampBytes } from './note-stamps.ts';
+
+/** Hashes a note in small steps. `history`: the hash of its recent edits. */
+export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<void, Hash128> {
+  const { id, title, text, changedIndex, changedBy, changedAtMs, editors } = capture;
+  const { version, packed, span } = capture.history;
+  const hasher = new Hasher().text(id).text(title).number(changedIndex).text(changedBy).number(changedAtMs);
+  hasher.word(Number(capture.pinned) + 2 * Number(capture.isDated)).number(editors.size);
+  for (const [editor, progress] of editors)
+    hasher
+      .text(editor)
+      .number(progress.sequence)
+      .number(progress.accepted)
+      .number(progress.version)
+      .number(progress.atMs);
+  hasher
+    .number(version)
+    .number(version - packed.count - (span.to - span.from))
+    .hash(history)
+    .bytes(capture.revisions.encode());
+  if (capture.stamps !== null) hasher.bytes(stampBytes(capture.stamps, editors));
+  for (const held of capture.titles) hasher.text(held.title).number(held.index);
+  // Hash lines, because the structure of CodeMirror's tree depends on earlier edits.
+  hasher.number(text.lines);
+  let unitsInStep = 0;
+  for (const line of text.iterLines()) {
+    hasher.text(line);
+    unitsInStep += line.length + 1;
+    if (unitsInStep < unitsPerStep) continue;
+    unitsInStep = 0;
+    yield;
+  }
+  return hasher.finish();
+}
+/** Takes a fraction of a millisecond, unless a single line is much longer. */
+const unitsPerStep = 65_536;

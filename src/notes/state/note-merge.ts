@@ -1,0 +1,143 @@
+/** Decides what `merge-note` does to a note. Changes nothing. */
+import { ChangeSet } from '@codemirror/state';
+import type { Text } from '@codemirror/state';
+import type { Revisions } from '../revisions/revisions.ts';
+import { covers, firstStamp, hasSeen } from '../stamps/clock.ts';
+import type { Stamp, Writer } from '../stamps/clock.ts';
+import { linesOfDelta } from '../stamps/delta.ts';
+import type { NoteDelta } from '../stamps/delta.ts';
+import { changeBetween, changeBetweenTexts } from '../stamps/difference.ts';
+import type { DraftVersion } from '../stamps/draft-versions.ts';
+import { sameEdit } from '../stamps/lines.ts';
+import type { EditName } from '../stamps/lines.ts';
+import { keepBoth, mergedVersion } from '../stamps/merge.ts';
+import { fromLines, linesOf } from '../stamps/stamped-note.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import { applyChanges } from '../text/apply-changes.ts';
+import { keepsPairs } from '../text/unicode.ts';
+import { limits } from '../types.ts';
+import type { ApplyContext, EditorId, NoEffectReason } from '../types.ts';
+import { logStamp } from './note-stamps.ts';
+import { validTime } from './valid-values.ts';
+import type { MergeCommand } from './staged-merges.ts';
+
+export interface BroughtDraft {
+  /** The last part. */
+  readonly command: MergeCommand;
+  readonly delta: NoteDelta;
+  /** The log indexes of all parts. */
+  readonly indexes: readonly number[];
+  /** True for a present or former member. Other names must not use up the places of a note's editors. */
+  readonly isKnown: (editor: EditorId) => boolean;
+}
+
+export interface AcceptedMerge {
+  readonly merged: StampedNote;
+  readonly changes: ChangeSet;
+  /** The revisions that lead to the merged text, oldest first. */
+  readonly versions: readonly MergedVersion[];
+  /** Edits that the draft contains, and that must have no effect if they still arrive. */
+  readonly usedUp: readonly EditName[];
+  /** The last author. Null if the merge changes neither title nor text. */
+  readonly lastChange: (ApplyContext & { readonly atMs: number }) | null;
+}
+
+interface MergedVersion {
+  readonly index: number;
+  readonly atMs: number;
+  readonly authors: readonly { readonly editor: EditorId; readonly startMs: number }[];
+  readonly before: Text;
+  readonly changes: ChangeSet;
+}
+
+interface MergeTarget {
+  readonly note: {
+    readonly revisions: Revisions;
+    stamped(): StampedNote | null;
+    hasRoomFor(editor: EditorId): boolean;
+  };
+  readonly isNew: boolean;
+  readonly writer: Writer;
+}
+
+export function judgeDraft(
+  draft: BroughtDraft,
+  { note, isNew, writer }: MergeTarget,
+  context: ApplyContext,
+): AcceptedMerge | NoEffectReason {
+  const { command, delta, isKnown } = draft;
+  const committed = note.stamped();
+  if (committed === null) return 'bad-command';
+  if (stampsOf(delta).some((stamp) => stamp.writer === writer && !hasSeen(committed.clock, stamp)))
+    return 'false-clock';
+  if (!hasSeen(committed.clock, delta.base)) return 'bad-base';
+  if (!isNew && covers(committed.clock, delta.clock)) return 'duplicate-edit';
+  const isAhead = covers(delta.clock, committed.clock);
+  if (command.onlyIfCovers && !isAhead) return 'note-changed';
+  if (!note.hasRoomFor(context.member)) return 'too-many';
+
+  const stamp = logStamp(committed, writer, context);
+  const lines = linesOfDelta(delta, linesOf(committed));
+  const own = { ...delta, ...fromLines(lines, firstStamp), earlier: [] };
+  const merged = mergedVersion(committed, own, isAhead ? lines : keepBoth(committed, own, stamp), stamp);
+  if (merged.text.length > limits.noteLength) return 'too-large';
+
+  const changes = changeBetween(committed, merged);
+  const bringer = { editor: context.member, sequence: 0, atMs: validTime(command.atMs) };
+  const authored = delta.versions.map((version) => {
+    const edits = version.edits.filter(({ editor }) => isKnown(editor));
+    return { ...version, edits: edits.length > 0 ? edits : [bringer] };
+  });
+  const indexes = draft.indexes.filter((index) => index > note.revisions.newestIndex);
+  const edits = authored.length > 0 ? authored.flatMap((version) => version.edits) : [bringer];
+  const versions = (isAhead ? separateVersions(authored, indexes, committed.text, merged.text) : null) ?? [
+    { ...authorship(edits), index: context.index, before: committed.text, changes },
+  ];
+  const isRenamed = merged.title.text !== committed.title.text;
+  const renaming = merged.title.edit !== null && isKnown(merged.title.edit.editor) ? merged.title.edit : bringer;
+  const last = changes.empty ? (isRenamed || isNew ? renaming : undefined) : edits.at(-1);
+  const usedUp = delta.repeated
+    .filter(({ edit, wasProposed }) => wasProposed && isKnown(edit.editor))
+    .map(({ edit }) => edit)
+    .filter((edit) => !committed.repeated.some((known) => sameEdit(known.edit, edit)))
+    .sort((a, b) => a.sequence - b.sequence);
+  const lastChange = last === undefined ? null : { index: context.index, member: last.editor, atMs: last.atMs };
+  return { merged, changes, versions, usedUp, lastChange };
+}
+
+function stampsOf({ clock, title, runs }: NoteDelta): Stamp[] {
+  return [
+    title.stamp,
+    ...Array.from(clock, ([writer, step]) => ({ writer, step })),
+    ...runs.slice().map(({ stamp }) => stamp),
+  ];
+}
+
+/** Returns null if the versions do not fit the text, or if edits of others came between the parts and took their log indexes. */
+function separateVersions(
+  versions: readonly DraftVersion[],
+  indexes: readonly number[],
+  committed: Text,
+  merged: Text,
+): MergedVersion[] | null {
+  if (versions.length < 2 || indexes.length < versions.length) return null;
+  const result: MergedVersion[] = [];
+  let after = merged;
+  for (const [age, { edits, back }] of [...versions].reverse().entries()) {
+    if ((back.at(-1)?.to ?? 0) > after.length) return null;
+    const reverse = ChangeSet.of(back, after.length, '\n');
+    if (reverse.newLength > limits.noteLength || !keepsPairs(reverse, after)) return null;
+    const isOldest = age === versions.length - 1;
+    const before = isOldest ? committed : applyChanges(reverse, after);
+    const changes = isOldest ? changeBetweenTexts(before, after) : reverse.invert(after);
+    result.unshift({ ...authorship(edits), index: indexes.at(-1 - age) ?? 0, before, changes });
+    after = before;
+  }
+  return result;
+}
+
+function authorship(edits: readonly EditName[]): Pick<MergedVersion, 'atMs' | 'authors'> {
+  const starts = new Map<EditorId, number>();
+  for (const { editor, atMs } of edits) if (!starts.has(editor)) starts.set(editor, atMs);
+  return { atMs: edits.at(-1)?.atMs ?? 0, authors: Array.from(starts, ([editor, startMs]) => ({ editor, startMs })) };
+}

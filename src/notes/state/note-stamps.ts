@@ -1,0 +1,46 @@
+/** The stamps of a committed note. */
+import type { Text } from '@codemirror/state';
+import { ByteWriter } from '../encoding/byte-writer.ts';
+import type { Clock, Stamp, Writer } from '../stamps/clock.ts';
+import { readStamps, verifiedClock, writeStamps } from '../stamps/encoding.ts';
+import type { EditName } from '../stamps/lines.ts';
+import { storableTime } from '../stamps/stamp-writer.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { ApplyContext, EditorId } from '../types.ts';
+
+/** After a restart, stamps remain the verified bytes of the snapshot until they are needed: objects take ten times the memory. */
+interface PackedStamps {
+  readonly clock: Clock;
+  readonly bytes: Uint8Array;
+}
+
+export type NoteStamps = StampedNote | PackedStamps;
+type Editors = ReadonlyMap<EditorId, unknown>;
+
+/** Keeps `bytes`. Throws a `SnapshotError` if they are invalid. */
+export function packedStamps(bytes: Uint8Array, text: Text, editors: Editors): NoteStamps {
+  return { clock: verifiedClock(bytes, text, editors.keys()), bytes };
+}
+
+export function unpacked(stamps: NoteStamps, title: string, text: Text, editors: Editors): StampedNote {
+  return 'bytes' in stamps ? { ...readStamps(stamps.bytes, title, text, editors.keys()), clock: stamps.clock } : stamps;
+}
+
+export function stampBytes(stamps: NoteStamps, editors: Editors): Uint8Array {
+  if ('bytes' in stamps) return stamps.bytes;
+  const bytes = new ByteWriter();
+  writeStamps(bytes, stamps, editors.keys());
+  return bytes.view();
+}
+
+/** A step of the log has the index of its entry. */
+export function logStamp({ clock }: StampedNote, writer: Writer, { index }: ApplyContext): Stamp {
+  return { writer, step: Math.max(index, (clock.get(writer) ?? 0) + 1) };
+}
+
+export function editName(
+  { sequence, atMs }: { readonly sequence: number; readonly atMs?: number },
+  editor: EditorId,
+): EditName {
+  return { editor, sequence, atMs: storableTime(atMs ?? 0) };
+}

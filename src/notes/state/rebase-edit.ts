@@ -1,0 +1,38 @@
+import type { ChangeSet, Text } from '@codemirror/state';
+import { isTooMuchWork } from '../recent-edits/note-history.ts';
+import type { NoteHistory } from '../recent-edits/note-history.ts';
+import { changedPlaces, insertedLength, parseChanges } from '../text/change-json.ts';
+import { rebaseOver } from '../text/rebase.ts';
+import type { Edit } from '../text/rebase.ts';
+import { keepsPairs } from '../text/unicode.ts';
+import { limits } from '../types.ts';
+import type { Command, NoEffectReason } from '../types.ts';
+
+/** Returns the change of the note's present text, or the reason to reject the edit. `ownVersion`: see `EditorProgress`. */
+export function rebaseEdit(
+  { base, changes: json, continues = false }: Extract<Command, { type: 'edit-note' }>,
+  ownVersion: number,
+  history: NoteHistory,
+  text: Text,
+): ChangeSet | NoEffectReason {
+  if (!Number.isSafeInteger(base) || base < ownVersion || base > history.version) return 'bad-base';
+  const since = history.since(base);
+  if (since === null) return 'base-too-old';
+  if (!Array.isArray(json)) return 'bad-change';
+  if (json.length > limits.editParts) return 'too-large';
+  if (isTooMuchWork(json.length, since)) return 'base-too-old';
+  const made = parseChanges(json, since[0]?.changes.length ?? text.length);
+  if (made === null) return 'bad-change';
+  if (insertedLength(made) > limits.editLength) return 'too-large';
+
+  let rebased: Edit = { changes: made, continues };
+  let work = 0;
+  for (const accepted of since) {
+    // The edit can grow with each step, because an insertion splits a deletion of the surrounding text.
+    work += changedPlaces(rebased.changes);
+    if (work > limits.rebaseWork) return 'base-too-old';
+    rebased = rebaseOver(rebased, accepted);
+  }
+  if (rebased.changes.newLength > limits.noteLength) return 'too-large';
+  return keepsPairs(rebased.changes, text) ? rebased.changes : 'bad-change';
+}

@@ -1,0 +1,100 @@
+/** Groups the marks of a text into threads. Edits and merges can leave any marks in any order, so no order is an error. */
+import { labelOf, readComment, type CriticMark, type NoteComment } from './critic-marks.ts';
+
+/** Marks that stand together: an optional end of a passage, and the comments behind it. */
+export interface ThreadPlace {
+  readonly start: CriticMark | null;
+  /** Never empty. */
+  readonly tail: readonly CriticMark[];
+  /** The passage without its marks. Empty if its text, its start or its end is gone. */
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface CommentThread {
+  /** The ID of the thread. For a thread that another app has begun: its first comment, with a number. */
+  readonly key: string;
+  /** Each comment once, in the order of the text. */
+  readonly comments: readonly NoteComment[];
+  /** Several if a line has two versions, or if a reply got separated from its thread. */
+  readonly places: readonly [ThreadPlace, ...ThreadPlace[]];
+}
+
+export interface CommentThreads {
+  readonly threads: readonly CommentThread[];
+  /** Passages without a comment, which other apps use as highlights. */
+  readonly highlights: readonly { readonly from: number; readonly to: number }[];
+}
+
+/** `marks` are in the order of the text. */
+export function threadsOf(marks: readonly CriticMark[]): CommentThreads {
+  const found = new Map<string, { comments: Map<string, NoteComment>; places: [ThreadPlace, ...ThreadPlace[]] }>();
+  const highlights: { from: number; to: number }[] = [];
+  const unlabelled: CriticMark[] = [];
+  const labelled = new Map<string, CriticMark>();
+  const numbered = numbering();
+  for (const { first, tail, comments } of tailsOf(marks)) {
+    if (first.type === 'start') {
+      const label = labelOf(first);
+      if (label === null) unlabelled.push(first);
+      else labelled.set(label, first);
+      continue;
+    }
+    const [head] = comments;
+    const key = head === undefined ? null : (head.signature?.thread ?? numbered(head.source));
+    const start = first.type === 'end' ? (labelled.get(key ?? '') ?? unlabelled.pop() ?? null) : null;
+    const place = { start, tail, from: start?.to ?? first.from, to: first.from };
+    if (key === null) {
+      highlights.push(place);
+      continue;
+    }
+    if (start !== null) labelled.delete(key);
+    const known = found.get(key);
+    known?.places.push(place);
+    const thread = known ?? { comments: new Map<string, NoteComment>(), places: [place] };
+    for (const comment of comments) thread.comments.set(comment.source, comment);
+    found.set(key, thread);
+  }
+  const threads = Array.from(found, ([key, { comments, places }]) => ({
+    key,
+    comments: [...comments.values()],
+    places,
+  }));
+  return { threads, highlights };
+}
+
+export function marksOfPlace({ start, tail }: ThreadPlace): readonly CriticMark[] {
+  return start === null ? tail : [start, ...tail];
+}
+
+/** Returns a function that tells equal texts apart by counting them. */
+export function numbering(): (text: string) => string {
+  const counts = new Map<string, number>();
+  return (text) => {
+    const count = (counts.get(text) ?? 0) + 1;
+    counts.set(text, count);
+    return `${text} ${count}`;
+  };
+}
+
+interface Tail {
+  readonly first: CriticMark;
+  readonly tail: CriticMark[];
+  readonly comments: NoteComment[];
+}
+
+/** A comment continues the marks directly before it, unless both name different threads. A start stands alone. */
+function tailsOf(marks: readonly CriticMark[]): Tail[] {
+  const tails: Tail[] = [];
+  for (const mark of marks) {
+    const comments = mark.type === 'comment' ? [readComment(mark.source)] : [];
+    const last = tails.at(-1);
+    const [before, own] = [last?.comments[0]?.signature?.thread, comments[0]?.signature?.thread];
+    const isAdjacent = mark.type === 'comment' && last?.first.type !== 'start' && last?.tail.at(-1)?.to === mark.from;
+    if (isAdjacent && (before ?? own) === (own ?? before)) {
+      last.tail.push(mark);
+      last.comments.push(...comments);
+    } else tails.push({ first: mark, tail: [mark], comments });
+  }
+  return tails;
+}

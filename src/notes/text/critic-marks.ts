@@ -1,0 +1,90 @@
+/**
+ * Comments are CriticMarkup in the text of a note. `docs/comments.md` explains the form:
+ *
+ *     We meet at {==nine==}{>>Ana · 2026-03-14T09:30:00Z · k3f9x2: Too early?<<}{>>Bo · … · k3f9x2: No.<<}.
+ *
+ * Each mark is complete without the others, and never changes. So edits and merges only add and remove whole marks.
+ */
+
+export interface CriticMark {
+  /** `start` and `end` enclose a passage. */
+  readonly type: 'start' | 'end' | 'comment';
+  readonly from: number;
+  readonly to: number;
+  readonly source: string;
+}
+
+export interface CommentSignature {
+  readonly name: string;
+  /** In UTC, as `2026-03-14T09:30:00Z`. */
+  readonly time: string;
+  /** The ID of the thread. */
+  readonly thread: string;
+}
+
+export interface NoteComment {
+  readonly source: string;
+  /** Null: another app has written the comment. */
+  readonly signature: CommentSignature | null;
+  readonly text: string;
+}
+
+const threadId = '[a-z\\d]{6}';
+/**
+ * In `{==}{>>`, the brace is the last character of a passage. A comment contains no `{>>`, so one that lacks its end hides nothing,
+ * and the time is linear.
+ */
+export const criticPattern = String.raw`(?:\{>>#${threadId}<<\})?\{==(?!=?\}\{>>)|==\}|\{>>(?:(?!\{>>)[^])*?<<\}`;
+export const signaturePattern = String.raw`\{>>([^{}\n]{0,400}?) · (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ) · (${threadId}): `;
+const anyMark = new RegExp(criticPattern, 'g');
+const signed = new RegExp(`^${signaturePattern}`);
+
+export const passageEnd = '==}';
+
+/** A label tells the starts of overlapping passages apart. */
+export const passageStart = (label: string | null): string => (label === null ? '{==' : `{>>#${label}<<}{==`);
+export const labelOf = (start: CriticMark): string | null =>
+  start.source === '{==' ? null : start.source.slice(4, 10);
+
+/** `random` returns a number from 0 up to 1. */
+export function newThreadId(random: () => number): string {
+  return Math.floor(random() * 36 ** 6)
+    .toString(36)
+    .padStart(6, '0');
+}
+
+export const mayHaveCriticMarks = (text: string): boolean => /\{==|==\}|\{>>/.test(text);
+
+export function criticMarkAt(from: number, source: string): CriticMark {
+  const type = source.endsWith('{==') ? 'start' : source === passageEnd ? 'end' : 'comment';
+  return { type, from, to: from + source.length, source };
+}
+
+/** Also finds the marks in code, which only the grammar can tell apart. */
+export function criticMarksIn(text: string): CriticMark[] {
+  return Array.from(text.matchAll(anyMark), ({ 0: source, index }) => criticMarkAt(index, source));
+}
+
+export const withoutCriticMarks = (text: string): string => text.replace(anyMark, '');
+
+/** Removes the comment in which an excerpt ends. */
+export const withoutCutComment = (excerpt: string): string => excerpt.replace(/\{>>(?:(?!\{>>|<<\})[^])*$/, '');
+
+/** Returns a mark of one line, whatever the text contains. */
+export function writeComment({ name, time, thread }: CommentSignature, text: string): string {
+  return `{>>${escaped(name).replaceAll('·', '&#183;')} · ${time} · ${thread}: ${escaped(text)}<<}`;
+}
+
+export function readComment(source: string): NoteComment {
+  const [head, name = '', time = '', thread = ''] = signed.exec(source) ?? [];
+  if (head === undefined) return { source, signature: null, text: source.slice(3, -3).trim() };
+  const signature = { name: unescaped(name), time, thread };
+  return { source, signature, text: unescaped(source.slice(head.length, -3)) };
+}
+
+/** Tables, code, `%%` and links to notes are found before comments. An entity has no meaning for any of them. */
+const escaped = (text: string): string =>
+  text.replace(/[{}|`\n\r]|%(?=%)|\[(?=\[)|&(?=#)/g, (character) => `&#${character.charCodeAt(0)};`);
+
+const unescaped = (text: string): string =>
+  text.replace(/&#(\d{1,3});/g, (_entity, code: string) => String.fromCharCode(Number(code)));

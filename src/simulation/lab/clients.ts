@@ -1,0 +1,115 @@
+import { encodeCommand } from '../clients/simulated-notes.ts';
+import { startRead } from '../faults/client-operations.ts';
+import { encodeText } from '../shared/bytes.ts';
+import type { Effect } from '../../raft/types.ts';
+import type { SimulatedCluster } from '../members/cluster.ts';
+import type { SimulatedMember } from '../members/member.ts';
+import type { Recording } from './recording.ts';
+import type { ClientRequest } from './view.ts';
+
+/** All texts are written to this register of the simulated notes. */
+const register = 'text';
+const shownRequests = 5;
+/** If nothing is sent again, a client gives up after this time. Otherwise, it waits as long as its laptop runs. */
+const patienceMs = 700;
+
+interface Waiting {
+  readonly request: ClientRequest;
+  /** The sequence of a write, or the request ID of a read. */
+  readonly key: number;
+}
+
+/** The clients. Each one sits at a laptop, sends one request to the member there, and waits for the answer. */
+export class Clients {
+  private readonly cluster: SimulatedCluster;
+  private readonly recording: Recording;
+  private readonly waiting = new Set<Waiting>();
+  private lastId = 0;
+
+  constructor(cluster: SimulatedCluster, recording: Recording) {
+    this.cluster = cluster;
+    this.recording = recording;
+  }
+
+  /** The command goes to the leader, now or as soon as there is one. Returns false if the laptop does not run. */
+  write(member: SimulatedMember, text: string): boolean {
+    const sequence = member.propose(writeCommand(text));
+    if (sequence !== null) this.send(member, 'write', text, sequence);
+    return sequence !== null;
+  }
+
+  /** Returns false if the laptop does not run. */
+  read(member: SimulatedMember): boolean {
+    if (member.run === null || member.isPaused) return false;
+    // A single voter answers before `startRead` returns.
+    this.send(member, 'read', '', this.cluster.nextRequest);
+    return startRead(this.cluster, member, register) !== null;
+  }
+
+  /** A member answers a write when it applies the command, or installs a snapshot that contains the command. */
+  stepped({ id, number, resends }: SimulatedMember, effects: readonly Effect[]): void {
+    if (this.waiting.size === 0) return;
+    for (const effect of effects) {
+      if (effect.type === 'apply') {
+        for (const { entry, disposition } of effect.entries) {
+          if (entry.kind !== 'command' || entry.member !== id || disposition !== 'apply') continue;
+          for (const write of this.find(number, 'write'))
+            if (write.key === entry.sequence) this.end(write, { state: 'answered', index: entry.index });
+        }
+      } else if (effect.type === 'install-snapshot' && resends) {
+        const last = effect.snapshot.sessions.find(([member]) => member === id)?.[1] ?? 0;
+        for (const write of this.find(number, 'write')) if (write.key <= last) this.end(write, { state: 'answered' });
+      }
+    }
+  }
+
+  /** Returns the request, or null if its client has given up. */
+  answerRead(member: number, key: number, text: string): ClientRequest | null {
+    const read = this.find(member, 'read').find((each) => each.key === key);
+    if (read === undefined) return null;
+    this.end(read, { state: 'answered', text });
+    this.recording.tell(this.cluster.nowMs, { type: 'answered', member, text });
+    return read.request;
+  }
+
+  stopped(member: number): void {
+    for (const each of this.waiting) if (each.request.member === member) this.end(each, { state: 'unanswered' });
+  }
+
+  private find(member: number, kind: ClientRequest['kind']): Waiting[] {
+    return [...this.waiting].filter(({ request }) => request.member === member && request.kind === kind);
+  }
+
+  private send(
+    { number: member, resends }: SimulatedMember,
+    kind: ClientRequest['kind'],
+    text: string,
+    key: number,
+  ): void {
+    const { cluster, recording } = this;
+    const { nowMs } = cluster;
+    const id = (this.lastId += 1);
+    const request = { id, kind, member, text, sentAtMs: nowMs, state: 'waiting', endedAtMs: null, index: 0 } as const;
+    const waiting = { request, key };
+    this.waiting.add(waiting);
+    recording.setRequests(nowMs, [...(recording.requests.last ?? []).slice(1 - shownRequests), request]);
+    if (resends) return;
+    cluster.at(nowMs + patienceMs, () => {
+      if (!this.waiting.has(waiting)) return;
+      this.end(waiting, { state: 'unanswered' });
+      recording.tell(cluster.nowMs, { type: 'unanswered', member, text });
+    });
+  }
+
+  private end(waiting: Waiting, change: Partial<ClientRequest>): void {
+    const { cluster, recording } = this;
+    const ended = { ...waiting.request, ...change, endedAtMs: cluster.nowMs };
+    this.waiting.delete(waiting);
+    const requests = (recording.requests.last ?? []).map((each) => (each === waiting.request ? ended : each));
+    recording.setRequests(cluster.nowMs, requests);
+  }
+}
+
+export function writeCommand(text: string): Uint8Array {
+  return encodeCommand({ type: 'set-register', name: register, value: encodeText(text) });
+}

@@ -1,0 +1,27 @@
+/** Finds the files of release 3ccad12 in a data directory. `src/member/disk/conversion/` converts them. */
+import { join } from 'node:path';
+import { exists, leftFolders } from './archive.ts';
+import type { DataDirectory } from './data-directory.ts';
+import type { FileLayer } from './files/file-layer.ts';
+import { isEarlierLog } from './log/earlier-segments.ts';
+
+/** The folder for the original files, next to the converted ones. */
+export const originalsName = 'before-update';
+/** The folder with complete converted files that are not in their places yet. */
+export const convertedName = 'converted';
+/** Only 3ccad12 wrote this file, at each start. The conversion removes it last. */
+export const placeFileName = 'place.json';
+
+/** Returns true if a conversion is needed, or was interrupted. */
+export async function hasEarlierFiles(directory: DataDirectory): Promise<boolean> {
+  const { path, files } = directory;
+  if (await exists(join(path, placeFileName), files)) return true;
+  for (const folder of [path, ...(await leftFolders(directory))]) {
+    if ((await exists(join(folder, convertedName), files)) || (await hasEarlierLog(folder, files))) return true;
+  }
+  return false;
+}
+
+export function hasEarlierLog(folder: string, files: FileLayer): Promise<boolean> {
+  return isEarlierLog(join(folder, 'log'), files);
+}

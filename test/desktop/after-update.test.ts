@@ -1,0 +1,37 @@
+import { cp } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { addressOf } from '../member/support/harness.ts';
+import { fixturePath, startFrom } from '../releases/support/fixtures.ts';
+import { checkScreen } from './support/appearance.ts';
+import { setUpDesktop } from './support/set-up.ts';
+
+describe('after the update of a group from 3ccad12', () => {
+  const desktop = setUpDesktop();
+
+  it('the window shows the notes, explains the next step, and joins the laptop that went on', async () => {
+    await cp(fixturePath('3ccad12', 'chen'), join(desktop.dataFolder('Updated'), 'member'), { recursive: true });
+    const [app, ana] = await Promise.all([
+      desktop.start('Updated', '--no-mdns'),
+      startFrom(desktop.members, '3ccad12', 'ana'),
+    ]);
+    await app.openNote('Plan');
+    await app.untilText('Monday, Tuesday, Chen’s Friday and Saturday');
+    await checkScreen(app, 'update-1-notes');
+
+    const client = await app.connectToMember();
+    await client.call('testPeer', { address: addressOf(ana) });
+    await app.page.locator('[data-testid=recovery-banner][data-type=update] button').click();
+    await app.get('other-member').filter({ hasText: 'here and updated' }).waitFor();
+    await checkScreen(app, 'update-2-steps');
+    await app.get('recover-button').click();
+    await checkScreen(app, 'update-3-confirm');
+    await app.page.keyboard.press('Escape');
+
+    await ana.call('recover', { clusterName: 'Field team' });
+    expect(await app.get('elsewhere').innerText()).toContain('Ana went on after the update');
+    await checkScreen(app, 'update-4-join');
+    await app.get('rejoin-button').click();
+    await expect.poll(async () => (await client.call('status', {})).foundTexts, { timeout: 45_000 }).toBe(3);
+  });
+});

@@ -1,0 +1,49 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { checkScreen } from './support/appearance.ts';
+import type { DesktopApp } from './support/desktop.ts';
+import { setUpDesktop } from './support/set-up.ts';
+
+/** Each test continues where the last one ended. */
+describe('the commands and the help', () => {
+  const desktop = setUpDesktop();
+  const text = 'Check the settings of the stove';
+  let app: DesktopApp;
+
+  beforeAll(async () => {
+    app = await desktop.start('Help', '--no-mdns');
+    await app.createCluster('Team', 'Ana');
+    await app.createNote('Minutes');
+    await app.type(text);
+  });
+
+  it('show the shortcuts over the editor, and return to the unchanged text', async () => {
+    await app.page.keyboard.press('ControlOrMeta+/');
+    await app.get('shortcuts').getByText('Bold').waitFor();
+    await checkScreen(app, 'shortcuts');
+    await app.page.keyboard.press('Escape');
+    await app.get('help').waitFor({ state: 'detached' });
+    await app.page.keyboard.type('!');
+    await app.untilText(`${text}!`);
+  });
+
+  it('show the guide from the menu, with the keys of this system at its end', async () => {
+    await app.electron.evaluate(({ Menu }) => void Menu.getApplicationMenu()!.getMenuItemById('guide')!.click());
+    await app.get('guide').waitFor();
+    expect(await app.get('guide').locator('> :last-child').textContent()).toMatch(/shortcuts/i);
+    await checkScreen(app, 'guide');
+  });
+
+  it('open the settings with their key', async () => {
+    await app.page.keyboard.press('ControlOrMeta+,');
+    await app.get('show-help').waitFor();
+    expect(await app.get('help').count()).toBe(0);
+  });
+
+  it.each(['settings', 'prefer'])('run the command that “%s” names in the palette', async (words) => {
+    await app.openNote('Minutes');
+    await app.page.keyboard.press('ControlOrMeta+k');
+    await app.page.keyboard.type(words);
+    await app.page.keyboard.press('Enter');
+    await app.get('show-help').waitFor();
+  });
+});

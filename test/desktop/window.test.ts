@@ -1,0 +1,63 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import type { DesktopApp } from './support/desktop.ts';
+import { setUpDesktop } from './support/set-up.ts';
+
+/** Each test continues where the last one ended. */
+describe('the window', () => {
+  const desktop = setUpDesktop();
+  let app: DesktopApp;
+
+  beforeAll(async () => {
+    app = await desktop.start('Window', '--no-mdns');
+    await app.createCluster('Team', 'Ana');
+  });
+
+  const chooseInEditMenu = (id: 'undo' | 'redo'): Promise<void> =>
+    app.electron.evaluate(({ Menu }, item) => void Menu.getApplicationMenu()!.getMenuItemById(item)!.click(), id);
+  const isVisible = (): Promise<boolean | undefined> =>
+    app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.isVisible());
+
+  it('undoes and redoes the text with the menu, and leaves the title alone', async () => {
+    await app.createNote('Minutes');
+    await app.type('Agreed');
+    await chooseInEditMenu('undo');
+    await app.untilText('');
+    await chooseInEditMenu('redo');
+    await app.untilText('Agreed');
+    expect(await app.get('note-title').inputValue()).toBe('Minutes');
+  });
+
+  it('undoes the title with the menu while the title has the focus', async () => {
+    await app.get('note-title').pressSequentially('Old');
+    await chooseInEditMenu('undo');
+    await expect.poll(() => app.get('note-title').inputValue()).toBe('Minutes');
+    expect(await app.text()).toBe('Agreed');
+  });
+
+  it('appears at a second start if it is hidden', async () => {
+    await app.electron.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.hide());
+    await app.startAgain();
+    await expect.poll(isVisible).toBe(true);
+  });
+
+  it('appears without the event ready-to-show, which Wayland may never send', async () => {
+    await app.page.evaluate('window.raftpad.setSettings({ keepRunning: true })');
+    await Promise.all([app.page.waitForEvent('close'), app.closeWindow()]);
+    await app.reopenWindow(() =>
+      app.electron.evaluate(({ app: electron, BrowserWindow }) => {
+        electron.emit('activate');
+        BrowserWindow.getAllWindows()[0]?.removeAllListeners('ready-to-show');
+      }),
+    );
+    await expect.poll(isVisible).toBe(true);
+  });
+
+  it('saves its text and quits at a start with --quit, which starts nothing otherwise', async () => {
+    await app.openNote('Minutes');
+    await app.type(' by all');
+    await Promise.all([app.ended(), app.startAgain('--quit')]);
+    await app.startAgain('--quit');
+    await app.start();
+    await app.untilText('Agreed by all');
+  });
+});

@@ -1,0 +1,6 @@
+import { expect, it } from 'vitest';
+import { packageVersion } from '../../build/installers/linux-packages.ts';
+
+it('the version of a prerelease gets the tilde, which dpkg and rpm sort before the release', () => {
+  expect(['1.0.0', '1.0.0-beta.1', '1.0.0-rc-2'].map(packageVersion)).toEqual(['1.0.0', '1.0.0~beta.1', '1.0.0~rc~2']);
+});

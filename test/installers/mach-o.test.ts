@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { replaceUuid } from '../../build/installers/mach-o.ts';
+
+const [arm64, x64] = [0x0100000c, 0x01000007];
+const uuidAt = 56;
+
+/** A header, a load command of 16 bytes, the command with the UUID, and some code. */
+function executable(processor: number, uuidFilling: number, secondCommand = 0x1b): Buffer {
+  const words = [0xfeedfacf, processor, 0, 2, 2, 40, 0, 0, ...[0x2a, 16, 0, 0], ...[secondCommand, 24]];
+  return Buffer.concat([
+    Buffer.from(Uint32Array.from(words).buffer),
+    Buffer.alloc(16, uuidFilling),
+    Buffer.from('code'),
+  ]);
+}
+
+function newUuid(file: Buffer, appId: string): string {
+  replaceUuid(file, appId);
+  return file.toString('hex', uuidAt, uuidAt + 16);
+}
+
+it('the UUID of the Mac app differs for each app and processor, but not for each Electron', () => {
+  const own = newUuid(executable(arm64, 1), 'raftpad');
+  expect(own).toMatch(/^.{12}8.{3}[89ab]/);
+  expect(newUuid(executable(arm64, 2), 'raftpad')).toBe(own);
+  expect(newUuid(executable(x64, 1), 'raftpad')).not.toBe(own);
+  expect(newUuid(executable(arm64, 1), 'other')).not.toBe(own);
+});
+
+it('no other byte of the executable changes', () => {
+  const file = executable(arm64, 1);
+  replaceUuid(file, 'raftpad');
+  expect(file.fill(1, uuidAt, uuidAt + 16)).toEqual(executable(arm64, 1));
+});
+
+it('a file of another kind, or without a UUID, stops the build', () => {
+  expect(() => replaceUuid(Buffer.alloc(100), 'raftpad')).toThrow(/no 64-bit Mach-O/);
+  expect(() => replaceUuid(executable(arm64, 1, 0x2a), 'raftpad')).toThrow(/no UUID/);
+});

@@ -1,0 +1,93 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import { ApiError } from '../../../../src/member/errors.ts';
+import { limits } from '../../../../src/notes/types.ts';
+import type { Command } from '../../../../src/notes/types.ts';
+import { Machine, machineWithNote, note } from '../../../notes/support/commands.ts';
+import { testDocuments } from '../../support/documents.ts';
+
+function documentsOf(notes: Machine, propose: (command: Command) => void, keepRejected = () => Promise.resolve()) {
+  const notices: unknown[] = [];
+  const outbox = new Map<string, Uint8Array>();
+  const notice = (each: unknown): void => void notices.push(each);
+  const documents = testDocuments({ editor: 'me', notes, outbox, propose, keepRejected, notice });
+  documents.restore();
+  const context = { index: 1, member: 'me' };
+  return {
+    documents,
+    notices,
+    saved: (): string => Buffer.concat([...outbox.values()]).toString(),
+    apply: (command: Command): void => documents.applied(command, context, notes.run(command, 'me')),
+    rejectAsTooMany: (command: Command): void =>
+      documents.applied(command, context, { outcome: { type: 'no-effect', reason: 'too-many' }, events: [] }),
+  };
+}
+
+it.each(['edit', 'rename'] as const)(
+  'a waiting edit survives a snapshot without its base, and the next %s is accepted',
+  async (next) => {
+    const machine = machineWithNote();
+    let hasRoom = false;
+    const { documents, notices, apply } = documentsOf(machine, (command) => {
+      if (!hasRoom) throw new ApiError('too-many-waiting', '');
+      queueMicrotask(() => apply(command));
+    });
+    await documents.edit(note, [{ from: 0, to: 0, insert: 'kept' }], null);
+    for (let n = 0; n <= limits.historyLength; n += 1)
+      machine.edit('other', n + 1, n, [[0, 'x'], ...(n > 0 ? [n] : [])]);
+    documents.snapshotInstalled(1);
+
+    hasRoom = true;
+    if (next === 'edit') await documents.edit(note, [{ from: 0, to: 0, insert: 'new ' }], null);
+    else await documents.rename(note, 'new', 1_000);
+    await expect.poll(() => documents.waitingCount(), { timeout: 30_000 }).toBe(0);
+
+    expect(next === 'edit' ? machine.text : machine.note(note)!.title).toContain('new');
+    expect(machine.text).toMatch(/^x+\n(new )?kept$/);
+    expect(notices).toEqual([]);
+    documents.stop();
+  },
+);
+
+it('the title of a new note is returned to its author if the cluster has too many notes', async () => {
+  const sent: Command[] = [];
+  const { documents, notices, rejectAsTooMany } = documentsOf(new Machine(), (command) => sent.push(command));
+  await documents.create(note, 'Camp', 1_000);
+  rejectAsTooMany(sent[0]!);
+  expect(notices).toEqual([{ type: 'edit-lost', note, title: 'Camp', reason: 'too-many', text: 'Camp' }]);
+});
+
+it.each(['an edit', 'a new note'])(
+  'the text of %s that is rejected stays in the outbox until it is in found/',
+  async (what) => {
+    const sent: Command[] = [];
+    let finishKeeping = (): void => undefined;
+    const kept = new Promise<void>((resolve) => (finishKeeping = resolve));
+    const machine = what === 'an edit' ? machineWithNote() : new Machine();
+    const { documents, saved, rejectAsTooMany } = documentsOf(
+      machine,
+      (command) => sent.push(command),
+      () => kept,
+    );
+    if (what === 'a new note') await documents.create(note, 'Camp', 1_000);
+    await documents.edit(note, [{ from: 0, to: 0, insert: 'an otter' }], null);
+    rejectAsTooMany(sent[0]!);
+    await setImmediate();
+    expect(saved()).toContain('an otter');
+    finishKeeping();
+    await expect.poll(saved).not.toContain('an otter');
+    documents.stop();
+  },
+);
+
+it('any number of notes can have waiting edits', async () => {
+  const machine = new Machine();
+  const { documents } = documentsOf(machine, () => undefined);
+  for (let n = 0; n < 50; n += 1) {
+    const id = String(n).padStart(32, '0');
+    machine.run({ type: 'create-note', note: id, title: '' });
+    await documents.edit(id, [{ from: 0, to: 0, insert: 'x' }], null);
+  }
+  expect(documents.waitingCount()).toBe(50);
+  documents.stop();
+});

@@ -1,0 +1,71 @@
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { readdir } from 'node:fs/promises';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { afterEach, expect, it } from 'vitest';
+import { Laptops } from './support/harness.ts';
+
+const program = path.join(import.meta.dirname, '../../out/member.cjs');
+const laptops = new Laptops();
+const children: ChildProcess[] = [];
+afterEach(async () => {
+  await Promise.all(children.splice(0).map(kill));
+  await laptops.close();
+});
+
+const terminal = (folder: string) => ({
+  env: { ...process.env, RAFTPAD_DATA_DIR: folder, XDG_STATE_HOME: `${folder}.state` },
+});
+const local = ['--name', 'Shelf', '--no-mdns', '--listen', '127.0.0.1:0'];
+
+/** Runs the program to its end. Rejects with the `code` and `stderr` of a failure. */
+const run = async (folder: string, ...args: string[]): Promise<string> =>
+  (await promisify(execFile)(process.execPath, [program, ...args], terminal(folder))).stdout.trim();
+
+async function start(folder: string, args: readonly string[], expected: string): Promise<ChildProcess> {
+  const child = spawn(process.execPath, [program, ...local, ...args], terminal(folder));
+  children.push(child);
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => (output += chunk.toString()));
+  await expect.poll(() => output).toContain(expected);
+  return child;
+}
+
+async function kill(child: ChildProcess): Promise<void> {
+  if (child.exitCode === null && child.signalCode === null && child.kill('SIGKILL')) await once(child, 'exit');
+}
+
+const failure = (code: number, words: string) => ({ code, stderr: expect.stringContaining(words) });
+
+it('--join joins at the first start, does nothing at the next one, and never changes the group', async () => {
+  const [[ana], [bo], folder] = await Promise.all([laptops.cluster('Ana'), laptops.cluster('Bo'), laptops.folder()]);
+  const { link } = await ana!.call('createInvite', {});
+  const first = await start(folder, ['--join', link], 'joined the group “Field team”');
+  await expect(run(await laptops.folder(), ...local, '--join', link)).rejects.toMatchObject(failure(64, 'was used'));
+  await kill(first);
+
+  const other = await bo!.call('createInvite', {});
+  await expect(run(folder, ...local, '--join', other.link)).rejects.toMatchObject(failure(64, 'in another group'));
+  await start(folder, ['--join', link], 'already');
+  expect(await run(folder, 'status')).toMatch(/^Shelf .* is in the group “Field team”/);
+});
+
+it('--create starts a group once, and invite prints a link for it', async () => {
+  const [ana, folder] = await Promise.all([laptops.start({ name: 'Ana' }), laptops.folder()]);
+  await kill(await start(folder, ['--create', 'Home'], 'started the group “Home”'));
+  await start(folder, ['--create', 'Home'], 'already');
+  await ana.call('joinByInvite', { link: await run(folder, 'invite') });
+  await ana.until('it is in the group', ({ cluster }) => cluster?.name === 'Home');
+});
+
+it('explains a mistake, and creates no files', async () => {
+  const folder = await laptops.folder();
+  await Promise.all([
+    expect(run(folder, '--join', 'raftpad://join/AQ')).rejects.toMatchObject(failure(64, 'Copy the whole link')),
+    expect(run(folder, '--create', ' ')).rejects.toMatchObject(failure(64, 'A name is')),
+    expect(run(folder, '--create', 'Home', '--join', 'x')).rejects.toMatchObject(failure(64, 'not both')),
+    expect(run(folder, 'invite')).rejects.toMatchObject(failure(1, 'No member of this account runs')),
+  ]);
+  expect(await readdir(folder)).toEqual([]);
+});

@@ -1,0 +1,59 @@
+import { Documents, type DocumentsOptions } from '../../../src/member/cluster/editing/documents.ts';
+import { MemberEvents } from '../../../src/member/shared/member-events.ts';
+import type { Notice } from '../../../src/api/contract.ts';
+import type { Command } from '../../../src/notes/types.ts';
+
+export interface TestDocumentsOptions extends Pick<DocumentsOptions, 'editor' | 'notes'> {
+  readonly outbox: Map<string, Uint8Array>;
+  propose(command: Command): void;
+  withdraw?(command: Command): void;
+  notice(notice: Notice): void;
+  /** Makes a change durable. Default: at once. */
+  write?(change: () => void): Promise<void>;
+  /** Returns the change that persists the present commit index. */
+  commitIndexChange?(): () => void;
+  /** Resolves when the laptop has applied its proposals and all committed entries. Default: at once. */
+  catchUp?(): Promise<void>;
+  keepRejected?(): Promise<void>;
+  readonly memberEvents?: MemberEvents;
+}
+
+/** Returns the real documents of a member that hears a leader, without a disk and a network. Call `restore` next. */
+export function testDocuments(options: TestDocumentsOptions): Documents {
+  const { editor, notes, outbox, memberEvents = new MemberEvents() } = options;
+  const write = (change: () => void): Promise<void> => options.write?.(change) ?? Promise.resolve(change());
+  const fail = (what: unknown): never => {
+    throw new Error(`${editor}: ${String(what)}`);
+  };
+  const ignore = (): void => undefined;
+  const documents = new Documents({
+    editor,
+    notes,
+    outbox: {
+      entries: () => outbox,
+      put: (key, value) => write(() => outbox.set(key, value)),
+      delete: (key) => write(() => outbox.delete(key)),
+      close: () => Promise.resolve(),
+    },
+    unsent: new Map(),
+    memberEvents,
+    rejectedTexts: { keep: () => options.keepRejected?.() ?? fail('a text was rejected') },
+    consensus: {
+      propose: (command, settled) => {
+        options.propose(command as Command);
+        queueMicrotask(() => settled?.({ index: 0, outcome: { type: 'applied' } })); // `catchUp` does the waiting
+      },
+      withdraw: (command) => options.withdraw?.(command),
+      read: () => options.catchUp?.() ?? Promise.resolve(),
+      persistCommitIndex: () => write(options.commitIndexChange?.() ?? ignore),
+    },
+    disk: { hasRoom: true, path: '' },
+    draftLinks: { open: ignore, stop: ignore, send: ignore },
+    // No caller waits for a majority.
+    recovery: { lostMajority: () => ({ sinceMs: 0, missing: [] }) },
+    noteList: { changed: ignore, binChanged: ignore },
+    events: { notice: (notice) => options.notice(notice), updateCounters: ignore, halt: fail },
+  });
+  documents.leaderChanged(true);
+  return documents;
+}

@@ -1,0 +1,88 @@
+import { Text } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { NotePage } from '../../../renderer/screens/files/note-page.ts';
+import { plainPreview } from '../../../renderer/screens/notes/plain-preview.ts';
+import { commentHashes } from '../../../src/member/cluster/editing/comment-hashes.ts';
+import { withSpelledOutComments } from '../../../src/notes/markdown/note-comments.ts';
+import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { placesOf } from '../../../src/notes/markdown/places.ts';
+import { SearchedText } from '../../../src/notes/search/searched-text.ts';
+import { sieveParts, WordSieve } from '../../../src/notes/search/word-sieve.ts';
+import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
+import { previewOf } from '../../../src/notes/state/note.ts';
+import { criticMarksIn, writeComment } from '../../../src/notes/text/critic-marks.ts';
+import { diffText } from '../../../src/notes/text/text-diff.ts';
+import { editorText } from '../markdown/support/seen-text.ts';
+
+const by = (name: string, text: string): string =>
+  writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
+const question = by('Ana', 'Too <early>?\n#no [[No]]');
+const source = `# 会议{==纪要==}${question}${by('Bo', 'fine')}安排\n#{==trip==} at nine`;
+const textOf = (text: string): Text => Text.of(text.split('\n'));
+
+it('previews, tags, links and the names of headings leave comments out', () => {
+  expect(plainPreview(previewOf(textOf(source)))).toBe('会议纪要安排 #trip at nine');
+  expect(previewOf(textOf(`{==a==}${by('Ana', 'long '.repeat(200))}`))).toBe('a');
+  expect(tagsAndLinksOf(source)).toEqual({ tags: ['trip'], links: [] });
+  expect(placesOf(ParsedNote.of(source)).map(({ name }) => name)).toEqual(['会议纪要安排']);
+});
+
+it('the history spells comments out', () => {
+  expect(editorText(withSpelledOutComments(source))).toContain(
+    '会议纪要〔Ana: Too <early>? #no [[No]]〕〔Bo: fine〕安排',
+  );
+});
+
+it('the search finds words across marks, and the words of comments without their signatures', () => {
+  const result = <Result>(steps: Generator<void, Result>): Result => {
+    for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+  };
+  const find = (word: string) =>
+    new WordSieve(source.toLowerCase()).mayContain(sieveParts([word]))
+      ? result(result(SearchedText.of(textOf(source))).find([word]))
+      : null;
+  expect(find('会议纪要安排')?.context).toBe('会议纪要安排');
+  const end = source.indexOf(question) + question.length;
+  expect(find('early')).toEqual({ context: 'Too <early>? #no [[No]]', place: [end, end] });
+  expect(find('k3f9x2')).toBeNull();
+});
+
+it('a page has comments only on request', () => {
+  const html = (words: Parameters<NotePage['add']>[2]): string => {
+    const page = new NotePage([]);
+    page.add({ note: 'a', title: 'Plan' }, source, words);
+    return page.html({ title: 'Plan', language: 'en', style: '' });
+  };
+  expect(html(null)).toContain('>会议纪要安排</h1>');
+  expect(html(null)).not.toMatch(/Ana|early|[{}]/);
+  const page = html({ heading: 'Comments', time: (atMs) => new Date(atMs).toUTCString() });
+  expect(page).toContain('会议纪要<sup><mark>[1]</mark></sup>安排');
+  expect(page).toContain(
+    '<li><mark>纪要</mark><p><strong>Ana</strong> <small>Sat, 14 Mar 2026 09:30:00 GMT</small><br>Too &lt;early&gt;?<br>#no',
+  );
+});
+
+it('the list names the signed comments of other people, wherever they stand', () => {
+  const hashes = (text: string, own: string): number[] => commentHashes(textOf(text), () => own);
+  expect(hashes(`${source}{>>imported<<}`, 'Chen')).toHaveLength(2);
+  expect(hashes(source, 'Bo')).toEqual(hashes(`${'line\n'.repeat(500)}${question}`, 'Chen'));
+});
+
+it.each([diffText, changeBetweenTexts])('%o changes only whole marks', (difference) => {
+  const [before, after] = [`a {==b c==}${by('Bo', 'x y')} d`, `a b {==c==}${by('Ana', 'x y')}${by('Bo', 'x z')} d`];
+  const isInMark = (text: string, at: number): boolean =>
+    criticMarksIn(text).some(({ from, to }) => from < at && at < to);
+  const changes = difference(textOf(before), textOf(after));
+  expect(changes.apply(textOf(before)).toString()).toBe(after);
+  changes.iterChangedRanges((fromA, toA, fromB, toB) => {
+    expect([fromA, toA].some((at) => isInMark(before, at)) || [fromB, toB].some((at) => isInMark(after, at))).toBe(
+      false,
+    );
+  });
+});
+
+it.each(['{>>', '{==', '==}', '{>>a<<}', '`{==', '{={=={=', '**{==a'])('a paragraph full of %j is read', (part) => {
+  const text = part.repeat(30_000);
+  expect(ParsedNote.of(text).tree.length).toBe(text.length);
+});

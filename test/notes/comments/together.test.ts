@@ -1,0 +1,195 @@
+/** People comment in real editors, on laptops with the real sessions, drafts, merge and state machine. */
+import { describe, expect, it } from 'vitest';
+import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
+import type { Splice } from '../../../src/notes/text/splices.ts';
+import { begin, cardTexts, resolve, say } from '../../renderer/editor/support/commenting.ts';
+import { Keyboard, stopTheClock } from '../../renderer/editor/support/keyboard.ts';
+import { Office } from '../laptop/support/office.ts';
+import type { TestLaptop } from '../laptop/support/test-laptop.ts';
+import { editorText } from '../markdown/support/seen-text.ts';
+import { note } from '../support/commands.ts';
+
+stopTheClock();
+
+/** Lets a person act on the text that their laptop shows. */
+function act(office: Office, laptop: TestLaptop, action: (keys: Keyboard) => void): void {
+  const keys = new Keyboard(laptop.window(note)!.text.toString());
+  action(keys);
+  const splices: Splice[] = [];
+  keys.changes.iterChanges((from, to, _from, _to, text) => splices.push({ from, to, insert: text.toString() }), true);
+  if (splices.length === 0) return;
+  const session = laptop.session(note);
+  const result = session.edit(splices, office.nowMs);
+  if (result.type === 'refused') throw new Error(result.message);
+  laptop.local.changed(session, result.change);
+}
+
+function selected(keys: Keyboard, words: string): Keyboard {
+  const anchor = keys.state.doc.toString().indexOf(words);
+  keys.dispatch({ selection: { anchor, head: anchor + words.length } });
+  return keys;
+}
+
+function move(office: Office, ...rooms: string[]): void {
+  office.arrange(...rooms);
+  office.wait(5_000);
+}
+
+const thread = '000000';
+const reply = (text: string) => (keys: Keyboard) => say(keys, thread, text);
+const replace =
+  (words: string, ...pressed: string[]) =>
+  (keys: Keyboard) =>
+    void selected(keys, words).press(...pressed);
+const resolved = (keys: Keyboard): void => resolve(keys, thread);
+const comment = (words: string, text: string) => (keys: Keyboard) => say(keys, begin(selected(keys, words))!, text);
+
+describe.each([
+  ['at the same time', ['ABC']],
+  ['apart', []],
+])('Three people act %s:', (_when, rooms) => {
+  it.each([
+    {
+      name: 'two reply, and one edits the passage',
+      actions: [reply('Yes'), reply('No'), replace('nine', '"ten"')],
+      shown: 'We meet at ten sharp. Bring tea.',
+      cards: [['at ten', 'No', 'Why?', 'Yes']],
+    },
+    {
+      name: 'one resolves, one replies, and one edits the passage',
+      actions: [resolved, reply('No'), replace('nine', '"ten"')],
+      shown: 'We meet at ten sharp. Bring tea.',
+      cards: [['', 'No']],
+    },
+    {
+      name: 'two resolve, and one edits the passage',
+      actions: [resolved, resolved, replace('nine', '"ten"')],
+      shown: 'We meet at ten sharp. Bring tea.',
+      cards: [],
+    },
+    {
+      name: 'two reply, and one deletes the passage',
+      actions: [reply('Yes'), reply('No'), replace('at nine', 'Backspace')],
+      shown: 'We meet  sharp. Bring tea.',
+      cards: [['', 'No', 'Why?', 'Yes']],
+    },
+    {
+      name: 'two comment on a word, and one replaces it',
+      actions: [comment('tea', 'Hot'), comment('tea', 'Green'), replace('Bring', '"Buy"')],
+      shown: 'We meet at nine sharp. Buy tea.',
+      cards: [
+        ['at nine', 'Why?'],
+        ['tea', 'Green'],
+        ['tea', 'Hot'],
+      ],
+    },
+  ])('$name', ({ actions, shown, cards }) => {
+    const office = commentedOffice();
+    move(office, ...rooms);
+    for (const [i, action] of actions.entries()) act(office, office.laptops[i]!, action);
+    office.wait(5_000);
+    move(office, 'ABC');
+    const text = office.laptop('A').notes.note(note)!.text;
+    expect(editorText(text)).toBe(shown);
+    const found = cardTexts(new Keyboard(text)).map(([passage, ...comments]) => [passage, ...comments.sort()]);
+    expect(found.sort()).toEqual(cards);
+  });
+});
+
+function commentedOffice(featureLevel = 2): Office {
+  const office = new Office({ laptops: 3, text: 'We meet at nine sharp. Bring tea.', featureLevel });
+  move(office, 'ABC');
+  act(office, office.laptop('A'), (keys) =>
+    say(
+      keys,
+      begin(selected(keys, 'at nine'), () => 0)!,
+      'Why?',
+    ),
+  );
+  office.wait(1_000);
+  return office;
+}
+
+it.each([1, 2])('at feature level %i, two versions of a passage show one thread with all replies', (level) => {
+  const office = commentedOffice(level);
+  move(office, 'AC');
+  for (const [name, word] of Object.entries({ A: 'ten', B: 'six' }))
+    act(office, office.laptop(name), (keys) => say(selected(keys, 'nine').press(`"${word}"`), thread, word));
+  office.wait(5_000);
+  move(office, 'ABC');
+  const keys = new Keyboard(office.laptop('C').text(note)!);
+  expect(cardTexts(keys).map((card) => card.sort())).toEqual([['Why?', 'at ten', 'six', 'ten']]);
+  resolve(keys, thread);
+  expect(keys.state.doc.toString()).toMatch(/^We meet at ten sharp[^{}]+We meet at six sharp[^{}]+$/);
+});
+
+const start = [
+  '# Trip to the coast',
+  'We meet at **nine sharp** by the [old bridge](https://example.org/map). Nobody waits.',
+  '',
+  '- [ ] tents and pegs',
+  '- rope for the boats',
+  '',
+  '| who | brings |',
+  '| --- | --- |',
+  '| Dana | warm soup |',
+  '',
+  '周五早上出发，带上帐篷。',
+].join('\n');
+
+const seeds = Array.from({ length: Number(process.env['RAFTPAD_RUNS'] ?? 12) }, (_, i) => i + 1);
+
+it.each(seeds)('in changing rooms, no reply is lost and no mark becomes visible (seed %i)', (seed) => {
+  const office = new Office({ seed, laptops: 3 + 2 * (seed % 2), text: start });
+  const { random, names } = office;
+  const everyone = names.join('');
+  /** The comments that nobody has resolved, or deleted with their line, while seeing them. */
+  const expected = new Set<string>();
+  const textsIn = (keys: Keyboard): string[] => cardTexts(keys).flatMap((card) => card.slice(1));
+
+  function step(keys: Keyboard, words: string): void {
+    const before = textsIn(keys);
+    const card = random.pick(cardsOf(keys.state)) as ReturnType<typeof cardsOf>[number] | undefined;
+    const { length } = keys.state.doc;
+    const anchor = card !== undefined && random.chance(0.6) ? card.from : random.below(length);
+    const select = (most: number): void =>
+      keys.dispatch({
+        selection: { anchor, head: Math.min(length, anchor + random.below(most)) },
+        userEvent: 'select',
+      });
+    const dice = random.next();
+    if (card === undefined || dice < 0.15) {
+      select(40);
+      const key = begin(keys, random.next);
+      if (key !== null) say(keys, key, words);
+    } else if (dice < 0.55) say(keys, card.key, words);
+    else if (dice < 0.63) resolve(keys, card.key);
+    else {
+      select(12);
+      keys.press(random.pick(['"new "', '"字"', 'Backspace', 'Delete', 'Word-Backspace', 'Enter', 'Mod-b']));
+    }
+    const after = textsIn(keys);
+    if (after.includes(words)) expected.add(words);
+    for (const text of before) if (!after.includes(text)) expected.delete(text);
+  }
+
+  const expectNoMark = (text: string): void => expect(editorText(text), text).not.toMatch(/[{}]|<<|>>|T09:30/);
+  move(office, everyone);
+  for (let turn = 0; turn < 40; turn += 1) {
+    if (random.chance(0.15)) {
+      const rooms = names.map(() => random.below(3));
+      office.arrange(...[0, 1, 2].map((room) => names.filter((_, i) => rooms[i] === room).join('')));
+    } else if (random.chance(0.1)) office.arrange(everyone);
+    const laptop = random.pick(office.laptops);
+    act(office, laptop, (keys) => step(keys, `Says ${turn} | <<} {==\n\`$`));
+    expectNoMark(laptop.text(note)!);
+    office.tick(random.pick([10, 10, 500, 4_000]));
+    for (let rounds = random.below(4); rounds > 0; rounds -= 1) office.work(0.7);
+  }
+  move(office, everyone);
+  office.wait(10_000);
+  const text = office.laptop('A').notes.note(note)!.text;
+  for (const laptop of office.laptops) expect(laptop.window(note)!.text.toString()).toBe(text);
+  expectNoMark(text);
+  expect(textsIn(new Keyboard(text)), text).toEqual(expect.arrayContaining([...expected]));
+});

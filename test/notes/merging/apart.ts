@@ -1,0 +1,57 @@
+import { ChangeSet, Text } from '@codemirror/state';
+import { expect } from 'vitest';
+import { mergeFinely, type FineMerge } from '../../../src/notes/merging/merge-finely.ts';
+import { logWriter, nextStamp } from '../../../src/notes/stamps/clock.ts';
+import type { EditName } from '../../../src/notes/stamps/lines.ts';
+import { linesOf, stampWhole, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { applyStep } from '../../../src/notes/stamps/steps.ts';
+
+/** One edit, written as the text around it: `at {nine>ten}` replaces “nine” after the first “at ”. */
+export type Change = string;
+
+export const log = logWriter(1);
+export const boHeading = '> **Bo · 2026-03-14 09:30**';
+let sequence = 0;
+
+export function committed(text: string): StampedNote {
+  return stampWhole('', Text.of(text.split('\n')), { writer: log, step: 1 });
+}
+
+/** Bo's edits are later than Ana's, so his version is the quoted one. */
+export function editBy(editor: string): EditName {
+  sequence += 1;
+  return { editor, sequence, atMs: (editor === 'Bo' ? 2e9 : 1e9) + sequence * 5_000 };
+}
+
+export function changesOf(note: StampedNote, change: Change): ChangeSet {
+  const [, before = '', old = '', insert = '', after = ''] = /^([^{]*)\{([^>]*)>([^}]*)\}([^]*)$/.exec(change)!;
+  const at = note.text.toString().indexOf(before + old + after);
+  if (at < 0) throw new Error(`The text has no place for ${change}`);
+  return ChangeSet.of({ from: at + before.length, to: at + before.length + old.length, insert }, note.text.length);
+}
+
+export function edited(note: StampedNote, editor: string, changes: readonly Change[], writer = editor): StampedNote {
+  return changes.reduce(
+    (each, change) => applyStep(each, changesOf(each, change), nextStamp(each.clock, writer), editBy(editor)),
+    note,
+  );
+}
+
+/** Also checks that the lines do not depend on the order of the versions or on who merges. */
+export function merge(a: StampedNote, b: StampedNote, merger = 'merger'): FineMerge {
+  const by = (writer: string, theirs: StampedNote, own: StampedNote): FineMerge =>
+    mergeFinely(
+      theirs,
+      own,
+      () => ({ writer, step: Math.max(...[a, b].map(({ clock }) => nextStamp(clock, writer).step)) }),
+      ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' }),
+    );
+  const contentOf = ({ note, findings }: FineMerge): string =>
+    [
+      ...linesOf(note).map(({ id, text, edit }) => `${id} ${edit?.sequence ?? 0} ${text}`),
+      JSON.stringify(findings),
+    ].join('\n');
+  const result = by(merger, a, b);
+  expect(contentOf(by('another', b, a))).toBe(contentOf(result));
+  return result;
+}

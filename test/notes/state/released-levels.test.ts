@@ -1,0 +1,94 @@
+/**
+ * A released feature level never changes. The fingerprints come from the code of the release: copy this file into a checkout of
+ * it, and run the test there. Never update them to make the present code pass.
+ */
+import { createHash } from 'node:crypto';
+import { ChangeSet } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { NotesState } from '../../../src/notes/state/state-machine.ts';
+import { restoreState } from '../../../src/notes/state/state-restorer.ts';
+import { changesToJson } from '../../../src/notes/text/change-json.ts';
+import type { Command } from '../../../src/notes/types.ts';
+import { Random } from '../support/random.ts';
+import { snapshotOf } from '../support/snapshots.ts';
+
+const members = ['ann', 'ben', 'eve'];
+
+it('feature level 1 has the commands, results, digests and snapshots of f61add3', () => {
+  expect([1, 2, 3, 4].map(fingerprint)).toEqual([
+    'dabc5343904f5a3ebfc5c43e137d8f80',
+    'c6c6335172d93cb0040f1236abaac8ee',
+    '1c98ba07b60d1069f9feedcc508ec614',
+    'bf0e6e493e48cf665a0eafd1319d79ca',
+  ]);
+});
+
+function fingerprint(seed: number): string {
+  const random = new Random(seed);
+  const hash = createHash('sha256');
+  let state = new NotesState();
+  let atMs = Date.UTC(2026, 0);
+  for (let index = 1; index <= 1_000; index += 1) {
+    atMs += random.pick([0, 100, 100, 100, 60_000, 60_000, 400_000]);
+    const member = random.pick(members);
+    const command = randomCommand(random, state, { member, index, atMs: member === 'eve' ? atMs + 3e7 : atMs });
+    state.configured(members);
+    hash.update(encodeCommand(command)).update(JSON.stringify(state.apply(command, { index, member })));
+    if (index % 100 !== 0) continue;
+    const snapshot = snapshotOf(state);
+    hash.update(state.digest()).update(snapshot);
+    state = restoreState([snapshot]);
+  }
+  return hash.digest('hex').slice(0, 32);
+}
+
+function randomCommand(
+  random: Random,
+  state: NotesState,
+  { member, index, atMs }: { member: string; index: number; atMs: number },
+): Command {
+  const note = String(Math.floor(index / 300) + random.below(2)).padStart(32, '0');
+  const document = state.document(note) ?? state.deletedDocument(note);
+  if (document === null) return { type: 'create-note', note, title: 'Plan', atMs };
+  const numbered = { note, sequence: state.lastSequence(note, member) + (random.chance(0.03) ? 0 : 1) };
+  if (random.chance(0.2)) return random.pick(otherCommands(random, { ...numbered, atMs }, member, document.version));
+  const missed = state.history(note, Math.max(0, document.version - random.pick([0, 0, 0, 2]))) ?? [];
+  const length = missed[0] === undefined ? document.text.length : ChangeSet.fromJSON(missed[0].changes).length;
+  const splices = Array.from({ length: 1 + random.below(2) }, () => {
+    const from = random.chance(0.1) ? 0 : random.below(length + 1);
+    const to = Math.min(length, from + random.pick([0, 0, 0, 1, 1, 5, 200, random.chance(0.2) ? length : 0]));
+    // A few of the long texts exceed the budget of a note's revisions.
+    return { from, to, insert: random.chance(0.03) ? '帐篷'.repeat(20_000) : random.pick(['', 'a', 'tent\n', '😀']) };
+  });
+  const changes = changesToJson(ChangeSet.of(splices, length));
+  const base = document.version - missed.length;
+  return { type: 'edit-note', ...numbered, base, changes, continues: random.chance(0.5), atMs };
+}
+
+function otherCommands(
+  random: Random,
+  numbered: { note: string; sequence: number; atMs: number },
+  member: string,
+  base: number,
+): Command[] {
+  const [name, value] = [`name ${random.below(3)}`, Uint8Array.of(random.below(3))];
+  const invite = String(random.below(4)).repeat(32);
+  return [
+    { type: 'begin-revision', ...numbered },
+    { type: 'rename-note', ...numbered, title: name },
+    { type: 'pin-note', ...numbered, pinned: random.chance(0.5) },
+    { type: 'delete-note', ...numbered, base },
+    { type: 'restore-note', ...numbered },
+    { type: 'empty-bin', upTo: random.below(400) },
+    { type: 'set-register', name, value },
+    { type: 'compare-and-set-register', name, expected: Uint8Array.of(1), value },
+    // Eve holds the level back.
+    { type: 'introduce-member', member, name, addresses: [name], featureLevel: member === 'eve' ? 1 : 2 },
+    { type: 'raise-feature-level', level: 2 },
+    { type: 'name-cluster', name },
+    { type: 'create-invite', invite, publicKey: new Uint8Array(32), durationMs: 60_000 },
+    { type: 'claim-invite', invite, newcomer: 'newcomer' },
+    { type: 'end-invite', invite, how: 'revoked' },
+  ];
+}

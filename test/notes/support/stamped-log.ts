@@ -1,0 +1,66 @@
+import { ChangeSet } from '@codemirror/state';
+import type { ChangeSpec } from '@codemirror/state';
+import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import type { Applied } from '../../../src/notes/state/applied.ts';
+import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
+import { restoreState } from '../../../src/notes/state/state-restorer.ts';
+import type { EditName } from '../../../src/notes/stamps/lines.ts';
+import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { changesToJson } from '../../../src/notes/text/change-json.ts';
+import type { Command } from '../../../src/notes/types.ts';
+import { Machine, note, raiseLevel } from './commands.ts';
+import { snapshotOf } from './snapshots.ts';
+
+/** A state machine at feature level 2 with one note. */
+export class StampedLog extends Machine {
+  constructor(text: string, members = ['ana', 'bo', 'chen']) {
+    super();
+    raiseLevel(this);
+    this.configured(members);
+    this.run({ type: 'create-note', note, title: 'Plan' });
+    if (text !== '') this.type('ann', { from: 0, insert: text });
+  }
+
+  get committed(): StampedNote {
+    return this.stamped(note)!;
+  }
+
+  nextEdit(editor: string): EditName {
+    return { editor, sequence: this.lastSequence(note, editor) + 1, atMs: 1 };
+  }
+
+  /** Returns the command for an edit of the present text. */
+  editing({ sequence, atMs }: EditName, spec: ChangeSpec): Command {
+    const { version, text } = this.document(note)!;
+    return {
+      type: 'edit-note',
+      note,
+      base: version,
+      sequence,
+      atMs,
+      changes: changesToJson(ChangeSet.of(spec, text.length)),
+    };
+  }
+
+  type(editor: string, spec: ChangeSpec): Applied {
+    return this.run(this.editing(this.nextEdit(editor), spec), editor);
+  }
+
+  bringing(draft: StampedNote, { id = note, onlyIfCovers = false } = {}): Command[] {
+    const commands = mergeCommands(id, draft, this.stamped(id), { onlyIfCovers, atMs: 9_000_000_000 });
+    return commands.map((command) => decodeCommand(encodeCommand(command)) as Command);
+  }
+
+  /** Returns the result of the last command. */
+  runAll(commands: readonly Command[], member = 'chen'): Applied {
+    return commands.map((command) => this.run(command, member)).at(-1)!;
+  }
+
+  bring(draft: StampedNote, member = 'chen'): Applied {
+    return this.runAll(this.bringing(draft), member);
+  }
+
+  restart(): void {
+    this.replaceWith(restoreState([snapshotOf(this)]));
+  }
+}

@@ -1,0 +1,35 @@
+/** Installs the command `raftpad` with npm, in both documented ways. Needs the package registry. */
+import { mkdir } from 'node:fs/promises';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { appVersion, projectDirectory, run, ScriptError } from '../../../build/project.ts';
+
+/** The environment of a user's terminal: without the Node of this project, and without the variables of `npm run`. */
+export function userEnvironment(): NodeJS.ProcessEnv {
+  const folders = (process.env['PATH'] ?? '').split(path.delimiter).filter((each) => !each.includes('node_modules'));
+  const ofNpmRun = /^(npm_(package_.*|lifecycle_.*|command|config_(local_prefix|global_prefix|prefix))|INIT_CWD|NODE)$/;
+  const kept = Object.entries(process.env).filter(([name]) => !ofNpmRun.test(name));
+  return { ...Object.fromEntries(kept), PATH: folders.join(path.delimiter) };
+}
+
+/** Packs this checkout into `folder`, installs the file there, and returns the path of the command. */
+export async function installPacked(folder: string): Promise<string> {
+  await npm(['pack', '--pack-destination', folder], projectDirectory);
+  return await install(path.join(folder, `raftpad-${appVersion}.tgz`), path.join(folder, 'packed'));
+}
+
+/** Installs the last commit of this checkout into `folder`, and returns the path of the command. */
+export function installFromGit(folder: string): Promise<string> {
+  return install(`git+${pathToFileURL(projectDirectory).href}`, path.join(folder, 'git'));
+}
+
+async function install(source: string, prefix: string): Promise<string> {
+  await mkdir(prefix);
+  await npm(['install', '-g', '--install-links', '--prefix', prefix, source], prefix);
+  return path.join(prefix, 'bin', 'raftpad');
+}
+
+async function npm(args: readonly string[], cwd: string): Promise<void> {
+  const status = await run('npm', [...args, '--loglevel=error'], { cwd, env: userEnvironment() });
+  if (status !== 0) throw new ScriptError(`npm ${args.join(' ')} failed with status ${status}.`);
+}

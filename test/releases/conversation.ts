@@ -1,0 +1,276 @@
+/** The conversation with the API that is recorded for each release. A new method or event needs a step here. */
+import path from 'node:path';
+import type { MemberStatus, Params } from '../../src/api/contract.ts';
+import { png } from '../member/support/images.ts';
+import { Recorder } from './conversation-recorder.ts';
+import { writeConversation } from './conversation-steps.ts';
+
+type Updates = Params<'notes.push'>['updates'];
+
+const clusterName = 'Field team';
+const plan = '1'.repeat(32);
+const list = '2'.repeat(32);
+const draft = '3'.repeat(32);
+
+/** Talks to members of the built `checkout`, and writes the conversation into `folder`. Uses only the loopback interface. */
+export async function recordConversation(checkout: string, folder: string): Promise<void> {
+  const talk = await Recorder.of(checkout);
+  try {
+    const files = await talk.folder();
+    const backup = path.join(files, 'camp.raftpad');
+    const ana = await talk.start('Ana');
+    await writeAlone(talk);
+    await useRegisters(talk);
+    if (talk.has('history.list')) await organize(talk);
+    await useFiles(talk, files, backup);
+    const bo = await admit(talk, ana);
+    if (talk.has('presence.show')) await writeTogether(talk);
+    await loseMajority(talk, bo.member);
+    await leave(talk, bo.member);
+    await startAfterDamage(talk, backup);
+    const uncovered = talk.uncovered();
+    if (uncovered.length > 0) throw new Error(`Add steps to conversation.ts for: ${uncovered.join(', ')}`);
+    await writeConversation(folder, talk.steps);
+  } finally {
+    await talk.room.close();
+  }
+}
+
+const allVote =
+  (count: number) =>
+  ({ cluster, waitingEdits }: MemberStatus): boolean =>
+    waitingEdits === 0 &&
+    cluster?.writable === true &&
+    cluster.members.length === count &&
+    cluster.members.every(({ vote, connected }) => vote && connected);
+
+const inPhase =
+  (type: MemberStatus['phase']['type']) =>
+  ({ phase }: MemberStatus): boolean =>
+    phase.type === type;
+
+const insert = (note: string, text: string) => ({ note, splices: [{ from: 0, to: 0, insert: text }], committed: true });
+
+async function writeAlone(talk: Recorder): Promise<void> {
+  await talk.call('Ana', 'status', {});
+  await talk.call('Ana', 'subscribe', { topics: talk.topics });
+  await talk.fails('Ana', 'notes.list', {}, 'not-a-member');
+  await talk.fails('Ana', 'notes.format', {}, 'unknown-method');
+  await talk.fails('Ana', 'create', {}, 'invalid-request');
+  await talk.call('Ana', 'setName', { name: 'Ana Lima' });
+  await talk.call('Ana', 'create', { clusterName });
+  await talk.fails('Ana', 'create', { clusterName }, 'already-a-member');
+  await talk.until('Ana', allVote(1));
+
+  await talk.call('Ana', 'notes.create', { note: plan, title: 'Plan' });
+  await talk.call('Ana', 'notes.edit', insert(plan, 'Boats in 里斯本 #travel'));
+  await talk.event('Ana', 'notes');
+  await talk.call('Ana', 'notes.create', { note: draft, title: 'Draft' });
+  await talk.call('Ana', 'notes.rename', { note: draft, title: 'Old draft' });
+  await talk.call('Ana', 'log', { limit: 4 });
+  await talk.event('Ana', 'log');
+  await talk.call('Ana', 'notes.delete', { note: draft });
+  await talk.fails('Ana', 'notes.read', { note: draft }, 'unknown-note');
+
+  await talk.call('Ana', 'notes.create', { note: list, title: 'List' });
+  const { epoch, version } = await talk.call('Ana', 'notes.open', { note: list });
+  const update = { clientId: 'editor', changes: [[0, 'tent', 'See [[Plan]]'] as [number, ...string[]]] };
+  // The first release has no `continues`.
+  const updates = [talk.has('presence.show') ? { ...update, continues: false } : update] as Updates;
+  await talk.fails('Ana', 'notes.push', { note: list, epoch: 'other', version, updates }, 'stale-document');
+  await talk.call('Ana', 'notes.push', { note: list, epoch, version, updates });
+  await talk.event('Ana', 'document', ({ type }) => type === 'updates');
+  await talk.until('Ana', allVote(1));
+  await talk.call('Ana', 'notes.close', { note: list });
+  await talk.call('Ana', 'notes.read', { note: list, linearizable: true });
+  await talk.call('Ana', 'notes.read', { note: plan, local: true });
+  await talk.poll('Ana', 'notes.list', { linearizable: true });
+  await talk.event('Ana', 'status');
+}
+
+async function useRegisters(talk: Recorder): Promise<void> {
+  await talk.call('Ana', 'registers.get', { name: 'x' });
+  await talk.call('Ana', 'registers.set', { name: 'x', value: 'aGk=' });
+  await talk.call('Ana', 'registers.compareAndSet', { name: 'x', expected: null, value: 'bm8=' });
+  await talk.call('Ana', 'registers.compareAndSet', { name: 'x', expected: 'aGk=', value: 'aG8=' });
+  await talk.call('Ana', 'registers.get', { name: 'x', linearizable: true });
+}
+
+async function organize(talk: Recorder): Promise<void> {
+  await talk.call('Ana', 'notes.pin', { note: plan, pinned: true });
+  await talk.call('Ana', 'notes.backlinks', { note: plan });
+  await talk.call('Ana', 'tags.list', {});
+  await talk.call('Ana', 'tags.notes', { tag: 'travel' });
+  await talk.call('Ana', 'search', { text: 'boats', limit: 5 });
+
+  const { versions } = await talk.call('Ana', 'history.list', { note: plan });
+  const { index } = versions[0]!;
+  await talk.call('Ana', 'history.read', { note: plan, index });
+  await talk.call('Ana', 'history.restore', { note: plan, index });
+  await talk.fails('Ana', 'history.read', { note: plan, index: 1_000_000 }, 'unknown-version');
+
+  await talk.call('Ana', 'bin.list', {});
+  await talk.event('Ana', 'bin');
+  await talk.call('Ana', 'bin.restore', { note: draft });
+  await talk.call('Ana', 'notes.delete', { note: draft });
+  await talk.call('Ana', 'bin.empty', {});
+  await talk.call('Ana', 'metrics', {});
+}
+
+async function useFiles(talk: Recorder, files: string, backup: string): Promise<void> {
+  await talk.call('Ana', 'backup.save', { path: backup });
+  await talk.call('Ana', 'backup.inspect', { path: backup });
+  await talk.call('Ana', 'backup.import', { path: backup, mark: ' (imported)' });
+  await talk.fails('Ana', 'backup.inspect', { path: path.join(files, 'missing') }, 'file-unreadable');
+  const { folder } = await talk.call('Ana', 'notes.export', { path: files, untitled: 'Untitled' });
+  await talk.fails('Ana', 'backup.inspect', { path: path.join(folder, 'Plan.md') }, 'not-a-backup');
+  if (!talk.has('notes.import')) return;
+
+  await talk.file(path.join(folder, 'Menu.md'), Buffer.from('Soup and bread\n'));
+  if (talk.has('notes.previewImport')) {
+    await talk.call('Ana', 'notes.previewImport', { path: folder });
+    await talk.call('Ana', 'notes.cancelImport', {});
+  }
+  await talk.call('Ana', 'notes.import', { path: folder, mark: ' (imported)' });
+  await talk.call('Ana', 'mirror.start', { path: await talk.folder() });
+  await talk.call('Ana', 'mirror.check', {});
+  await talk.call('Ana', 'mirror.stop', {});
+
+  const { name, content } = png();
+  await talk.file(path.join(files, 'plan.png'), content);
+  await talk.call('Ana', 'images.add', { path: path.join(files, 'plan.png') });
+  await talk.fails('Ana', 'images.add', { path: backup }, 'not-an-image');
+  await talk.event('Ana', 'images');
+  await talk.call('Ana', 'images.list', {});
+  await talk.call('Ana', 'images.check', { name });
+  if (!talk.has('files.add')) return;
+
+  await talk.file(path.join(files, 'Offer.pdf'), Buffer.from('%PDF-1.7\n'));
+  const offer = await talk.call('Ana', 'files.add', { path: path.join(files, 'Offer.pdf') });
+  await talk.event('Ana', 'files');
+  await talk.call('Ana', 'files.list', {});
+  await talk.call('Ana', 'files.check', { name: offer.name });
+}
+
+/** Bo asks three times: he cancels, is refused, and is approved. */
+async function admit(talk: Recorder, ana: { member: string; address: string }): Promise<{ member: string }> {
+  const { member, address } = await talk.start('Bo');
+  const ask = async (): Promise<string> => {
+    await talk.call('Bo', 'requestJoin', { address: ana.address });
+    const { joinRequests } = await talk.until('Ana', (status) => status.joinRequests.length === 1);
+    await talk.until('Bo', ({ phase }) => phase.type === 'asking' && phase.code !== null);
+    return joinRequests[0]!.code;
+  };
+  await talk.fails('Bo', 'requestJoin', { address: 'no address' }, 'bad-address');
+  await ask();
+  await talk.poll('Bo', 'nearby', {});
+  await talk.event('Bo', 'nearby');
+  await talk.call('Bo', 'cancelJoin', {});
+  await talk.until('Ana', ({ joinRequests }) => joinRequests.length === 0);
+  await talk.until('Bo', inPhase('alone'));
+  await ask();
+  await talk.call('Ana', 'refuse', { member });
+  await talk.until('Bo', inPhase('refused'));
+  await talk.call('Bo', 'dismiss', {});
+  await talk.call('Ana', 'approve', { members: [member], codes: { [member]: await ask() } });
+  await talk.until('Ana', allVote(2));
+  await talk.until('Bo', allVote(2));
+
+  await talk.call('Ana', 'testPeer', { address });
+  await talk.event('Ana', 'peerTest');
+  await talk.call('Ana', 'cancelTest', { target: member });
+  await talk.poll('Ana', 'network', {});
+  await talk.call('Ana', 'handOver', { to: member });
+  await talk.call('Ana', 'sleep', { timeoutMs: 30_000 });
+  await talk.until('Bo', ({ cluster }) => cluster?.members.some(({ vote }) => !vote) === true);
+  await talk.call('Ana', 'wake', {});
+  await talk.until('Ana', allVote(2));
+  await talk.until('Bo', allVote(2));
+  return { member };
+}
+
+async function writeTogether(talk: Recorder): Promise<void> {
+  await talk.call('Ana', 'notes.open', { note: plan });
+  const { epoch, version } = await talk.call('Bo', 'notes.open', { note: plan });
+  const shown = await talk.call('Bo', 'presence.show', {
+    selection: { note: plan, epoch, version, anchor: 0, head: 5 },
+  });
+  await talk.event('Ana', 'presence', ({ people }) => people.length > 0);
+  await talk.call('Bo', 'notes.edit', insert(plan, 'Red '));
+  await talk.event('Ana', 'document', (event) => event.type === 'updates' && event.note === plan);
+  await talk.call('Ana', 'notes.insertedSince', { note: plan, version: shown.version! });
+  await talk.event('Ana', 'trace', ({ lines }) => lines.some(({ event }) => event.type === 'state'));
+}
+
+/** Bo goes on alone, while Ana has texts that only she knows. Then she rejoins. */
+async function loseMajority(talk: Recorder, bo: string): Promise<void> {
+  const lostMajority = ({ cluster }: MemberStatus): boolean => (cluster?.lostMajority ?? null) !== null;
+  await talk.fails('Bo', 'recover', { clusterName }, 'refused');
+  await talk.call('Bo', 'notes.list', { linearizable: true });
+  await talk.kill('Bo');
+  await talk.until('Ana', lostMajority);
+  for (const note of [plan, list])
+    await talk.call('Ana', 'notes.edit', { ...insert(note, 'Only here. '), committed: false });
+  await talk.kill('Ana');
+  await talk.start('Bo');
+  await talk.until('Bo', lostMajority);
+  await talk.call('Bo', 'recover', { clusterName });
+  await talk.until('Bo', allVote(1));
+  await talk.start('Ana');
+  const { cluster } = await talk.until(
+    'Ana',
+    (status) => lostMajority(status) && status.cluster?.elsewhere.length === 1,
+  );
+  await talk.fails('Ana', 'cancelRejoin', {}, 'refused');
+  await talk.call('Ana', 'rejoin', { epoch: cluster!.elsewhere[0]!.epoch });
+  await talk.until('Ana', (status) => allVote(2)(status) && status.foundTexts === 2);
+  await talk.event('Ana', 'notice', ({ type }) => type === 'rejoined');
+
+  const { texts } = await talk.call('Ana', 'found.list', {});
+  await talk.call('Ana', 'found.read', { id: texts[0]!.id });
+  await talk.call('Ana', 'found.add', { id: texts[0]!.id, title: 'From Ana' });
+  await talk.call('Ana', 'found.discard', { id: texts[1]!.id });
+  await talk.fails('Bo', 'remove', { members: [bo] }, 'refused');
+}
+
+/** Ana removes Bo, who returns with an invite and leaves. */
+async function leave(talk: Recorder, bo: string): Promise<void> {
+  await talk.call('Bo', 'notes.list', { linearizable: true });
+  await talk.call('Ana', 'remove', { members: [bo] });
+  await talk.until('Bo', inPhase('removed'));
+  const { copies } = await talk.call('Bo', 'copies.list', {});
+  const { copy } = copies[0]!;
+  await talk.call('Bo', 'copies.open', { copy });
+  await talk.call('Bo', 'copies.read', { copy, note: plan });
+  await talk.call('Bo', 'copies.delete', { copy });
+  await talk.fails('Bo', 'copies.open', { copy }, 'unknown-copy');
+
+  const revoked = await talk.call('Ana', 'createInvite', {});
+  await talk.until('Ana', allVote(1));
+  await talk.call('Ana', 'revokeInvite', { invite: revoked.invite });
+  await talk.fails('Bo', 'joinByInvite', { link: revoked.link }, 'invite-revoked');
+  await talk.fails('Bo', 'readInvite', { link: 'https://example.org' }, 'not-an-invite');
+  await talk.fails('Bo', 'readInvite', { link: 'raftpad://join/AQ' }, 'invite-cut-off');
+  const { link } = await talk.call('Ana', 'createInvite', { expiresInMs: 600_000 });
+  await talk.call('Bo', 'readInvite', { link });
+  await talk.call('Bo', 'joinByInvite', { link, name: 'Bo' });
+  await talk.until('Ana', allVote(2));
+  await talk.until('Bo', allVote(2));
+  await talk.call('Bo', 'leave', {});
+  await talk.until('Bo', inPhase('alone'));
+}
+
+async function startAfterDamage(talk: Recorder, backup: string): Promise<void> {
+  await talk.call('Bo', 'backup.restore', { path: backup, clusterName: 'Home' });
+  await talk.until('Bo', allVote(1));
+  await talk.call('Bo', 'notes.create', { title: 'After the damage' });
+  await talk.kill('Bo');
+  await talk.damage('Bo');
+  await talk.start('Bo');
+  await talk.until('Bo', inPhase('read-only'));
+  await talk.fails('Bo', 'notes.create', { title: 'New' }, 'damaged');
+  await talk.call('Bo', 'backup.startAnew', { clusterName: 'Anew' });
+  await talk.until('Bo', allVote(1));
+  await talk.call('Bo', 'notes.read', { note: plan });
+  if (talk.has('unplug')) await talk.call('Bo', 'unplug', {});
+}

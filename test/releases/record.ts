@@ -1,0 +1,110 @@
+/**
+ * `npm run record-release -- COMMIT`: builds a release from git, and creates its folder in `test/releases/` with files
+ * that the release writes itself. Run it once for each release.
+ */
+import { existsSync, globSync } from 'node:fs';
+import { cp, mkdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { runScript, ScriptError } from '../../build/project.ts';
+import type * as SettingsModule from '../../electron/settings.ts';
+import type * as RecordingFileModule from '../../renderer/screens/live/replay/recording-file.ts';
+import type * as RecordingModule from '../../renderer/screens/live/replay/recording.ts';
+import type { TraceLine } from '../../src/api/trace.ts';
+import type * as MemberFileModule from '../../src/storage/identity/member-file.ts';
+import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { writeNote } from '../member/support/notes.ts';
+import { recordConversation } from './conversation.ts';
+import { buildRelease } from './support/build-release.ts';
+import { fixturePath } from './support/fixtures.ts';
+import { useAlone, useTogether } from './support/scenarios.ts';
+
+await runScript(async () => {
+  const [commit, ...rest] = process.argv.slice(2);
+  if (commit === undefined || rest.length > 0) throw new ScriptError('Usage: npm run record-release -- COMMIT');
+  const checkout = await buildRelease(commit);
+  const folder = fixturePath(basename(checkout).slice(0, 7));
+  await rm(folder, { recursive: true, force: true });
+  await mkdir(folder);
+  await recordFiles(checkout, folder);
+  await recordConversation(checkout, folder);
+  console.log(`Created ${folder}`);
+  return 0;
+});
+
+async function recordFiles(checkout: string, folder: string): Promise<void> {
+  const bundle = join(checkout, 'out', 'member.cjs');
+  const laptops = new Laptops();
+  try {
+    let recording: object | undefined;
+    const { stopped, backup } = await useAlone(laptops, bundle, folder);
+    const group = await useTogether(laptops, bundle, async (member) => {
+      recording = await saveRecording(checkout, member, join(folder, 'recording.raftrec'));
+    });
+    const expected: Record<string, unknown> = { backup, recording, settings: await saveSettings(checkout, folder) };
+    for (const { name, directory, content } of [stopped, ...group]) {
+      await copyDataDirectory(checkout, directory, join(folder, name));
+      expected[name] = content;
+    }
+    await writeFile(join(folder, 'expected.json'), `${JSON.stringify(expected, null, 1)}\n`);
+  } finally {
+    await laptops.close();
+  }
+}
+
+/** Leaves out everything that belongs to this machine, and the zeros that a log reserves. */
+async function copyDataDirectory(checkout: string, from: string, to: string): Promise<void> {
+  await cp(from, to, { recursive: true, filter: (path) => !/^(lock|control\.)/.test(basename(path)) });
+  for (const segment of globSync('**/*.log', { cwd: to })) {
+    const bytes = await readFile(join(to, segment));
+    let { length } = bytes;
+    while (bytes[length - 1] === 0) length -= 1;
+    await truncate(join(to, segment), Math.min(bytes.length, Math.ceil(length / 512) * 512));
+  }
+  // With the ID of this machine, every other machine would take the directory for a copy.
+  const storage = await moduleOf<typeof MemberFileModule>(checkout, 'src/storage/identity/member-file.ts');
+  const file = await storage?.readMemberFile(join(to, 'member.json'));
+  if (file) await storage?.writeMemberFile(join(to, 'member.json'), { ...file, machine: undefined });
+}
+
+async function saveSettings(checkout: string, folder: string): Promise<object | undefined> {
+  const settings = await moduleOf<typeof SettingsModule>(checkout, 'electron/settings.ts');
+  const changes = {
+    language: 'zh-CN',
+    colorScheme: 'dark',
+    words: 'raft',
+    keepRunning: true,
+    checkForUpdates: false,
+  } as const;
+  return settings && new settings.SettingsStore(join(folder, 'settings.json'), () => []).change(changes);
+}
+
+/** Records an election and a new note. Returns what the release reads from the file. */
+async function saveRecording(checkout: string, member: MemberProcess, path: string): Promise<object | undefined> {
+  const model = await moduleOf<typeof RecordingModule>(checkout, 'renderer/screens/live/replay/recording.ts');
+  const file = await moduleOf<typeof RecordingFileModule>(checkout, 'renderer/screens/live/replay/recording-file.ts');
+  if (model === undefined || file === undefined) return undefined;
+  const members = member.status.cluster?.members ?? [];
+  const recording = new model.Recording(members.map(({ member: id, name }) => [id, name]));
+  const hasLine = (holds: (line: TraceLine) => boolean): Promise<void> =>
+    new Promise((resolve) => member.client.on('trace', ({ lines }) => lines.some(holds) && resolve()));
+  member.client.on('trace', (batch) => recording.add(batch));
+  const watching = members.map(({ member: id }) => hasLine((line) => line.member === id));
+  await member.call('subscribe', { topics: ['status', 'notice', 'trace'] });
+  await Promise.all(watching);
+  const { commitIndex = 0 } = (await member.now()).cluster ?? {};
+  const committed = hasLine(({ event }) => event.type === 'committed' && event.index > commitIndex + 1);
+  await member.call('handOver', {});
+  await writeNote(member, 'Recorded');
+  await committed;
+  const bytes = await file.encodeRecording({ recording, endMs: Date.now() });
+  await writeFile(path, new Uint8Array(bytes));
+  const { recording: read, endMs } = await file.decodeRecording(bytes);
+  return { endMs, laptops: [...read.names], lines: read.replay.lines };
+}
+
+/** Imports a source file of the release. Undefined: the release has no such file. */
+async function moduleOf<Module>(checkout: string, file: string): Promise<Module | undefined> {
+  const path = join(checkout, file);
+  return existsSync(path) ? ((await import(pathToFileURL(path).href)) as Module) : undefined;
+}

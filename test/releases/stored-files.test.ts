@@ -1,0 +1,132 @@
+/** Today's version opens the files of every release, and gives the answers that the release gave. */
+import { existsSync } from 'node:fs';
+import { cp, readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import { SettingsStore } from '../../electron/settings.ts';
+import { decodeRecording } from '../../renderer/screens/live/replay/recording-file.ts';
+import { addressOf, everyoneVotes, Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { expectSameNotes, notesOf as titlesAndTexts, writeNote } from '../member/support/notes.ts';
+import { contentOf, foundTextsOf, notesOf, registersOf } from './support/content.ts';
+import { copyOf, expectedOf, fixturePath, groupNames, releases, startFrom } from './support/fixtures.ts';
+
+let laptops = new Laptops();
+afterEach(async () => {
+  await laptops.close();
+  laptops = new Laptops();
+});
+
+describe.each(releases)('The files of the release %s', (release) => {
+  const expected = expectedOf(release);
+
+  it('a laptop that is alone has everything, and goes on writing', async () => {
+    const eli = await startFrom(laptops, release, 'alone');
+    expect(await contentOf(eli)).toMatchObject(expected.alone);
+    expect(eli.output).not.toContain('damaged');
+
+    const { note } = expected.alone.notes.find(({ title }) => title === 'Empty after')!;
+    await eli.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'After the update' }], committed: true });
+    const written = await titlesAndTexts(eli);
+    expect(written).toContainEqual(['Empty after', 'After the update']);
+    await eli.end('SIGTERM');
+    expect(await titlesAndTexts(await laptops.restart(eli))).toEqual(written);
+  });
+
+  it('a backup can be inspected, restored and imported', async () => {
+    const { description, notes, registers } = expected.backup;
+    const path = fixturePath(release, 'backup.raftpad');
+    const member = await laptops.start({ name: 'New' });
+    expect(await member.call('backup.inspect', { path })).toMatchObject(description);
+    await member.call('backup.restore', { path });
+    expect(await notesOf(member)).toMatchObject(notes);
+    expect(await registersOf(member)).toEqual(registers);
+    const { images } = await member.call('images.list', {});
+    expect(images).toMatchObject(expected.alone.images?.map(() => ({ here: true })) ?? []);
+
+    await member.call('leave', {});
+    await member.call('create', { clusterName: 'Other' });
+    await member.call('backup.import', { path });
+    expect(await notesOf(member)).toMatchObject(notes.map(({ title, text }) => ({ title, text })));
+  });
+
+  it('the settings apply', async () => {
+    const path = join(await laptops.folder(), 'settings.json');
+    await cp(fixturePath(release, 'settings.json'), path);
+    expect(new SettingsStore(path, () => []).current).toMatchObject(expected.settings);
+  });
+
+  if (expected.recording !== undefined) {
+    it('a recording has all its events', async () => {
+      const bytes = new Uint8Array(await readFile(fixturePath(release, 'recording.raftrec')));
+      const { recording, endMs } = await decodeRecording(bytes.buffer);
+      expect({ endMs, laptops: [...recording.names], lines: recording.replay.lines }).toEqual(expected.recording);
+    });
+  }
+
+  if (existsSync(fixturePath(release, 'mirror'))) {
+    it('the mirror recognises its files', async () => {
+      const eli = await startFrom(laptops, release, 'alone');
+      const path = await copyOf(laptops, release, 'mirror');
+      const before = await readdir(path);
+      await eli.call('mirror.start', { path });
+      const { note } = expected.alone.notes.find(({ title }) => title === 'Long')!;
+      await eli.call('notes.rename', { note, title: 'Renamed' });
+      expect((await eli.call('mirror.check', {})).mirror).toMatchObject({ changedFiles: [], isFailing: false });
+      expect((await readdir(path)).sort()).toEqual(before.map((name) => name.replace('Long', 'Renamed')).sort());
+    });
+  }
+});
+
+describe('A group of three', () => {
+  /** Checks that each laptop has its notes and waiting edits without the others. Then lets the laptops meet. */
+  async function startGroup(release: string): Promise<[MemberProcess, MemberProcess, MemberProcess]> {
+    const members = await Promise.all(groupNames.map((name) => startFrom(laptops, release, name)));
+    const expected = expectedOf(release);
+    expect(await Promise.all(members.map(contentOf))).toMatchObject(groupNames.map((name) => expected[name]));
+    const [ana, bo, chen] = members;
+    // The members listen on other ports than in the recording.
+    await Promise.all([meet(bo!, ana!), meet(chen!, ana!), meet(chen!, bo!)]);
+    return [ana!, bo!, chen!];
+  }
+  const meet = (one: MemberProcess, other: MemberProcess) => one.call('testPeer', { address: addressOf(other) });
+
+  it.each(releases.filter((release) => release !== '3ccad12'))('of %s goes on by itself', async (release) => {
+    const group = await startGroup(release);
+    await everyoneVotes(group);
+    await Promise.all(group.map((each) => each.until('nothing waits', ({ waitingEdits }) => waitingEdits === 0)));
+    await expectSameNotes(group);
+    expect(Object.fromEntries(await titlesAndTexts(group[0]))).toMatchObject({
+      News: 'Old news. Newer news.',
+      Plan: 'Monday, Tuesday, Chen’s Friday and Saturday',
+      Untouched: 'The same everywhere. Ana waits.',
+    });
+  });
+
+  it('of 3ccad12 goes on with one laptop, and the others keep exactly the texts that it lacks', async () => {
+    const group = await startGroup('3ccad12');
+    const [ana, bo, chen] = group;
+    // The converted logs differ, so a leader would spread different notes.
+    const { cluster } = await ana.until('all are here', (status) => status.cluster?.reachable === 3);
+    expect(cluster).toMatchObject({ leader: null, lostMajority: { missing: [] } });
+
+    await ana.call('recover', { clusterName: 'Field team' });
+    await ana.until('her edit is committed', ({ waitingEdits }) => waitingEdits === 0);
+    // The others have not changed this note, so they must not offer it again.
+    const long = expectedOf('3ccad12').ana.notes.find(({ title }) => title === 'Long')!;
+    await ana.call('notes.delete', { note: long.note });
+    for (const other of [bo, chen]) {
+      const status = await other.until('it sees Ana', (each) => each.cluster?.elsewhere[0]?.type === 'behind');
+      await other.call('rejoin', { epoch: status.cluster!.elsewhere[0]!.epoch });
+    }
+    await everyoneVotes(group);
+    expect(group.map(({ status }) => status.phase.type)).toEqual(['member', 'member', 'member']);
+    await writeNote(chen, 'After the update');
+    await expectSameNotes(group);
+    expect(await titlesAndTexts(bo)).toContainEqual(['Untouched', 'The same everywhere. Ana waits.']);
+
+    const found = async (member: MemberProcess) => (await foundTextsOf(member)).map(({ text }) => text);
+    const newer = ['Ana has never seen this note.', 'Old news. Newer news.'];
+    expect(await found(bo)).toEqual(newer);
+    expect(await found(chen)).toEqual([...newer, 'Monday, Tuesday, Chen’s Friday and Saturday']);
+  });
+});

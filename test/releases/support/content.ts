@@ -1,0 +1,96 @@
+/** Reads everything that a member has stored, through its API. Works with the member of every release. */
+import { createHash } from 'node:crypto';
+import type { Method, Params, Results } from '../../../src/api/contract.ts';
+import { CallError, type MemberProcess } from '../../member/support/harness.ts';
+
+export const registerNames = ['counter', '空', 'never set'];
+
+export type Content = Awaited<ReturnType<typeof contentOf>>;
+
+/** The result has no paths, and nothing that depends on the time of the call. */
+export async function contentOf(member: MemberProcess) {
+  const { self, cluster, invites } = await member.now();
+  const bin = await ifSupported(member, 'bin.list', {});
+  const images = await ifSupported(member, 'images.list', {});
+  return {
+    self: { member: self.member, name: self.name },
+    cluster: { id: cluster?.id, name: cluster?.name },
+    members: cluster?.members.map(({ member, name, color }) => ({ member, name, color })).sort(by('member')),
+    notes: await notesOf(member),
+    registers: await registersOf(member),
+    bin: bin?.notes,
+    images: images?.images.map(({ name, width, height, here }) => ({ name, width, height, here })).sort(by('name')),
+    // 3ccad12 forgot ended invites by its clock, so only those of later releases are compared.
+    invites: bin && invites.map(({ invite, inviter, state, by }) => ({ invite, inviter, state, by })),
+    leftClusters: await leftClustersOf(member),
+    foundTexts: await foundTextsOf(member),
+  };
+}
+
+export async function notesOf(member: MemberProcess) {
+  const { notes } = await member.call('notes.list', {});
+  const read = notes.map(async ({ note, title, version, pinned, changedBy, changedAtMs, waiting }) => ({
+    ...{ note, title, version, pinned, changedAtMs, waiting },
+    // For a note with waiting edits, releases name different authors.
+    changedBy: waiting ? undefined : changedBy,
+    text: short(await member.call('notes.read', { note })),
+    localText: short(await member.call('notes.read', { note, local: true })),
+    versions: await versionsOf(member, note),
+  }));
+  return (await Promise.all(read)).sort(by('title'));
+}
+
+export async function registersOf(member: MemberProcess): Promise<(string | null)[]> {
+  const read = registerNames.map((name) => member.call('registers.get', { name, linearizable: false }));
+  return (await Promise.all(read)).map(({ value }) => value);
+}
+
+export async function foundTextsOf(member: MemberProcess) {
+  const { texts } = await member.call('found.list', {});
+  return await Promise.all(
+    texts.map(async (line) => ({ ...line, ...(await member.call('found.read', { id: line.id })) })),
+  );
+}
+
+async function versionsOf(member: MemberProcess, note: string) {
+  const history = await ifSupported(member, 'history.list', { note });
+  const read = history?.versions.map(async ({ index, authors, atMs, what }) => ({
+    ...{ index, authors, atMs, type: what.type },
+    text: short(await member.call('history.read', { note, index })),
+  }));
+  return read && (await Promise.all(read));
+}
+
+async function leftClustersOf(member: MemberProcess) {
+  const { copies } = await member.call('copies.list', {});
+  const left = [];
+  for (const { copy } of copies) {
+    const { clusterName, by: removedBy, atMs, notes, missing } = await member.call('copies.open', { copy });
+    const texts = await Promise.all(notes.map(({ note }) => member.call('copies.read', { copy, note })));
+    left.push({ copy, clusterName, removedBy, atMs, missing, notes: texts.sort(by('title')) });
+  }
+  return left;
+}
+
+/** Returns undefined if the release of the member does not have the method. */
+export async function ifSupported<M extends Method>(
+  member: MemberProcess,
+  method: M,
+  params: Params<M>,
+): Promise<Results[M] | undefined> {
+  try {
+    return await member.call(method, params);
+  } catch (error) {
+    if (error instanceof CallError && error.code === 'unknown-method') return undefined;
+    throw error;
+  }
+}
+
+/** Replaces a long text by its hash, to keep `expected.json` small. */
+export function short({ text }: { readonly text: string }): string {
+  return text.length < 1_000 ? text : `SHA-256 ${createHash('sha256').update(text).digest('hex')}`;
+}
+
+function by<Key extends string>(key: Key): (a: Record<Key, string>, b: Record<Key, string>) => number {
+  return (a, b) => (a[key] < b[key] ? -1 : 1);
+}

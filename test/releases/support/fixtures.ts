@@ -1,0 +1,42 @@
+/** The folders of the releases. `record.ts` creates them. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { BackupLine } from '../../../src/api/contract.ts';
+import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
+import type { Content } from './content.ts';
+
+export const releasesDirectory = join(import.meta.dirname, '..');
+export const releases = readdirSync(releasesDirectory).filter((name) => /^[0-9a-f]{7}$/.test(name));
+
+/** The data directories of a release: one laptop alone, and a group of three. */
+export const groupNames = ['ana', 'bo', 'chen'] as const;
+export type DirectoryName = 'alone' | (typeof groupNames)[number];
+
+/** The file `expected.json`: the answers of the release itself. */
+export interface Expected extends Record<DirectoryName, Content> {
+  readonly backup: Pick<Content, 'notes' | 'registers'> & { readonly description: BackupLine };
+  readonly settings: object;
+  /** Absent if the release had no recordings. */
+  readonly recording?: object | undefined;
+}
+
+export function fixturePath(release: string, ...names: string[]): string {
+  return join(releasesDirectory, release, ...names);
+}
+
+export function expectedOf(release: string): Expected {
+  return JSON.parse(readFileSync(fixturePath(release, 'expected.json'), 'utf8')) as Expected;
+}
+
+/** Returns a temporary copy of a folder of a release. */
+export async function copyOf(laptops: Laptops, release: string, name: DirectoryName | 'mirror'): Promise<string> {
+  const folder = await laptops.folder();
+  await cp(fixturePath(release, name), folder, { recursive: true });
+  return folder;
+}
+
+/** Starts today's member with a copy of a data directory. */
+export async function startFrom(laptops: Laptops, release: string, name: DirectoryName): Promise<MemberProcess> {
+  return await laptops.startIn(await copyOf(laptops, release, name), { name: 'A name for new members' });
+}

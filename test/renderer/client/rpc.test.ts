@@ -1,0 +1,119 @@
+import { beforeEach, describe, expect, test } from 'vitest';
+import type { RpcRequest } from '../../../src/api/contract.ts';
+import type { Port } from '../../../renderer/client/rpc.ts';
+import { MemberConnection, MemberError } from '../../../renderer/client/rpc.ts';
+
+class FakePort implements Port {
+  readonly sent: RpcRequest[] = [];
+  closed = false;
+  #take: (message: unknown) => void = () => {};
+  listen(take: (message: unknown) => void): void {
+    this.#take = take;
+  }
+  send(message: RpcRequest): void {
+    this.sent.push(message);
+  }
+  close(): void {
+    this.closed = true;
+  }
+  receive(message: unknown): void {
+    this.#take(message);
+  }
+  last(): RpcRequest {
+    return this.sent.at(-1)!;
+  }
+}
+
+describe('the connection to the member', () => {
+  let connection: MemberConnection;
+  let port: FakePort;
+  beforeEach(() => {
+    connection = new MemberConnection();
+    port = new FakePort();
+    connection.connect(port);
+  });
+
+  test('rejects a call that needs a majority at once while that is lost, and sends all others', async () => {
+    connection.hasLostMajority = true;
+    await expect(connection.call('leave', {})).rejects.toMatchObject({ code: 'no-majority' });
+    void connection.call('leave', { force: true });
+    void connection.call('notes.create', { title: 'Plan' });
+    expect(port.sent.map(({ method }) => method)).toEqual(['subscribe', 'leave', 'notes.create']);
+  });
+
+  test('subscribes to `trace` only while somebody listens to it', () => {
+    const stop = connection.on('trace', () => undefined);
+    expect(port.last()).toMatchObject({ method: 'subscribe', params: { topics: expect.arrayContaining(['trace']) } });
+    stop();
+    expect(port.last()).toMatchObject({
+      method: 'subscribe',
+      params: { topics: expect.not.arrayContaining(['trace']) },
+    });
+  });
+
+  test('confirms each `trace` event after the listeners have handled it', () => {
+    const sent: number[] = [];
+    connection.on('trace', () => sent.push(port.sent.length));
+    port.receive({ jsonrpc: '2.0', method: 'trace', params: { lines: [], isPast: false } });
+    expect(port.last()).toEqual({ jsonrpc: '2.0', method: 'trace' });
+    expect(port.sent).toHaveLength(sent[0]! + 1);
+  });
+
+  test('subscribes to every other topic before the first call', () => {
+    expect(port.sent[0]).toMatchObject({
+      method: 'subscribe',
+      params: {
+        topics: ['status', 'nearby', 'notes', 'bin', 'document', 'presence', 'images', 'files', 'notice', 'peerTest'],
+      },
+    });
+  });
+
+  test('matches answers to calls in any order', async () => {
+    const first = connection.call('notes.rename', { note: 'a', title: 'x' });
+    const firstId = port.last().id;
+    const second = connection.call('notes.delete', { note: 'b' });
+    port.receive({ jsonrpc: '2.0', id: port.last().id, result: { index: 2 } });
+    port.receive({ jsonrpc: '2.0', id: firstId, result: { index: 1 } });
+    expect(await Promise.all([first, second])).toEqual([{ index: 1 }, { index: 2 }]);
+  });
+
+  test('rejects with the error code of the member', async () => {
+    const call = connection.call('notes.create', { title: 'x' });
+    const error = { code: -32000, message: 'no', data: { code: 'no-majority' } };
+    port.receive({ jsonrpc: '2.0', id: port.last().id, error });
+    await expect(call).rejects.toMatchObject({ constructor: MemberError, code: 'no-majority' });
+  });
+
+  test('delivers events to listeners until they unsubscribe', () => {
+    const heard: unknown[] = [];
+    const stop = connection.on('notes', (event) => heard.push(event));
+    port.receive({ jsonrpc: '2.0', method: 'notes', params: { notes: [] } });
+    stop();
+    port.receive({ jsonrpc: '2.0', method: 'notes', params: { notes: [] } });
+    expect(heard).toEqual([{ notes: [] }]);
+  });
+
+  test('rejects open calls when a restarted member opens a new port, and ignores the old port', async () => {
+    const lost = connection.call('status', {});
+    const heard: unknown[] = [];
+    connection.on('notes', (event) => heard.push(event));
+    let connected = 0;
+    connection.onConnected(() => connected++);
+    const fresh = new FakePort();
+    connection.connect(fresh);
+    await expect(lost).rejects.toMatchObject({ code: 'disconnected' });
+    port.receive({ jsonrpc: '2.0', method: 'notes', params: { notes: [] } });
+    expect({ heard, connected, closed: port.closed }).toEqual({ heard: [], connected: 1, closed: true });
+  });
+
+  test('rejects calls at once without a member', async () => {
+    connection.disconnect();
+    await expect(connection.call('status', {})).rejects.toMatchObject({ code: 'disconnected' });
+  });
+
+  test('ignores invalid messages', () => {
+    for (const garbage of [null, 1, 'x', {}, { id: 99, result: 1 }, { method: 'nonsense', params: 1 }, { id: 'y' }]) {
+      expect(() => port.receive(garbage)).not.toThrow();
+    }
+  });
+});

@@ -1,0 +1,191 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
+import { markdownToHtml } from '../../../renderer/screens/files/note-markdown.ts';
+import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
+import { randomNote } from '../../notes/markdown/support/random-notes.ts';
+import { editorText } from '../../notes/markdown/support/seen-text.ts';
+import { begin, cardTexts, resolve, say, send, time, write } from './support/commenting.ts';
+import { Keyboard, stopTheClock } from './support/keyboard.ts';
+
+stopTheClock();
+const seed = Number(process.env['RAFTPAD_SEED'] ?? 28);
+
+/** In these tests, `⟦` is the start of a passage, and `⟧` its end with a comment. */
+const tail = `==}{>>Ana · ${time} · k3f9x2: Why?<<}`;
+const editorWith = (text: string): Keyboard => Keyboard.at(text.replaceAll('⟦', '{==').replaceAll('⟧', tail));
+const short = (text: string): string =>
+  text.replace(/(?:\{>>#\w+<<\})?\{==/g, '⟦').replace(/==\}\{>>.*?Why\?<<\}/g, '⟧');
+const select = (keys: Keyboard, words: string): void => {
+  const anchor = keys.state.doc.toString().indexOf(words);
+  keys.dispatch({ selection: { anchor, head: anchor + words.length } });
+};
+
+describe('A new comment', () => {
+  it.each([
+    ['We meet at ni‸ne.', 'We meet at ⟦nine⟧‸.'],
+    ['a **b‸old** [li‸nk](https://a.org)', 'a **b⟦old** [li⟧‸nk](https://a.org)'],
+    ['**‸bold‸** `c`', '⟦**bold**⟧‸ `c`'],
+    ['`co‸de` [a](https://a.o‸rg) b', '⟦`code` [a](https://a.org)⟧‸ b'],
+    ['[pl‸an.pdf](attachments/a.pdf)', '⟦[plan.pdf](attachments/a.pdf)⟧‸'],
+    ['#tr‸ip [[Pl‸an]]', '⟦#trip [[Plan]]⟧‸'],
+    ['‸- [ ] tents\n- rope\n‸- stove', '- [ ] ⟦tents\n- rope⟧‸\n- stove'],
+    ['| a | b |\n|-|-|\n‸| c | d |‸', '| a | b |\n|-|-|\n| ⟦c | d⟧‸ |'],
+    ['‸# Title\n```\nco‸de\n```', '# ⟦Title⟧‸\n```\ncode\n```'],
+  ])('on %j gives %j', (before, after) => {
+    const keys = editorWith(before);
+    say(keys, begin(keys)!, 'Why?');
+    expect(short(keys.text)).toBe(after);
+  });
+
+  it.each(['```\n‸code‸\n```', '---\n‸a: b‸\n---', '‸[a]: https://a.org‸', '‸'])('is refused in %j', (text) => {
+    expect(begin(editorWith(text))).toBeNull();
+  });
+
+  it('changes nothing that readers see, whatever its passage and text, and can be resolved', () => {
+    const signs = [
+      '{>>',
+      '<<}',
+      '{==',
+      '==}',
+      '|',
+      '\n',
+      '`',
+      '%%',
+      '[[',
+      ']]',
+      '$',
+      '\\',
+      '&#10;',
+      '**',
+      'a',
+      ' · ',
+      '字',
+    ];
+    const text = fc.array(fc.constantFrom(...signs), { maxLength: 6 }).map((parts) => `a${parts.join('')}`.trim());
+    const comments = fc.array(fc.tuple(fc.nat(), fc.nat(60), text), { minLength: 1, maxLength: 3 });
+    const property = fc.property(randomNote, comments, ({ source }, all) => {
+      const keys = new Keyboard(source);
+      const written = new Map<string, string>();
+      for (const [start, length, words] of all) {
+        const anchor = start % keys.state.doc.length;
+        keys.dispatch({ selection: { anchor, head: Math.min(keys.state.doc.length, anchor + 1 + length) } });
+        const key = begin(keys, () => (written.size + 1) / 10);
+        if (key !== null) say(keys, key, words, words);
+        if (key !== null) written.set(key, words);
+      }
+      expect(markdownToHtml(keys.state.doc.toString())).toBe(markdownToHtml(source));
+      expect(editorText(keys.state.doc.toString())).toBe(editorText(source));
+      for (const [key, words] of written) {
+        const card = cardsOf(keys.state).find((each) => each.key === key);
+        expect(card?.comments.at(-1)).toMatchObject({ text: words, signature: { name: words } });
+      }
+      for (let [card] = cardsOf(keys.state); card !== undefined; [card] = cardsOf(keys.state)) resolve(keys, card.key);
+      expect(withoutCriticMarks(keys.state.doc.toString())).toBe(withoutCriticMarks(source));
+      expect(keys.state.doc.toString()).not.toContain(time);
+    });
+    fc.assert(property, { seed, endOnFailure: true, numRuns: Number(process.env['RAFTPAD_RUNS'] ?? 40) });
+  });
+
+  it('can overlap another passage, and each thread is resolved alone', () => {
+    const keys = editorWith('‸one two‸ three');
+    const first = begin(keys)!;
+    say(keys, first, 'First');
+    const text = keys.state.doc.toString();
+    keys.dispatch({ selection: { anchor: text.indexOf('two'), head: text.length } });
+    say(keys, begin(keys)!, 'Second');
+    expect(cardTexts(keys)).toEqual([
+      ['one two', 'First'],
+      ['two three', 'Second'],
+    ]);
+    resolve(keys, first);
+    expect(cardTexts(keys)).toEqual([['two three', 'Second']]);
+    expect(cardTexts(keys.press('Mod-z'))).toHaveLength(2);
+    expect(keys.press('Mod-z', 'Mod-z').state.doc.toString()).toBe('one two three');
+  });
+
+  it.each([
+    ['a ‸b‸ c', 'a {>>…<<} c', 2, 3],
+    ['a\n- ‸b‸', 'a{>>…<<}', 1, 5],
+    ['‸b‸', '\n\n{>>…<<}', 0, 1],
+  ])('is kept if someone deletes its passage in %j meanwhile', (before, after, from, to) => {
+    const keys = editorWith(before);
+    const key = begin(keys)!;
+    write(keys, key, 'Why?');
+    keys.dispatch({ changes: { from, to } });
+    send(keys, key);
+    expect(cardTexts(keys)).toEqual([['', 'Why?']]);
+    expect(withoutCriticMarks(keys.state.doc.toString())).toBe(after.replace('{>>…<<}', ''));
+  });
+});
+
+it('a reply that was begun opens a thread again that someone else has resolved', () => {
+  const keys = editorWith('at ⟦nine⟧‸.');
+  write(keys, 'k3f9x2', 'The bus');
+  keys.dispatch({
+    changes: [
+      { from: 3, to: 6 },
+      { from: 10, to: 10 + tail.length },
+    ],
+  });
+  expect(cardsOf(keys.state)).toMatchObject([{ status: 'resolved', draft: 'The bus' }]);
+  send(keys, 'k3f9x2', 'Bo');
+  expect(cardTexts(keys)).toEqual([['nine', 'Why?', 'The bus']]);
+});
+
+it('the CriticMarkup of other apps keeps its words, and takes replies', () => {
+  const text = '{==a==}{>>Check<<} b{>>Check<<} {==c==} {++d++} {--e--} {>>never closed\n\n`{>>code<<}`';
+  const keys = new Keyboard(text);
+  expect(editorText(text)).toBe('a b c {++d++} {--e--} {>>never closed\n\n{>>code<<}');
+  say(keys, cardsOf(keys.state)[1]!.key, 'Done');
+  expect(cardTexts(keys)).toEqual([
+    ['a', 'Check'],
+    ['', 'Check', 'Done'],
+  ]);
+});
+
+it.each([
+  ['at ⟦‸nine‸⟧.', ['"ten"'], 'at ⟦ten‸⟧.'],
+  ['at ‸⟦nine⟧‸.', ['"ten"'], 'at ⟦ten‸⟧.'],
+  ['at ⟦nine⟧‸.', ['"s"'], 'at ⟦nine⟧s‸.'],
+  ['at ⟦‸nine⟧.', ['"a "'], 'at a ‸⟦nine⟧.'],
+  ['at ⟦ten⟧‸.', ['Backspace', 'Backspace', 'Backspace', '"six"'], 'at ⟦six‸⟧.'],
+  ['at ⟦ten⟧‸.', ['Word-Backspace'], 'at ‸⟦⟧.'],
+  ['at ‸⟦ten⟧.', ['Delete'], 'at ‸⟦en⟧.'],
+  ['a ‸b ⟦c⟧ d‸ e', ['Backspace'], 'a ‸⟦⟧ e'],
+  ['a **⟦b⟧**‸ c', ['Backspace'], 'a ‸⟦⟧ c'],
+  ['at ⟦ten⟧‸.', ['ArrowLeft'], 'at ⟦te‸n⟧.'],
+  ['at⟦ ‸ten⟧.', ['ArrowLeft', 'ArrowLeft'], 'a‸t⟦ ten⟧.'],
+  ['⟦te‸n⟧ a', ['ArrowRight', 'ArrowRight'], '⟦ten⟧ ‸a'],
+  ['- ⟦a‸⟧', ['Enter', '"b"'], '- ⟦a⟧\n- b‸'],
+  ['- ⟦a‸b⟧', ['Enter'], '- ⟦a\n- ‸b⟧'],
+  ['a ⟦‸b‸⟧ c', ['Mod-b'], 'a **‸⟦b‸**⟧ c'],
+  ['⟦‸a⟧', ['"# "'], '# ‸⟦a⟧'],
+  ['a\n‸- ⟦b⟧\n‸- c', ['Backspace'], 'a\n- ‸c'],
+  ['- ⟦a\n‸- b⟧\n‸- c', ['Backspace'], '- ⟦a⟧\n- ‸c'],
+  ['‸- ⟦a\n‸- b⟧', ['Backspace'], '- ⟦‸b⟧'],
+  ['| a |\n|-|\n| ⟦‸b‸⟧ |', ['"c|"'], '| a |\n|-|\n| ⟦c\\|‸⟧ |'],
+  ['a ⟦‸b‸⟧ c', ['"d"', 'Mod-z'], 'a ⟦‸b‸⟧ c'],
+  ['‸a ⟦b⟧‸ c', ['Copy', 'ArrowRight', 'Paste'], 'a ⟦b⟧a b‸ c'],
+  ['‸b ⟦b⟧‸ c', ['Cut', 'ArrowRight', 'Paste', 'Paste'], ' b ⟦b⟧b b‸c'],
+  ['a ⟦‸b‸⟧ c', ['Cut'], 'a ‸ c'],
+  ['‸- ⟦a\n- b⟧\n‸\n', ['Cut', 'Paste'], '- ⟦a\n- b⟧\n‸\n'],
+])('in %j, the keys %j give %j', (before, pressed, after) => {
+  const keys = editorWith(before).press(...pressed);
+  expect(short(keys.text)).toBe(after);
+  expect(keys.clipboard).not.toMatch(/[{}]/);
+});
+
+it('a cut thread does not return with a text from another app', () => {
+  const keys = editorWith('a ⟦‸b‸⟧ c').press('Cut');
+  keys.clipboard = 'boat';
+  expect(short(keys.press('Paste').text)).toBe('a boat‸ c');
+});
+
+it('a dragged passage takes its thread along', () => {
+  const keys = editorWith('‸a ⟦b⟧ c');
+  select(keys, 'b');
+  const changes = [keys.state.selection.main, { from: keys.state.doc.length, insert: 'b' }];
+  keys.dispatch({ changes, userEvent: 'move.drop' });
+  expect(short(keys.state.doc.toString())).toBe('a  c⟦b⟧');
+});

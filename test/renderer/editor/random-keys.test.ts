@@ -1,0 +1,157 @@
+/**
+ * Presses random keys in random notes, at random cursors and selections. The keys, filters and grammar are the editor's own.
+ *
+ * The property does not compare spaces, line breaks, the numbers of lists, the language of code, the type of a callout and
+ * the label of a footnote's definition. The typed text contains no sign that Markdown could take for a mark.
+ * `isException` lists the places that it skips.
+ *
+ * The seeds are fixed. RAFTPAD_SEED chooses the first one, and RAFTPAD_NOTES their number.
+ */
+import { isolateHistory } from '@codemirror/commands';
+import type { EditorState } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { frameAt, textsOfLine } from '../../../renderer/editor/marks/frames.ts';
+import { lineMarksAt, linesBetween } from '../../../renderer/editor/marks/line-marks.ts';
+import { contains, isInCode, nodeAround } from '../../../renderer/editor/marks/nodes.ts';
+import { pairsAround, pairsAt, textOf } from '../../../renderer/editor/marks/pairs.ts';
+import { parsedNoteOf } from '../../../renderer/editor/syntax/markdown-language.ts';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { seededRandom } from '../../seeded-random.ts';
+import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { appendix, NotesToEdit } from './support/notes-to-edit.ts';
+
+stopTheClock();
+
+const keys = [
+  ...['"x"', '"字"', '" "', '","', 'Paste', 'Cut', 'Enter', 'Enter', 'Shift-Enter', 'Tab', 'Shift-Tab'],
+  ...['Backspace', 'Backspace', 'Delete', 'Delete', 'Word-Backspace', 'Word-Delete', 'Mod-b', 'Mod-i', 'Mod-Enter'],
+  ...['Home', 'End', 'Shift-Home', 'Shift-End', 'ArrowLeft', 'ArrowRight', 'Alt-ArrowUp', 'Alt-ArrowDown'],
+];
+const clipboards = ['word', 'a\nb', '**b** c '];
+
+it('a key changes the shown text only at the cursor, shows no mark, and one undo restores the source', () => {
+  const first = Number(process.env['RAFTPAD_SEED'] ?? 1);
+  for (let seed = first; seed < first + Number(process.env['RAFTPAD_NOTES'] ?? 200); seed += 1) {
+    const random = seededRandom(seed);
+    const notes = new NotesToEdit(random);
+    const keyboard = new Keyboard(notes.note());
+    for (let step = 0; step < 12; step += 1) {
+      if (step === 0 || random() < 0.5) {
+        const places = placesOf(keyboard.state);
+        const anchor = notes.pick(places);
+        const head = random() < 0.6 ? anchor : notes.pick(places.filter((place) => Math.abs(place - anchor) < 60));
+        keyboard.dispatch({ selection: { anchor, head }, userEvent: 'select.pointer' });
+      }
+      keyboard.dispatch({ annotations: isolateHistory.of('full') });
+      const [key, clipboard] = [notes.pick(keys), notes.pick(clipboards)];
+      const { state: before, text } = Object.assign(keyboard, { clipboard });
+      if (isException(before, key, clipboard)) continue;
+      const { state: after } = keyboard.press(key);
+      // Markdown ends an item without text at the next blank line, until the person types its first letter.
+      if (/^[\s>]*(?:-|\d+\.) +\n[\s>]* \S/m.test(after.doc.toString())) break;
+      // The `#` of a tag without its name is how people begin a heading.
+      if (bareHashes(after) > bareHashes(before)) break;
+      // A reference needs its definition.
+      if (endOf(before) < before.doc.length && endOf(after) === after.doc.length) break;
+
+      const [pasted, from, to] = [clipboard, text, keyboard.text].map((each) => JSON.stringify(each));
+      const fault = faultOf(before, after, key, clipboard);
+      expect.soft(fault, `RAFTPAD_SEED=${seed}: ${key} (clipboard ${pasted}) in ${from} gave ${to}`).toBe(null);
+      if (fault !== null) break;
+    }
+  }
+});
+
+function faultOf(before: EditorState, after: EditorState, key: string, clipboard: string): string | null {
+  const shown = joined(lettersOf(after));
+  const allowed = allowedTexts(before, key, clipboard, shown.length);
+  if (!allowed.includes(key.startsWith('Alt-') ? sorted(shown) : shown)) return `shows ${shown}, not ${allowed[0]}`;
+  if (after.doc.eq(before.doc)) return null;
+  const { doc } = Object.assign(new Keyboard(''), { state: after }).press('Mod-z').state;
+  return doc.eq(before.doc) ? null : `undo gives ${doc.toString()}`;
+}
+
+/** True where people edit the source as such, and where text goes to another place on purpose. */
+function isException(state: EditorState, key: string, clipboard: string): boolean {
+  const { from, to } = state.selection.main;
+  const frame = frameAt(state, from);
+  const pairs = pairsAround(state, from);
+  // Front matter ends as soon as its text is no YAML.
+  if (frame?.name === 'FrontMatter') return true;
+  // Half of `\,` or `<br>` stands for all of it.
+  if ([...pairs, ...pairsAround(state, to)].some(({ kind }) => kind === 'sign')) return true;
+  if (key !== 'Paste' && !key.startsWith('"')) return false;
+  // Text goes into an address, the language of code, the type of a callout or the label of a footnote.
+  const { heading, textFrom } = lineMarksAt(state, from);
+  if (heading.startsWith('[') && from < textFrom) return true;
+  if (frame?.name === 'FencedCode' && from <= frame.first.to) return true;
+  if (pairs.some((pair) => !contains(textOf(pair), { from, to: from }))) return true;
+  const isInDefinition = nodeAround(state, from, -1, /^LinkReference$/) !== null;
+  // Code and definitions show pasted stars, and pasted lines go behind a formula, an image or a link to a note.
+  const isLiteral =
+    isInCode(state, from) || isInDefinition || pairs.some(({ kind }) => kind === 'code' || kind === 'unit');
+  return key === 'Paste' && clipboard !== 'word' && isLiteral;
+}
+
+/** The shown texts that a key may leave. Moved lines keep their letters, so those are compared in sorted order. */
+function allowedTexts(state: EditorState, key: string, clipboard: string, length: number): string[] {
+  const { from, to, empty } = state.selection.main;
+  const letters = lettersOf(state);
+  const all = joined(letters);
+  const [start, end] = [
+    joined(letters.filter((each) => each.to <= from)),
+    joined(letters.filter((each) => each.from >= to)),
+  ];
+  if (key.startsWith('Alt-')) return [sorted(all)];
+  if (key.startsWith('"')) return [start + key.slice(1, -1).trim() + end];
+  if (key === 'Paste') return [start + clipboard.replace(/[\s*]/g, '') + end];
+  // In a table, Enter goes to the next row and leaves the selected text.
+  if (key.endsWith('Enter')) return [start + end, all];
+  if (!/Backspace|Delete|Cut/.test(key)) return [all];
+  const count =
+    empty && key !== 'Cut' ? Math.max(0, Math.min(all.length - length, key.startsWith('Word-') ? 30 : 1)) : 0;
+  return [key.endsWith('Delete') ? start + end.slice(count) : start.slice(0, start.length - count) + end];
+}
+
+interface Letter extends SourceRange {
+  readonly text: string;
+}
+
+/** The shown characters with their places in the source. */
+function lettersOf(state: EditorState): Letter[] {
+  const note = parsedNoteOf(state);
+  const shown = new ShownText(note, note.tree.topNode, [
+    'CodeInfo',
+    'CalloutMark',
+    'ListMark',
+    'FootnoteLabel',
+    'CommentMark',
+  ]);
+  const pairs = pairsAt(state, { from: 0, to: state.doc.length });
+  return [...shown.text.matchAll(/\S/g)].flatMap(({ 0: text, index }) => {
+    const letter = { text, ...shown.sourceOf(index, index + 1) };
+    const pair = pairs.filter((each) => contains(each, letter)).at(-1);
+    // The brackets of an inline footnote are marks, although they are visible. A sign is one letter.
+    if (pair?.open === '^[' && !contains(textOf(pair), letter)) return [];
+    if (pair?.kind !== 'sign') return letter;
+    return shown.positionOf(pair.from) === index ? { text, from: pair.from, to: pair.to } : [];
+  });
+}
+
+/** The mouse reaches both sides of each letter and both ends of each line, but not the dashes of a table. */
+function placesOf(state: EditorState): number[] {
+  const lines = linesBetween(state, 0, state.doc.length).filter((line) => {
+    const frame = frameAt(state, line.from);
+    return frame?.name !== 'Table' || textsOfLine(state, frame, line).length > 0;
+  });
+  const end = endOf(state);
+  const places = [...lettersOf(state), ...lines].flatMap(({ from, to }) => [from, to]);
+  return places.filter((place) => place <= end);
+}
+
+const endOf = ({ doc }: EditorState): number =>
+  doc.length - (doc.toString().endsWith(appendix.slice(2)) ? Math.min(doc.length, appendix.length) : 0);
+const bareHashes = ({ doc }: EditorState): number => doc.toString().split(/#(?!\S)/).length;
+const joined = (letters: readonly Letter[]): string => letters.map(({ text }) => text).join('');
+const sorted = (text: string): string => text.split('').sort().join('');

@@ -1,0 +1,42 @@
+import { beginComment, editDraft, resolveThread, sendDraft } from '../../../../renderer/editor/comments/commands.ts';
+import { activeField, cardsOf, dropDraft } from '../../../../renderer/editor/comments/threads.ts';
+import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
+import type { Keyboard } from './keyboard.ts';
+
+export const time = '2026-03-14T09:30:00Z';
+
+/** Opens the field for a comment on the selection. Returns the key of its card, or null if the selection takes no comment. */
+export function begin(keys: Keyboard, random?: () => number): string | null {
+  return beginComment(keys.view, random) ? keys.state.field(activeField) : null;
+}
+
+export function write(keys: Keyboard, key: string, text: string): void {
+  keys.dispatch(
+    editDraft(
+      cardsOf(keys.state).find((card) => card.key === key)!,
+      text,
+    ),
+  );
+}
+
+export function send(keys: Keyboard, key: string, name = 'Ana'): void {
+  keys.dispatch(sendDraft(keys.state, key, { name, time }));
+  keys.dispatch({ effects: dropDraft.of(key) });
+}
+
+export function say(keys: Keyboard, key: string, text: string, name = 'Ana'): void {
+  write(keys, key, text);
+  send(keys, key, name);
+}
+
+export function resolve(keys: Keyboard, key: string): void {
+  keys.dispatch(resolveThread(keys.state, key));
+}
+
+/** Returns the passage of each card, and then its comments. */
+export function cardTexts({ state }: Pick<Keyboard, 'state'>): string[][] {
+  return cardsOf(state).map(({ from, to, comments }) => [
+    withoutCriticMarks(state.sliceDoc(from, to)),
+    ...comments.map(({ text }) => text),
+  ]);
+}

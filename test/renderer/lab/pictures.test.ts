@@ -1,0 +1,157 @@
+import { describe, expect, it } from 'vitest';
+import { stageEn } from '../../../renderer/i18n/en/stage.ts';
+import { labEn } from '../../../renderer/i18n/en/lab.ts';
+import { arrowOf, lanesOf } from '../../../renderer/lab/diagram-layout.ts';
+import { memberFacts } from '../../../renderer/lab/facts.ts';
+import { namedMembers } from '../../../renderer/lab/lanes.ts';
+import { cellWidthFor, contradictions, logRows } from '../../../renderer/lab/log-rows.ts';
+import { centreOf, labelHeight, ringOf } from '../../../renderer/lab/ring-layout.ts';
+import { tallyOf } from '../../../renderer/lab/tally.ts';
+import type { MemberView, PastMessage } from '../../../src/simulation/lab/view.ts';
+
+const range = (length: number): number[] => Array.from({ length }, (_, number) => number);
+
+/** A follower in a group of three, whose log has entries of these terms. */
+function member(terms: readonly number[], changes: Partial<MemberView> = {}): MemberView {
+  return {
+    power: 'on',
+    disk: 'normal',
+    role: 'follower',
+    term: terms.at(-1) ?? 0,
+    leader: null,
+    votedFor: null,
+    votes: [],
+    electionTimer: null,
+    commitIndex: 1,
+    lastIndex: terms.length,
+    durableIndex: terms.length,
+    snapshotIndex: 0,
+    log: terms.map((term, position) => ({ index: position + 1, term, kind: 'command', text: '' })),
+    group: { voters: [0, 1, 2], votersOutgoing: [], learners: [] },
+    ...changes,
+  };
+}
+
+describe('the dial', () => {
+  it('counts the old and the new voters of a joint configuration apart', () => {
+    const group = { voters: [0, 1, 2, 3, 4], votersOutgoing: [0, 1, 2], learners: [] };
+    const members = [
+      member([1, 2], { role: 'leader', group }),
+      member([1]),
+      member([1, 1]),
+      member([1, 2]),
+      member([1, 2]),
+    ];
+    expect(tallyOf(members)).toEqual({
+      type: 'stored',
+      index: 2,
+      share: { count: 3, voters: 5 },
+      old: { count: 1, voters: 3 },
+    });
+  });
+
+  it('shows an election of a later term beside an old leader, but no pre-vote', () => {
+    const beside = (role: MemberView['role']) =>
+      tallyOf([member([1], { role: 'leader' }), member([1], { role, term: 2, votes: [1] }), member([1])])?.type;
+    expect([beside('candidate'), beside('pre-candidate')]).toEqual(['votes', 'committed']);
+  });
+});
+
+describe('the logs', () => {
+  it('mark an index only if members have committed different entries there', () => {
+    const members = [member([1, 2, 2], { commitIndex: 3 }), member([1, 3, 3], { commitIndex: 2 })];
+    expect([...contradictions(members)]).toEqual([2]);
+  });
+
+  it('show all twelve columns of figure 7 in a small pane, and scroll longer logs', () => {
+    expect(12 * cellWidthFor(12, 330, true)).toBeLessThanOrEqual(330);
+    expect(cellWidthFor(40, 330, true)).toBeGreaterThan(40);
+  });
+
+  it('give a class one row for the leader, and one for each different log', () => {
+    const members = range(40).map((number) =>
+      member(number === 7 ? [1] : [1, 2], number === 5 ? { role: 'leader' } : {}),
+    );
+    expect(logRows(members).map((row) => [row.members[0], row.members.length])).toEqual([
+      [5, 1],
+      [0, 38],
+      [7, 1],
+    ]);
+  });
+});
+
+describe('the ring', () => {
+  const sizes = [
+    [345, 355],
+    [345, 400],
+    [600, 355],
+  ] as const;
+
+  it.each(sizes)('keeps the labels of up to nine laptops apart and inside %i × %i pixels', (width, height) => {
+    for (const count of range(9).map((number) => number + 1)) {
+      const ring = ringOf(count, width, height);
+      const { seats, radius } = ring;
+      const labels = seats.map(({ x, y, label }) => {
+        if (label.type !== 'lines') throw new Error('A small group has labels with two lines.');
+        return { left: x + label.x - label.width / 2, top: y + label.y, width: label.width, height: labelHeight };
+      });
+      for (const label of labels) {
+        const { left, top } = label;
+        const covers = (x: number, y: number, margin: number): boolean =>
+          Math.hypot(Math.max(left - x, 0, x - left - label.width), Math.max(top - y, 0, y - top - labelHeight)) <
+          margin;
+        const overlaps = labels.filter(
+          (other) =>
+            Math.abs(other.top - top) < labelHeight &&
+            other.left < left + label.width &&
+            left < other.left + other.width,
+        );
+        expect(overlaps, `${count} laptops`).toEqual([label]);
+        expect(
+          seats.filter(({ x, y }) => covers(x, y, radius)),
+          `${count} laptops`,
+        ).toEqual([]);
+        expect(Math.max(-left, left + label.width)).toBeLessThanOrEqual(width / 2 + 0.01);
+        expect(centreOf(ring, height) + top).toBeGreaterThan(-0.01);
+        expect(centreOf(ring, height) + top + labelHeight).toBeLessThan(height + 0.01);
+      }
+    }
+  });
+
+  it('leaves room for the name of each of 40 laptops', () => {
+    const { seats, radius } = ringOf(40, 400, 400);
+    expect(Math.hypot(seats[0]!.x - seats[1]!.x, seats[0]!.y - seats[1]!.y)).toBeGreaterThan(Math.max(16, 2 * radius));
+  });
+});
+
+describe('the diagram', () => {
+  const lanes = lanesOf(2, [0, 1], 0, 200);
+  const sent = { id: 1, from: 0, to: 1, kind: 'entries', term: 1, index: 1, sentAtMs: 0, arrivesAtMs: 20 } as const;
+  const tipAt = (atMs: number, end: PastMessage['end']) => {
+    const { to, state } = arrowOf({ ...sent, fate: 'arrives', end }, atMs, (ms) => ms, lanes);
+    return [to.x, to.y, state];
+  };
+
+  it('draws a message as far as it has come, and a lost one not to its receiver', () => {
+    expect(tipAt(10, null)).toEqual([10, 100, 'under-way']);
+    expect(tipAt(30, { atMs: 5, outcome: 'stale-term' })).toEqual([5, 150, 'arrived']);
+    expect(tipAt(30, { atMs: 5, outcome: 'lost' })).toEqual([5, 92, 'lost']);
+  });
+
+  it('has a line for each of 40 laptops, and names the leader although many were away since', () => {
+    const away = range(30).map((number) => ({ member: number, state: 'off', term: 1, fromMs: 9, toMs: 10 }) as const);
+    const named = namedMembers(40, [{ member: 33, state: 'leader', term: 1, fromMs: 0, toMs: 10 }, ...away]);
+    expect(named).toContain(33);
+    expect(new Set(lanesOf(40, named, 0, 400).map(({ y }) => y)).size).toBe(40);
+  });
+});
+
+describe('the inspector', () => {
+  const namesOf = (shown: MemberView) => memberFacts(shown, labEn, stageEn.facts).map(({ name }) => name);
+
+  it('states only what is known about a real member', () => {
+    expect(namesOf(member([]))).toEqual([]);
+    expect(namesOf(member([], { term: 3 }))).toEqual(['currentTerm', 'Group']);
+    expect(namesOf(member([3]))).toEqual(['currentTerm', 'votedFor', 'commitIndex', 'Group']);
+  });
+});

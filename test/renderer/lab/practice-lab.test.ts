@@ -1,0 +1,218 @@
+import { describe, expect, it } from 'vitest';
+import { sentenceFor } from '../../../renderer/lab/sentence.ts';
+import { LabSession, updatedView, type LabFrame, type LabRequest } from '../../../renderer/lab/session.ts';
+import { labEn } from '../../../renderer/i18n/en/lab.ts';
+import { labZhCN } from '../../../renderer/i18n/zh-CN/lab.ts';
+import { translated } from '../../../renderer/lab/translated.ts';
+import type { LabAction } from '../../../src/simulation/lab/actions.ts';
+import { Lab } from '../../../src/simulation/lab/lab.ts';
+import { lessons } from '../../../src/simulation/lab/lessons.ts';
+import { decodeLink, encodeLink } from '../../../src/simulation/lab/link.ts';
+import { decodeMoment } from '../../../src/simulation/lab/moment.ts';
+import type { LabView } from '../../../src/simulation/lab/view.ts';
+import { Random } from '../../../src/simulation/shared/random.ts';
+import { correctCore as core, lessonCores } from '../../simulation/lab/cores.ts';
+import { drawAction } from '../../simulation/lab/random-actions.ts';
+
+const cores = await lessonCores();
+
+/** Runs until this time, and goes on after each pause of the lesson. */
+function runTo(session: LabSession, atMs: number): LabFrame {
+  for (let done = -1; ;) {
+    const frame = session.handle({ type: 'show', atMs, withTimeline: true });
+    if (frame.task === null || frame.task.done === done) return frame;
+    ({ done } = frame.task);
+  }
+}
+
+describe('the practice lab of a window', () => {
+  it('gets the complete state from frames that contain only changes', () => {
+    const session = new LabSession(cores);
+    let view: LabView | null = null;
+    const handle = (request: LabRequest): LabFrame => {
+      const frame = session.handle(request);
+      view = updatedView(view, frame);
+      return frame;
+    };
+    handle({ type: 'begin', from: 'leader-crash' });
+    handle({ type: 'solve' });
+    for (let atMs = 450; atMs < 1500; atMs += 7.5) handle({ type: 'show', atMs, withTimeline: false });
+    handle({ type: 'step', isBack: true });
+    const { moment, task } = handle({ type: 'stay' });
+    expect(task).toMatchObject({ lesson: 'leader-crash', task: 0, done: 3 });
+    const expected = new Lab(core, decodeMoment(moment!)!).view();
+    expect(view).toEqual({ ...expected, atMs: view!.atMs });
+  });
+
+  it('completes a task that the person continues from its middle', () => {
+    const session = new LabSession(cores);
+    const { endMs } = session.handle({ type: 'begin', from: 'leader-crash' });
+    session.handle({ type: 'solve' });
+    for (const laterMs of [20, 10]) session.handle({ type: 'show', atMs: endMs + laterMs, withTimeline: true });
+    expect(session.handle({ type: 'continue' }).task).toMatchObject({ isSolving: false });
+    expect(runTo(session, endMs + 1_000).task).toMatchObject({ done: 3 });
+  });
+
+  it('shares the exact moment after each step', () => {
+    const session = new LabSession(cores);
+    let view = updatedView(null, session.handle({ type: 'begin', from: 'leader-crash' }));
+    for (let step = 0; step < 10; step += 1) {
+      const frame = session.handle({ type: 'step', isBack: false });
+      view = updatedView(view, frame);
+      expect(new Lab(core, decodeMoment(frame.moment!)!).view()).toEqual(view);
+    }
+  });
+
+  it.each([0, 14, 28, 42])('waits for a slow person who splits a vote by hand after %i ms', (delayMs) => {
+    const session = new LabSession(cores);
+    let frame = session.handle({ type: 'begin', from: 'split-vote' });
+    const wait = (ms: number): void => {
+      frame = runTo(session, frame.endMs + ms);
+    };
+    const slowly = (...actions: readonly LabAction[]): void => {
+      for (const action of actions) {
+        frame = session.handle({ type: 'act', actions: [action] });
+        wait(1_000);
+      }
+    };
+    wait(delayMs);
+    slowly({ type: 'stop', member: 0 }, { type: 'align-timers' });
+    expect(frame.task).toMatchObject({ task: 0, done: 2 });
+    frame = session.handle({ type: 'next-task' });
+    wait(delayMs);
+    slowly({ type: 'stop', member: 0 }, { type: 'spread-timers' });
+    expect(frame.task).toMatchObject({ task: 1, done: 1 });
+  });
+
+  it('stops saying that a member was refused once the member hears the leader again', () => {
+    const lab = new Lab(core, decodeMoment('5;2;300;time-out,0@0;cut,0,3@300')!);
+    while (lab.view().event?.type !== 'pre-vote-failed') lab.advance(lab.nowMs + 1);
+    const { event } = lab.view();
+    expect(sentenceFor(lab.view(), labEn)).toBe('Dee starts no election, and waits again.');
+    lab.act({ type: 'heal-all' });
+    lab.advance(lab.nowMs + 200);
+    expect(sentenceFor({ ...lab.view(), event }, labEn)).toBe('Dee hears Ana, and follows.');
+  });
+
+  it('brings back the run that an action at an earlier moment discarded', () => {
+    const session = new LabSession(cores);
+    session.handle({ type: 'begin', from: 'replication' });
+    session.handle({ type: 'show', atMs: 900, withTimeline: true });
+    session.handle({ type: 'show', atMs: 500, withTimeline: true });
+    expect(session.handle({ type: 'act', actions: [{ type: 'stop', member: 0 }] })).toMatchObject({
+      hasForked: true,
+      endMs: 500,
+    });
+    expect(session.handle({ type: 'return' })).toMatchObject({ hasForked: false, endMs: 900 });
+  });
+});
+
+describe('a lesson', () => {
+  const solve = { type: 'solve' } as const;
+  const next = { type: 'next-task' } as const;
+  const fork = { type: 'continue' } as const;
+  const act = (...actions: readonly LabAction[]): LabRequest => ({ type: 'act', actions });
+  const show = (atMs: number): LabRequest => ({ type: 'show', atMs, withTimeline: true });
+  const cutAnaOff = act(...[1, 2, 3, 4].map((to) => ({ type: 'cut', from: 0, to }) as const));
+  const heal = act({ type: 'heal-all' });
+  const wait = 2_000;
+
+  /** Returns the last frame. A number lets this many milliseconds pass. */
+  function play(lesson: string, ...steps: readonly (LabRequest | number)[]): LabFrame {
+    const session = new LabSession(cores);
+    return steps.reduce<LabFrame>(
+      ({ endMs }, step) => (typeof step === 'number' ? runTo(session, endMs + step) : session.handle(step)),
+      session.handle({ type: 'begin', from: lesson }),
+    );
+  }
+
+  it.each(lessons)('$id can be finished by hand, whatever a person did before each task', ({ id, tasks }) => {
+    for (const seed of [0, 1, 2]) {
+      const random = new Random(seed);
+      const session = new LabSession(cores);
+      let view = updatedView(null, session.handle({ type: 'begin', from: id }));
+      const handle = (request: LabRequest): LabFrame => {
+        const frame = session.handle(request);
+        view = updatedView(view, frame);
+        return frame;
+      };
+      for (const { solution, statements } of tasks) {
+        let { task } = handle(act(...(solution?.(view) ?? [])));
+        for (let pause = 0; pause < statements.length && task!.done < statements.length; pause += 1)
+          ({ task } = handle(show(view.atMs + wait)));
+        expect(task, `seed ${seed}`).toMatchObject({ done: statements.length, ...(seed === 0 && { wasReset: false }) });
+        for (let turn = 0; turn < 3 * seed; turn += 1) {
+          handle(turn === 0 && seed === 1 ? heal : act(drawAction(random, view)));
+          handle(show(view.atMs + random.between(0, 150)));
+        }
+        handle(next);
+      }
+    }
+  });
+
+  it('pauses at each statement', () => {
+    const dones = [1, 2, 3].map(
+      (times) => play('leader-crash', solve, ...Array<LabRequest>(times).fill(show(5_000))).task!.done,
+    );
+    expect(dones).toEqual([1, 2, 3]);
+  });
+
+  it('says so if it sets the laptops back for a task', () => {
+    expect(play('partition', solve, 100, heal, 300, next).task).toMatchObject({ task: 1, done: 0, wasReset: true });
+  });
+
+  it('travels in a link, with its task and its ticks', () => {
+    const { moment, task } = play('partition', solve, 100, next, solve, show(5_000));
+    const link = decodeLink(encodeLink({ moment: decodeMoment(moment!)!, task: task! }))!;
+    const opened = new LabSession(cores).handle({ type: 'begin', from: link.moment, task: link.task });
+    expect(opened).toMatchObject({ moment, task: { lesson: 'partition', task: 1, done: 1 } });
+  });
+
+  it.each([
+    'lesson,unknown,0,0,0',
+    'lesson,partition,9,0,0',
+    'lesson,partition,0,101,0',
+    'lesson,partition,0,0,1',
+    'example,unknown',
+  ])('is left out of a link that starts with %s', (prefix) =>
+    expect(decodeLink(`${prefix};5;7;100`)).toEqual({ moment: decodeMoment('5;7;100') }),
+  );
+
+  it('shows its example words in Chinese', () => {
+    for (const { id } of lessons) {
+      const { members } = translated(updatedView(null, play(id)), labZhCN.examples);
+      const texts = members.flatMap(({ log, applied }) => [...log.map(({ text }) => text), ...applied!]);
+      expect(texts.join(''), id).not.toMatch(/[a-z]/);
+    }
+  });
+
+  it('is solved by the button after a person made the task impossible', () => {
+    expect(play('leader-crash', cutAnaOff, wait, solve, wait).task).toMatchObject({ task: 0, done: 3 });
+    expect(play('partition', heal, wait, solve, wait).task).toMatchObject({ task: 0, done: 1 });
+  });
+
+  it('is solved by the button after a person made the task impossible before it began', () => {
+    expect(play('partition', solve, wait, heal, wait, next, solve, wait).task).toMatchObject({ task: 1, done: 3 });
+  });
+
+  it('solves the shown task while the slider is in an earlier one', () => {
+    expect(play('leader-crash', solve, wait, next, show(460), solve, wait).task).toMatchObject({ task: 1, done: 2 });
+  });
+
+  it('reports that it holds the time, until the button makes the missing choice', () => {
+    const steps = [act({ type: 'stop', member: 0 }), wait];
+    expect(play('split-vote', ...steps).task).toMatchObject({ isWaiting: true });
+    expect(play('split-vote', ...steps, solve, wait).task).toMatchObject({ isWaiting: false, done: 2 });
+  });
+
+  it('offers the button again if a person disturbs the solution', () => {
+    expect(play('leader-crash', solve, act({ type: 'start', member: 0 })).task).toMatchObject({ isSolving: false });
+  });
+
+  it.each([0, 500])('returns to the first task if a person continues from %i ms, before the crash', (atMs) => {
+    const steps = [100, solve, wait, next, 100, show(atMs), fork, wait];
+    expect(play('leader-crash', ...steps).task).toMatchObject({ task: 0, done: 0 });
+    expect(play('leader-crash', ...steps, solve, wait).task).toMatchObject({ task: 0, done: 3 });
+    expect(play('leader-crash', ...steps, { type: 'return' }).task).toMatchObject({ task: 1, done: 0 });
+  });
+});

@@ -1,0 +1,48 @@
+import { describe, expect, test } from 'vitest';
+import { logSentence } from '../../../renderer/screens/group/log-sentence.ts';
+import { hindranceOf, spareVoters } from '../../../renderer/client/quorum.ts';
+import { shortened } from '../../../renderer/lab/names.ts';
+import { en } from '../../../renderer/i18n/en/index.ts';
+
+describe('the number of voters that may fail', () => {
+  const members = (voters: number, connected: number): Parameters<typeof spareVoters>[0] =>
+    Array.from({ length: voters }, (_, at) => ({ vote: true, self: at === 0, connected: at < connected }));
+
+  test('is the number of connected voters beyond a majority', () => {
+    expect([spareVoters(members(3, 3)), spareVoters(members(3, 2)), spareVoters(members(3, 1))]).toEqual([1, 0, -1]);
+    expect([spareVoters(members(1, 1)), spareVoters(members(5, 5)), spareVoters(members(4, 4))]).toEqual([0, 2, 1]);
+  });
+
+  test('excludes learners', () => {
+    expect(spareVoters([...members(3, 2), { vote: false, self: false, connected: true }])).toBe(0);
+  });
+});
+
+test('writes are blocked by an unknown or unreachable leader, or otherwise by full disks', () => {
+  const members = [
+    { member: 'ana', self: true, connected: false },
+    { member: 'bo', self: false, connected: true },
+    { member: 'chen', self: false, connected: false },
+  ];
+  const reason = (leader: string | null, writable = false): unknown => hindranceOf({ writable, leader, members });
+  expect([null, 'ana', 'bo', 'chen'].map((leader) => reason(leader))).toEqual([
+    'no-leader',
+    'no-room',
+    'no-room',
+    'leader-unreachable',
+  ]);
+  expect(reason('bo', true)).toBe(null);
+});
+
+test('the log describes an edit in one line', () => {
+  const what = { type: 'edit-note', note: 'a', title: 'List', inserted: 'tea\nbread', deletedLength: 1 } as const;
+  expect(logSentence(en, { what, term: 1 })).toBe('List: “tea⏎bread”, 1 character deleted');
+});
+
+test('names are shortened by their width', () => {
+  expect(['Dana’s laptop', 'Dana’s Framework 13', '张伟的第二台笔记本电脑'].map(shortened)).toEqual([
+    'Dana’s laptop',
+    'Dana’s Frame…',
+    '张伟的第二台笔…',
+  ]);
+});

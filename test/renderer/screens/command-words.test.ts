@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { beginsWords, isName } from '../../../renderer/screens/frame/search/command-words.ts';
+
+test.each([
+  ['sett', 'Settings', true],
+  ['ALL exp', 'Export all notes…', true],
+  ['笔记 导出', '导出全部笔记…', true],
+  ['port', 'Export all notes…', false],
+  ['settings of the tent', 'Settings', false],
+  ['记笔', '导出全部笔记…', false],
+  ['...', 'Export all notes…', false],
+])('“%s” begins words of “%s”: %s', (query, name, expected) => {
+  expect(beginsWords(query, name)).toBe(expected);
+});
+
+test('the name of a command needs all of its words, but not its dots', () => {
+  expect(isName(' export ALL notes', 'Export all notes…')).toBe(true);
+  expect(isName('export all', 'Export all notes…')).toBe(false);
+});

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { plainPreview } from '../../../renderer/screens/notes/plain-preview.ts';
+
+it.each([
+  [
+    '# Camp in June\nBring **warm clothes** and see [the map](https://example.org).',
+    'Camp in June Bring warm clothes and see the map.',
+  ],
+  ['For the weekend:\n- [ ] tents\n- [x] pegs\nWho drives?', 'For the weekend: tents, pegs Who drives?'],
+  ['See\n![plan](attachments/0f3', 'See plan'],
+  ['See\n![pl', 'See'],
+  ['Count the *pegs* and _ropes_ in a_b_c, 2*3*4', 'Count the pegs and ropes in a_b_c, 2*3*4'],
+  ['--- \ntags: [a]\n---\n> [!tip] ==Tide== %%private%%\ngrid[2][3] **注意：**明天', 'Tide grid[2][3] 注意：明天'],
+  ['See [[Plan|the pl', 'See the pl'],
+  [`${'a'.repeat(110)} **bold te`, `${'a'.repeat(110)} bold te`],
+  ['| Ana | tents |', 'Ana tents'],
+  ['1. milk\n2. bread', 'milk, bread'],
+  ['| Who | What |\n| --- | ---: |\n| Ana | tents |', 'Who What Ana tents'],
+  ['2 * 3 = 6, C# and issue #4, a - b', '2 * 3 = 6, C# and issue #4, a - b'],
+])('the list shows %j as %j', (preview, shown) => {
+  expect(plainPreview(preview)).toBe(shown);
+});

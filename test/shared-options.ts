@@ -1,0 +1,52 @@
+/** The options that all configurations of Vitest share. */
+import path from 'node:path';
+import type { TestUserConfig } from 'vitest/config';
+import type { Reporter, TestModule } from 'vitest/node';
+import { reportSkipped } from '../build/skipped.ts';
+
+const isLinux = process.platform === 'linux';
+
+/**
+ * A test names its needs as tags: `it('…', { tags: 'posix' }, …)`, or in a comment at the top of its file. It is skipped on a
+ * machine that does not meet them.
+ */
+const needs = [
+  { name: 'posix', isMet: process.platform !== 'win32', what: 'the signals, permissions or file names of POSIX' },
+  { name: 'linux', isMet: isLinux, what: 'Linux' },
+  { name: 'root', isMet: isLinux && process.getuid?.() === 0, what: 'root on Linux' },
+  // On macOS, the system gives the keys of the menu to the app, and simulated keys do not pass the system.
+  { name: 'no-mac', isMet: process.platform !== 'darwin', what: 'the keys of the menu, which macOS does not simulate' },
+  { name: 'browser', isMet: process.env['RAFTPAD_BROWSER'] !== undefined, what: 'Chromium or Chrome' },
+];
+const unmetNeeds = needs.filter(({ isMet }) => !isMet);
+
+const skippedTests: Reporter = {
+  onTestRunEnd(modules: readonly TestModule[]): void {
+    for (const test of modules.flatMap(({ children }) => [...children.allTests('skipped')])) {
+      const need = unmetNeeds.find(({ name }) => test.tags.includes(name));
+      if (need !== undefined)
+        reportSkipped(`${test.module.relativeModuleId} > ${test.fullName}`, `it needs ${need.what}`);
+    }
+  },
+};
+
+export const sharedOptions = {
+  tags: [
+    ...needs.map(({ name, isMet, what }) => ({
+      name,
+      description: `Needs ${what}.`,
+      ...(isMet ? {} : { skip: true }),
+    })),
+    { name: 'electron', description: 'Needs the main process, so a run with --chromium leaves the test out.' },
+  ],
+  reporters: ['default', skippedTests],
+  pool: 'forks',
+  // Long limits, here and in each configuration: they only end tests that hang, even on a slow machine.
+  expect: { poll: { timeout: 45_000 } },
+  env: {
+    // The tests start hundreds of members. This cache avoids compiling their bundle each time.
+    NODE_COMPILE_CACHE: path.join(import.meta.dirname, '..', 'test-results', 'compile-cache'),
+    // The usual temporary folder of macOS is too long for the path of a control socket.
+    ...(process.platform === 'darwin' ? { TMPDIR: '/private/tmp' } : {}),
+  },
+} satisfies TestUserConfig;

@@ -1,0 +1,68 @@
+import { asSequence, commandsPerSession } from '../../../src/raft/types.ts';
+import { registerWrite, SimulatedNotes } from '../../../src/simulation/clients/simulated-notes.ts';
+import { expectedDisposition } from '../../../src/simulation/invariants/sessions.ts';
+import { ShadowLog } from '../../../src/simulation/invariants/shadow-log.ts';
+import type { MemberId } from '../../../src/raft/types.ts';
+import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
+import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
+
+/** A user decides that the majority is lost for good. The member continues alone, in a new epoch. */
+export function recoverFromLostMajority(cluster: SimulatedCluster, survivor: SimulatedMember): void {
+  const { id, disk } = survivor;
+  survivor.crashAnywhere();
+  // With these random numbers, each epoch is the previous one plus 1. At most one member recovers from each epoch.
+  const recovery = cluster.core.recoverFromLostMajority(id, disk.restored(), () => 0);
+  const { epoch } = recovery.hardState;
+  cluster.trace(`${id} recovers into epoch ${epoch} with entry ${recovery.entry.index}`);
+  cluster.invariants.recovered(id, recovery);
+  forkHistory(cluster, survivor, epoch);
+  renumberOutbox(survivor);
+  disk.recover(recovery);
+  survivor.start();
+}
+
+/** Starts the client history of a new epoch with the log and the waiting commands of the recovered member. */
+function forkHistory(cluster: SimulatedCluster, survivor: SimulatedMember, epoch: number): void {
+  const { notes, lastOwnSequence } = replayLog(survivor);
+  const history = cluster.history(survivor.disk.hardState.epoch).forked((name) => notes.register(name));
+  cluster.addHistory(epoch, history);
+  for (const { sequence, payload } of survivor.outbox) {
+    const write = registerWrite(payload);
+    if (write !== null && sequence > lastOwnSequence) history.adopt(write.name, { invokedAt: 0, action: write.action });
+  }
+}
+
+/**
+ * Gives the waiting commands of a recovered member numbers in a new session. Earlier commands may have been applied here, but
+ * were only on the disks of the lost majority. They leave a gap in the old session, which is never filled.
+ */
+function renumberOutbox(survivor: SimulatedMember): void {
+  const { lastOwnSequence } = replayLog(survivor);
+  survivor.session += 1;
+  survivor.outbox = survivor.outbox
+    .filter(({ sequence }) => sequence > lastOwnSequence)
+    .map(({ payload }, place) => ({
+      sequence: asSequence(survivor.session * commandsPerSession + place + 1),
+      payload,
+    }));
+}
+
+/** Returns the state after all entries in the log of a member, and the last of its own commands in the log. */
+function replayLog({ id, disk }: SimulatedMember): {
+  readonly notes: SimulatedNotes;
+  readonly lastOwnSequence: number;
+} {
+  const restored = disk.restored();
+  const log = new ShadowLog(restored);
+  const notes = new SimulatedNotes(disk.snapshot?.data ?? null);
+  const lastSequences = new Map<MemberId, number>(restored.snapshot?.sessions);
+  for (let index = (restored.snapshot?.index ?? 0) + 1; index <= log.lastIndex; index += 1) {
+    const entry = log.at(index);
+    if (entry?.kind === 'configuration') notes.configured(entry.configuration);
+    if (entry?.kind !== 'command') continue;
+    if (expectedDisposition(lastSequences.get(entry.member), entry.sequence) !== 'apply') continue;
+    lastSequences.set(entry.member, entry.sequence);
+    notes.apply(entry);
+  }
+  return { notes, lastOwnSequence: lastSequences.get(id) ?? 0 };
+}
