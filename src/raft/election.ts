@@ -16,7 +16,8 @@ const leaderLostDelayMs = 60;
 export function campaignIfDue(core: Core): void {
   if (core.role.type === 'leader' || core.nowMs < core.role.electionDeadlineMs) return;
   if (!mayCampaign(core)) {
-    if (core.role.type !== 'follower') becomeFollower(core, core.term, null);
+    // A member without a vote gives up its leader like a voter. Otherwise it would never notice a lost majority.
+    if (core.role.type !== 'follower' || core.role.leader !== null) becomeFollower(core, core.term, null);
     return;
   }
   if (isDiskStalled(core)) {

@@ -216,7 +216,7 @@ export class Raft {
     wakeBy(core.effects.wakeAtMs);
     wakeBy(core.outstanding.retryAtMs);
     wakeBy(reads.retryAtMs(core));
-    if (role.type !== 'leader') wakeBy(mayCampaign(core) ? role.electionDeadlineMs : null);
+    if (role.type !== 'leader') wakeBy(mayCampaign(core) || leaderOf(core) !== null ? role.electionDeadlineMs : null);
     else if (role.peers.size > 0) {
       wakeBy(role.heartbeatDueMs);
       wakeBy(role.commitNoticeDueMs);

@@ -110,6 +110,28 @@ describe('Campaigns', () => {
     }
   });
 
+  it('a learner gives up a leader that is silent or disconnected, and follows it again when it returns', () => {
+    const losses = [
+      (member: TestMember) => member.pass(2 * electionTimeoutMs),
+      (member: TestMember) => {
+        member.step({ type: 'peer-disconnected', peer: B });
+        member.pass(heartbeatMs);
+      },
+    ];
+    for (const lose of losses) {
+      const member = new TestMember(configurationOf([B], [A]));
+      member.receive(B, appendRequest({ term: 1 }));
+      member.pass(electionTimeoutMs - 1);
+      expect(member.status.leader).toBe(B);
+      member.clear();
+      lose(member);
+      expect(member.status).toMatchObject({ role: 'follower', leader: null });
+      expect([member.wakeAt, member.sent()]).toEqual([null, []]);
+      member.receive(B, appendRequest({ term: 1 }));
+      expect(member.status.leader).toBe(B);
+    }
+  });
+
   it('a learner votes for a candidate, which may have a newer configuration', () => {
     const member = new TestMember(configurationOf([B], [A]));
     member.receive(B, preVoteRequest(2, 1, 1));

@@ -8,6 +8,7 @@ import { createInterface } from 'node:readline';
 import type {
   Events,
   EventTopic,
+  MemberLine,
   MemberStatus,
   Method,
   Notice,
@@ -320,7 +321,7 @@ export async function everyoneVotes(
   count = members.length,
   timeoutMs?: number,
 ): Promise<void> {
-  await Promise.all(
+  const [seen] = await Promise.all(
     members.map((member) =>
       member.until(
         `${count} vote`,
@@ -330,6 +331,10 @@ export async function everyoneVotes(
       ),
     ),
   );
+  if (members.length >= count) return;
+  // The other laptops, such as apps, may still lack the entry that gave them their votes.
+  const hasEntry = ({ matchIndex }: MemberLine): boolean => (matchIndex ?? 0) >= seen!.cluster!.lastIndex;
+  await members[0]!.until('all know it', ({ cluster }) => cluster?.members.every(hasEntry) === true, timeoutMs);
 }
 
 /** Members report their feature level and raise it by themselves. These commands would come between those of a test. */
