@@ -36,7 +36,7 @@ export const limits = {
   /** Reads of other members that wait at a leader. Further readers have to retry. */
   waitingReads: 10_000,
   /** Members of a cluster: the laptops in one room, and the largest tested number. */
-  members: 9,
+  members: 40,
   /** Members of a configuration that is received from a peer. */
   configurationMembers: 256,
 
