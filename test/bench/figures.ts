@@ -26,7 +26,7 @@ export function compared(ours: Figures, theirs: Figures): Figures {
     const other = theirs[name];
     if (other === undefined) continue;
     figures[`${name}.other`] = rounded(other);
-    figures[`${name}.ratio`] = rounded(value / other);
+    if (other !== 0) figures[`${name}.ratio`] = rounded(value / other);
   }
   return figures;
 }
@@ -35,6 +35,11 @@ export function compared(ours: Figures, theirs: Figures): Figures {
 export function medians(rounds: readonly Figures[]): Figures {
   const medianOf = (name: string): number => rounded(median(rounds.map((round) => round[name] ?? NaN)));
   return Object.fromEntries(Object.keys(rounds[0] ?? {}).map((name) => [name, medianOf(name)]));
+}
+
+/** Puts `prefix` and a dot before each name. */
+export function prefixed(prefix: string, figures: Figures): Figures {
+  return Object.fromEntries(Object.entries(figures).map(([name, value]) => [`${prefix}.${name}`, value]));
 }
 
 export function table(figures: Figures): string {

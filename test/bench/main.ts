@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { run } from '../../build/project.ts';
 import { inOwnNetwork, requireOwnNetwork } from '../namespace.ts';
+import { classParts, wholeClass } from './class/class.ts';
 import { commit } from './commit.ts';
 import { failover } from './failover.ts';
 import { table } from './figures.ts';
@@ -27,6 +28,7 @@ import type { BenchOptions, Report } from './types.ts';
 const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report>>> = {
   commit,
   failover,
+  class: wholeClass,
   reopen,
   install,
   keystroke,
@@ -40,13 +42,14 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
 };
 
 const withApps = ['keystroke', 'idle', 'practice', 'recording'];
-/** These benchmarks run both versions themselves, in short turns. */
-const takingTurns = ['commit', 'keystroke', 'snapshot'];
+/** These benchmarks run both versions themselves, in turns. */
+const takingTurns = ['commit', 'class', 'keystroke', 'snapshot'];
 
 const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|CHECKOUT] [--rounds N] [--seconds S]
 
 NAME is one of: ${Object.keys(benches).join(', ')}. CHECKOUT is a folder with another version of Raftpad, built.
-FILE is an editing trace, for the benchmark trace.`;
+FILE is an editing trace, for the benchmark trace.
+The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].`;
 
 /** Set for the process that runs inside the namespace. */
 const insideKey = 'RAFTPAD_BENCH_INSIDE';
@@ -58,6 +61,9 @@ const { values, positionals } = parseArgs({
     against: { type: 'string' },
     rounds: { type: 'string' },
     seconds: { type: 'string' },
+    members: { type: 'string' },
+    'wifi-members': { type: 'string' },
+    parts: { type: 'string' },
   },
 });
 const [name = '', file = null] = positionals;
@@ -71,6 +77,9 @@ const options = {
   against: values.against ?? null,
   rounds: values.rounds === undefined ? null : Number(values.rounds),
   seconds: values.seconds === undefined ? null : Number(values.seconds),
+  members: values.members?.split(',').map(Number) ?? null,
+  wifiMembers: values['wifi-members'] === undefined ? null : Number(values['wifi-members']),
+  parts: values.parts?.split(',') ?? null,
 };
 
 if (process.env[insideKey] === undefined) {

@@ -9,6 +9,10 @@ export interface BenchOptions {
   readonly seconds: number | null;
   /** The file to measure with, for benchmarks that need one. */
   readonly file: string | null;
+  /** For `class`: the sizes of the groups, the size of the group on the Wi-Fi, and the parts to run. Null: the default. */
+  readonly members: readonly number[] | null;
+  readonly wifiMembers: number | null;
+  readonly parts: readonly string[] | null;
 }
 
 export interface Report {

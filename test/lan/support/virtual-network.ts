@@ -2,6 +2,7 @@ import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
 import { requireOwnNetwork } from '../../namespace.ts';
+import { WireFilter, type LinkFaults } from './wire-filter.ts';
 
 /**
  * A network of machines and switches. Each machine is a Linux network namespace, and each cable is a real virtual
@@ -10,12 +11,12 @@ import { requireOwnNetwork } from '../../namespace.ts';
  */
 export class VirtualNetwork {
   /** Contains the bridges of all switches. */
-  readonly #switches: Namespace;
+  readonly switches: Namespace;
   readonly #bridges = new Map<string, Promise<number>>();
   readonly #machines: Machine[] = [];
 
   private constructor(switches: Namespace) {
-    this.#switches = switches;
+    this.switches = switches;
   }
 
   static async open(): Promise<VirtualNetwork> {
@@ -46,8 +47,16 @@ export class VirtualNetwork {
     for (const machine of this.#machines) await machine.reconnect();
   }
 
+  /**
+   * Gives each machine the hardware addresses of all others. Linux learns at most 1,024 addresses for all namespaces
+   * together, which is too few for more than 32 machines.
+   */
+  async fixNeighbours(): Promise<void> {
+    for (const machine of this.#machines) await machine.fixNeighbours(this.#machines);
+  }
+
   async close(): Promise<void> {
-    await Promise.all([this.#switches, ...this.#machines].map((each) => each.close()));
+    await Promise.all([this.switches, ...this.#machines].map((each) => each.close()));
   }
 
   /** For `Machine`: the number of a switch, which is created if necessary. */
@@ -59,7 +68,7 @@ export class VirtualNetwork {
 
   /** For `Machine`: runs `ip` in the namespace of the switches. */
   ip(...lines: readonly string[]): Promise<void> {
-    return this.#switches.ip(lines);
+    return this.switches.ip(lines);
   }
 
   async #createBridge(index: number): Promise<number> {
@@ -72,7 +81,7 @@ export class VirtualNetwork {
 interface Device {
   readonly switch: string;
   /** The interface at the switch's end of the cable. */
-  readonly cable: string;
+  cable: string;
   readonly hardwareAddress: string;
   address: string;
   addressChanges: number;
@@ -84,6 +93,7 @@ export class Machine {
   readonly #namespace: Namespace;
   readonly #number: number;
   readonly #devices = new Map<string, Device>();
+  #filter: WireFilter | null = null;
 
   constructor(network: VirtualNetwork, namespace: Namespace, number: number) {
     this.#network = network;
@@ -188,6 +198,30 @@ export class Machine {
     await this.#drop('in ip daddr 224.0.0.0/4', 'out ip daddr 224.0.0.0/4');
   }
 
+  /** Delays and drops the packets that arrive at `eth0`, from now on. Call it only once. */
+  async degrade(faults: LinkFaults): Promise<void> {
+    const device = this.#device('eth0');
+    const [bridge, inner, outer] = [`air${this.#number}`, `inner${this.#number}`, `outer${this.#number}`];
+    await this.#network.ip(
+      `link add ${bridge} up type bridge mcast_snooping 0`,
+      `tuntap add ${inner} mode tap`,
+      `tuntap add ${outer} mode tap`,
+      `link set ${device.cable} master ${bridge}`,
+      `link set ${inner} master ${bridge} up`,
+    );
+    this.#filter = await WireFilter.start(this.#network.switches.within, [inner, outer], faults);
+    device.cable = outer;
+    await this.reconnect();
+  }
+
+  /** For `VirtualNetwork.fixNeighbours`. */
+  async fixNeighbours(machines: readonly Machine[]): Promise<void> {
+    const devices = machines.filter((other) => other !== this).map((other) => other.#device('eth0'));
+    await this.#namespace.ip(
+      devices.map(({ address, hardwareAddress }) => `neighbour replace ${address} lladdr ${hardwareAddress} dev eth0`),
+    );
+  }
+
   async stopDropping(): Promise<void> {
     await this.#namespace.run('nft', ['add table inet drops; delete table inet drops']);
   }
@@ -197,8 +231,9 @@ export class Machine {
     return this.#namespace.run(program, args);
   }
 
-  close(): Promise<void> {
-    return this.#namespace.close();
+  async close(): Promise<void> {
+    await this.#filter?.close();
+    await this.#namespace.close();
   }
 
   #addressCommands(name: string): string[] {

@@ -1,0 +1,151 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { UdpCounter } from '../../lan/support/udp-counter.ts';
+import { requireWireFilter } from '../../lan/support/wire-filter.ts';
+import { compared, median, prefixed, type Figures } from '../figures.ts';
+import type { BenchOptions, Report } from '../types.ts';
+import { sleep } from '../usage.ts';
+import { Classroom } from './classroom.ts';
+import { probeLink } from './link-probe.ts';
+import { Typists } from './typists.ts';
+
+export const classParts = ['idle', 'typing', 'mdns', 'failover', 'wifi'];
+
+const wifi = { delayMs: 20, jitterMs: 10, lossPercent: 2 };
+/** The time for the work that follows the last join, such as raising the feature level. */
+const settlingSeconds = 5;
+
+/** Measures groups of the size of a class on a cable, and a smaller group with delay and loss. */
+export async function wholeClass(options: BenchOptions): Promise<Report> {
+  const parts = options.parts ?? classParts;
+  const sizes = parts.every((part) => part === 'wifi') ? [] : (options.members ?? [10, 20, 40]);
+  const wifiSize = options.wifiMembers ?? 5;
+  if (!parts.every((part) => classParts.includes(part))) throw new Error(`The parts are: ${classParts.join(', ')}.`);
+  if (![...sizes, wifiSize].every((size) => Number.isInteger(size) && size >= 3 && size <= 40)) {
+    throw new Error('A group has 3 to 40 members.');
+  }
+  if (parts.includes('wifi')) requireWireFilter();
+  const bundles = [null, ...(options.against === null ? [] : [bundleOf(options.against)])];
+
+  const groups = sizes.map((size) => ({
+    name: `class.${size}`,
+    measure: (room: Classroom) => onCable(room, size, parts, options),
+  }));
+  if (parts.includes('wifi')) {
+    groups.push({ name: 'class.wifi', measure: (room) => onWifi(room, wifiSize, options.seconds ?? 600) });
+  }
+  const results = new Map<string | null, Figures>();
+  for (const { name, measure } of groups) {
+    for (const bundle of bundles) {
+      console.error(`${name}: ${bundle ?? 'this checkout'}`);
+      const room = await Classroom.open(bundle);
+      const figures = await measure(room).finally(() => room.close());
+      results.set(bundle, { ...results.get(bundle), ...prefixed(name, figures) });
+    }
+    // The second version may find a warmer machine, so the order changes.
+    bundles.reverse();
+  }
+  const [ours = {}, theirs = {}] = [...results.values()].map((figures) => ({ ...figures, ...growth(figures, sizes) }));
+  const remarks = [`.other: ${options.against}; .ratio: this checkout divided by the other one`];
+  return { figures: compared(ours, theirs), remarks: options.against === null ? [] : remarks };
+}
+
+function bundleOf(checkout: string): string {
+  const bundle = resolve(checkout, 'out/member.cjs');
+  if (!existsSync(bundle)) throw new Error(`${bundle} is missing. Run npm run build in that checkout.`);
+  return bundle;
+}
+
+async function onCable(
+  room: Classroom,
+  size: number,
+  parts: readonly string[],
+  { seconds, rounds }: BenchOptions,
+): Promise<Figures> {
+  const counter = parts.includes('mdns') ? await UdpCounter.start(room.network) : null;
+  await room.start(await room.addMachines(size));
+  const work = async (): Promise<Figures> => {
+    const joinSeconds = await room.join();
+    const typists = await Typists.open(room.members);
+    await sleep(settlingSeconds);
+    return {
+      joinSeconds,
+      ...(parts.includes('idle') ? prefixed('idle', await idle(room, seconds ?? 30)) : {}),
+      ...(parts.includes('typing') ? prefixed('typing', await typing(room, typists, seconds ?? 30)) : {}),
+    };
+  };
+  const [worked, counted] = await Promise.all([work(), counter === null ? {} : mdns(counter, seconds ?? 60)]);
+  const failed = parts.includes('failover') ? await failover(room, rounds ?? 5) : {};
+  return { ...worked, ...prefixed('mdns', counted), ...prefixed('failover', failed) };
+}
+
+async function onWifi(room: Classroom, size: number, seconds: number): Promise<Figures> {
+  const machines = await room.addMachines(size);
+  for (const machine of machines) await machine.degrade(wifi);
+  const link = await probeLink(machines);
+  await room.start(machines);
+  const joinSeconds = await room.join();
+  const typists = await Typists.open(room.members);
+  await sleep(settlingSeconds);
+  return { ...prefixed('link', link), joinSeconds, ...(await typing(room, typists, seconds)) };
+}
+
+async function idle(room: Classroom, seconds: number): Promise<Figures> {
+  const used = await room.cpuSecondsDuring(() => sleep(seconds));
+  const percent = (cpuSeconds: number): number => (100 * cpuSeconds) / seconds;
+  return {
+    'all.cpuPercent': percent(used.all),
+    'leader.cpuPercent': percent(used.leader),
+    'follower.cpuPercent': percent(median([...used.followers.values()])),
+  };
+}
+
+async function typing(room: Classroom, typists: Typists, seconds: number): Promise<Figures> {
+  const termBefore = await room.highestTerm();
+  const used = await room.cpuSecondsDuring(() => typists.type(seconds));
+  const elections = (await room.highestTerm()) - termBefore;
+  const perLetter = (cpuSeconds: number): number => (1000 * cpuSeconds) / typists.letterCount;
+  return {
+    'all.cpuMs': perLetter(used.all),
+    'leader.cpuMs': perLetter(used.leader),
+    'follower.cpuMs': perLetter(median([...used.followers.values()])),
+    'typist.cpuMs': perLetter(median(typists.members.flatMap((member) => used.followers.get(member) ?? []))),
+    elections,
+    ...(await typists.figures()),
+  };
+}
+
+/** Call it when the last member has started. All packets until a minute later count for the first minute. */
+async function mdns(counter: UdpCounter, laterSeconds: number): Promise<Figures> {
+  await sleep(60);
+  const first = await counter.read();
+  await sleep(laterSeconds);
+  const { packets, fragments, largestBytes } = await counter.read();
+  return {
+    'firstMinute.perSecond': first.packets / 60,
+    'later.perSecond': (packets - first.packets) / laterSeconds,
+    fragments,
+    largestBytes,
+  };
+}
+
+async function failover(room: Classroom, rounds: number): Promise<Figures> {
+  const kills = Math.min(rounds, Math.floor((room.members.length - 1) / 2));
+  const tookMs: number[] = [];
+  for (let kill = 0; kill < kills; kill += 1) {
+    await sleep(2);
+    tookMs.push(await room.replaceLeader());
+  }
+  return { p50Ms: median(tookMs), slowestMs: Math.max(...tookMs) };
+}
+
+/** Divides the processor time of a follower in the largest group by that in the smallest one. */
+function growth(figures: Figures, sizes: readonly number[]): Figures {
+  if (sizes.length < 2) return {};
+  const ratios: Record<string, number> = {};
+  for (const name of ['idle.follower.cpuPercent', 'typing.follower.cpuMs', 'typing.typist.cpuMs']) {
+    const [small, large] = [Math.min(...sizes), Math.max(...sizes)].map((size) => figures[`class.${size}.${name}`]);
+    if (small !== undefined && large !== undefined) ratios[name.replace(/\.cpu\w+$/, '')] = large / small;
+  }
+  return prefixed('class.growth', ratios);
+}

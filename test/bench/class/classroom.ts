@@ -1,0 +1,100 @@
+import { Lan, membersOf } from '../../lan/support/lan.ts';
+import type { Machine, VirtualNetwork } from '../../lan/support/virtual-network.ts';
+import { everyoneVotes, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
+import { cpuSeconds, pidOf, time } from '../usage.ts';
+
+/** Long, because 40 members fill the processor of a small machine. */
+export const timeoutMs = 120_000;
+
+interface UsedSeconds {
+  readonly all: number;
+  readonly leader: number;
+  readonly followers: ReadonlyMap<MemberProcess, number>;
+}
+
+/** Members of one version, each on its own machine at one switch. Always `close` it. */
+export class Classroom {
+  /** The running members. */
+  members: readonly MemberProcess[] = [];
+  readonly #lan: Lan;
+  readonly #bundle: string | null;
+
+  private constructor(lan: Lan, bundle: string | null) {
+    this.#lan = lan;
+    this.#bundle = bundle;
+  }
+
+  /** @param bundle the program of another version, or null for this one */
+  static async open(bundle: string | null): Promise<Classroom> {
+    return new Classroom(await Lan.open(), bundle);
+  }
+
+  get network(): VirtualNetwork {
+    return this.#lan.network;
+  }
+
+  async addMachines(count: number): Promise<Machine[]> {
+    const machines: Machine[] = [];
+    while (machines.length < count) machines.push(await this.network.addMachine());
+    await this.network.fixNeighbours();
+    return machines;
+  }
+
+  /** Starts a member on each machine, all at the same moment. */
+  async start(machines: readonly Machine[]): Promise<void> {
+    const options = this.#bundle === null ? {} : { bundle: this.#bundle };
+    const starts = machines.map((machine, index) => this.#lan.add(`Student ${index + 1}`, machine, options));
+    this.members = membersOf(await Promise.all(starts));
+  }
+
+  /** The first member creates a cluster and invites the others. Returns the seconds until each sees all vote. */
+  async join(): Promise<number> {
+    const [host, ...guests] = this.members;
+    if (host === undefined) throw new Error('a cluster has at least one member');
+    await host.call('create', { clusterName: 'Class' });
+    const tookMs = await time(async () => {
+      await invite(host, guests);
+      await everyoneVotes(this.members, this.members.length, timeoutMs);
+    });
+    return tookMs / 1000;
+  }
+
+  /** Returns the processor time that the members used during `work`. The roles are those at its start. */
+  async cpuSecondsDuring(work: () => Promise<void>): Promise<UsedSeconds> {
+    const leader = await leaderOf(this.members);
+    const before = this.members.map((member) => [member, cpuSeconds(pidOf(member))] as const);
+    await work();
+    const used = new Map(before.map(([member, seconds]) => [member, cpuSeconds(pidOf(member)) - seconds]));
+    return {
+      all: [...used.values()].reduce((sum, seconds) => sum + seconds, 0),
+      leader: used.get(leader) ?? NaN,
+      followers: new Map([...used].filter(([member]) => member !== leader)),
+    };
+  }
+
+  async highestTerm(): Promise<number> {
+    const statuses = await Promise.all(this.members.map((member) => member.now()));
+    return Math.max(...statuses.map(({ cluster }) => cluster?.term ?? NaN));
+  }
+
+  /** Kills the leader for good. Returns the milliseconds until a write of another member is committed. */
+  async replaceLeader(): Promise<number> {
+    const leader = await leaderOf(this.members);
+    this.members = this.members.filter((member) => member !== leader);
+    return await time(async () => {
+      await leader.end('SIGKILL');
+      await this.members.at(-1)?.call('registers.set', { name: 'failover', value: 'AA==', timeoutMs });
+    });
+  }
+
+  close(): Promise<void> {
+    return this.#lan.close();
+  }
+}
+
+async function invite(host: MemberProcess, guests: readonly MemberProcess[]): Promise<void> {
+  for (const guest of guests) {
+    const { link } = await host.call('createInvite', { timeoutMs });
+    await guest.call('joinByInvite', { link });
+  }
+}
