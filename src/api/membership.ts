@@ -32,9 +32,11 @@ export const membershipMethods = {
   ]),
   /** Cancels `requestJoin` or `joinByInvite`. */
   cancelJoin: none,
-  /** Creates an invite for one laptop. Every person with the link can join, and only this call returns it. */
+  /** Creates an invite. Every person with the link can join, and only this call returns it. */
   createInvite: z
     .object({
+      /** True: the link admits several laptops, its guests, until it ends. Default: one laptop. */
+      room: z.boolean().optional(),
       expiresInMs: z
         .number()
         .int()
@@ -45,6 +47,8 @@ export const membershipMethods = {
     })
     .strict(),
   revokeInvite: z.object({ invite: inviteId, ...wait }).strict(),
+  /** Ends an invite for a room, and removes all its guests in one change of membership. Needs a majority. */
+  removeGuests: z.object({ invite: inviteId, ...wait }).strict(),
   /** Decodes an invite link, without the network. */
   readInvite: z.object({ link: inviteLink }).strict(),
   /** Joins the cluster of the invite. Resolves when this laptop is a member. `status.phase` shows the progress. */
@@ -96,6 +100,7 @@ export interface MembershipResults {
   cancelJoin: Record<string, never>;
   createInvite: { invite: string; link: string; expiresAtMs: number };
   revokeInvite: Record<string, never>;
+  removeGuests: { removed: string[] };
   readInvite: InvitationLine;
   joinByInvite: Record<string, never>;
   approve: { approved: string[] };

@@ -18,7 +18,7 @@ export type Phase =
   | {
       readonly type: 'join-failed';
       readonly clusterName: string;
-      readonly reason: 'unreachable' | 'no-cluster' | 'other-cluster' | 'busy' | 'timed-out';
+      readonly reason: 'unreachable' | 'no-cluster' | 'other-cluster' | 'cluster-full' | 'busy' | 'timed-out';
     }
   /** This laptop is joining with an invite, which needs no decision by a person. */
   | {

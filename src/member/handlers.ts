@@ -75,12 +75,15 @@ export function handlersFor(member: Member): Handlers {
       lifecycle.joining.cancel();
       return {};
     },
-    createInvite: ({ expiresInMs = defaultInviteMs, timeoutMs = defaultTimeoutMs }) =>
-      soundParts().invitations.create(expiresInMs, timeoutMs),
+    createInvite: ({ expiresInMs = defaultInviteMs, room = false, timeoutMs = defaultTimeoutMs }) =>
+      soundParts().invitations.create(expiresInMs, timeoutMs, room),
     revokeInvite: async ({ invite, timeoutMs = defaultTimeoutMs }) => {
       await soundParts().invitations.revoke(invite, timeoutMs);
       return {};
     },
+    removeGuests: async ({ invite, timeoutMs = defaultTimeoutMs }) => ({
+      removed: [...(await soundParts().invitations.removeGuests(invite, timeoutMs))],
+    }),
     readInvite: ({ link }) => lifecycle.joining.readInvite(link),
     joinByInvite: async ({ link, name }) => {
       await lifecycle.joining.byInvite(link, name);

@@ -17,7 +17,7 @@ import type { Host } from './transport/host.ts';
 import { InterfaceWatch } from './transport/interface-watch.ts';
 import type { InterfaceChange } from './transport/interface-watch.ts';
 import type {
-  Invitation,
+  HeldInvitation,
   InviteAnswer,
   JoinAnswer,
   KnownMember,
@@ -183,7 +183,7 @@ class LibP2PNetwork implements Network {
 
   joinByInvite(
     { peer, addresses }: Pick<NearbyPeer, 'peer' | 'addresses'>,
-    invitation: Invitation,
+    invitation: HeldInvitation,
     signal: AbortSignal,
   ): Promise<InviteAnswer> {
     return this.#invite.ask(this.#target(peer, addresses), invitation, signal);

@@ -2,7 +2,7 @@ import type { MemberId } from '../raft/types.ts';
 import type { Diagnosis } from './diagnosis/network-diagnosis.ts';
 import type { VersionMismatch } from './shared/protocol-versions.ts';
 import type {
-  Invitation,
+  HeldInvitation,
   InviteAnswer,
   JoinAnswer,
   KnownMember,
@@ -62,7 +62,7 @@ export interface Network {
   /** Joins with an invite. Throws UnreachableError. */
   joinByInvite(
     member: Pick<NearbyPeer, 'peer' | 'addresses'>,
-    invitation: Invitation,
+    invitation: HeldInvitation,
     signal: AbortSignal,
   ): Promise<InviteAnswer>;
   /**

@@ -241,8 +241,22 @@ export interface Invitation {
   readonly inviter: KnownMember;
   /** Other members, to ask while the inviter is away. */
   readonly others: readonly KnownMember[];
+  /** The invite admits several laptops. */
+  readonly isForRoom?: true;
   /** Only in links of the first release. */
   readonly expiresAtMs?: number;
+}
+
+/** An invite in the hands of a newcomer. `featureLevel`: the highest that the newcomer supports, by default 1. */
+export type HeldInvitation = Invitation & { readonly featureLevel?: number };
+
+/** A laptop that has proved that it holds an invite. */
+export interface InvitedNewcomer {
+  readonly peer: MemberId;
+  readonly name: string;
+  readonly addresses: readonly string[];
+  /** The highest level that the newcomer supports. */
+  readonly featureLevel: number;
 }
 
 /** Reasons of a member that knows the invite. A newcomer may retry after the first three. */
@@ -360,7 +374,7 @@ export interface InviteRegistry {
   /** Admits `newcomer`, which has proved that it holds the invite. Never rejects. */
   admit(
     inviteId: Uint8Array,
-    newcomer: { readonly peer: MemberId; readonly name: string; readonly addresses: readonly string[] },
+    newcomer: InvitedNewcomer,
   ): Promise<Extract<InviteAnswer, { readonly type: 'approved' | 'refused' }>>;
 }
 

@@ -68,6 +68,7 @@ export const welcomeEn = {
         'no-cluster': 'The other laptop is in no group. Start one here or there first.',
         'other-cluster': 'The other laptop is in another group now. Look under Nearby, or ask for a new address.',
         busy: 'The group could not decide just now. Ask again in a moment.',
+        'cluster-full': 'The group is full. It holds 40 laptops, or nine while one of them needs an update.',
         'timed-out': 'Nobody answered in time. Tell them that your question shows in their window, then ask again.',
       },
     },

@@ -101,7 +101,12 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
 
   const recovery = new MajorityRecovery(shared);
   const admissions = new Admissions({ ...shared, recovery });
-  const invitations = new Invitations({ ...shared, clusterId: identity.id, approvals: admissions.approvals });
+  const invitations = new Invitations({
+    ...shared,
+    clusterId: identity.id,
+    approvals: admissions.approvals,
+    guests: admissions.guests,
+  });
   const snapshots = new Snapshots({
     store: state.snapshots,
     network,

@@ -154,7 +154,7 @@ function refusedError(reason: Exclude<Refusal, RetryableReason>): ApiError {
     case 'too-many-members':
       return new ApiError(
         'cluster-full',
-        `A cluster has at most ${limits.members} laptops. Nothing was changed: remove one first.`,
+        'The cluster would have too many laptops. Nothing was changed: remove one first.',
       );
     case 'not-a-member':
       return new ApiError('unknown-member', 'That laptop is not in this cluster. Nothing was changed.');

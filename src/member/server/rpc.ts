@@ -48,6 +48,7 @@ const statusChanges: ReadonlySet<Method> = new Set<Method>([
   'cancelJoin',
   'createInvite',
   'revokeInvite',
+  'removeGuests',
   'joinByInvite',
   'approve',
   'refuse',

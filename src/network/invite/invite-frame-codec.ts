@@ -14,6 +14,7 @@ interface InviteProof {
   readonly signature: Uint8Array;
   readonly name: string;
   readonly addresses: readonly string[];
+  readonly featureLevel?: number | undefined;
 }
 export type InviteReply =
   | { readonly type: 'challenge'; readonly nonce: Uint8Array; readonly proof: Uint8Array }
@@ -33,8 +34,8 @@ export function decodeInviteHello(bytes: Uint8Array): InviteHello {
   });
 }
 
-export function encodeInviteProof({ signature, name, addresses }: InviteProof): Uint8Array {
-  return raftpad.InviteAsk.encode({ proof: { signature, name, addresses: [...addresses] } });
+export function encodeInviteProof({ signature, name, addresses, featureLevel = 1 }: InviteProof): Uint8Array {
+  return raftpad.InviteAsk.encode({ proof: { signature, name, addresses: [...addresses], featureLevel } });
 }
 export function decodeInviteProof(bytes: Uint8Array): InviteProof {
   return decoding('invite proof', () => {
@@ -43,6 +44,7 @@ export function decodeInviteProof(bytes: Uint8Array): InviteProof {
       signature: ofLength(proof.signature, inviteBytes.signature, 'signature'),
       name: text(proof.name, fieldLimits.nameLength, 'name'),
       addresses: texts(proof.addresses, fieldLimits.addresses, fieldLimits.addressLength, 'addresses'),
+      featureLevel: proof.featureLevel,
     };
   });
 }

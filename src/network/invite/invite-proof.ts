@@ -33,10 +33,13 @@ export async function inviteKey(secret: Uint8Array, clusterId: string, inviter: 
   return await generateKeyPairFromSeed('Ed25519', seed);
 }
 
-/** Returns the ID of an invite on the wire and in the list. The ID does not reveal the public key. */
-export function inviteIdOf(publicKey: Uint8Array): Uint8Array {
+/**
+ * Returns the ID of an invite on the wire and in the list. The ID does not reveal the public key. It depends on the kind of
+ * the invite, so the holder of a link for one laptop cannot turn it into one for a room.
+ */
+export function inviteIdOf(publicKey: Uint8Array, isForRoom = false): Uint8Array {
   const hash = createHash('sha256')
-    .update(joined([domain, 'id', publicKey]))
+    .update(joined([domain, isForRoom ? 'room-id' : 'id', publicKey]))
     .digest();
   return new Uint8Array(hash.subarray(0, inviteBytes.id));
 }

@@ -18,14 +18,13 @@ import {
 } from './invite-frame-codec.ts';
 import type { InviteReply } from './invite-frame-codec.ts';
 import * as proofs from './invite-proof.ts';
+import { approvalBytes, encodeFitting } from '../shared/approval-size.ts';
 import type { Notices } from '../shared/notices.ts';
 import { OpenRequestLimit, RateLimit, remoteHost } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { networkLimits, protocols } from '../types.ts';
-import type { Invitation, InviteAnswer, InviteRegistry, LocalMember } from '../types.ts';
+import type { HeldInvitation, InviteAnswer, InviteRegistry, LocalMember } from '../types.ts';
 
-/** Larger than a public frame, because the approval names every member. The member has proved itself before. */
-const answerBytes = 64 * 1024;
 /** For connecting and the challenge. Short, because the newcomer tries other members if this one sleeps. */
 const connectTimeoutMs = 4_000;
 /** A little longer than a member waits for its cluster. */
@@ -41,8 +40,9 @@ export class InviteProtocol {
   readonly #invites: InviteRegistry | null;
   readonly #notices: Notices;
   readonly #perPeer = new RateLimit({ burst: 10, perSecond: 0.5 });
-  readonly #perAddress = new RateLimit({ burst: 40, perSecond: 2 });
-  readonly #openRequests = new OpenRequestLimit({ total: 8, perAddress: 3 });
+  // A whole room may ask at once, and behind one address. Waiting requests cost little, and share one change of membership.
+  readonly #perAddress = new RateLimit({ burst: 80, perSecond: 4 });
+  readonly #openRequests = new OpenRequestLimit({ total: 120, perAddress: 40 });
   /** Unknown invites get a challenge too, with this random key, so that a stranger cannot detect which invites exist. */
   readonly #fakeKey = new Uint8Array(randomBytes(proofs.inviteBytes.publicKey));
 
@@ -61,7 +61,7 @@ export class InviteProtocol {
   /** Throws UnreachableError, also if the exchange fails later. */
   async ask(
     { peer, addresses: knownAddresses }: { readonly peer: MemberId; readonly addresses: Iterable<string> },
-    invitation: Invitation,
+    invitation: HeldInvitation,
     signal: AbortSignal,
   ): Promise<InviteAnswer> {
     const connecting = timeout(signal, connectTimeoutMs);
@@ -87,12 +87,12 @@ export class InviteProtocol {
   async #prove(
     stream: Stream,
     peer: MemberId,
-    { secret, clusterId, inviter }: Invitation,
+    { secret, clusterId, inviter, isForRoom, featureLevel }: HeldInvitation,
     { connecting, answering }: { readonly connecting: AbortSignal; readonly answering: AbortSignal },
   ): Promise<InviteAnswer> {
     const key = await proofs.inviteKey(secret, clusterId, inviter.member);
     const publicKey = key.publicKey.raw;
-    const inviteId = proofs.inviteIdOf(publicKey);
+    const inviteId = proofs.inviteIdOf(publicKey, isForRoom);
     const newcomerNonce = new Uint8Array(randomBytes(proofs.inviteBytes.nonce));
     const hello = encodeInviteHello({ inviteId, nonce: newcomerNonce });
     const challenge = decodeInviteReply(
@@ -108,8 +108,8 @@ export class InviteProtocol {
     if (!proofs.isMemberProof(challenge.proof, publicKey, exchange)) return { type: 'not-known' };
     const signature = await proofs.newcomerProof(key, exchange);
     const addresses = this.#host.addresses().slice(0, fieldLimits.addresses);
-    const proof = encodeInviteProof({ signature, name: this.#member.hello().name, addresses });
-    const reply = decodeInviteReply(await exchangeFrames(stream, proof, answerBytes, answering));
+    const proof = encodeInviteProof({ signature, name: this.#member.hello().name, addresses, featureLevel });
+    const reply = decodeInviteReply(await exchangeFrames(stream, proof, approvalBytes, answering));
     if (reply.type === 'challenge') throw new ProtocolError('a second challenge');
     if (reply.type === 'refused') return reply;
     const { answer } = reply;
@@ -127,7 +127,7 @@ export class InviteProtocol {
         : busy;
       // The newcomer does not learn if the invite is unknown or the proof is wrong.
       if (reply === null) return;
-      writeFrame(stream, encodeFitting(reply));
+      writeFrame(stream, encodeReply(reply));
       await closeAfterLastFrame(stream, networkLimits.helloTimeoutMs);
     } catch (error) {
       // A lost stream is normal: the newcomer leaves if this member does not know the invite.
@@ -166,10 +166,10 @@ export class InviteProtocol {
         proof: proofs.memberProof(publicKey, exchange),
       });
       const frame = await exchangeFrames(stream, challenge, networkLimits.publicFrameBytes, timed.signal);
-      const { signature, name, addresses } = decodeInviteProof(frame);
+      const { signature, name, addresses, featureLevel = 1 } = decodeInviteProof(frame);
       const isProven = await proofs.isNewcomerProof(signature, publicKey, exchange);
       if (!isProven || found === null || invites === null) return null;
-      const answer = await invites.admit(hello.inviteId, { peer, name, addresses });
+      const answer = await invites.admit(hello.inviteId, { peer, name, addresses, featureLevel });
       return answer.type === 'refused' ? answer : { type: 'answer', answer };
     } finally {
       timed.clear();
@@ -179,17 +179,7 @@ export class InviteProtocol {
 
 const busy: InviteReply = { type: 'refused', reason: 'busy' };
 
-/** Names fewer addresses of each member if the answer would be too large for one frame. */
-function encodeFitting(reply: InviteReply): Uint8Array {
-  for (let count: number = fieldLimits.addresses; count > 0; count >>= 1) {
-    const encoded = encodeInviteReply(withFewerAddresses(reply, count));
-    if (encoded.byteLength <= answerBytes) return encoded;
-  }
-  return encodeInviteReply(withFewerAddresses(reply, 0));
-}
-
-function withFewerAddresses(reply: InviteReply, count: number): InviteReply {
-  if (reply.type !== 'answer' || reply.answer.type !== 'approved') return reply;
-  const members = reply.answer.members.map((each) => ({ ...each, addresses: each.addresses.slice(0, count) }));
-  return { ...reply, answer: { ...reply.answer, members } };
+function encodeReply(reply: InviteReply): Uint8Array {
+  if (reply.type !== 'answer') return encodeInviteReply(reply);
+  return encodeFitting(reply.answer, approvalBytes, (answer) => encodeInviteReply({ type: 'answer', answer }));
 }

@@ -17,6 +17,7 @@ import {
 import type { Host } from '../transport/host.ts';
 import { JoinResponder } from './join-responder.ts';
 import { commitmentTo, isCommittedTo, joinCode } from './verification-code.ts';
+import { approvalBytes } from '../shared/approval-size.ts';
 import type { Notices } from '../shared/notices.ts';
 import { timeout } from '../shared/timeout.ts';
 import { networkLimits, protocols } from '../types.ts';
@@ -109,7 +110,7 @@ export class JoinProtocol {
     try {
       const connection = await this.#host.connect(peer, addresses, timed.signal, longDial);
       stream = await connection.newStream(protocols.join, { signal: timed.signal });
-      const conversation = new FrameConversation(stream, networkLimits.publicFrameBytes);
+      const conversation = new FrameConversation(stream, approvalBytes);
       return await talk(conversation, timed.signal);
     } catch (error) {
       if (error instanceof DecodeError) this.#notices.raise('bad-frame', peer, `join answer: ${error.message}`);

@@ -5,16 +5,10 @@ import type { MemberId } from '../../raft/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
 import { ProtocolError } from '../errors.ts';
 import { FrameConversation } from '../transport/frame-conversation.ts';
-import {
-  nonceBytes,
-  decodeJoinAsk,
-  decodeJoinReveal,
-  encodeJoinReply,
-  fieldLimits,
-  type JoinAsk,
-} from '../codec/frame-codec.ts';
+import { nonceBytes, decodeJoinAsk, decodeJoinReveal, encodeJoinReply, type JoinAsk } from '../codec/frame-codec.ts';
 import { commitmentTo, isCommittedTo, joinCode } from './verification-code.ts';
 import { closeAfterLastFrame } from '../transport/framing.ts';
+import { approvalBytes, encodeFitting } from '../shared/approval-size.ts';
 import type { Notices } from '../shared/notices.ts';
 import { OpenRequestLimit, RateLimit, remoteHost } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
@@ -30,6 +24,8 @@ interface Asker {
 }
 
 const busy: JoinAnswer = { type: 'unavailable', reason: 'busy' };
+/** Release f61add3 reads only a public frame, and is in no cluster with more members. */
+const membersInPublicFrame = 9;
 
 /**
  * The member's side of `/raftpad/join/1`. Strangers can send only a few requests, and can agree on digits only a few times:
@@ -74,7 +70,7 @@ export class JoinResponder {
     try {
       const answer = await this.#answerTo({ peer, address: remoteHost(connection), stream, conversation });
       if (answer === null) return;
-      conversation.send(encodeFitting(answer));
+      conversation.send(encodeAnswer(answer));
       await closeAfterLastFrame(stream, networkLimits.helloTimeoutMs);
     } catch (error) {
       if (error instanceof DecodeError || error instanceof ProtocolError) {
@@ -156,18 +152,8 @@ async function nextFrame(conversation: FrameConversation): Promise<Uint8Array> {
   return await conversation.next(timed.signal).finally(() => timed.clear());
 }
 
-/** Names fewer addresses of each member if the answer would be too large for one frame. */
-function encodeFitting(answer: JoinAnswer): Uint8Array {
-  const encode = (answerToSend: JoinAnswer): Uint8Array => encodeJoinReply({ type: 'answer', answer: answerToSend });
-  for (const addressCount of [fieldLimits.addresses, 6, 3, 2, 1]) {
-    const encoded = encode(withFewerAddresses(answer, addressCount));
-    if (encoded.byteLength <= networkLimits.publicFrameBytes) return encoded;
-  }
-  return encode(withFewerAddresses(answer, 0));
-}
-
-function withFewerAddresses(answer: JoinAnswer, count: number): JoinAnswer {
-  if (answer.type !== 'approved') return answer;
-  const members = answer.members.map((member) => ({ ...member, addresses: member.addresses.slice(0, count) }));
-  return { ...answer, members };
+function encodeAnswer(whole: JoinAnswer): Uint8Array {
+  const isLarge = whole.type === 'approved' && whole.members.length > membersInPublicFrame;
+  const mostBytes = isLarge ? approvalBytes : networkLimits.publicFrameBytes;
+  return encodeFitting(whole, mostBytes, (answer) => encodeJoinReply({ type: 'answer', answer }));
 }

@@ -657,8 +657,19 @@ export declare namespace raftpad {
     }
     interface SignedAdmissions {
         admissions: raftpad.SignedAdmission[];
+        guests: raftpad.SignedAdmissions.Guest[];
     }
     namespace SignedAdmissions {
+        interface Guest {
+            member?: string;
+            invite?: Uint8Array;
+            hasJoined?: boolean;
+        }
+        namespace Guest {
+            const codec: () => Codec<Guest>;
+            function encode(obj: Partial<Guest>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Guest>): Guest;
+        }
         const codec: () => Codec<SignedAdmissions>;
         function encode(obj: Partial<SignedAdmissions>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<SignedAdmissions>): SignedAdmissions;
@@ -891,6 +902,7 @@ export declare namespace raftpad {
             signature?: Uint8Array;
             name?: string;
             addresses: string[];
+            featureLevel?: number;
         }
         namespace Proof {
             const codec: () => Codec<Proof>;
@@ -946,6 +958,7 @@ export declare namespace raftpad {
         secret?: Uint8Array;
         inviter?: raftpad.InviteLink.Laptop;
         others: raftpad.InviteLink.Laptop[];
+        isForRoom?: boolean;
     }
     namespace InviteLink {
         interface Laptop {

@@ -5367,6 +5367,68 @@ export var raftpad;
     })(SignedAdmission = raftpad.SignedAdmission || (raftpad.SignedAdmission = {}));
     let SignedAdmissions;
     (function (SignedAdmissions) {
+        let Guest;
+        (function (Guest) {
+            let _codec;
+            Guest.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.member != null) {
+                            w.uint32(10);
+                            w.string(obj.member);
+                        }
+                        if (obj.invite != null) {
+                            w.uint32(18);
+                            w.bytes(obj.invite);
+                        }
+                        if (obj.hasJoined != null) {
+                            w.uint32(24);
+                            w.bool(obj.hasJoined);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.member = reader.string();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.invite = reader.bytes();
+                                    break;
+                                }
+                                case 3: {
+                                    obj.hasJoined = reader.bool();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Guest.codec());
+            }
+            Guest.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Guest.codec(), opts);
+            }
+            Guest.decode = decode;
+        })(Guest = SignedAdmissions.Guest || (SignedAdmissions.Guest = {}));
         let _codec;
         SignedAdmissions.codec = () => {
             if (_codec == null) {
@@ -5380,12 +5442,19 @@ export var raftpad;
                             raftpad.SignedAdmission.codec().encode(value, w);
                         }
                     }
+                    if (obj.guests != null && obj.guests.length > 0) {
+                        for (const value of obj.guests) {
+                            w.uint32(18);
+                            raftpad.SignedAdmissions.Guest.codec().encode(value, w);
+                        }
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
                 }, (reader, length, opts = {}) => {
                     const obj = {
-                        admissions: []
+                        admissions: [],
+                        guests: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
@@ -5397,6 +5466,15 @@ export var raftpad;
                                 }
                                 obj.admissions.push(raftpad.SignedAdmission.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.admissions$
+                                }));
+                                break;
+                            }
+                            case 2: {
+                                if (opts.limits?.guests != null && obj.guests.length === opts.limits.guests) {
+                                    throw new MaxLengthError('Decode error - repeated field "guests" had too many elements');
+                                }
+                                obj.guests.push(raftpad.SignedAdmissions.Guest.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.guests$
                                 }));
                                 break;
                             }
@@ -6880,6 +6958,10 @@ export var raftpad;
                                 w.string(value);
                             }
                         }
+                        if (obj.featureLevel != null) {
+                            w.uint32(32);
+                            w.uint32(obj.featureLevel);
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -6904,6 +6986,10 @@ export var raftpad;
                                         throw new MaxLengthError('Decode error - repeated field "addresses" had too many elements');
                                     }
                                     obj.addresses.push(reader.string());
+                                    break;
+                                }
+                                case 4: {
+                                    obj.featureLevel = reader.uint32();
                                     break;
                                 }
                                 default: {
@@ -7311,6 +7397,10 @@ export var raftpad;
                             raftpad.InviteLink.Laptop.codec().encode(value, w);
                         }
                     }
+                    if (obj.isForRoom != null) {
+                        w.uint32(48);
+                        w.bool(obj.isForRoom);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -7347,6 +7437,10 @@ export var raftpad;
                                 obj.others.push(raftpad.InviteLink.Laptop.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.others$
                                 }));
+                                break;
+                            }
+                            case 6: {
+                                obj.isForRoom = reader.bool();
                                 break;
                             }
                             default: {

@@ -174,14 +174,14 @@ describe('invites are checked', () => {
     );
   };
 
-  test('for 8 newcomers at a time, and 3 of one address', async () => {
-    expect(await admittedOf({ ...everywhere, stays: true })).toBe(8);
-    expect(await admittedOf({ ...oneHost, stays: true })).toBe(3);
+  test('for 120 newcomers at a time, and 40 of one address', async () => {
+    expect(await admittedOf({ ...everywhere, stays: true })).toBe(120);
+    expect(await admittedOf({ ...oneHost, stays: true })).toBe(40);
   });
 
   test.each([
     ['10 times for a peer', onePeer, 10],
-    ['40 times for an address', oneHost, 40],
+    ['80 times for an address', oneHost, 80],
   ])('%s', async (_claim, crowd, limit) => expectAbout(await admittedOf(crowd), limit));
 });
 

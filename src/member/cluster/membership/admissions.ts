@@ -20,6 +20,8 @@ import type { Consensus } from '../../raft/consensus.ts';
 import type { MajorityRecovery } from './majority-recovery.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import { Emitter } from '../../shared/emitter.ts';
+import { AdmissionRecord } from './admission-record.ts';
+import { Guests } from './guests.ts';
 import { JoinApprovals, withValidName } from './join-approvals.ts';
 import { Readmissions } from './readmissions.ts';
 import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './signed-admissions.ts';
@@ -47,30 +49,31 @@ export interface Removal {
 
 export type AdmissionFrame = Extract<PeerFrame, { type: 'join-asked' | 'join-withdrawn' | 'membership' }>;
 
-const signingTimeoutMs = 60_000;
-
 /**
  * Follows admissions and removals in the log: who is a member, who gets a stream, and what peers are told that ask to join or
  * were removed.
  */
 export class Admissions {
   readonly approvals: JoinApprovals;
+  readonly guests: Guests;
   /** This laptop was removed. */
   readonly removed = new Emitter<Removal>();
 
   readonly #options: AdmissionsOptions;
+  readonly #record: AdmissionRecord;
   readonly #readmissions: Readmissions;
   #configurationIndex = -1;
-  #stopped = false;
 
   constructor(options: AdmissionsOptions) {
     this.#options = options;
-    this.approvals = new JoinApprovals({ ...options, self: options.network.self });
+    const { self } = options.network;
+    this.#record = new AdmissionRecord(options.notes, options.consensus);
+    this.guests = new Guests(self, this.#record, options.consensus);
+    this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
     this.#readmissions = new Readmissions({ ...options, clock: () => performance.now() });
   }
 
   stop(): void {
-    this.#stopped = true;
     this.approvals.requests.close();
   }
 
@@ -125,14 +128,18 @@ export class Admissions {
 
   /** A peer says that this laptop was removed. */
   removalReported(from: MemberId, { by, atMs, index }: Removed): void {
-    if (!this.#options.trusted.isRemovedAccordingTo(from, index)) return;
+    const { network, notes, trusted } = this.#options;
+    // A guest believes its host alone, because the other guests were removed too, and no majority is left to confirm it.
+    const guest = this.guests.find(network.self);
+    const isFromHost = guest !== undefined && notes.invite(guest.invite)?.inviter === from;
+    if (!(isFromHost ? trusted.isNewRemoval(index) : trusted.isRemovedAccordingTo(from, index))) return;
     this.removed.emit({ by, atMs: atMs === 0 ? Date.now() : atMs });
   }
 
   /** The signed admissions that prove to `peer` that this laptop is a member. The log of `peer` may be behind. */
   proofFor(peer: MemberId): readonly SignedAdmission[] {
-    const { network, notes, trusted } = this.#options;
-    return trusted.isNamed(peer) ? lineageOf(network.self, notes) : [];
+    const { network, trusted } = this.#options;
+    return trusted.isNamed(peer) ? lineageOf(network.self, this.#record.read()) : [];
   }
 
   /** An unknown peer sent signed admissions. They count while the log of this laptop is behind. */
@@ -227,7 +234,7 @@ export class Admissions {
 
   /** Signs admissions in the log. A laptop that is away now can verify them later: see signed-admissions.ts. */
   async #signAdmissions({ index, changes }: ConfigurationEntry): Promise<void> {
-    const { identity, network, notes, consensus } = this.#options;
+    const { identity, network } = this.#options;
     const admitted = changes.filter(({ type, member }) => type === 'add-learner' && member !== network.self);
     const signed = await Promise.all(
       admitted.map(async ({ member }): Promise<SignedAdmission> => {
@@ -235,10 +242,6 @@ export class Admissions {
         return { ...statement, signature: await network.sign(statementBytes(identity.id, statement)) };
       }),
     );
-    // Another member may write its own signatures at the same time.
-    for (let isDone = signed.length === 0; !isDone && !this.#stopped;) {
-      const { outcome } = await consensus.run(withAdmissions(notes, signed), 'The admission', signingTimeoutMs);
-      isDone = outcome.type !== 'no-effect' || outcome.reason !== 'not-equal';
-    }
+    if (signed.length > 0) await this.#record.change((record) => withAdmissions(record, signed));
   }
 }

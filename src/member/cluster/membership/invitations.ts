@@ -4,27 +4,29 @@ import type { InviteLine } from '../../../api/contract.ts';
 import { encodeInviteLink } from '../../../network/invite/invite-link.ts';
 import { inviteBytes, inviteIdOf, inviteKey } from '../../../network/invite/invite-proof.ts';
 import type { Network } from '../../../network/network.ts';
-import type { InviteRegistry, InviteRefusal, JoinAnswer } from '../../../network/types.ts';
+import type { InvitedNewcomer, InviteRegistry, InviteRefusal, JoinAnswer } from '../../../network/types.ts';
 import { isOpen, type Invite } from '../../../notes/state/invite-table.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { limits as notesLimits } from '../../../notes/types.ts';
-import { limits } from '../../../raft/limits.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { ApiError } from '../../errors.ts';
 import { fingerprint } from '../../shared/names.ts';
+import { Arrivals } from './arrivals.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
 import type { MemberDirectory } from './member-directory.ts';
 import type { Consensus } from '../../raft/consensus.ts';
+import type { Guests } from './guests.ts';
 import type { JoinApprovals } from './join-approvals.ts';
 
 export interface InvitationsOptions {
   readonly clusterId: string;
   readonly network: Pick<Network, 'self'>;
   readonly notes: NotesState;
-  readonly consensus: Pick<Consensus, 'status' | 'run' | 'read'>;
+  readonly consensus: Pick<Consensus, 'status' | 'run' | 'read' | 'change'>;
   readonly directory: Pick<MemberDirectory, 'clusterName' | 'members' | 'nameOf'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
-  readonly approvals: Pick<JoinApprovals, 'admitInvited'>;
+  readonly approvals: Pick<JoinApprovals, 'admitInvited' | 'hasRoomFor'>;
+  readonly guests: Pick<Guests, 'of' | 'find' | 'remove'>;
 }
 
 type Approval = Extract<JoinAnswer, { type: 'approved' }>;
@@ -33,7 +35,11 @@ type Refusal = { readonly type: 'refused'; readonly reason: InviteRefusal };
 const what = 'The invite';
 /** For each step of an admission. */
 const stepTimeoutMs = 6_000;
+/** For the change of membership, which may wait for the changes of a whole room. */
+const admissionTimeoutMs = 12_000;
 const retryMs = 60_000;
+/** A member of an earlier level would let the first guest use up the invite. */
+const roomFeatureLevel = 2;
 
 /** When this member applied an invite. */
 interface Received {
@@ -50,6 +56,7 @@ interface Received {
 export class Invitations implements InviteRegistry {
   readonly #options: InvitationsOptions;
   readonly #received = new Map<string, Received>();
+  readonly #arrivals = new Arrivals();
   #timer: NodeJS.Timeout | null = null;
 
   constructor(options: InvitationsOptions) {
@@ -74,7 +81,12 @@ export class Invitations implements InviteRegistry {
 
   /** All invites, newest first. */
   lines(): readonly InviteLine[] {
-    const { directory, notes } = this.#options;
+    const { directory, notes, guests } = this.#options;
+    const laptop = (member: string): NonNullable<InviteLine['by']> => ({
+      member,
+      name: directory.nameOf(member),
+      fingerprint: fingerprint(member),
+    });
     return notes
       .invites()
       .map((invite): InviteLine => {
@@ -88,10 +100,8 @@ export class Invitations implements InviteRegistry {
           createdAtMs,
           expiresAtMs: createdAtMs === null || wasEnded ? null : createdAtMs + invite.durationMs,
           state: isOpen(invite) && this.#leftMs(invite) <= 0 ? 'expired' : state.type,
-          by:
-            state.type === 'open'
-              ? null
-              : { member: state.member, name: directory.nameOf(state.member), fingerprint: fingerprint(state.member) },
+          by: state.type === 'open' ? null : laptop(state.member),
+          guests: isForRoom(invite) ? guests.of(invite.id).map(laptop) : null,
         };
       })
       .reverse();
@@ -101,11 +111,13 @@ export class Invitations implements InviteRegistry {
   async create(
     expiresInMs: number,
     timeoutMs: number,
+    room = false,
   ): Promise<{ readonly link: string; readonly invite: string; readonly expiresAtMs: number }> {
     const { clusterId, network, notes, consensus, directory, connected } = this.#options;
+    if (room) await this.#requireRoomLevel(timeoutMs);
     const secret = new Uint8Array(randomBytes(inviteBytes.secret));
     const { publicKey } = await inviteKey(secret, clusterId, network.self);
-    const invite = Buffer.from(inviteIdOf(publicKey.raw)).toString('hex');
+    const invite = Buffer.from(inviteIdOf(publicKey.raw, room)).toString('hex');
     const command = { type: 'create-invite', invite, publicKey: publicKey.raw, durationMs: expiresInMs } as const;
     const { outcome } = await consensus.run(command, what, timeoutMs);
     if (outcome.type === 'no-effect') {
@@ -119,10 +131,23 @@ export class Invitations implements InviteRegistry {
     );
     const invitation = { clusterId, clusterName: directory.clusterName, secret, inviter, others: reachableFirst };
     return {
-      link: encodeInviteLink(invitation, notes.featureLevel),
+      link: encodeInviteLink(room ? { ...invitation, isForRoom: true } : invitation, notes.featureLevel),
       invite,
       expiresAtMs: Date.now() + expiresInMs,
     };
+  }
+
+  async #requireRoomLevel(timeoutMs: number): Promise<void> {
+    const { notes, consensus, directory } = this.#options;
+    if (notes.featureLevel >= roomFeatureLevel) return;
+    // A cluster that was created or updated a moment ago may not have risen yet.
+    await consensus.run({ type: 'raise-feature-level', level: roomFeatureLevel }, what, timeoutMs);
+    if (notes.featureLevel >= roomFeatureLevel) return;
+    const names = notes.membersBelow(roomFeatureLevel).map((member) => directory.nameOf(member));
+    throw new ApiError(
+      'refused',
+      `An invite for a room needs a newer Raftpad on ${names.join(', ')}. Update it first.`,
+    );
   }
 
   /** Resolves when the invite cannot be used any more. Throws ApiError `unknown-invite` or `invite-used`. */
@@ -140,6 +165,21 @@ export class Invitations implements InviteRegistry {
     );
   }
 
+  /** Ends an invite for a room, and removes its guests. Returns them. Throws ApiError. */
+  async removeGuests(id: string, timeoutMs: number): Promise<readonly MemberId[]> {
+    const { network, notes, consensus, guests } = this.#options;
+    const deadlineMs = performance.now() + timeoutMs;
+    const leftMs = (): number => Math.max(1, deadlineMs - performance.now());
+    await consensus.read(timeoutMs);
+    const invite = notes.invite(id);
+    if (invite === null || !isForRoom(invite)) throw new ApiError('unknown-invite', 'This is no invite for a room.');
+    if (guests.of(id).includes(network.self)) {
+      throw new ApiError('refused', 'This laptop is one of the guests. Leave the cluster instead.');
+    }
+    if (isOpen(invite)) await this.revoke(id, leftMs());
+    return await guests.remove(id, leftMs());
+  }
+
   // Calls of the network, for laptops with an invite
 
   find(inviteId: Uint8Array): { readonly clusterId: string; readonly publicKey: Uint8Array } | null {
@@ -147,46 +187,65 @@ export class Invitations implements InviteRegistry {
     return invite === null ? null : { clusterId: this.#options.clusterId, publicKey: invite.publicKey };
   }
 
-  async admit(
-    inviteId: Uint8Array,
-    {
-      peer,
-      name,
-      addresses,
-    }: { readonly peer: MemberId; readonly name: string; readonly addresses: readonly string[] },
-  ): Promise<Approval | Refusal> {
-    const { consensus, approvals } = this.#options;
+  async admit(inviteId: Uint8Array, newcomer: InvitedNewcomer): Promise<Approval | Refusal> {
+    const { notes, consensus } = this.#options;
     try {
       await consensus.read(stepTimeoutMs);
-      const refusal = await this.#claim(Buffer.from(inviteId).toString('hex'), peer);
-      if (refusal !== null) return { type: 'refused', reason: refusal };
-      const answer = await approvals.admitInvited(
-        { peer, name, addresses, isRepair: false, code: null },
-        stepTimeoutMs,
-      );
-      return answer.type === 'approved' ? answer : { type: 'refused', reason: 'busy' };
+      const invite = notes.invite(Buffer.from(inviteId).toString('hex'));
+      // The level has risen since the link was made. The newcomer asks for a new link, which tells it to update.
+      if (invite === null || newcomer.featureLevel < notes.featureLevel) return refused('expired');
+      if (isForRoom(invite)) return await this.#admitGuest(invite, newcomer);
+      const refusal = await this.#claim(invite, newcomer.peer);
+      return refusal === null ? await this.#add(newcomer, null) : refused(refusal);
     } catch (error) {
       // The claim remains. The newcomer asks again, here or at another member, and the admission continues.
-      if (error instanceof ApiError) return { type: 'refused', reason: reasonOf(error) };
+      if (error instanceof ApiError) return refused(reasonOf(error));
       console.error('raftpad: a fault prevented an admission by invite:', error);
-      return { type: 'refused', reason: 'busy' };
+      return refused('busy');
     }
   }
 
-  /** Reserves the invite for this newcomer. Returns why that is not possible, or null. */
-  async #claim(id: string, newcomer: MemberId): Promise<InviteRefusal | null> {
+  async #add({ peer, name, addresses }: InvitedNewcomer, room: string | null): Promise<Approval | Refusal> {
+    const request = { peer, name, addresses, isRepair: false, code: null };
+    const answer = await this.#options.approvals.admitInvited(request, room, admissionTimeoutMs);
+    return answer.type === 'approved' ? answer : refused('busy');
+  }
+
+  async #admitGuest({ id }: Invite, newcomer: InvitedNewcomer): Promise<Approval | Refusal> {
+    const { consensus, guests } = this.#options;
+    const { peer } = newcomer;
+    await this.#arrivals.gather();
+    const end = this.#endOf(id);
+    if (end !== null) return refused(end);
+    // A guest that missed its answer may ask again. A guest that was removed or has left cannot return with the same link.
+    const earlier = guests.find(peer);
+    if (earlier?.invite === id && earlier.hasJoined && !guests.of(id).includes(peer)) return refused('used');
+    const answer = await this.#add(newcomer, id);
+    // If the invite has ended meanwhile, its guests may have been removed without this one.
+    const lateEnd = this.#endOf(id);
+    if (lateEnd === null) return answer;
+    await consensus.change([{ type: 'remove', member: peer }], stepTimeoutMs);
+    return refused(lateEnd);
+  }
+
+  /** Returns how an invite for a room has ended, or null. */
+  #endOf(id: string): 'revoked' | 'expired' | null {
     const invite = this.#options.notes.invite(id);
-    if (invite === null) return 'expired';
+    if (invite?.state.type === 'revoked') return 'revoked';
+    return invite === null || !isOpen(invite) || this.#leftMs(invite) <= 0 ? 'expired' : null;
+  }
+
+  /** Reserves an invite for one laptop for this newcomer. Returns why that is not possible, or null. */
+  async #claim(invite: Invite, newcomer: MemberId): Promise<InviteRefusal | null> {
     const { configuration } = this.#options.consensus.status();
     // The newcomer may not have received its answer, so a learner may ask again. A laptop that was removed, or that already
     // had a vote, cannot return with its old invite.
     const { state } = invite;
     if (state.type === 'used' && state.member === newcomer && configuration.learners.includes(newcomer)) return null;
     if (isOpen(invite) && this.#leftMs(invite) <= 0) return 'expired';
-    const members = [...configuration.voters, ...configuration.learners];
-    if (state.type === 'open' && members.length >= limits.members && !members.includes(newcomer)) return 'cluster-full';
+    if (state.type === 'open' && !this.#options.approvals.hasRoomFor([newcomer])) return 'cluster-full';
     const { outcome } = await this.#options.consensus.run(
-      { type: 'claim-invite', invite: id, newcomer },
+      { type: 'claim-invite', invite: invite.id, newcomer },
       what,
       stepTimeoutMs,
     );
@@ -225,6 +284,18 @@ export class Invitations implements InviteRegistry {
     this.#expireLater(open, retryMs);
   }
 }
+
+/** Each status lists all invites, and a hash of each would take too long. */
+const kinds = new WeakMap<Invite, boolean>();
+
+/** An invite for a room is never claimed, so it stays open. Only its ID tells it from an invite for one laptop. */
+function isForRoom(invite: Invite): boolean {
+  const isRoom = kinds.get(invite) ?? Buffer.from(inviteIdOf(invite.publicKey, true)).toString('hex') === invite.id;
+  kinds.set(invite, isRoom);
+  return isRoom;
+}
+
+const refused = (reason: InviteRefusal): Refusal => ({ type: 'refused', reason });
 
 const uptimeMs = (): number => os.uptime() * 1_000;
 

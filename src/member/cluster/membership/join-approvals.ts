@@ -2,6 +2,7 @@ import type { JoinAnswer, JoinRequest } from '../../../network/types.ts';
 import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { fitName } from '../../../notes/text/names.ts';
+import { membersOf } from '../../../raft/configuration.ts';
 import { asMemberId, type ConfigurationChange, type MemberId } from '../../../raft/types.ts';
 import { ApiError } from '../../errors.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
@@ -11,17 +12,23 @@ import type { Consensus } from '../../raft/consensus.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import { fingerprint } from '../../shared/names.ts';
+import type { Guests } from './guests.ts';
 import { JoinRequests } from './join-requests.ts';
+import { mostMembers } from './member-limit.ts';
 
 export interface JoinApprovalsOptions {
   readonly self: MemberId;
-  readonly notes: Pick<NotesState, 'register'>;
+  readonly notes: Pick<NotesState, 'register' | 'featureLevel'>;
   readonly consensus: Consensus;
   readonly trusted: TrustedPeers;
   readonly directory: MemberDirectory;
   readonly connected: ConnectedPeers;
+  readonly guests: Pick<Guests, 'expect'>;
   readonly events: ClusterEvents;
 }
+
+/** Also the answer of a full cluster, because release f61add3 knows no better one. The asker then counts the members. */
+const busy: JoinAnswer = { type: 'unavailable', reason: 'busy' };
 
 /** Lets people at any member decide about the laptops that ask to join. */
 export class JoinApprovals {
@@ -29,6 +36,8 @@ export class JoinApprovals {
   readonly #options: JoinApprovalsOptions;
   /** A committed refusal ended the request of this laptop. */
   readonly #refused = new Emitter<MemberId>();
+  /** The admissions that are in progress at this member. */
+  readonly #admitting = new Set<readonly MemberId[]>();
 
   constructor(options: JoinApprovalsOptions) {
     this.#options = options;
@@ -38,14 +47,18 @@ export class JoinApprovals {
   /** A laptop asks this member. Resolves with the decision of a person. */
   requested(request: JoinRequest, signal: AbortSignal): Promise<JoinAnswer> {
     const { connected } = this.#options;
-    const answer = this.requests.add(request, Date.now());
-    if (answer === null) return Promise.resolve({ type: 'unavailable', reason: 'busy' });
+    const answer = this.hasRoomFor([request.peer]) ? this.requests.add(request, Date.now()) : null;
+    if (answer === null) return Promise.resolve(busy);
     connected.broadcast({ type: 'join-asked', request });
-    const withdraw = (): void => {
-      if (this.requests.settle(request.peer, null)) connected.broadcast({ type: 'join-withdrawn', peer: request.peer });
-    };
-    signal.addEventListener('abort', withdraw, { once: true });
+    signal.addEventListener('abort', () => this.#withdraw(request.peer, null), { once: true });
     return answer;
+  }
+
+  /** True if the cluster can have these laptops as members, besides those that this member is admitting. */
+  hasRoomFor(peers: readonly MemberId[]): boolean {
+    const { notes, consensus } = this.#options;
+    const all = [...membersOf(consensus.status().configuration), ...[...this.#admitting].flat(), ...peers];
+    return new Set(all).size <= mostMembers(notes.featureLevel);
   }
 
   /** A laptop asks another member. */
@@ -59,7 +72,7 @@ export class JoinApprovals {
    * @param codes the digits that a person saw on the screens of the laptops, by member ID. Missing ones are not checked.
    * @returns the admitted laptops, without those that have withdrawn their requests
    * @throws ApiError `unknown-member` if none of them asks, `wrong-code` if digits differ, `refused` if another person
-   * refused all of them at the same time
+   * refused all of them at the same time, `cluster-full` if not all of them fit
    */
   async approve(
     peers: readonly MemberId[],
@@ -69,7 +82,7 @@ export class JoinApprovals {
     const requests = [...new Set(peers)].flatMap((peer) => this.requests.get(peer)?.request ?? []);
     if (requests.length === 0) throw noRequestError();
     for (const request of requests) requireCode(request, codes[request.peer]);
-    const refused = await this.#refusedDuring(() => this.#admit(requests, timeoutMs));
+    const refused = await this.#refusedDuring(() => this.#admit(requests, null, timeoutMs));
     // The refusal is earlier in the log, and the laptop got it as its answer.
     const removals = requests.filter(({ peer }) => refused.has(peer)).map(({ peer }) => removalOf(peer));
     if (removals.length > 0) await this.#options.consensus.change(removals, timeoutMs);
@@ -97,15 +110,16 @@ export class JoinApprovals {
   /**
    * Admits a laptop with a valid invite, which replaces the approval. Resolves with the answer for that laptop.
    *
+   * @param room the invite, if it is one for a room
    * @throws ApiError
    */
-  async admitInvited(newcomer: Omit<JoinRequest, 'via'>, timeoutMs: number): Promise<JoinAnswer> {
+  async admitInvited(newcomer: Omit<JoinRequest, 'via'>, room: string | null, timeoutMs: number): Promise<JoinAnswer> {
     const { self, consensus, trusted, directory } = this.#options;
     const deadlineMs = performance.now() + timeoutMs;
-    await this.#admit([withValidName({ ...newcomer, via: self })], timeoutMs);
+    await this.#admit([withValidName({ ...newcomer, via: self })], room, timeoutMs);
     await consensus.read(Math.max(1, deadlineMs - performance.now()));
     const isAdmitted = trusted.isConfigured(newcomer.peer);
-    return isAdmitted ? directory.approvalFor(newcomer.peer) : { type: 'unavailable', reason: 'busy' };
+    return isAdmitted ? directory.approvalFor(newcomer.peer) : busy;
   }
 
   /** A refusal is committed. It has no effect if the laptop was admitted before or has withdrawn its request. */
@@ -124,6 +138,7 @@ export class JoinApprovals {
   /** An admission is committed. */
   admissionCommitted(member: MemberId, by: MemberId): void {
     const { self, directory, events } = this.#options;
+    for (const { peer } of this.requests.own()) if (!this.hasRoomFor([peer])) this.#withdraw(peer, busy);
     const pending = this.requests.get(member);
     if (pending === undefined) return;
     this.requests.settle(member, directory.approvalFor(member));
@@ -132,15 +147,28 @@ export class JoinApprovals {
     events.notice({ type: 'join-decided', memberName, outcome: 'approved', by: directory.nameOf(by) });
   }
 
-  async #admit(requests: readonly JoinRequest[], timeoutMs: number): Promise<void> {
-    const { consensus, trusted, directory } = this.#options;
+  #withdraw(peer: MemberId, answer: JoinAnswer | null): void {
+    if (this.requests.settle(peer, answer)) this.#options.connected.broadcast({ type: 'join-withdrawn', peer });
+  }
+
+  async #admit(requests: readonly JoinRequest[], room: string | null, timeoutMs: number): Promise<void> {
+    const { notes, consensus, trusted, directory, guests } = this.#options;
     const deadlineMs = performance.now() + timeoutMs;
-    // A member that asks to join has lost its log, its votes and the entries that it acknowledged. It must not count as the
-    // old one, so it is removed first and starts again as a learner.
-    const returning = requests.filter(({ peer }) => trusted.isIn(peer)).map(({ peer }) => removalOf(peer));
-    if (returning.length > 0) await consensus.change(returning, timeoutMs);
-    const additions = requests.map(({ peer }) => ({ type: 'add-learner', member: peer }) as const);
-    await consensus.change(additions, Math.max(1, deadlineMs - performance.now()));
+    const leftMs = (): number => Math.max(1, deadlineMs - performance.now());
+    const peers = requests.map(({ peer }) => peer);
+    // The leader would refuse a whole change for one laptop too many.
+    if (!this.hasRoomFor(peers)) throw fullError(notes.featureLevel);
+    this.#admitting.add(peers);
+    try {
+      await guests.expect(peers, room);
+      // A member that asks to join has lost its log, its votes and the entries that it acknowledged. It must not count as the
+      // old one, so it is removed first and starts again as a learner.
+      const returning = peers.filter((peer) => trusted.isIn(peer)).map(removalOf);
+      if (returning.length > 0) await consensus.change(returning, leftMs());
+      await consensus.change(peers.map(additionOf), leftMs());
+    } finally {
+      this.#admitting.delete(peers);
+    }
     for (const { peer, name, addresses } of requests) directory.introduce(peer, name, addresses);
   }
 
@@ -152,10 +180,19 @@ export class JoinApprovals {
   }
 }
 
+const additionOf = (member: MemberId): ConfigurationChange => ({ type: 'add-learner', member });
 const removalOf = (member: MemberId): ConfigurationChange => ({ type: 'remove', member });
 
 const noRequestError = (): ApiError =>
   new ApiError('unknown-member', 'That laptop no longer asks to join. It may have withdrawn its request.');
+
+function fullError(featureLevel: number): ApiError {
+  const until = featureLevel < 2 ? ' until Raftpad is updated on all of them' : '';
+  return new ApiError(
+    'cluster-full',
+    `A cluster has at most ${mostMembers(featureLevel)} laptops${until}. Nothing was changed: remove one first.`,
+  );
+}
 
 function requireCode({ name, code }: JoinRequest, seen: string | undefined): void {
   if (seen === undefined || seen.replace(' ', '') === code) return;

@@ -1,17 +1,12 @@
 import { createPublicKey, verify } from 'node:crypto';
 import { peerIdFromString } from '@libp2p/peer-id';
-import { decodeAdmissions, encodeAdmissions, fieldLimits } from '../../../network/codec/frame-codec.ts';
+import { fieldLimits } from '../../../network/codec/frame-codec.ts';
 import type { SignedAdmission } from '../../../network/types.ts';
-import { ownRegisters } from '../../../notes/state/registers.ts';
-import type { NotesState } from '../../../notes/state/state-machine.ts';
-import type { Command } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
+import type { RecordedAdmissions } from './admission-record.ts';
 
 /** The log keeps this many admissions, the latest of each member. The oldest go first. */
 const mostKept = 100;
-
-type Registers = Pick<NotesState, 'register'>;
-type CompareAndSet = Extract<Command, { type: 'compare-and-set-register' }>;
 
 /** The approver signs this with its identity key once the admission is committed, at `index`. */
 export type AdmissionStatement = Omit<SignedAdmission, 'signature'>;
@@ -23,18 +18,19 @@ export function statementBytes(clusterId: string, { member, approver, index }: A
   return Buffer.concat(parts.flatMap((part) => [lengthOf(part), part]));
 }
 
-/** The command that adds `signed` to the admissions in the log. */
-export function withAdmissions(log: Registers, signed: readonly SignedAdmission[]): CompareAndSet {
-  const others = admissionsIn(log).filter(({ member }) => !signed.some((each) => each.member === member));
-  const name = ownRegisters.admissions;
-  const value = encodeAdmissions([...others, ...signed].slice(-mostKept));
-  return { type: 'compare-and-set-register', name, expected: log.register(name), value };
+/** Adds the signatures of committed admissions to the record. */
+export function withAdmissions(record: RecordedAdmissions, signed: readonly SignedAdmission[]): RecordedAdmissions {
+  const admitted = new Set(signed.map(({ member }) => member));
+  return {
+    signed: [...record.signed.filter(({ member }) => !admitted.has(member)), ...signed].slice(-mostKept),
+    guests: record.guests.map((guest) => (admitted.has(guest.member) ? { ...guest, hasJoined: true } : guest)),
+  };
 }
 
 /** The admission of `member`, then that of its approver, and so on, as the log has them. */
-export function lineageOf(member: MemberId, log: Registers): readonly SignedAdmission[] {
+export function lineageOf(member: MemberId, { signed }: RecordedAdmissions): readonly SignedAdmission[] {
   const lineage: SignedAdmission[] = [];
-  const admissions = new Map(admissionsIn(log).map((admission) => [admission.member, admission]));
+  const admissions = new Map(signed.map((admission) => [admission.member, admission]));
   let next = admissions.get(member);
   while (next !== undefined && lineage.length < fieldLimits.admissions) {
     lineage.push(next);
@@ -59,15 +55,6 @@ export function leadsToMember(
     at = admission.approver;
   }
   return isNamed(at);
-}
-
-function admissionsIn(log: Registers): readonly SignedAdmission[] {
-  const bytes = log.register(ownRegisters.admissions);
-  try {
-    return bytes === null ? [] : decodeAdmissions(bytes);
-  } catch {
-    return []; // any member can write to a register
-  }
 }
 
 /** True if the approver signed this admission, for this cluster. */

@@ -18,6 +18,11 @@ export type JoinByInviteOutcome =
 const maxRounds = 10;
 /** Laptops that answer are usually up to date, so an invite that they do not know rarely appears later. */
 const maxRoundsWhenNotKnown = 3;
+/** Laptops of one room may fill the last places together, and the admission of one of them may still fail. */
+const maxRoundsWhenFull = 3;
+/** A whole room asks at once, and the members turn some laptops away for a while. These continue after `maxRounds`. */
+const roomPatienceMs = 60_000;
+/** The average pause. Each pause is random, so that laptops which were turned away together do not return together. */
 const pauseMs = 500;
 /** A firewall may drop all packets, and the next candidate must get a chance. */
 const attemptLimitMs = 30_000;
@@ -61,26 +66,36 @@ export class JoinByInvite {
 
   async run(): Promise<JoinByInviteOutcome> {
     const { signal } = this.#abort;
-    let reason: InviteFailure = 'unreachable';
-    for (let round = 1; round <= maxRounds; round += 1) {
-      if (round > 1) await pause(pauseMs, signal);
-      reason = 'unreachable';
-      for (const { member, addresses } of this.#candidates()) {
-        const answer = await this.#ask(member, addresses);
-        if (signal.aborted) return { type: 'cancelled' };
-        const outcome = answer === null ? 'unreachable' : outcomeOf(answer);
-        if (typeof outcome !== 'string') return { type: 'approved', approval: outcome };
-        // This laptop has proved that it knows the invite, so all other members would answer the same.
-        if (outcome === 'expired' || outcome === 'used' || outcome === 'revoked') {
-          return { type: 'failed', reason: outcome };
-        }
-        if (weight[outcome] > weight[reason]) reason = outcome;
+    const patientUntilMs = performance.now() + (this.#invitation.isForRoom ? roomPatienceMs : 0);
+    for (let round = 1; ; round += 1) {
+      const outcome = await this.#askAll();
+      if (signal.aborted) return { type: 'cancelled' };
+      if (typeof outcome !== 'string') return { type: 'approved', approval: outcome };
+      const isPassing = outcome === 'unreachable' || outcome === 'busy' || outcome === 'no-majority';
+      if (round >= roundsAfter(outcome) && !(isPassing && performance.now() < patientUntilMs)) {
+        // No member of today knows an invite of the first release, so only its link can tell that it has expired.
+        const isOver = !isFinal(outcome) && invitationLine(this.#invitation, null).expired;
+        return { type: 'failed', reason: isOver ? 'expired' : outcome };
       }
-      if (reason === 'not-known' && round >= maxRoundsWhenNotKnown) break;
+      await pause(pauseMs * (0.5 + Math.random()), signal);
     }
-    if (signal.aborted) return { type: 'cancelled' };
-    // No member of today knows an invite of the first release, so only its link can tell that it has expired.
-    return { type: 'failed', reason: invitationLine(this.#invitation, null).expired ? 'expired' : reason };
+  }
+
+  /** Asks one candidate after the other, until an answer makes further ones needless. */
+  async #askAll(): Promise<InviteFailure | Approval> {
+    const { inviter, isForRoom } = this.#invitation;
+    let reason: InviteFailure = 'unreachable';
+    for (const { member, addresses } of this.#candidates()) {
+      if (this.#abort.signal.aborted) break;
+      const answer = await this.#ask(member, addresses);
+      const outcome = answer === null ? 'unreachable' : outcomeOf(answer);
+      // This laptop has proved that it knows the invite, so all other members would answer the same.
+      if (typeof outcome !== 'string' || isFinal(outcome) || outcome === 'cluster-full') return outcome;
+      // Guests that have just joined do not have the log yet.
+      if (isForRoom && outcome === 'not-known' && member !== inviter.member) continue;
+      if (weight[outcome] > weight[reason]) reason = outcome;
+    }
+    return reason;
   }
 
   async #ask(member: MemberId, addresses: readonly string[]): Promise<InviteAnswer | null> {
@@ -88,8 +103,9 @@ export class JoinByInvite {
     const abort = (): void => attempt.abort();
     const timer = setTimeout(abort, attemptLimitMs);
     this.#abort.signal.addEventListener('abort', abort);
+    const held = { ...this.#invitation, featureLevel: supportedFeatureLevel };
     try {
-      return await this.#network.joinByInvite({ peer: member, addresses }, this.#invitation, attempt.signal);
+      return await this.#network.joinByInvite({ peer: member, addresses }, held, attempt.signal);
     } catch {
       return null;
     } finally {
@@ -121,6 +137,14 @@ const weight: Readonly<Record<InviteFailure, number>> = {
   used: 5,
   revoked: 5,
 };
+
+const isFinal = (reason: InviteFailure): boolean => reason === 'expired' || reason === 'used' || reason === 'revoked';
+
+function roundsAfter(reason: InviteFailure): number {
+  if (isFinal(reason)) return 1;
+  if (reason === 'cluster-full') return maxRoundsWhenFull;
+  return reason === 'not-known' ? maxRoundsWhenNotKnown : maxRounds;
+}
 
 function outcomeOf(answer: InviteAnswer): InviteFailure | Approval {
   switch (answer.type) {
@@ -168,14 +192,16 @@ export function invitationLine(
   };
 }
 
-export function joiningError(reason: InviteFailure, clusterName: string): ApiError {
+export function joiningError(reason: InviteFailure, clusterName: string, isForRoom: boolean): ApiError {
   switch (reason) {
     case 'expired':
       return new ApiError('invite-expired', 'This invite has expired. Ask for a new one.');
     case 'used':
       return new ApiError(
         'invite-used',
-        'This invite was used already. Each invite admits one laptop. Ask for a new one.',
+        isForRoom
+          ? 'This laptop has used this invite already. Ask for a new one.'
+          : 'This invite was used already. Each invite admits one laptop. Ask for a new one.',
       );
     case 'revoked':
       return new ApiError('invite-revoked', 'This invite was revoked. Ask for a new one.');

@@ -4,6 +4,7 @@ import type { Network } from '../../../network/network.ts';
 import type { JoinAnswer, NearbyPeer } from '../../../network/types.ts';
 import { fitName } from '../../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
+import { mostMembers } from '../../cluster/membership/member-limit.ts';
 import { ApiError } from '../../errors.ts';
 import { fingerprint } from '../../shared/names.ts';
 
@@ -20,6 +21,7 @@ const maxAttempts = 5;
 /** While too many other laptops ask to join, the request waits about as long as people need to decide about them. */
 const maxAttemptsWhenBusy = 60;
 const pauseMs = 1_000;
+const maxHelloAddresses = 3;
 
 /** Asks to join a cluster, and waits for the decision of a person. Retries through other laptops of the cluster. */
 export class JoinByRequest {
@@ -77,12 +79,25 @@ export class JoinByRequest {
       show(null);
       if (answer?.type === 'refused') return { type: 'refused', by: fitName(answer.by, '?') };
       const reason = failureIn(answer);
+      if (reason === 'busy' && (await this.#isFull())) return { type: 'failed', reason: 'cluster-full' };
       const canRetry = reason === 'busy' || reason === 'unreachable';
       const limit = reason === 'busy' && !hadCode ? maxAttemptsWhenBusy : maxAttempts;
       if (!canRetry || attempt >= limit) return { type: 'failed', reason };
-      await pause(pauseMs, signal);
+      // A random pause, so that laptops which were turned away together do not return together.
+      await pause(pauseMs * (0.5 + Math.random()), signal);
       this.#chooseNextLaptop();
     }
+  }
+
+  /** A full cluster answers `busy`. Its hello has the present number of members. */
+  async #isFull(): Promise<boolean> {
+    const { signal } = this.#abort;
+    for (const address of this.#via.addresses.slice(0, maxHelloAddresses)) {
+      const hello = await this.#network.hello(address, signal).catch(() => null);
+      if (hello?.cluster?.id !== this.#clusterId) continue;
+      return hello.cluster.memberCount >= mostMembers(hello.cluster.featureLevel ?? 1);
+    }
+    return false;
   }
 
   #chooseNextLaptop(): void {

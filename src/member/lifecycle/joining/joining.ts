@@ -149,7 +149,7 @@ export class Joining {
             throw cancelledError();
           case 'failed':
             this.#lastFailure = { type: 'invite-failed', clusterName, inviter, reason: outcome.reason };
-            throw joiningError(outcome.reason, clusterName);
+            throw joiningError(outcome.reason, clusterName, invitation.isForRoom === true);
           case 'approved':
             await entry.join(outcome.approval).catch((error: unknown) => events.halt(error));
             return;

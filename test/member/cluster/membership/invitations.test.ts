@@ -49,6 +49,7 @@ class FakeCluster {
           const configuration = { voters: this.voters, learners: this.learners, votersOutgoing: [], demoted: [] };
           return { configuration } as unknown as RaftStatus;
         },
+        change: () => Promise.resolve(),
         read: () => Promise.resolve(),
         run: async (command) => {
           const { before } = this;
@@ -60,7 +61,11 @@ class FakeCluster {
           return { index: this.#index, outcome };
         },
       },
-      approvals: { admitInvited: ({ peer }) => this.admission?.(peer) ?? Promise.resolve(this.admit(peer)) },
+      approvals: {
+        admitInvited: ({ peer }) => this.admission?.(peer) ?? Promise.resolve(this.admit(peer)),
+        hasRoomFor: () => true,
+      },
+      guests: { of: () => [], find: () => undefined, remove: () => Promise.resolve([]) },
     };
     const invites = new Invitations(options);
     this.#members.push(invites);
@@ -80,7 +85,7 @@ class FakeCluster {
   }
 }
 
-const newcomer = (peer: MemberId) => ({ peer, name: 'Newcomer', addresses: [] });
+const newcomer = (peer: MemberId) => ({ peer, name: 'Newcomer', addresses: [], featureLevel: 1 });
 async function idOf(link: string): Promise<Uint8Array> {
   const { secret, inviter } = parseInviteLink(link);
   return inviteIdOf((await inviteKey(secret, clusterId, inviter.member)).publicKey.raw);

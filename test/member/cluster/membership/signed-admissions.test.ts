@@ -2,6 +2,7 @@ import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import type { PrivateKey } from '@libp2p/interface';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { RecordedAdmissions } from '../../../../src/member/cluster/membership/admission-record.ts';
 import {
   leadsToMember,
   lineageOf,
@@ -25,16 +26,12 @@ async function laptop(): Promise<Laptop> {
 
 /** A log that only contains admissions. */
 class Log {
-  #admissions: Uint8Array | null = null;
-
-  register(): Uint8Array | null {
-    return this.#admissions;
-  }
+  record: RecordedAdmissions = { signed: [], guests: [] };
 
   async admit(approver: Laptop, member: Laptop, index: number, as = approver.id): Promise<void> {
     const statement = { member: member.id, approver: as, index: asLogIndex(index) };
     const signature = await approver.key.sign(statementBytes(clusterId, statement));
-    this.#admissions = withAdmissions(this, [{ ...statement, signature }]).value;
+    this.record = withAdmissions(this.record, [{ ...statement, signature }]);
   }
 }
 
@@ -42,7 +39,7 @@ describe('a lineage of signed admissions', () => {
   let [ana, bo, chen, mallory] = [] as unknown as [Laptop, Laptop, Laptop, Laptop];
   let log: Log;
   const accepts = (peer: Laptop, logIndex: number, named: readonly Laptop[], cluster = clusterId): boolean =>
-    leadsToMember(peer.id, lineageOf(peer.id, log), {
+    leadsToMember(peer.id, lineageOf(peer.id, log.record), {
       clusterId: cluster,
       logIndex,
       isNamed: (member) => named.some(({ id }) => id === member),
