@@ -1,5 +1,6 @@
 /** `npm run simulate`: runs many seeds, and reports broken guarantees of Raft. */
 import { parseArgs } from 'node:util';
+import { largeCluster } from '../../src/simulation/shared/settings.ts';
 import { Trace } from '../../src/simulation/shared/trace.ts';
 import { loadCore } from './load-core.ts';
 import { runSeeds, WorkerFailed } from './pool.ts';
@@ -12,6 +13,7 @@ import type { SimulationOptions } from './simulation.ts';
 
 const usage = `npm run simulate -- [--seeds 1000] [--from N] [--members 3..7] [--steps N] [--workers 2] [--json]
 npm run simulate -- --replay SEED [--shrink]    prints the complete trace of one seed
+--members: the size of each cluster, up to 40. Default: 3..7, and 10..40 for every ${defaultOptions.largeEvery}th seed.
 --votes keep|shrink: the rule for votes. Default: each seed runs with both, and a replay with shrink.
 --extensions on|off: off runs Raft as in the paper. Default: each seed also runs once without them, and a replay with them.
 Exit status: 0 no failure, 1 at least one failure, 2 the run did not finish.
@@ -139,17 +141,13 @@ function reportWorkerFailure(error: unknown): number {
   return 2;
 }
 
-function readOptions(members: string | undefined, steps: string | undefined): SimulationOptions {
-  const [min = 0, max = min] = (members ?? `${defaultOptions.minMembers}..${defaultOptions.maxMembers}`)
-    .split('..')
-    .map((part) => readCount('members', part));
-  if (min < 1 || max > 9 || max < min)
-    throw new Error('--members expects a number from 1 to 9, or a range such as 3..7.');
-  return {
-    minMembers: min,
-    maxMembers: max,
-    steps: steps === undefined ? defaultOptions.steps : readCount('steps', steps),
-  };
+function readOptions(members: string | undefined, stepsText: string | undefined): SimulationOptions {
+  const steps = stepsText === undefined ? defaultOptions.steps : readCount('steps', stepsText);
+  if (members === undefined) return { ...defaultOptions, steps };
+  const [min = 0, max = min] = members.split('..').map((part) => readCount('members', part));
+  if (min < 1 || max > largeCluster.maxMembers || max < min)
+    throw new Error(`--members expects a number from 1 to ${largeCluster.maxMembers}, or a range such as 3..7.`);
+  return { minMembers: min, maxMembers: max, steps };
 }
 
 function readRules(votes: string | undefined): readonly [VoteRule, ...VoteRule[]] {

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { Raft, limits, recoverFromLostMajority } from '../../src/raft/raft.ts';
 import { Coverage } from '../../src/simulation/shared/coverage.ts';
+import { Trace } from '../../src/simulation/shared/trace.ts';
 import { defaultOptions, simulate } from './simulation.ts';
 import type { VoteRule } from '../../src/raft/types.ts';
 import type { SimulationResult } from './simulation.ts';
 
 const core = { Raft, limits, recoverFromLostMajority };
+/** Read before a run replaces the limits. */
+const mostMembers = limits.members;
 
 /** @throws Error with the command that reproduces the failure. */
 function run(seed: number, votes: VoteRule = 'shrink'): SimulationResult {
@@ -64,6 +67,12 @@ describe('A simulated cluster with all kinds of faults', () => {
 
   it('keeps all guarantees with seeds that once failed', () => {
     for (const seed of formerFailures) run(seed);
+  });
+
+  it('has as many members as the core allows with some seeds, and keeps all guarantees', () => {
+    const trace = new Trace();
+    expect(simulate(core, 400, { ...defaultOptions, steps: 500 }, { trace }).failure).toBe(null);
+    expect(trace.lines[0]).toContain(` ${mostMembers} members;`);
   });
 
   it('keeps all guarantees with new random seeds', () => {

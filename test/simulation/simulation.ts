@@ -1,7 +1,7 @@
 import { drawActions } from './faults/draw-actions.ts';
 import { noExtensions } from '../../src/raft/extensions.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
-import { drawSettings } from '../../src/simulation/shared/settings.ts';
+import { drawSettings, largeCluster } from '../../src/simulation/shared/settings.ts';
 import { Violation } from '../../src/simulation/shared/violation.ts';
 import { World } from './world.ts';
 import { closeAllLaptops } from './phases/closing-down.ts';
@@ -18,6 +18,8 @@ import type { Trace } from '../../src/simulation/shared/trace.ts';
 import type { InvariantName } from '../../src/simulation/shared/violation.ts';
 
 export interface SimulationOptions extends DrawOptions {
+  /** Each multiple of this number is a seed with a large cluster, whatever the other options say. Default: no seed. */
+  readonly largeEvery?: number;
   /** Default: true. See `WorldSettings`. */
   readonly detectsRestoredDirectory?: boolean;
   /** The rule for the votes of absent members. Default: `shrink`. */
@@ -25,7 +27,7 @@ export interface SimulationOptions extends DrawOptions {
   /** False: the core runs as in the paper. Default: true. */
   readonly hasExtensions?: boolean;
 }
-export const defaultOptions: SimulationOptions = { minMembers: 3, maxMembers: 7, steps: 3000 };
+export const defaultOptions: SimulationOptions = { minMembers: 3, maxMembers: 7, steps: 3000, largeEvery: 200 };
 
 export interface Failure {
   readonly seed: number;
@@ -61,12 +63,13 @@ export function simulate(
   replay: { readonly faultPhase?: FaultPhase; readonly trace?: Trace } = {},
 ): SimulationResult {
   const root = new Random(seed);
-  const { steps, detectsRestoredDirectory = true, hasExtensions = true } = options;
+  const { detectsRestoredDirectory = true, hasExtensions = true } = options;
   const keepsVotes = options.votes === 'keep';
   // Every fourth seed chooses the rule only after the faults, like a cluster of an earlier release.
   const votes = keepsVotes && seed % 4 !== 0 ? ({ votes: 'keep' } as const) : {};
   const extensions = hasExtensions ? {} : { extensions: noExtensions };
-  const settings = { ...drawSettings(root.fork(), options), detectsRestoredDirectory, ...votes, ...extensions };
+  const drawn = drawSettings(root.fork(), { ...options, ...sizesOf(seed, options) });
+  const settings = { ...drawn, detectsRestoredDirectory, ...votes, ...extensions };
   const actionRandom = root.fork();
   const phaseRandom = root.fork();
   const world = new World({ core, settings, random: root.fork(), trace: replay.trace });
@@ -79,7 +82,7 @@ export function simulate(
     world.start();
     const actions = replay.faultPhase?.actions ?? drawActions(actionRandom, settings);
     const untilMs = replay.faultPhase?.durationMs ?? maxFaultPhaseMs;
-    world.run(actions, { untilMs, maxEvents: steps }, performed);
+    world.run(actions, { untilMs, maxEvents: settings.faultEvents }, performed);
     durationMs = cluster.nowMs;
     if (hasExtensions) {
       if (settings.hasPartialFault) checkPartialFault(cluster, phaseRandom.fork());
@@ -101,6 +104,12 @@ export function simulate(
     failure,
     faultPhase: { actions: performed, durationMs: durationMs ?? cluster.nowMs },
   };
+}
+
+/** Half of the large clusters are full, because that size has the most messages and reaches the limit. */
+function sizesOf(seed: number, { largeEvery }: SimulationOptions): Partial<DrawOptions> {
+  if (largeEvery === undefined || seed % largeEvery !== 0) return {};
+  return seed % (2 * largeEvery) === 0 ? { ...largeCluster, minMembers: largeCluster.maxMembers } : largeCluster;
 }
 
 /** Other exceptions count as failures too, from the core or from the simulation. */

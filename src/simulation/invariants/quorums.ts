@@ -15,14 +15,21 @@ export function isJoint(configuration: Configuration): boolean {
   return configuration.votersOutgoing.length > 0;
 }
 
-/** True if each quorum of one configuration shares a member with each quorum of the other. Tries all subsets. */
+/**
+ * True if each quorum of one configuration shares a member with each quorum of the other. Tries all ways to split the voters in
+ * two. Voters that are in the same lists can replace each other, so only their number on each side matters.
+ */
 export function quorumsIntersect(a: Configuration, b: Configuration): boolean {
-  const voters = [...new Set([...a.voters, ...a.votersOutgoing, ...b.voters, ...b.votersOutgoing])];
-  for (let subset = 0; subset < 2 ** voters.length; subset += 1) {
-    const isIn = (member: MemberId): boolean => ((subset >>> voters.indexOf(member)) & 1) === 1;
-    if (isQuorum(a, isIn) && isQuorum(b, (member) => !isIn(member))) return false;
+  const lists = [a.voters, a.votersOutgoing, b.voters, b.votersOutgoing];
+  const kinds = new Map<string, MemberId[]>();
+  for (const voter of new Set(lists.flat())) {
+    const kind = lists.map((list) => list.includes(voter)).join();
+    kinds.set(kind, [...(kinds.get(kind) ?? []), voter]);
   }
-  return true;
+  let sides: MemberId[][] = [[]];
+  for (const alike of kinds.values())
+    sides = sides.flatMap((side) => [side, ...alike.map((_, last) => [...side, ...alike.slice(0, last + 1)])]);
+  return !sides.some((side) => isQuorum(a, (id) => side.includes(id)) && isQuorum(b, (id) => !side.includes(id)));
 }
 
 /** True if the smallest majority of the members contains a majority of the voters, even if it includes all learners. */

@@ -5,8 +5,9 @@ import { Environment } from './environment.ts';
 import { memberName, SimulatedMember } from './member.ts';
 import type { MemberId, VoteRule } from '../../raft/types.ts';
 
-/** The upper bound of members in one run, including those that left. */
+/** The upper bound of members in one run, including those that left. Many founders raise it. */
 const maxMembers = 20;
+const minNewcomers = 11;
 
 /** A member by number, modulo the number of members, or the current leader. */
 export type MemberTarget = number | 'leader';
@@ -72,7 +73,7 @@ export class SimulatedCluster extends Environment {
   }
 
   get isFull(): boolean {
-    return this.members.size >= maxMembers;
+    return this.members.size >= Math.max(maxMembers, this.settings.members + minNewcomers);
   }
 
   /** Starts a laptop that was never part of the cluster. */

@@ -476,11 +476,13 @@ export class SimulatedMember implements DurableState, WritingMember {
   }
 }
 
+const memberNames = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
+
 export function memberName(number: number): MemberId {
-  return asMemberId(String.fromCharCode('A'.charCodeAt(0) + number));
+  return asMemberId(memberNames.charAt(number));
 }
 
 /** Returns the number of a member with this name. */
 export function memberNumber(id: MemberId): number {
-  return id.charCodeAt(0) - 'A'.charCodeAt(0);
+  return memberNames.indexOf(id);
 }

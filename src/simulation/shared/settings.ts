@@ -75,6 +75,8 @@ export interface WorldSettings {
   readonly limits: DrawnLimits;
   /** True if a restart detects by its start counter that an older copy of its data directory was restored. */
   readonly detectsRestoredDirectory: boolean;
+  /** The number of events after which the faults end. */
+  readonly faultEvents: number;
   /** A run with more events counts as a livelock. */
   readonly maxEvents: number;
 }
@@ -114,15 +116,19 @@ export const calmSettings: WorldSettings = {
     members: 9,
   },
   detectsRestoredDirectory: true,
+  faultEvents: Infinity,
   maxEvents: Infinity,
 };
 
 export interface DrawOptions {
   readonly minMembers: number;
   readonly maxMembers: number;
-  /** Events until the faults end. */
+  /** Events until the faults end. A large cluster gets more. */
   readonly steps: number;
 }
+
+/** The sizes of a large cluster. The largest one is `limits.members` of the real core. */
+export const largeCluster = { minMembers: 10, maxMembers: 40 };
 
 export function drawSettings(random: Random, { minMembers, maxMembers, steps }: DrawOptions): WorldSettings {
   // Many faults together can hide a bug that one kind alone reveals. Therefore, some seeds have only one or two kinds.
@@ -141,8 +147,11 @@ export function drawSettings(random: Random, { minMembers, maxMembers, steps }: 
   const duplication = faults.has('rejoin') ? Math.max(0.1, rate('duplication', 0.3)) : rate('duplication', 0.3);
   const slowestNetworkMs = random.pick([20, 60, 150]);
   const slowestDiskMs = random.pick([20, 60, 200]);
+  const members = minMembers + random.below(maxMembers - minMembers + 1);
+  // Each command causes events on every member. With more events, a large cluster has about as many faults as a small one.
+  const scale = members < largeCluster.minMembers ? 1 : members / 3;
   return {
-    members: minMembers + random.below(maxMembers - minMembers + 1),
+    members,
     faults,
     heartbeatMs: electionTimeoutMs / random.pick([3, 4, 5]),
     electionTimeoutMs,
@@ -164,13 +173,14 @@ export function drawSettings(random: Random, { minMembers, maxMembers, steps }: 
     trailingEntries: random.pick([0, 3, 20]),
     snapshotChunkBytes: random.pick([100, 400, 2000]),
     hasPartialFault: random.chance(0.5),
-    limits: drawLimits(random),
+    limits: drawLimits(random, members),
     detectsRestoredDirectory: true,
-    maxEvents: 20 * steps + 100_000,
+    faultEvents: scale * steps,
+    maxEvents: scale * (20 * steps + 100_000),
   };
 }
 
-function drawLimits(random: Random) {
+function drawLimits(random: Random, members: number) {
   return {
     messageEntries: random.pick([1, 5, 512, 512]),
     inFlightAppends: random.pick([1, 4, 64, 64]),
@@ -180,7 +190,7 @@ function drawLimits(random: Random) {
     forwardedProposals: random.pick([1, 10, 2048]),
     outstandingProposals: random.pick([10, 10_000]),
     waitingReads: random.pick([1, 10_000]),
-    members: random.pick([5, 7, 9]),
+    members: random.pick(members < largeCluster.minMembers ? [5, 7, 9] : [members, largeCluster.maxMembers]),
   };
 }
 

@@ -1,4 +1,5 @@
 import { impossibleNumbers } from './impossible-numbers.ts';
+import { largeCluster } from '../../../src/simulation/shared/settings.ts';
 import type { MemberTarget } from '../../../src/simulation/members/cluster.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 import type { FaultKind, WorldSettings } from '../../../src/simulation/shared/settings.ts';
@@ -103,13 +104,19 @@ const drawFault: { readonly [Kind in FaultKind]?: Draw } = {
     member: drawTarget(random),
     rate: random.between(1 / (1 + settings.drift), 1 + settings.drift),
   }),
-  membership: (random) => ({
-    type: 'change',
-    asker: random.chance(0.6) ? 'leader' : random.below(anyNumber),
-    demotes: random.chance(0.3),
-    add: random.pick([0, 0, 1, 2, 2, 3]),
-    remove: random.chance(0.5) ? [] : Array.from({ length: random.pick([1, 2, 2]) }, () => drawTarget(random)),
-  }),
+  membership: (random, { members }) => {
+    // In a large cluster, many guests may come or go in one step.
+    const times = members >= largeCluster.minMembers && random.chance(0.3) ? Math.floor(members / 3) : 1;
+    return {
+      type: 'change',
+      asker: random.chance(0.6) ? 'leader' : random.below(anyNumber),
+      demotes: random.chance(0.3),
+      add: times * random.pick([0, 0, 1, 2, 2, 3]),
+      remove: random.chance(0.5)
+        ? []
+        : Array.from({ length: times * random.pick([1, 2, 2]) }, () => drawTarget(random)),
+    };
+  },
   rejoin: (random) => ({ type: 'rejoin', member: random.below(anyNumber), asker: random.below(anyNumber) }),
   replacement: (random) => ({ type: 'replace', member: drawTarget(random), asker: random.below(anyNumber) }),
   transfer: (random) => ({
