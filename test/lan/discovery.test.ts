@@ -1,3 +1,6 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, expect, test } from 'vitest';
 import { discovers, joinNearby, Lan, type Laptop } from './support/lan.ts';
@@ -13,6 +16,43 @@ test('five members find each other within 3 s of starting', async () => {
   const tookMs = performance.now() - runningMs;
   console.log(`five members found each other in ${Math.round(tookMs)} ms`);
   expect(tookMs).toBeLessThan(lan.allowedMs(3_000, runningMs));
+});
+
+test('a laptop with many addresses announces 16 of them in one packet, and names itself as known in each query', async () => {
+  lan = await Lan.open();
+  const [machine, observer] = [await lan.network.addMachine(), await lan.network.addMachine()];
+  for (let count = 1; count <= 20; count += 1) {
+    await machine.run(
+      'ip',
+      'address',
+      'add',
+      `fd77:1111:2222:3333:4444:5555:6666:${7000 + count}/64`,
+      'dev',
+      'eth0',
+      'nodad',
+    );
+  }
+  const printPackets = `const socket = require('node:dgram').createSocket('udp4');
+    socket.on('message', (packet) => console.log(packet.toString('hex')));
+    socket.bind(5353, () => console.log(socket.addMembership('224.0.0.251')));`;
+  const [program, ...args] = [...observer.within, process.execPath, '-e', printPackets];
+  const listener = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  try {
+    const lines = createInterface(listener.stdout);
+    await once(lines, 'line');
+    const packets: Buffer[] = [];
+    lines.on('line', (line) => packets.push(Buffer.from(line, 'hex')));
+    const ana = await lan.add('Ana', machine);
+    const isQuery = (packet: Buffer): boolean => packet.readUInt16BE(2) === 0;
+    while (packets.every(isQuery) || !packets.some(isQuery)) await once(lines, 'line');
+    for (const packet of packets) {
+      expect(packet.length).toBeLessThanOrEqual(1_400);
+      expect(packet.includes(ana.id.slice(-8))).toBe(true);
+      expect(packet.toString('latin1').split('dnsaddr=')).toHaveLength(isQuery(packet) ? 1 : 17);
+    }
+  } finally {
+    listener.kill('SIGKILL');
+  }
 });
 
 test('nobody discovers a laptop that a person disconnected, until it returns by itself', async () => {

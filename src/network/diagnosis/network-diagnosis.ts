@@ -179,6 +179,7 @@ export class NetworkDiagnosis implements Diagnosis {
     this.#interfaces = interfaces;
     void routeTo(anywhere).then((route) => (this.#routes = { ...this.#routes, default: route }));
     void routeTo(mdnsGroup).then((route) => (this.#routes = { ...this.#routes, multicast: route }));
+    this.#parts.discovery.observe(performance.now());
     this.#requestDialBacks();
   }
 

@@ -16,8 +16,11 @@ import { networkLimits, protocols } from '../types.ts';
 import type { LocalMember, MembershipStatus, NearbyPeer, PeerListener } from '../types.ts';
 
 export interface HelloListener {
-  /** @param roundTripMs null: the peer sent its hello first */
-  onHello(peer: NearbyPeer, connection: Connection, roundTripMs: number | null): void;
+  /**
+   * @param sent the hello of this laptop in the exchange
+   * @param roundTripMs null: the peer sent its hello first
+   */
+  onHello(peer: NearbyPeer, sent: HelloMessage, connection: Connection, roundTripMs: number | null): void;
   /** The peer runs another version of the hello protocol. */
   onHelloUnsupported(peer: MemberId, mismatch: VersionMismatch): void;
 }
@@ -100,7 +103,7 @@ export class HelloProtocol {
       const hello = decodeHello(reply);
       this.#reportAdmissions(peer, hello);
       const nearby = nearbyPeer(peer, hello);
-      this.#listener.onHello(nearby, connection, roundTripMs);
+      this.#listener.onHello(nearby, ownHello, connection, roundTripMs);
       return nearby;
     } catch (error) {
       if (isUnsupported(error)) {
@@ -127,9 +130,9 @@ export class HelloProtocol {
       }
       const hello = decodeHello(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
       this.#reportAdmissions(peer, hello);
-      const membership = this.#member.membershipOf(peer, hello.info.cluster);
-      writeFrame(stream, encodeHello(this.#ownHello(peer, membership)));
-      this.#listener.onHello(nearbyPeer(peer, hello), connection, null);
+      const ownHello = this.#ownHello(peer, this.#member.membershipOf(peer, hello.info.cluster));
+      writeFrame(stream, encodeHello(ownHello));
+      this.#listener.onHello(nearbyPeer(peer, hello), ownHello, connection, null);
       await stream.close({ signal: timed.signal });
     } catch (error) {
       if (error instanceof DecodeError || error instanceof ProtocolError) {

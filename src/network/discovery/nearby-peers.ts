@@ -1,10 +1,10 @@
 import type { MemberId } from '../../raft/types.ts';
-import type { NearbyPeer, NetworkObserver } from '../types.ts';
+import type { HelloInfo, NearbyPeer, NetworkObserver } from '../types.ts';
 
 interface Entry {
   peer: NearbyPeer;
+  /** The last hello, or the last sign of life of the raft stream, or the end of the last connection. */
   heardAtMs: number;
-  firstHeardAtMs: number;
   connected: boolean;
 }
 
@@ -12,11 +12,9 @@ interface Entry {
 const maxPeers = 200;
 /** A peer without a connection is removed after this time, unless a hello is exchanged. */
 const disconnectedGraceMs = 4_000;
-/** Interval of hellos. Later they are rare, because a peer reports its own changes. */
-const refreshMs = 10_000;
-const calmRefreshMs = 20_000;
-const calmAfterMs = 60_000;
-const missedRefreshes = 3;
+/** Interval of the hellos that prove that a peer is still there. A peer reports its own changes. */
+export const helloIntervalMs = 20_000;
+const missedHellos = 3;
 
 /** The apps nearby: those that exchanged a hello with this one and have not disappeared. */
 export class NearbyPeers {
@@ -35,31 +33,55 @@ export class NearbyPeers {
     return this.#entries.get(peer)?.peer ?? null;
   }
 
+  /** The peers whose last hello came over a connection that is still open. */
+  connected(): readonly MemberId[] {
+    return [...this.#entries].flatMap(([peer, { connected }]) => (connected ? [peer] : []));
+  }
+
+  isConnected(peer: MemberId): boolean {
+    return this.#entries.get(peer)?.connected ?? false;
+  }
+
   /** Time until the next hello with `peer`. Zero or negative: now. */
   helloDueInMs(peer: MemberId, nowMs: number): number {
     const entry = this.#entries.get(peer);
-    return entry === undefined ? 0 : entry.heardAtMs + refreshInterval(entry) - nowMs;
+    return entry === undefined ? 0 : entry.heardAtMs + helloIntervalMs - nowMs;
   }
 
   helloExchanged(peer: NearbyPeer, nowMs: number): void {
     const known = this.#entries.get(peer.peer);
     if (known === undefined && this.#entries.size >= maxPeers) return;
-    const firstHeardAtMs = known?.firstHeardAtMs ?? nowMs;
-    this.#entries.set(peer.peer, { peer, heardAtMs: nowMs, firstHeardAtMs, connected: true });
+    this.#entries.set(peer.peer, { peer, heardAtMs: nowMs, connected: true });
     if (known === undefined || JSON.stringify(known.peer) !== JSON.stringify(peer)) this.#changed();
   }
 
+  /** These members have a raft stream, which replaces their hellos: they are there, and have the same log as this laptop. */
+  streamsOpen(members: Iterable<MemberId>, own: HelloInfo['cluster'], nowMs: number): void {
+    const ownJson = JSON.stringify(own);
+    let changed = false;
+    for (const member of members) {
+      const entry = this.#entries.get(member);
+      if (entry === undefined) continue;
+      entry.heardAtMs = nowMs;
+      const { cluster } = entry.peer;
+      if (cluster?.id !== own?.id || cluster?.epoch !== own?.epoch || JSON.stringify(cluster) === ownJson) continue;
+      entry.peer = { ...entry.peer, cluster: own };
+      changed = true;
+    }
+    if (changed) this.#changed();
+  }
+
   /** The last connection with `peer` closed. */
-  disconnected(peer: MemberId): void {
+  disconnected(peer: MemberId, nowMs: number): void {
     const entry = this.#entries.get(peer);
-    if (entry !== undefined) entry.connected = false;
+    if (entry?.connected === true) this.#entries.set(peer, { ...entry, heardAtMs: nowMs, connected: false });
   }
 
   /** Removes peers that disappeared. Call this every second or two. */
   expire(nowMs: number): void {
     let changed = false;
     for (const [peer, entry] of this.#entries) {
-      const graceMs = entry.connected ? missedRefreshes * refreshInterval(entry) : disconnectedGraceMs;
+      const graceMs = entry.connected ? missedHellos * helloIntervalMs : disconnectedGraceMs;
       if (nowMs - entry.heardAtMs <= graceMs) continue;
       this.#entries.delete(peer);
       changed = true;
@@ -70,8 +92,4 @@ export class NearbyPeers {
   #changed(): void {
     this.#observer.onNearby(this.list());
   }
-}
-
-function refreshInterval({ heardAtMs, firstHeardAtMs }: Entry): number {
-  return heardAtMs - firstHeardAtMs < calmAfterMs ? refreshMs : calmRefreshMs;
 }

@@ -1,6 +1,8 @@
 import type { Connection } from '@libp2p/interface';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
+import { fieldLimits } from '../codec/frame-codec.ts';
+import type { HelloMessage } from '../codec/frame-codec.ts';
 import { IncompatibleVersionError, UnreachableError } from '../errors.ts';
 import type { Notices } from '../shared/notices.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
@@ -10,15 +12,18 @@ import type { Host } from '../transport/host.ts';
 import type { InterfaceWatch } from '../transport/interface-watch.ts';
 import { networkLimits } from '../types.ts';
 import type { MembershipStatus, NearbyPeer, NetworkOptions, PeerDirectory } from '../types.ts';
+import { Greetings } from './greetings.ts';
 import { HelloProtocol } from './hello-protocol.ts';
 import type { HelloListener } from './hello-protocol.ts';
 import { LastContacts } from './last-contacts.ts';
-import { startMdns } from './mdns.ts';
-import type { Mdns } from './mdns.ts';
-import { NearbyPeers } from './nearby-peers.ts';
+import { Mdns } from './mdns/mdns.ts';
+import type { MdnsListener } from './mdns/mdns.ts';
+import { helloIntervalMs, NearbyPeers } from './nearby-peers.ts';
 
 /** Reconnects to members. Each event is a reason to check or retry a connection. */
 export interface Reconnector {
+  /** True if the raft stream with the peer is open. */
+  isConnected(peer: MemberId): boolean;
   onAnnounced(peer: MemberId): void;
   onAddressChange(peer: MemberId): void;
   /** The peer sent its hello first. */
@@ -31,28 +36,40 @@ const greaterPeerDelayMs = 3_000;
 const dialDelayMs = 1_500;
 /** Joins several changes of name and cluster in one hello. */
 const announceDelayMs = 50;
+/** Shortest time between two hellos about the state of a cluster, for each other member that sends the same news. */
+const newsPauseMs = 1_000;
+/** Pause before a peer whose connection closed is dialed again. */
+const redialDelayMs = 500;
+/** A longer pause between two calls of `refresh` means that this laptop slept. */
+const sleptMs = 3_000;
 const maxAnnouncements = 500;
-const maxGreetings = 16;
 
-/** The latest mDNS announcement of a peer. */
-interface Announcement {
-  readonly addresses: readonly string[];
-  readonly firstAtMs: number;
-  /** Backoff after failures. */
-  readonly notBeforeMs: number;
-  readonly failures: number;
+/** The parts of an own hello, as JSON. */
+interface HelloSummary {
+  /** Everything that only this laptop can tell. */
+  readonly laptop: string;
+  /** Each member knows this from the log. */
+  readonly cluster: string;
 }
 
 /** Finds the apps nearby: mDNS announces their addresses, and a hello tells their names, clusters and memberships. */
-export class PeerDiscovery implements PeerDirectory, HelloListener {
+export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener {
   readonly hello: HelloProtocol;
   readonly nearby: NearbyPeers;
   readonly contacts = new LastContacts();
   readonly #host: Host;
   readonly #options: NetworkOptions;
   readonly #interfaces: Pick<InterfaceWatch, 'addresses'>;
-  readonly #announcements = new Map<MemberId, Announcement>();
-  readonly #greetings = new Map<MemberId, AbortController>();
+  /** The addresses in the latest mDNS answer of each peer. */
+  readonly #announcements = new Map<MemberId, readonly string[]>();
+  /** The hello that each peer nearby received last. */
+  readonly #told = new Map<MemberId, HelloSummary>();
+  readonly #greetings = new Greetings((peer, signal) => this.#greet(peer, signal));
+  /** The members that had a raft stream at the last `refresh`. */
+  #streaming: readonly MemberId[] = [];
+  /** On the wall clock, which also runs during sleep. */
+  #refreshedAtMs = Date.now();
+  #checkedInterfaces: InterfaceWatch['addresses'] | null = null;
   #members: ReadonlyMap<MemberId, readonly string[]> = new Map();
   #reconnector: Reconnector | null = null;
   #mdns: Mdns | null = null;
@@ -71,22 +88,22 @@ export class PeerDiscovery implements PeerDirectory, HelloListener {
     this.#reconnector = reconnector;
     this.#host.libp2p.addEventListener('connection:close', ({ detail }) => {
       const peer = asMemberId(detail.remotePeer.toString());
-      if (this.#host.connection(peer) === null) this.nearby.disconnected(peer);
+      if (this.#host.connection(peer) === null) this.#onDisconnected(peer);
     });
     if (!this.#options.mdns) return;
-    this.#mdns = await startMdns(this.#host.internals, this.#host.self, (...news) => this.#onAnnounced(...news));
+    this.#mdns = new Mdns(this.#host.internals, this.#host.self, this);
+    await this.#mdns.start();
   }
 
   /** True: stops mDNS and all attempts to connect. */
   setUnplugged(isUnplugged: boolean): void {
     this.#mdns?.setPaused(isUnplugged);
-    if (isUnplugged) for (const greeting of this.#greetings.values()) greeting.abort();
-    else this.#forgetFailures();
+    this.#greetings.setPaused(isUnplugged);
   }
 
   async stop(): Promise<void> {
     this.#stopped = true;
-    for (const greeting of this.#greetings.values()) greeting.abort();
+    this.#greetings.setPaused(true);
     if (this.#announceTimer !== null) clearTimeout(this.#announceTimer);
     await this.#mdns?.stop();
   }
@@ -101,56 +118,85 @@ export class PeerDiscovery implements PeerDirectory, HelloListener {
     this.#members = members;
     for (const peer of previous) {
       const isRemoved = !members.has(peer) && this.#options.member.membershipOf(peer).type === 'removed';
-      if (isRemoved) void this.#greet(peer);
+      if (isRemoved) this.#greetings.request(peer);
     }
   }
 
-  /** Latest information first: mDNS, then the hello, then the last known address of a member. */
+  /** Latest information first: mDNS and the hello, then the last known address of a member. */
   addressesOf(peer: MemberId): ReadonlySet<string> {
-    const known = [this.#announcements.get(peer), this.nearby.get(peer), { addresses: this.#members.get(peer) }];
+    const { announcedAtMs, helloAtMs } = this.contacts.of(peer);
+    const heard = [this.#announcements.get(peer), this.nearby.get(peer)?.addresses];
+    if ((helloAtMs ?? -Infinity) > (announcedAtMs ?? -Infinity)) heard.reverse();
+    const known = [...heard, this.#members.get(peer)];
     const { addresses } = this.#interfaces;
-    return new Set(known.flatMap((each) => dialOrder(each?.addresses ?? [], addresses, this.#host.addresses())));
+    return new Set(known.flatMap((each) => dialOrder(each ?? [], addresses, this.#host.addresses())));
   }
 
   membershipOf(peer: MemberId): MembershipStatus {
     return this.#options.member.membershipOf(peer, this.nearby.get(peer)?.cluster);
   }
 
-  /** Sends our changed hello to the peers nearby. */
+  /** Sends our changed hello to the peers nearby that need it. */
   announce(): void {
     if (this.#announceTimer !== null || this.#stopped) return;
     this.#announceTimer = setTimeout(() => {
       this.#announceTimer = null;
-      for (const { peer } of this.nearby.list()) if (this.#host.connection(peer) !== null) void this.#greet(peer);
+      this.#greetOutdated(performance.now());
     }, announceDelayMs);
   }
 
   /** Our interfaces changed, or this laptop slept. */
   restart(): void {
-    this.#mdns?.restart();
-    this.#forgetFailures();
+    this.#mdns?.restart({ hasSlept: Date.now() - this.#refreshedAtMs > sleptMs });
+    this.#greetings.forgetFailures();
   }
 
-  #forgetFailures(): void {
-    for (const [peer, announcement] of this.#announcements) {
-      this.#announcements.set(peer, { ...announcement, failures: 0, notBeforeMs: 0 });
-    }
-  }
-
-  /** Repeats hellos that are due. Call this every second or two. */
+  /** Repeats hellos that are due. Members with a raft stream need none. Call this every second or two. */
   refresh(nowMs: number): void {
-    for (const { peer } of this.nearby.list()) {
+    this.#refreshedAtMs = Date.now();
+    // `InterfaceWatch` replaces its list also at changes that it does not report.
+    if (this.#checkedInterfaces !== this.#interfaces.addresses) this.#mdns?.checkInterfaces();
+    this.#checkedInterfaces = this.#interfaces.addresses;
+    const before = this.#streaming;
+    this.#streaming = [...this.#members.keys()].filter((peer) => this.#hasStream(peer));
+    if (this.#streaming.length > 0)
+      this.nearby.streamsOpen(this.#streaming, this.#options.member.hello().cluster, nowMs);
+    for (const peer of this.nearby.connected()) {
+      if (this.#hasStream(peer)) continue;
       const delayMs = this.#host.self < peer ? 0 : greaterPeerDelayMs;
-      const isDue = this.nearby.helloDueInMs(peer, nowMs) <= -delayMs;
-      if (isDue && this.#host.connection(peer) !== null) void this.#greet(peer);
+      // A stream also ends when one side leaves the cluster, is removed, or recovers it.
+      if (before.includes(peer) || this.nearby.helloDueInMs(peer, nowMs) <= -delayMs) this.#greetings.request(peer);
     }
     this.nearby.expire(nowMs);
+    for (const peer of this.#told.keys()) if (this.nearby.get(peer) === null) this.#told.delete(peer);
   }
 
-  onHello(peer: NearbyPeer, connection: Connection, roundTripMs: number | null): void {
+  /** Keeps `contacts` fresh, also those of members. Call this every second while a person looks at them. */
+  observe(nowMs: number): void {
+    this.#mdns?.observe();
+    for (const peer of this.#streaming) {
+      if (nowMs - (this.contacts.of(peer).helloAtMs ?? -Infinity) >= helloIntervalMs) this.#greetings.request(peer);
+    }
+  }
+
+  connected(): Iterable<MemberId> {
+    return this.nearby.connected();
+  }
+
+  /** True while this laptop has no other member, or misses one. */
+  isSearching(): boolean {
+    const others = [...this.#members.keys()].filter((peer) => peer !== this.#host.self);
+    return others.length === 0 || !others.every((peer) => this.#hasStream(peer));
+  }
+
+  onHello(peer: NearbyPeer, sent: HelloMessage, connection: Connection, roundTripMs: number | null): void {
     if (this.#stopped) return;
     this.contacts.helloExchanged(peer, roundTripMs, performance.now());
+    this.#greetings.exchanged(peer.peer);
+    this.#told.set(peer.peer, summaryOf(sent));
     this.nearby.helloExchanged(peer, performance.now());
+    // Our hello may have changed during the exchange.
+    this.announce();
     if (peer.membership.type === 'removed') this.#options.peers.onRemoved(peer.peer, peer.membership);
     if (roundTripMs === null) this.#reconnector?.onHelloFrom(peer.peer, connection);
   }
@@ -162,6 +208,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener {
   /** @param mismatch null: the raft stream is open */
   onRaftChecked(peer: MemberId, mismatch: VersionMismatch | null): void {
     this.#updateMismatch(peer, () => this.contacts.raftChecked(peer, mismatch));
+    this.announce();
   }
 
   #updateMismatch(peer: MemberId, update: () => void): void {
@@ -171,27 +218,57 @@ export class PeerDiscovery implements PeerDirectory, HelloListener {
     if (isChanged && !this.#stopped) this.#options.observer.onNearby(this.nearby.list());
   }
 
-  #onAnnounced(peer: MemberId, addresses: readonly string[]): void {
-    const nowMs = performance.now();
-    this.contacts.announced(peer, nowMs);
+  onAnnounced(peer: MemberId, addresses: readonly string[]): void {
+    this.contacts.announced(peer, performance.now());
     const known = this.#announcements.get(peer);
-    const hasMoved = known !== undefined && known.addresses.join() !== addresses.join();
-    const announcement: Announcement =
-      known === undefined || hasMoved
-        ? { addresses, firstAtMs: known?.firstAtMs ?? nowMs, notBeforeMs: nowMs, failures: 0 }
-        : { ...known, addresses };
-    this.#remember(peer, announcement);
+    this.#remember(peer, addresses);
+    const hasMoved = known !== undefined && known.join() !== addresses.join();
     if (hasMoved) this.#restartConnecting(peer, addresses);
     else this.#reconnector?.onAnnounced(peer);
-
-    const isFresh = this.#host.connection(peer) !== null && this.nearby.helloDueInMs(peer, nowMs) > 0;
-    const isOurTurn = this.#host.self < peer || nowMs - announcement.firstAtMs >= dialDelayMs;
-    if (!isFresh && isOurTurn && nowMs >= announcement.notBeforeMs) void this.#greet(peer);
+    if (this.nearby.isConnected(peer) && this.#host.connection(peer) !== null) return;
+    this.#greetings.request(peer, hasMoved ? 0 : this.#dialDelayMs(peer));
   }
 
-  #remember(peer: MemberId, announcement: Announcement): void {
+  /** Dials a stranger again, because it does not announce itself again. `PeerLink` does this for a member. */
+  #onDisconnected(peer: MemberId): void {
+    if (this.nearby.isConnected(peer) && this.#announcements.has(peer) && !this.#members.has(peer)) {
+      this.#greetings.request(peer, redialDelayMs + this.#dialDelayMs(peer));
+    }
+    this.nearby.disconnected(peer, performance.now());
+  }
+
+  #dialDelayMs(peer: MemberId): number {
+    return this.#host.self < peer ? 0 : dialDelayMs;
+  }
+
+  #hasStream(peer: MemberId): boolean {
+    return this.#reconnector?.isConnected(peer) ?? false;
+  }
+
+  /**
+   * News about this laptop goes to everyone at once. News about the cluster goes only to strangers. All members send it, so
+   * each of them waits longer in a larger cluster.
+   */
+  #greetOutdated(nowMs: number): void {
+    const info = this.#options.member.hello();
+    const own = summaryOf({ info, addresses: this.#host.addresses().slice(0, fieldLimits.addresses) });
+    const pauseMs = newsPauseMs * ((info.cluster?.memberCount ?? 1) - 1);
+    for (const peer of this.nearby.connected()) {
+      const isMember = this.#members.has(peer);
+      // `PeerLink` says hello until the stream is open.
+      if (isMember && !this.#hasStream(peer)) continue;
+      const told = this.#told.get(peer);
+      if (told?.laptop !== own.laptop) {
+        this.#greetings.request(peer);
+      } else if (!isMember && told.cluster !== own.cluster) {
+        this.#greetings.request(peer, (this.contacts.of(peer).helloAtMs ?? nowMs) + pauseMs - nowMs);
+      }
+    }
+  }
+
+  #remember(peer: MemberId, addresses: readonly string[]): void {
     this.#announcements.delete(peer);
-    this.#announcements.set(peer, announcement);
+    this.#announcements.set(peer, addresses);
     for (const oldest of this.#announcements.keys()) {
       if (this.#announcements.size <= maxAnnouncements) break;
       this.#announcements.delete(oldest);
@@ -201,36 +278,28 @@ export class PeerDiscovery implements PeerDirectory, HelloListener {
   /** Cancels attempts to reach old addresses, because they would delay the attempt to reach the new ones. */
   #restartConnecting(peer: MemberId, addresses: readonly string[]): void {
     this.#host.closeOutdated(peer, addresses);
-    this.#greetings.get(peer)?.abort();
-    this.#greetings.delete(peer);
+    this.#greetings.cancel(peer);
     this.#reconnector?.onAddressChange(peer);
   }
 
-  /** Connects to a peer and says hello. Remembers failures, and does not throw them. */
-  async #greet(peer: MemberId): Promise<void> {
-    if (this.#greetings.has(peer) || this.#greetings.size >= maxGreetings) return;
-    const greeting = new AbortController();
-    this.#greetings.set(peer, greeting);
-    const timed = timeout(greeting.signal, 2 * networkLimits.helloTimeoutMs);
+  async #greet(peer: MemberId, signal: AbortSignal): Promise<boolean> {
+    const timed = timeout(signal, 2 * networkLimits.helloTimeoutMs);
     try {
       const connection = await this.#host.connect(peer, this.addressesOf(peer), timed.signal);
       await this.hello.say(connection, timed.signal);
-      this.#setBackoff(peer, 0);
+      return true;
     } catch (error) {
       if (!(error instanceof UnreachableError)) throw error;
       const isReachable = error instanceof IncompatibleVersionError;
-      if (!isReachable && !greeting.signal.aborted) this.contacts.connectFailed(peer, performance.now());
-      this.#setBackoff(peer, (this.#announcements.get(peer)?.failures ?? 0) + 1);
+      if (!isReachable && !signal.aborted) this.contacts.connectFailed(peer, performance.now());
+      return false;
     } finally {
       timed.clear();
-      if (this.#greetings.get(peer) === greeting) this.#greetings.delete(peer);
     }
   }
+}
 
-  #setBackoff(peer: MemberId, failures: number): void {
-    const announcement = this.#announcements.get(peer);
-    if (announcement === undefined) return;
-    const pauseMs = failures === 0 ? 0 : Math.min(30_000, 500 * 2 ** failures);
-    this.#announcements.set(peer, { ...announcement, failures, notBeforeMs: performance.now() + pauseMs });
-  }
+function summaryOf({ info, addresses }: Pick<HelloMessage, 'info' | 'addresses'>): HelloSummary {
+  const { name, cluster } = info;
+  return { laptop: JSON.stringify([name, addresses, cluster?.id, cluster?.epoch]), cluster: JSON.stringify(cluster) };
 }

@@ -11,7 +11,7 @@ import type {
 /** The part of a report from which the findings follow. */
 export type ReportFacts = Omit<NetworkReport, 'findings' | 'firewalls'>;
 
-/** Without changes in the network, laptops announce themselves every 10 s. */
+/** During the diagnosis, this laptop makes the others announce themselves about every 8 s. */
 const announcedLatelyMs = 15_000;
 const triedLatelyMs = 60_000;
 

@@ -1,0 +1,79 @@
+import { createSocket } from 'node:dgram';
+import type { Socket } from 'node:dgram';
+import { isIPv4 } from 'node:net';
+import multicastDNS from 'multicast-dns';
+import type { Records } from './packets.ts';
+
+export interface IPv6Listener {
+  onQuery(query: multicastDNS.QueryPacket, fromAddress: string): void;
+  onResponse(response: multicastDNS.ResponsePacket): void;
+}
+
+const port = 5353;
+const groupIPv4 = '224.0.0.251';
+const groupIPv6 = 'ff02::fb';
+
+/** Sends mDNS packets on one interface. For IPv6 it also receives, because libp2p opens an IPv4 socket only. */
+export class InterfaceSocket {
+  readonly #address: string;
+  readonly #group: string;
+  readonly #udp: Socket;
+  readonly #dns: multicastDNS.MulticastDNS;
+  readonly #bound: Promise<void>;
+  #isClosed = false;
+
+  /** @param address an IPv4 address of the interface, or its link-local IPv6 address with the zone */
+  constructor(address: string, listener: IPv6Listener) {
+    const isIPv6 = !isIPv4(address);
+    const type = isIPv6 ? 'udp6' : 'udp4';
+    this.#address = address;
+    this.#group = isIPv6 ? groupIPv6 : groupIPv4;
+    this.#udp = createSocket({ type, reuseAddr: true, ipv6Only: isIPv6 });
+    // macOS lets several sockets use port 5353 only if all of them are bound to the same address.
+    const bind = isIPv6 ? '::' : '0.0.0.0';
+    this.#dns = multicastDNS({ type, ip: this.#group, interface: address, bind, socket: this.#udp });
+    this.#bound = new Promise((resolve) => this.#dns.once('ready', resolve));
+    this.#dns.on('error', (error) => this.#report(error));
+    // A warning is either a failed call of the system, or an unreadable packet that anyone can send.
+    this.#dns.on('warning', (error) => this.#report('syscall' in error ? error : null));
+    if (isIPv6) this.#receive(listener);
+  }
+
+  query(packet: Buffer): void {
+    void this.#bound.then(() => {
+      if (!this.#isClosed) this.#udp.send(packet, port, this.#group, (error) => this.#report(error));
+    });
+  }
+
+  answer(records: Records): void {
+    if (records.length > 0) this.#dns.respond(records, (error) => this.#report(error));
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#dns.destroy();
+  }
+
+  #receive(listener: IPv6Listener): void {
+    const zone = this.#address.slice(this.#address.indexOf('%'));
+    // The system gives each of these sockets the packets of all interfaces.
+    const isOwnInterface = (sender: string): boolean => !sender.includes('%') || sender.endsWith(zone);
+    this.#dns.on('query', (query, { address }) => {
+      if (isOwnInterface(address)) listener.onQuery(query, address);
+    });
+    this.#dns.on('response', (response, { address }) => {
+      if (isOwnInterface(address)) listener.onResponse(response);
+    });
+  }
+
+  /** The interface disappeared, does not support multicast, or is forbidden. The missing echo causes a restart. */
+  #report(error: Error | null | undefined): void {
+    if (!error) return;
+    const line = `raftpad: mDNS does not work on ${this.#address}: ${error.message}`;
+    if (!reportedFailures.has(line)) console.error(line);
+    reportedFailures.add(line);
+  }
+}
+
+/** Each line is logged once, because each query and each restart of `Mdns` repeats the error. */
+const reportedFailures = new Set<string>();

@@ -1,0 +1,82 @@
+import { start, stop } from '@libp2p/interface';
+import type { PeerDiscovery, PeerInfo } from '@libp2p/interface';
+import { mdns } from '@libp2p/mdns';
+import type multicastDNS from 'multicast-dns';
+import { asMemberId } from '../../../raft/types.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import type { HostInternals } from '../../transport/host.ts';
+import { compactAnswer, instanceName, maxAddresses, serviceTag } from './packets.ts';
+import type { Records } from './packets.ts';
+
+export interface Libp2pMdnsListener {
+  onQuery(query: multicastDNS.QueryPacket, fromAddress: string): void;
+  onAnswer(peer: MemberId, addresses: readonly string[]): void;
+}
+
+/** The longest possible timer, because `MdnsPace` decides about the queries. */
+const neverMs = 2 ** 31 - 1;
+
+/**
+ * @libp2p/mdns, which receives the IPv4 packets of all interfaces, finds the peers in them, and writes this app's answers.
+ * It would ask at each start and answer each query at once, and has no options for this. Its socket therefore sends nothing.
+ */
+export class Libp2pMdns {
+  readonly #internals: HostInternals;
+  readonly #listener: Libp2pMdnsListener;
+  readonly #service: PeerDiscovery;
+  /** Exists while the service is started. */
+  #socket: multicastDNS.MulticastDNS | undefined;
+  /** The last answer that libp2p wrote. */
+  #records: Records = [];
+
+  constructor(internals: HostInternals, self: MemberId, listener: Libp2pMdnsListener) {
+    this.#internals = internals;
+    this.#listener = listener;
+    this.#service = mdns({ serviceTag, peerName: instanceName(self), interval: neverMs })(internals);
+    // libp2p's own `peer:discovery` fires only once for each PeerId, and would hide a change of address.
+    this.#service.addEventListener('peer', ({ detail }: CustomEvent<PeerInfo>) => {
+      const peer = asMemberId(detail.id.toString());
+      if (peer !== self) listener.onAnswer(peer, detail.multiaddrs.slice(0, maxAddresses).map(String));
+    });
+    // libp2p creates its socket and sends the first query in one step.
+    Object.defineProperty(this.#service, 'mdns', {
+      get: () => this.#socket,
+      set: (socket: multicastDNS.MulticastDNS | undefined) => {
+        this.#socket = socket;
+        if (socket === undefined) return;
+        socket.query = () => undefined;
+        socket.respond = (records: Records | multicastDNS.ResponseOutgoingPacket) => {
+          this.#records = Array.isArray(records) ? records : records.answers;
+        };
+      },
+    });
+  }
+
+  async start(): Promise<void> {
+    await start(this.#service);
+    if (this.#socket === undefined) throw new Error('unexpected version of @libp2p/mdns');
+    this.#socket.on('packet', (packet: multicastDNS.QueryPacket | multicastDNS.ResponsePacket, { address }) => {
+      if (packet.type === 'query') this.#listener.onQuery(packet, address);
+    });
+  }
+
+  async stop(): Promise<void> {
+    await stop(this.#service);
+  }
+
+  ownAddresses(): readonly string[] {
+    return this.#internals.addressManager.getAddresses().map(String);
+  }
+
+  /** Returns the answer of this app. Empty while the service is stopped, or the app has no address. */
+  answer(): Records {
+    this.#records = [];
+    this.#socket?.emit('query', { questions: [{ name: serviceTag, type: 'PTR' }] });
+    return compactAnswer(this.#records, this.ownAddresses());
+  }
+
+  /** Passes an answer that arrived by IPv6. */
+  receive(response: multicastDNS.ResponsePacket): void {
+    this.#socket?.emit('response', response);
+  }
+}

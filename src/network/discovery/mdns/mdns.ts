@@ -1,0 +1,256 @@
+/**
+ * Announces this app by mDNS, and finds others.
+ *
+ * @libp2p/mdns receives only on the interfaces that existed when it started, and sends only on the one that the system
+ * selects, which can be a VPN or a container adapter. This file therefore restarts it when the interfaces change, and sends
+ * its packets on every interface.
+ */
+import { isIPv4 } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import type multicastDNS from 'multicast-dns';
+import type { MemberId } from '../../../raft/types.ts';
+import type { HostInternals } from '../../transport/host.ts';
+import {
+  interfaceAddresses,
+  isInSubnet,
+  multicastAddresses,
+  multicastAddressesIPv6,
+} from '../../transport/interface-watch.ts';
+import type { InterfaceAddress } from '../../transport/interface-watch.ts';
+import { InterfaceSocket } from './interface-socket.ts';
+import { KnownApps } from './known-apps.ts';
+import type { Neighbours } from './known-apps.ts';
+import { Libp2pMdns } from './libp2p-mdns.ts';
+import { MdnsPace } from './pace.ts';
+import { encodeQuery, knownAnswersOf } from './packets.ts';
+
+export interface MdnsListener extends Neighbours {
+  /** Called for each answer of another app. */
+  onAnnounced(peer: MemberId, addresses: readonly string[]): void;
+}
+
+/** The own copy of a query must arrive within this time. Otherwise sending or receiving does not work. */
+const echoTimeoutMs = 1_000;
+/** Pauses between restarts on a network that blocks multicast. */
+const firstRestartPauseMs = 2_000;
+const longestRestartPauseMs = 60_000;
+
+interface ChannelPlace {
+  readonly address: string;
+  /** Null for IPv6. */
+  readonly subnet: InterfaceAddress | null;
+  /** False for IPv6 on an interface with IPv4, because two queries would cause every answer twice. */
+  readonly sendsQueries: boolean;
+}
+
+/** One interface with one version of IP. Outlives its sockets, so that a restart causes no additional packets. */
+interface Channel extends ChannelPlace {
+  readonly pace: MdnsPace;
+  socket: InterfaceSocket | null;
+  /** Runs until the own copy of the last query arrives. */
+  echoTimer: NodeJS.Timeout | null;
+  hasMissedEcho: boolean;
+}
+
+export class Mdns {
+  readonly #apps: KnownApps;
+  readonly #libp2p: Libp2pMdns;
+  #channels = new Map<string, Channel>();
+  #announcedAddresses = '';
+  /** The interfaces when the sockets were opened, as JSON. */
+  #interfaces = '';
+  #restarting: Promise<void> = Promise.resolve();
+  #isRestartScheduled = false;
+  #openedAtMs = 0;
+  /** Shortest time between two restarts because of missing echoes. */
+  #restartPauseMs = 0;
+  #hasSlept = false;
+  #isPaused = false;
+  #stopped = false;
+
+  constructor(internals: HostInternals, self: MemberId, listener: MdnsListener) {
+    this.#apps = new KnownApps(self, listener);
+    this.#libp2p = new Libp2pMdns(internals, self, {
+      onQuery: (query, from) => this.#onQuery(this.#channelsTo(from), query, from),
+      onAnswer: (peer, addresses) => {
+        this.#apps.heard(peer);
+        listener.onAnnounced(peer, addresses);
+      },
+    });
+  }
+
+  async start(): Promise<void> {
+    await this.#open();
+  }
+
+  /** Call this after the interfaces changed or this laptop slept. Without sleep, unchanged interfaces keep their pace. */
+  restart({ hasSlept }: { readonly hasSlept: boolean }): void {
+    this.#hasSlept ||= hasSlept;
+    this.#restartPauseMs = 0;
+    this.#scheduleRestart();
+  }
+
+  /** Notices a recreated interface with the same addresses sooner than a missing echo does: its IPv6 scope ID is new. */
+  checkInterfaces(): void {
+    if (JSON.stringify(networkInterfaces()) !== this.#interfaces) this.restart({ hasSlept: false });
+  }
+
+  /** True: closes the sockets, so that this app neither announces itself nor receives anything. */
+  setPaused(isPaused: boolean): void {
+    this.#isPaused = isPaused;
+    this.restart({ hasSlept: true });
+  }
+
+  /** Makes all apps answer at least every 15 s. Call this every second while a person looks at the answers. */
+  observe(): void {
+    this.#apps.observe();
+  }
+
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    await this.#restarting;
+    this.#keepOnly(new Map());
+    await this.#close();
+  }
+
+  #scheduleRestart(): void {
+    if (this.#isRestartScheduled) return;
+    this.#isRestartScheduled = true;
+    this.#restarting = this.#restarting.then(async () => {
+      this.#isRestartScheduled = false;
+      if (this.#stopped) return;
+      await this.#close();
+      if (this.#isPaused) this.#keepOnly(new Map());
+      else await this.#open();
+    });
+  }
+
+  async #open(): Promise<void> {
+    this.#openedAtMs = performance.now();
+    this.#interfaces = JSON.stringify(networkInterfaces());
+    await this.#libp2p.start();
+    const addresses = this.#libp2p.ownAddresses().join();
+    const channels = new Map<string, Channel>();
+    for (const place of channelPlaces()) {
+      const key = JSON.stringify(place);
+      const kept = this.#channels.get(key);
+      const channel = kept ?? this.#createChannel(place);
+      channels.set(key, channel);
+      channel.socket = new InterfaceSocket(place.address, {
+        onQuery: (query, from) => this.#onQuery([channel], query, from),
+        onResponse: (response) => this.#libp2p.receive(response),
+      });
+      if (kept === undefined || this.#hasSlept) {
+        this.#begin(channel);
+      } else {
+        if (addresses !== this.#announcedAddresses) this.#announce(channel);
+        if (channel.hasMissedEcho) channel.pace.askOnce();
+      }
+    }
+    this.#keepOnly(channels);
+    this.#announcedAddresses = addresses;
+    this.#hasSlept = false;
+  }
+
+  async #close(): Promise<void> {
+    for (const channel of this.#channels.values()) closeSocket(channel);
+    await this.#libp2p.stop();
+  }
+
+  #keepOnly(channels: Map<string, Channel>): void {
+    for (const [key, channel] of this.#channels) {
+      if (channels.has(key)) continue;
+      channel.pace.stop();
+      closeSocket(channel);
+    }
+    this.#channels = channels;
+  }
+
+  #createChannel(place: ChannelPlace): Channel {
+    const sender = {
+      query: (known: ReadonlySet<string>) => this.#query(channel, known),
+      answer: () => channel.socket?.answer(this.#libp2p.answer()),
+    };
+    const pace = new MdnsPace(sender, this.#apps);
+    const channel: Channel = { ...place, pace, socket: null, echoTimer: null, hasMissedEcho: false };
+    return channel;
+  }
+
+  #begin(channel: Channel): void {
+    channel.hasMissedEcho = false;
+    this.#announce(channel);
+    if (channel.sendsQueries) channel.pace.beginAsking();
+  }
+
+  /** IPv6 on an interface with IPv4 is only for laptops without IPv4, and they can only dial an IPv6 address. */
+  #announce({ pace, sendsQueries }: Channel): void {
+    if (sendsQueries || this.#libp2p.ownAddresses().some((address) => address.startsWith('/ip6/'))) pace.announce();
+  }
+
+  #query(channel: Channel, known: ReadonlySet<string>): void {
+    if (channel.socket === null) return;
+    channel.socket.query(encodeQuery(known));
+    // A busy process runs timers before it reads its sockets, so the echo gets one more turn.
+    const timer = setTimeout(() => setImmediate(() => this.#checkEcho(channel, timer)), echoTimeoutMs);
+    stopAwaitingEcho(channel);
+    channel.echoTimer = timer;
+  }
+
+  /** A recreated interface can look unchanged although its old socket receives nothing. Missing echoes reveal this. */
+  #checkEcho(channel: Channel, timer: NodeJS.Timeout): void {
+    if (channel.echoTimer !== timer) return;
+    channel.hasMissedEcho = true;
+    if (performance.now() - this.#openedAtMs < this.#restartPauseMs) return;
+    this.#restartPauseMs = Math.min(longestRestartPauseMs, Math.max(firstRestartPauseMs, 2 * this.#restartPauseMs));
+    this.#scheduleRestart();
+  }
+
+  #onEcho(channel: Channel): void {
+    stopAwaitingEcho(channel);
+    // The interface works again, and nobody has heard this app in the meantime.
+    if (channel.hasMissedEcho) this.#begin(channel);
+    if (![...this.#channels.values()].some(({ hasMissedEcho }) => hasMissedEcho)) this.#restartPauseMs = 0;
+  }
+
+  #onQuery(channels: readonly Channel[], query: multicastDNS.QueryPacket, from: string): void {
+    const known = knownAnswersOf(query);
+    if (known === null) return;
+    // Each app names itself first.
+    const isOwn = known[0] === this.#apps.self;
+    for (const channel of channels) {
+      if (!isOwn) channel.pace.onQuery(known);
+      else if (channel.address === from) this.#onEcho(channel);
+    }
+  }
+
+  /** Node does not tell on which interface a packet arrived. A sender outside our subnets can be on any of them. */
+  #channelsTo(address: string): readonly Channel[] {
+    const all = [...this.#channels.values()].filter((channel) => isIPv4(channel.address));
+    const direct = all.filter(
+      ({ subnet }) => subnet !== null && (subnet.address === address || isInSubnet(address, subnet)),
+    );
+    return direct.length > 0 ? direct : all;
+  }
+}
+
+function channelPlaces(): readonly ChannelPlace[] {
+  return [
+    ...multicastAddresses(interfaceAddresses()).map((subnet) => ({
+      address: subnet.address,
+      subnet,
+      sendsQueries: true,
+    })),
+    ...multicastAddressesIPv6().map(({ address, hasIPv4 }) => ({ address, subnet: null, sendsQueries: !hasIPv4 })),
+  ];
+}
+
+function closeSocket(channel: Channel): void {
+  stopAwaitingEcho(channel);
+  channel.socket?.close();
+  channel.socket = null;
+}
+
+function stopAwaitingEcho(channel: Channel): void {
+  clearTimeout(channel.echoTimer ?? undefined);
+  channel.echoTimer = null;
+}

@@ -1,0 +1,79 @@
+/** The contents of Raftpad's mDNS packets. None exceeds `maxPacketBytes`, because RFC 6762, section 17, forbids fragments. */
+import type multicastDNS from 'multicast-dns';
+import type { MemberId } from '../../../raft/types.ts';
+
+export type Records = multicastDNS.ResponseOutgoingPacket['answers'];
+
+export const serviceTag = '_raftpad._udp.local';
+export const maxAddresses = 16;
+/** A record may be named as a known answer during the first half of its lifetime (section 7.1). */
+export const knownForMs = 60_000;
+
+const ttlSeconds = (2 * knownForMs) / 1_000;
+const maxPacketBytes = 1_400;
+const headerBytes = 12;
+/** Type, class, lifetime and length. */
+const recordFieldBytes = 10;
+const maxTextBytes = 255;
+const pointerType = 12;
+const internetClass = 1;
+
+/** The name of an app in mDNS. Short, so that a query can name a whole class. Each app can derive the names of others. */
+export function instanceName(peer: MemberId): string {
+  return peer.slice(-8);
+}
+
+/** Encodes the question for other apps, with as many of the known ones as fit: 59. `dns-packet` cannot compress names. */
+export function encodeQuery(known: Iterable<string>): Buffer {
+  const question = Buffer.concat([
+    ...serviceTag.split('.').map(label),
+    Buffer.of(0),
+    words(pointerType, internetClass),
+  ]);
+  // A compressed name: the position of the name in the question.
+  const service = words(0xc000 + headerBytes);
+  const answers = [...known].map((name) => {
+    const data = Buffer.concat([label(name), service]);
+    return Buffer.concat([service, words(pointerType, internetClass, 0, ttlSeconds, data.length), data]);
+  });
+  const fitting = firstThatFit(answers, ({ length }) => length, maxPacketBytes - headerBytes - question.length);
+  return Buffer.concat([words(0, 0, 1, fitting.length, 0, 0), question, ...fitting]);
+}
+
+/** Returns the apps that need not answer, in the order of the packet. Null: the query is not for Raftpad. */
+export function knownAnswersOf({
+  questions = [],
+  answers = [],
+}: Partial<multicastDNS.QueryPacket>): readonly string[] | null {
+  if (questions[0]?.name !== serviceTag) return null;
+  return answers.flatMap((record) => {
+    const isKnown = record.type === 'PTR' && record.name === serviceTag && (record.ttl ?? 0) >= ttlSeconds / 2;
+    return isKnown ? record.data.split('.', 1) : [];
+  });
+}
+
+/**
+ * Shortens the answer of libp2p, which has a record with the PeerId for each address. libp2p reads the PeerId only from the
+ * first address, and also accepts all addresses in one record. Adds public addresses, which some LANs use and libp2p omits.
+ */
+export function compactAnswer(records: Records, ownAddresses: readonly string[]): Records {
+  const [pointer] = records;
+  if (pointer?.type !== 'PTR') return [];
+  const announced = records.flatMap((record) => (record.type === 'TXT' ? [String(record.data)] : []));
+  const texts = [...new Set([...announced, ...ownAddresses.map((address) => `dnsaddr=${address}`)])]
+    .filter(({ length }) => length <= maxTextBytes)
+    .slice(0, maxAddresses)
+    .map((text, at) => (at === 0 ? text : text.replace(/\/p2p\/.*/, '')));
+  const usedBytes = headerBytes + 2 * recordFieldBytes + nameBytes(pointer.name) + 2 * nameBytes(pointer.data);
+  const data = firstThatFit(texts, ({ length }) => length + 1, maxPacketBytes - usedBytes);
+  return [pointer, { name: pointer.data, type: 'TXT', ttl: ttlSeconds, data }];
+}
+
+function firstThatFit<Item>(items: readonly Item[], bytesOf: (item: Item) => number, maxBytes: number): Item[] {
+  let bytes = 0;
+  return items.filter((item) => (bytes += bytesOf(item)) <= maxBytes);
+}
+
+const nameBytes = (name: string): number => name.length + 2;
+const label = (text: string): Buffer => Buffer.concat([Buffer.of(text.length), Buffer.from(text)]);
+const words = (...values: readonly number[]): Buffer => Buffer.from(values.flatMap((each) => [each >> 8, each & 0xff]));
