@@ -37,6 +37,9 @@ export const limits = {
   waitingReads: 10_000,
   /** Members of a cluster: the laptops in one room, and the largest tested number. */
   members: 40,
+  /** With more members, the leader collects entries; see `batching.ts`. */
+  smallCluster: 9,
+  batchPausePerPeerMs: 3.5,
   /** Members of a configuration that is received from a peer. */
   configurationMembers: 256,
 

@@ -1,3 +1,4 @@
+import { batchPauseMs, holdsBack } from './batching.ts';
 import { announcedPause, heartbeatPauseMs } from './idle-cluster.ts';
 import { invariant } from './invariant.ts';
 import { limits } from './limits.ts';
@@ -34,7 +35,7 @@ export function startRound({ nowMs, timing }: Core, leader: Leader): void {
 /** Sends all news of this step in as few messages as the limits allow. */
 export function replicate(core: Core): void {
   const { role } = core;
-  if (role.type !== 'leader') return;
+  if (role.type !== 'leader' || holdsBack(core, role)) return;
   for (const [peer, progress] of role.peers) {
     const needsCompacted = needsSnapshot(core, progress);
     if (!needsCompacted) sendLog(core, role, peer, progress);
@@ -152,6 +153,7 @@ function send(core: Core, leader: Leader, peer: MemberId, progress: Progress, en
     ...announcedPause(core, leader),
   });
   progress.sentCommitIndex = asLogIndex(Math.min(core.commitIndex, previousIndex + entries.length));
+  leader.batch.pauseEndsAtMs = core.nowMs + batchPauseMs(core, leader);
 }
 
 function previousTermOf(core: Core, previousIndex: LogIndex): Term {

@@ -77,13 +77,14 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const { self } = network;
   const { disk, store, outbox, unsent } = state;
   const { notes } = state.state;
-  const events = new ClusterEvents(memberEvents);
   const trusted = new TrustedPeers(self, identity.introduction);
   const connected = new ConnectedPeers(network, trusted);
+  const events = new ClusterEvents(memberEvents, (intervalMs) => connected.stretch(intervalMs));
   const absences = new Absences();
   const consensus = createConsensus(options, state);
   const directory = new MemberDirectory({ ...options, notes, consensus, trusted });
-  const streams = new MemberStreams({ network, consensus, directory, events });
+  const progress = new ReplicationProgress(consensus, connected, events);
+  const streams = new MemberStreams({ network, consensus, directory, connected, progress, events });
   const shared = {
     self,
     identity,
@@ -158,7 +159,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     disk,
     diskQuorum: new DiskQuorum({ self, disk, consensus, connected }),
     shutdown: new GracefulShutdown(self, consensus, connected),
-    progress: new ReplicationProgress(consensus, connected, events),
+    progress,
     logChanges: new Throttle(logIntervalMs, () => memberEvents.logChanged.emit()),
   };
 }

@@ -14,12 +14,18 @@ export class ClusterEvents {
   readonly halted = new Emitter<ApiError>();
 
   readonly #member: MemberEvents;
-  readonly #status = new Throttle(statusIntervalMs, () => this.statusChanged.emit());
+  readonly #stretch: (intervalMs: number) => number;
+  readonly #status = new Throttle(
+    () => this.#stretch(statusIntervalMs),
+    () => this.statusChanged.emit(),
+  );
   #counters: NodeJS.Timeout | undefined;
   #isOver = false;
 
-  constructor(member: MemberEvents) {
+  /** @param stretch lengthens an interval in a large cluster, whose status is long */
+  constructor(member: MemberEvents, stretch = (intervalMs: number): number => intervalMs) {
     this.#member = member;
+    this.#stretch = stretch;
     this.statusChanged.listen(() => member.updateStatus());
   }
 
@@ -42,7 +48,7 @@ export class ClusterEvents {
     this.#counters ??= setTimeout(() => {
       this.#counters = undefined;
       this.updateStatus();
-    }, countersDelayMs);
+    }, this.#stretch(countersDelayMs));
   }
 
   notice(notice: Notice): void {

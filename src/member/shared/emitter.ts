@@ -23,12 +23,12 @@ export class Emitter<T> {
 /** Calls `run` after `ask`, at most once per `intervalMs`. */
 export class Throttle {
   readonly #run: () => void;
-  readonly #intervalMs: number;
+  readonly #intervalMs: () => number;
   #timer: NodeJS.Timeout | null = null;
   #asked = false;
 
-  constructor(intervalMs: number, run: () => void) {
-    this.#intervalMs = intervalMs;
+  constructor(intervalMs: number | (() => number), run: () => void) {
+    this.#intervalMs = typeof intervalMs === 'number' ? () => intervalMs : intervalMs;
     this.#run = run;
   }
 
@@ -50,7 +50,7 @@ export class Throttle {
     if (!this.#asked) return;
     this.#asked = false;
     // Set the timer first, because `run` may call `ask`.
-    this.#timer = setTimeout(() => this.#fire(), this.#intervalMs);
+    this.#timer = setTimeout(() => this.#fire(), this.#intervalMs());
     this.#run();
   }
 }

@@ -46,6 +46,13 @@ const restingKeepAliveMs = 5_000;
 /** After a stream that lived this long, the next attempt starts immediately. */
 const stableAfterMs = 5_000;
 
+/** A cluster of nine has this number of links on each laptop. */
+const fewLinks = 8;
+/** Each further link spreads the first attempts over this much more time. */
+const turnMs = 200;
+/** Replaces `restAfterMs` among many links. */
+const earlyRestAfterMs = 3_000;
+
 const keepAliveFrame = new Uint8Array(0);
 const restingFrame = Uint8Array.of(1);
 
@@ -79,20 +86,32 @@ interface OpenStream {
  * - **Resting.** To save batteries, a stream with little traffic sends keep-alive frames every 5 s. A frame of one byte
  *   announces the longer interval, and an empty frame ends it. The peer answers the end of a rest immediately, so a member
  *   can quickly test a resting stream.
+ * - **Many links.** A laptop in a large cluster spreads its handshakes over some seconds, except with a peer that it has a
+ *   frame for, such as a follower of this leader. Its streams also rest sooner.
  */
 export class PeerLink {
   readonly #opensStream: boolean;
+  readonly #linkCount: () => number;
   readonly #dialer: PeerDialer;
   readonly #listener: PeerLinkListener;
   #open: OpenStream | null = null;
   #attempt: AbortController | null = null;
   #attemptedAtMs = -Infinity;
   #failures = 0;
+  /** The next attempt waits for its turn among many links. */
+  #awaitsTurn = false;
   #retry: NodeJS.Timeout | null = null;
   #closed = false;
   #keepAlive: NodeJS.Timeout;
 
-  constructor(role: 'opens-stream' | 'accepts-stream', dialer: PeerDialer, listener: PeerLinkListener) {
+  /** @param linkCount returns the number of this laptop's links */
+  constructor(
+    role: 'opens-stream' | 'accepts-stream',
+    dialer: PeerDialer,
+    listener: PeerLinkListener,
+    linkCount: () => number = () => 1,
+  ) {
+    this.#linkCount = linkCount;
     this.#opensStream = role === 'opens-stream';
     this.#dialer = dialer;
     this.#listener = listener;
@@ -110,6 +129,7 @@ export class PeerLink {
   }
 
   send(frame: PeerFrame): boolean {
+    if (this.#awaitsTurn) this.#schedule(0);
     if (this.#open === null || !this.#open.ready) return false;
     const nowMs = performance.now();
     if (nowMs - this.#open.sentAtMs < busyGapMs) {
@@ -169,6 +189,7 @@ export class PeerLink {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
+    this.#awaitsTurn = false;
     clearTimeout(this.#keepAlive);
     if (this.#retry !== null) clearTimeout(this.#retry);
     this.#attempt?.abort();
@@ -176,7 +197,9 @@ export class PeerLink {
   }
 
   #scheduleFirstAttempt(): void {
-    this.#schedule(this.#opensStream ? 0 : acceptorDelayMs);
+    const spreadMs = Math.max(0, this.#linkCount() - fewLinks) * turnMs;
+    this.#schedule(Math.random() * spreadMs + (this.#opensStream ? 0 : spreadMs + acceptorDelayMs));
+    this.#awaitsTurn = spreadMs > 0;
   }
 
   #scheduleSoon(): void {
@@ -184,6 +207,7 @@ export class PeerLink {
   }
 
   #schedule(delayMs: number): void {
+    this.#awaitsTurn = false;
     if (this.#retry !== null) clearTimeout(this.#retry);
     this.#retry = setTimeout(() => void this.#connect(), delayMs);
   }
@@ -197,6 +221,7 @@ export class PeerLink {
   }
 
   async #connect(): Promise<void> {
+    this.#awaitsTurn = false;
     if (this.#closed || this.#open !== null || this.#attempt !== null) return;
     const attempt = new AbortController();
     this.#attempt = attempt;
@@ -321,7 +346,8 @@ export class PeerLink {
       open.connection.abort(new Error('the peer is silent'));
       return;
     }
-    const isCalm = !open.isSuspect && performance.now() - open.busyAtMs >= restAfterMs;
+    const calmMs = this.#linkCount() > fewLinks ? earlyRestAfterMs : restAfterMs;
+    const isCalm = !open.isSuspect && performance.now() - open.busyAtMs >= calmMs;
     if (open.ready && !open.isResting && isCalm) {
       open.isResting = true;
       open.silentTicks = 0;

@@ -16,6 +16,8 @@ export class PeerLinks implements Reconnector {
   readonly #listener: PeerListener;
   readonly #notices: Notices;
   readonly #links = new Map<MemberId, PeerLink>();
+  /** Includes the links that `setMembers` is about to create. */
+  #count = 0;
 
   constructor(host: Host, discovery: PeerDiscovery, listener: PeerListener, notices: Notices) {
     this.#host = host;
@@ -41,6 +43,7 @@ export class PeerLinks implements Reconnector {
       this.#links.delete(peer);
       link.close();
     }
+    this.#count = wanted.size;
     for (const peer of wanted) if (!this.#links.has(peer)) this.#links.set(peer, this.#createLink(peer));
   }
 
@@ -79,16 +82,21 @@ export class PeerLinks implements Reconnector {
       connect: (signal: AbortSignal) => this.#host.connect(peer, this.#discovery.addressesOf(peer), signal),
       sayHello: (connection: Connection, signal: AbortSignal) => this.#discovery.hello.say(connection, signal),
     };
-    return new PeerLink(this.#host.self < peer ? 'opens-stream' : 'accepts-stream', dialer, {
-      onConnected: () => {
-        this.#discovery.onRaftChecked(peer, null);
-        this.#listener.onPeerConnected(peer);
+    return new PeerLink(
+      this.#host.self < peer ? 'opens-stream' : 'accepts-stream',
+      dialer,
+      {
+        onConnected: () => {
+          this.#discovery.onRaftChecked(peer, null);
+          this.#listener.onPeerConnected(peer);
+        },
+        onDisconnected: () => this.#listener.onPeerDisconnected(peer),
+        onFrame: (frame) => this.#listener.onFrame(peer, frame),
+        onBadFrame: (reason) => this.#notices.raise('bad-frame', peer, `raft: ${reason}`),
+        onVersionMismatch: (mismatch) => this.#discovery.onRaftChecked(peer, mismatch),
       },
-      onDisconnected: () => this.#listener.onPeerDisconnected(peer),
-      onFrame: (frame) => this.#listener.onFrame(peer, frame),
-      onBadFrame: (reason) => this.#notices.raise('bad-frame', peer, `raft: ${reason}`),
-      onVersionMismatch: (mismatch) => this.#discovery.onRaftChecked(peer, mismatch),
-    });
+      () => this.#count,
+    );
   }
 
   #accept(stream: Stream, connection: Connection): void {

@@ -57,6 +57,27 @@ test('a stream without traffic rests and stays open', async () => {
   expect(areConnected()).toEqual([true, true]);
 });
 
+test('many links spread their first attempts, but one with a frame to send begins at once', async () => {
+  const ignore = (): void => undefined;
+  const connect = vi.fn(() => new Promise<never>(ignore));
+  const listener = {
+    onConnected: ignore,
+    onDisconnected: ignore,
+    onFrame: ignore,
+    onBadFrame: ignore,
+    onVersionMismatch: ignore,
+  };
+  const random = vi.spyOn(Math, 'random').mockReturnValue(0.5);
+  const many = [1, 2].map(() => new PeerLink('opens-stream', { connect, sayHello: connect }, listener, () => 38));
+  random.mockRestore();
+  links.push(...many);
+  many[0]!.send(someFrame(1));
+  await vi.advanceTimersByTimeAsync(2_999);
+  expect(connect).toHaveBeenCalledTimes(1);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(connect).toHaveBeenCalledTimes(2);
+});
+
 test('rare heartbeats of a quiet leader do not end a rest', async () => {
   for (let beat = 0; beat < 60; beat += 1) {
     for (const link of links) link.send(someFrame(beat));

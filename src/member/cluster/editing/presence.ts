@@ -17,7 +17,7 @@ export interface PresenceOptions {
   readonly self: MemberId;
   readonly notes: Pick<NotesState, 'document' | 'history' | 'clock'>;
   readonly documents: Pick<Documents, 'local'>;
-  readonly connected: Pick<ConnectedPeers, 'broadcast'>;
+  readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany' | 'stretch'>;
   readonly network: Pick<Network, 'send'>;
   readonly memberEvents: Pick<MemberEvents, 'presenceChanged'>;
 }
@@ -40,11 +40,16 @@ export class Presence {
   /** Received places that are not in `#places` yet. */
   readonly #received = new Map<MemberId, NotePlace | null>();
   readonly #receiving = new Throttle(receiveIntervalMs, () => this.#takeReceived());
-  readonly #sending = new Throttle(sendIntervalMs, () => this.#send());
+  readonly #sending = new Throttle(
+    () => this.#options.connected.stretch(sendIntervalMs),
+    () => this.#send(),
+  );
   /** The selection in the window of this laptop, and the connection of that window. */
   #shown: { readonly client: object; readonly selection: NoteSelection } | null = null;
   /** The place of this laptop, as the other members know it. */
   #sent: NotePlace | null = null;
+  /** True if only the members in the same note got `#sent`. */
+  #hasLeftOut = false;
 
   constructor(options: PresenceOptions) {
     this.#options = options;
@@ -98,6 +103,8 @@ export class Presence {
   }
 
   received(from: MemberId, place: NotePlace | null): void {
+    const isArriving = place !== null && place.note === this.#sent?.note && place.note !== this.#noteOf(from);
+    if (isArriving && this.#hasLeftOut) this.connected(from);
     this.#received.set(from, place === null ? null : this.#asCommitted(place));
     this.#receiving.ask();
   }
@@ -141,8 +148,14 @@ export class Presence {
     if (place === undefined) return;
     this.#sent = this.#upToDate(self, this.#sent);
     if (isSamePlace(place, this.#sent)) return;
+    // Among many laptops, a selection goes only to those that show its note. The others get it when they open the note.
+    this.#hasLeftOut = connected.areMany && place?.note === this.#sent?.note;
     this.#sent = place;
-    connected.broadcast({ type: 'presence', place });
+    connected.broadcast({ type: 'presence', place }, (peer) => !this.#hasLeftOut || this.#noteOf(peer) === place?.note);
+  }
+
+  #noteOf(member: MemberId): string | undefined {
+    return (this.#received.has(member) ? this.#received : this.#places).get(member)?.note;
   }
 
   /** Undefined: not known until the window has opened the note again. */

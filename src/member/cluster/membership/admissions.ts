@@ -160,13 +160,13 @@ export class Admissions {
 
   /** To be called when the configuration in force may have changed. */
   configurationChanged(): void {
-    const { consensus, trusted, streams, connected, directory, network } = this.#options;
+    const { consensus, trusted, streams, network } = this.#options;
     const { configuration, configurationIndex } = consensus.status();
     if (configurationIndex === this.#configurationIndex) return;
     this.#configurationIndex = configurationIndex;
     trusted.configured(configuration, configurationIndex);
     streams.update();
-    connected.broadcast(directory.membershipFrame());
+    streams.introduceMembers();
     network.announce();
   }
 

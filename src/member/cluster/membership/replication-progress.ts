@@ -14,16 +14,19 @@ const intervalMs = 200;
 /** The match index of every member, for the status. Only the leader knows it, and tells the others. */
 export class ReplicationProgress {
   readonly #consensus: Pick<Consensus, 'status'>;
-  readonly #peers: Pick<ConnectedPeers, 'broadcast' | 'has'>;
+  readonly #peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'stretch'>;
   readonly #events: Pick<ClusterEvents, 'updateCounters'>;
-  readonly #throttle = new Throttle(intervalMs, () => this.#broadcast());
+  readonly #throttle = new Throttle(
+    () => this.#peers.stretch(intervalMs),
+    () => this.#broadcast(),
+  );
   /** The last message of a leader, with the term and the commit index of this member at that time. */
   #told = { matches: [] as ProgressFrame['matches'], term: 0, commitIndex: 0 };
   #mustTell = false;
 
   constructor(
     consensus: Pick<Consensus, 'status'>,
-    peers: Pick<ConnectedPeers, 'broadcast' | 'has'>,
+    peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'stretch'>,
     events: Pick<ClusterEvents, 'updateCounters'>,
   ) {
     this.#consensus = consensus;

@@ -2,10 +2,11 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { DocumentState, Events, PersonLine } from '../../../../src/api/contract.ts';
 import type { LocalNote } from '../../../../src/member/cluster/editing/documents.ts';
 import { Presence } from '../../../../src/member/cluster/editing/presence.ts';
+import { ConnectedPeers } from '../../../../src/member/cluster/membership/connected-peers.ts';
 import { MemberEvents } from '../../../../src/member/shared/member-events.ts';
 import type { NotePlace, PeerFrame } from '../../../../src/network/types.ts';
 import { NoteSession } from '../../../../src/notes/local/note-session.ts';
-import { asMemberId } from '../../../../src/raft/types.ts';
+import { asMemberId, type MemberId } from '../../../../src/raft/types.ts';
 import { machineWithNote, note } from '../../../notes/support/commands.ts';
 import { ControlClient, idOf, Laptops, type MemberProcess } from '../../support/harness.ts';
 
@@ -13,20 +14,30 @@ const bo = asMemberId('bo');
 
 describe('the places of other people', () => {
   /** The presence of one member. Its text is `machine.text`. */
-  function begin() {
+  function begin(peers = [bo]) {
     vi.useFakeTimers();
     const machine = machineWithNote();
     const opened = NoteSession.open(machine, { note, editor: 'me', epoch: 'epoch', saved: null });
     if (opened.type !== 'open') throw new Error('not open');
     const { session } = opened;
     const sent: PeerFrame[] = [];
+    const receivers: MemberId[] = [];
+    const network = {
+      send: (peer: MemberId, frame: PeerFrame): boolean => {
+        receivers.push(peer);
+        sent.push(frame);
+        return true;
+      },
+    };
+    const connected = new ConnectedPeers(network, { membershipOf: () => ({ type: 'member' }) });
+    for (const peer of peers) connected.add(peer);
     const memberEvents = new MemberEvents();
     const presence = new Presence({
       self: asMemberId('me'),
       notes: machine,
       documents: { local: (): LocalNote => session },
-      connected: { broadcast: (frame) => void sent.push(frame) },
-      network: { send: () => true },
+      connected,
+      network,
       memberEvents,
     });
     const edit = (by: string, from: number, insert: string): void => {
@@ -42,7 +53,7 @@ describe('the places of other people', () => {
       vi.advanceTimersByTime(1_000);
     };
     const head = (): number | undefined => presence.people(new Set([note]))[0]?.selection?.head;
-    return { machine, presence, memberEvents, session, sent, edit, receive, head };
+    return { machine, presence, memberEvents, session, sent, receivers, edit, receive, head };
   }
 
   it('a cursor waits for the text that it refers to, and then moves with the text', () => {
@@ -75,6 +86,26 @@ describe('the places of other people', () => {
     for (let i = 0; i < 10_000; i += 1) presence.received(bo, { note, version: 0, anchor: 0, head: i % 2 });
     vi.advanceTimersByTime(1);
     expect(heard).toHaveBeenCalledTimes(1);
+  });
+
+  it('among many laptops, all learn the note, but only those in it get each selection', () => {
+    const others = Array.from({ length: 20 }, (_, at) => asMemberId(`student ${at}`));
+    const { edit, presence, session, sent, receivers, receive } = begin([bo, ...others]);
+    edit('ana', 0, 'one two three');
+    const show = (head: number): MemberId[] => {
+      presence.show(presence, { note, ...session.position(), anchor: head, head });
+      vi.advanceTimersByTime(1_000);
+      return receivers.splice(0);
+    };
+    expect(show(1)).toHaveLength(21);
+    expect(show(2)).toEqual([]);
+    receive({ note, version: 1, anchor: 0, head: 0 });
+    expect(receivers.splice(0)).toEqual([bo]);
+    expect(sent.at(-1)).toMatchObject({ place: { head: 2 } });
+    expect(show(3)).toEqual([bo]);
+    presence.show(presence, null);
+    vi.advanceTimersByTime(1_000);
+    expect(receivers).toHaveLength(21);
   });
 
   it('sends at most ten messages per second, and none if the others can derive the position', () => {

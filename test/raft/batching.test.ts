@@ -1,0 +1,49 @@
+import { describe, expect, it } from 'vitest';
+import { asMemberId } from '../../src/raft/types.ts';
+import { TestCluster } from './support/test-cluster.ts';
+import { A, B, TestMember } from './support/test-member.ts';
+
+const votersOf = (count: number) => [A, B, ...Array.from({ length: count - 2 }, (_, at) => asMemberId(`M${at}`))];
+/** The numbers of entries in the messages to B. */
+const batches = (leader: TestMember): number[] =>
+  leader.sent(B).flatMap((message) => (message.type === 'append-request' ? [message.entries.length] : []));
+
+/** Returns a leader whose first pause is over, well before its next heartbeat. */
+function quietLeader(members: number): TestMember {
+  const leader = TestMember.settledLeader({ voters: votersOf(members) });
+  leader.pass(45);
+  leader.clear();
+  return leader;
+}
+
+describe('A leader', () => {
+  it('of nine members sends each command at once', () => {
+    const leader = quietLeader(9);
+    for (const sequence of [1, 2, 3]) leader.propose(sequence);
+    expect(batches(leader)).toEqual([1, 1, 1]);
+  });
+
+  it('of more members sends the first command at once, and the next ones together after a pause', () => {
+    const leader = quietLeader(15);
+    for (const sequence of [1, 2, 3]) leader.propose(sequence);
+    leader.pass(20);
+    expect(batches(leader)).toEqual([1]);
+    leader.pass(1);
+    expect(batches(leader)).toEqual([1, 2]);
+  });
+
+  it('confirms a read during a pause', () => {
+    const leader = quietLeader(15);
+    leader.propose(1);
+    leader.read(1);
+    expect(batches(leader)).toEqual([1, 0]);
+  });
+
+  it('of many members reports the commit of its own removal before it steps down', () => {
+    const cluster = TestCluster.ledBy(A, votersOf(15));
+    cluster.of(A).requestChange([{ type: 'remove', member: A }]);
+    expect(cluster.passUntil(() => cluster.of(A).status.role !== 'leader', 300, 1)).toBe(true);
+    const { commitIndex, configurationIndex } = cluster.of(B).status;
+    expect(commitIndex).toBeGreaterThanOrEqual(configurationIndex);
+  });
+});
