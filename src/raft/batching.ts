@@ -3,21 +3,21 @@ import { limits } from './limits.ts';
 import type { Core, Leader } from './core.ts';
 
 /**
- * The leader of a large cluster pauses after it has sent something, and then sends all news together. Otherwise each
- * keystroke would cost every member a message, a disk write and an answer. The first entry after a quiet time leaves at
- * once, and so does each new round.
+ * The leader of a large cluster sends its news only with heartbeats, and sends these sooner while it has news. Otherwise
+ * each keystroke would cost every member a message, a disk write and an answer. The first entry after a quiet time leaves
+ * at once, and so does each round that a read starts.
  */
 
-/** Returns the length of the pause: 0 up to nine members, and about 100 ms with 40. */
-export function batchPauseMs({ timing }: Core, { peers }: Leader): number {
-  const extraPeers = Math.max(0, peers.size + 1 - limits.smallCluster);
-  return Math.min(timing.heartbeatMs, extraPeers * limits.batchPausePerPeerMs);
+/** True if this leader sends nothing between its rounds. */
+export function sendsBatches({ log, self }: Core, { peers }: Leader): boolean {
+  // A leader that has lost its vote steps down right after the commit, and must report that commit first.
+  return peers.size >= limits.smallCluster && isVoter(log.configuration, self);
 }
 
-/** True if the news of this step must wait. Remembers that they do. */
-export function holdsBack(core: Core, leader: Leader): boolean {
-  const isPausing = !leader.broadcastDue && core.nowMs < leader.batch.pauseEndsAtMs;
-  // A leader that has lost its vote steps down right after the commit, and must report that commit first.
-  leader.batch.isHeld = isPausing && isVoter(core.log.configuration, core.self);
-  return leader.batch.isHeld;
+/** Brings the next heartbeat forward if the log has grown or was committed since the last round. */
+export function scheduleBatch(core: Core, leader: Leader): void {
+  const { atMs, lastIndex, commitIndex } = leader.broadcast;
+  if (lastIndex === core.log.lastIndex && commitIndex === core.commitIndex) return;
+  const pauseMs = (leader.peers.size + 1 - limits.smallCluster) * limits.batchPausePerPeerMs;
+  leader.heartbeatDueMs = Math.min(leader.heartbeatDueMs, Math.max(core.nowMs, atMs + pauseMs));
 }

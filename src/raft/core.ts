@@ -104,8 +104,13 @@ export interface Leader {
   round: number;
   /** True if every peer gets a message in this step. */
   broadcastDue: boolean;
-  /** The latest round that was sent to every peer. */
-  broadcast: { readonly round: number; readonly atMs: number };
+  /** The latest round that was sent to every peer, and the log at that time. */
+  broadcast: {
+    readonly round: number;
+    readonly atMs: number;
+    readonly lastIndex: LogIndex;
+    readonly commitIndex: LogIndex;
+  };
   heartbeatDueMs: number;
   /** The pause between the last heartbeat and the next one. */
   pauseMs: number;
@@ -113,8 +118,6 @@ export interface Leader {
   active: { readonly atMs: number; readonly lastIndex: LogIndex };
   /** When peers get a notice of the last commit, unless an append tells them earlier. */
   commitNoticeDueMs: number;
-  /** See `batching.ts`. */
-  readonly batch: { pauseEndsAtMs: number; isHeld: boolean };
   /** The client sessions after the last log entry. The leader uses them to skip duplicates. */
   readonly sessionsAtEnd: SessionTable;
   reads: LeaderRead[];

@@ -39,7 +39,7 @@ export const limits = {
   members: 40,
   /** With more members, the leader collects entries; see `batching.ts`. */
   smallCluster: 9,
-  batchPausePerPeerMs: 3.5,
+  batchPausePerPeerMs: 4.5,
   /** Members of a configuration that is received from a peer. */
   configurationMembers: 256,
 

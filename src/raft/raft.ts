@@ -219,7 +219,7 @@ export class Raft {
     if (role.type !== 'leader') wakeBy(mayCampaign(core) || leaderOf(core) !== null ? role.electionDeadlineMs : null);
     else if (role.peers.size > 0) {
       wakeBy(role.heartbeatDueMs);
-      wakeBy(role.batch.isHeld ? role.batch.pauseEndsAtMs : role.commitNoticeDueMs);
+      wakeBy(role.commitNoticeDueMs);
       wakeBy(election.checkQuorumDueMs(core));
       wakeBy(transfer.transferDueMs(role));
       if (stalledDisk.mayStepDownForDisk(core)) wakeBy(stalledDisk.stallDueMs(core));

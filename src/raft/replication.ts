@@ -1,4 +1,4 @@
-import { batchPauseMs, holdsBack } from './batching.ts';
+import { scheduleBatch, sendsBatches } from './batching.ts';
 import { announcedPause, heartbeatPauseMs } from './idle-cluster.ts';
 import { invariant } from './invariant.ts';
 import { limits } from './limits.ts';
@@ -22,20 +22,25 @@ export function heartbeatIfDue(core: Core): void {
 }
 
 /** Sends a message to every peer in this step. The answers confirm that this member still leads. */
-export function startRound({ nowMs, timing }: Core, leader: Leader): void {
+export function startRound({ nowMs, timing, log, commitIndex }: Core, leader: Leader): void {
   const { round, atMs } = leader.broadcast;
   if (nowMs - atMs > 2 * timing.heartbeatMs) {
     for (const progress of leader.peers.values()) if (progress.ackedRound >= round) progress.askedAtMs = nowMs;
   }
   leader.round += 1;
-  leader.broadcast = { round: leader.round, atMs: nowMs };
+  leader.broadcast = { round: leader.round, atMs: nowMs, lastIndex: log.lastIndex, commitIndex };
   leader.broadcastDue = true;
 }
 
 /** Sends all news of this step in as few messages as the limits allow. */
 export function replicate(core: Core): void {
   const { role } = core;
-  if (role.type !== 'leader' || holdsBack(core, role)) return;
+  if (role.type !== 'leader') return;
+  if (sendsBatches(core, role)) {
+    role.commitNoticeDueMs = Infinity;
+    scheduleBatch(core, role);
+    if (!role.broadcastDue) return;
+  }
   for (const [peer, progress] of role.peers) {
     const needsCompacted = needsSnapshot(core, progress);
     if (!needsCompacted) sendLog(core, role, peer, progress);
@@ -153,7 +158,6 @@ function send(core: Core, leader: Leader, peer: MemberId, progress: Progress, en
     ...announcedPause(core, leader),
   });
   progress.sentCommitIndex = asLogIndex(Math.min(core.commitIndex, previousIndex + entries.length));
-  leader.batch.pauseEndsAtMs = core.nowMs + batchPauseMs(core, leader);
 }
 
 function previousTermOf(core: Core, previousIndex: LogIndex): Term {

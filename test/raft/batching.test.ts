@@ -11,7 +11,7 @@ const batches = (leader: TestMember): number[] =>
 /** Returns a leader whose first pause is over, well before its next heartbeat. */
 function quietLeader(members: number): TestMember {
   const leader = TestMember.settledLeader({ voters: votersOf(members) });
-  leader.pass(45);
+  leader.pass(60);
   leader.clear();
   return leader;
 }
@@ -25,8 +25,10 @@ describe('A leader', () => {
 
   it('of more members sends the first command at once, and the next ones together after a pause', () => {
     const leader = quietLeader(15);
-    for (const sequence of [1, 2, 3]) leader.propose(sequence);
-    leader.pass(20);
+    leader.propose(1);
+    leader.pass(0);
+    for (const sequence of [2, 3]) leader.propose(sequence);
+    leader.pass(26);
     expect(batches(leader)).toEqual([1]);
     leader.pass(1);
     expect(batches(leader)).toEqual([1, 2]);
@@ -35,6 +37,7 @@ describe('A leader', () => {
   it('confirms a read during a pause', () => {
     const leader = quietLeader(15);
     leader.propose(1);
+    leader.pass(0);
     leader.read(1);
     expect(batches(leader)).toEqual([1, 0]);
   });

@@ -48,8 +48,8 @@ const stableAfterMs = 5_000;
 
 /** A cluster of nine has this number of links on each laptop. */
 const fewLinks = 8;
-/** Each further link spreads the first attempts over this much more time. */
-const turnMs = 200;
+/** Each further link spreads the attempts over this much more time. */
+const turnMs = 300;
 /** Replaces `restAfterMs` among many links. */
 const earlyRestAfterMs = 3_000;
 
@@ -87,7 +87,8 @@ interface OpenStream {
  *   announces the longer interval, and an empty frame ends it. The peer answers the end of a rest immediately, so a member
  *   can quickly test a resting stream.
  * - **Many links.** A laptop in a large cluster spreads its handshakes over some seconds, except with a peer that it has a
- *   frame for, such as a follower of this leader. Its streams also rest sooner.
+ *   frame for, such as a follower of this leader. Its streams also rest sooner and longer, so that it sends as few
+ *   keep-alive frames as in a cluster of nine.
  */
 export class PeerLink {
   readonly #opensStream: boolean;
@@ -98,8 +99,8 @@ export class PeerLink {
   #attempt: AbortController | null = null;
   #attemptedAtMs = -Infinity;
   #failures = 0;
-  /** The next attempt waits for its turn among many links. */
-  #awaitsTurn = false;
+  /** The time of the next attempt if it did not wait for its turn among many links. null: it does not wait. */
+  #dueAtMs: number | null = null;
   #retry: NodeJS.Timeout | null = null;
   #closed = false;
   #keepAlive: NodeJS.Timeout;
@@ -129,7 +130,7 @@ export class PeerLink {
   }
 
   send(frame: PeerFrame): boolean {
-    if (this.#awaitsTurn) this.#schedule(0);
+    if (this.#dueAtMs !== null) this.#schedule(Math.max(0, this.#dueAtMs - performance.now()));
     if (this.#open === null || !this.#open.ready) return false;
     const nowMs = performance.now();
     if (nowMs - this.#open.sentAtMs < busyGapMs) {
@@ -189,7 +190,7 @@ export class PeerLink {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.#awaitsTurn = false;
+    this.#dueAtMs = null;
     clearTimeout(this.#keepAlive);
     if (this.#retry !== null) clearTimeout(this.#retry);
     this.#attempt?.abort();
@@ -197,9 +198,13 @@ export class PeerLink {
   }
 
   #scheduleFirstAttempt(): void {
+    this.#scheduleInTurn(this.#opensStream ? 0 : acceptorDelayMs);
+  }
+
+  #scheduleInTurn(delayMs: number): void {
     const spreadMs = Math.max(0, this.#linkCount() - fewLinks) * turnMs;
-    this.#schedule(Math.random() * spreadMs + (this.#opensStream ? 0 : spreadMs + acceptorDelayMs));
-    this.#awaitsTurn = spreadMs > 0;
+    this.#schedule(delayMs + spreadMs * (Math.random() + (this.#opensStream ? 0 : 1)));
+    if (spreadMs > 0) this.#dueAtMs = performance.now() + delayMs;
   }
 
   #scheduleSoon(): void {
@@ -207,7 +212,7 @@ export class PeerLink {
   }
 
   #schedule(delayMs: number): void {
-    this.#awaitsTurn = false;
+    this.#dueAtMs = null;
     if (this.#retry !== null) clearTimeout(this.#retry);
     this.#retry = setTimeout(() => void this.#connect(), delayMs);
   }
@@ -217,11 +222,11 @@ export class PeerLink {
     this.#failures += 1;
     const delayMs = Math.max(backoffMs, this.#opensStream ? 0 : acceptorDelayMs);
     // Jitter, because all members notice a restarted member at the same time.
-    this.#schedule(delayMs * (0.5 + Math.random() / 2));
+    this.#scheduleInTurn(delayMs * (0.5 + Math.random() / 2));
   }
 
   async #connect(): Promise<void> {
-    this.#awaitsTurn = false;
+    this.#dueAtMs = null;
     if (this.#closed || this.#open !== null || this.#attempt !== null) return;
     const attempt = new AbortController();
     this.#attempt = attempt;
@@ -340,7 +345,7 @@ export class PeerLink {
     this.#keepAlive = this.#nextKeepAlive();
     if (open === null) return;
     open.silentTicks += 1;
-    if (open.silentTicks > maxSilentTicks(open)) {
+    if (open.silentTicks > maxSilentTicks(open, this.#restingMs)) {
       open.frames.close();
       // The next attempt must not use the dead connection.
       open.connection.abort(new Error('the peer is silent'));
@@ -358,8 +363,12 @@ export class PeerLink {
     open.sentSinceTick = false;
   }
 
+  get #restingMs(): number {
+    return restingKeepAliveMs * Math.max(1, this.#linkCount() / fewLinks);
+  }
+
   #nextKeepAlive(): NodeJS.Timeout {
-    const delayMs = this.#open?.isResting === true ? restingKeepAliveMs : keepAliveMs;
+    const delayMs = this.#open?.isResting === true ? this.#restingMs : keepAliveMs;
     return setTimeout(() => this.#onKeepAlive(), delayMs);
   }
 
@@ -373,8 +382,8 @@ export class PeerLink {
   }
 }
 
-function maxSilentTicks({ isSuspect, isResting, isPeerResting }: OpenStream): number {
+function maxSilentTicks({ isSuspect, isResting, isPeerResting }: OpenStream, restingMs: number): number {
   if (isResting) return maxRestingIntervals;
   if (isSuspect) return maxSuspectIntervals;
-  return isPeerResting ? maxSilentIntervals + (2 * restingKeepAliveMs) / keepAliveMs : maxSilentIntervals;
+  return isPeerResting ? maxSilentIntervals + (2 * restingMs) / keepAliveMs : maxSilentIntervals;
 }

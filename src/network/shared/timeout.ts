@@ -1,5 +1,7 @@
 interface Timeout {
   readonly signal: AbortSignal;
+  /** Replaces the remaining time. */
+  restart(timeoutMs: number): void;
   clear(): void;
 }
 
@@ -7,11 +9,15 @@ interface Timeout {
 export function timeout(parent: AbortSignal | null, timeoutMs: number): Timeout {
   const controller = new AbortController();
   const abort = (): void => controller.abort(new Error('no answer in time'));
-  const timer = setTimeout(abort, timeoutMs);
+  let timer = setTimeout(abort, timeoutMs);
   parent?.addEventListener('abort', abort);
   if (parent?.aborted) abort();
   return {
     signal: controller.signal,
+    restart(remainingMs) {
+      clearTimeout(timer);
+      timer = setTimeout(abort, remainingMs);
+    },
     clear() {
       clearTimeout(timer);
       parent?.removeEventListener('abort', abort);

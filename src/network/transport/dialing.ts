@@ -13,14 +13,18 @@ export const shortDial: DialTimeouts = { eachMs: [1_000], totalMs: 5_000 };
 /** For dials that a person waits for. TCP sends a lost packet again after a second, and a busy laptop takes longer. */
 export const longDial: DialTimeouts = { eachMs: [1_000, 4_000], totalMs: 9_000 };
 
+/** The time for the handshake once TCP has connected. A busy laptop would only get busier if the dial began again. */
+const handshakeMs = 4_000;
+
 /**
  * Dials the addresses one after the other and returns the first connection.
  *
+ * @param dial calls `onReached` when TCP has connected
  * @throws UnreachableError with the reasons of all addresses
  */
 export async function dialEach<Address, Connection>(
   addresses: readonly Address[],
-  dial: (address: Address, signal: AbortSignal) => Promise<Connection>,
+  dial: (address: Address, signal: AbortSignal, onReached: () => void) => Promise<Connection>,
   signal: AbortSignal,
   { eachMs, totalMs }: DialTimeouts,
 ): Promise<Connection> {
@@ -34,7 +38,7 @@ export async function dialEach<Address, Connection>(
         if (all.signal.aborted) break;
         const one = timeout(all.signal, limitMs);
         try {
-          return await dial(address, one.signal);
+          return await dial(address, one.signal, () => one.restart(handshakeMs));
         } catch (error) {
           if (one.signal.aborted) timedOut.push(address);
           reasons.add(one.signal.aborted && !signal.aborted ? 'no answer in time' : reasonOf(error));

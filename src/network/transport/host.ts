@@ -265,16 +265,24 @@ class LibP2PHost implements Host {
   }
 
   #dial(addresses: Multiaddr[], use: Use, signal: AbortSignal, timeouts = shortDial): Promise<Connection> {
-    return dialEach(addresses, (address, until) => this.#dialOne(address, use, until), signal, timeouts);
+    return dialEach(
+      addresses,
+      (address, until, onReached) => this.#dialOne(address, use, until, onReached),
+      signal,
+      timeouts,
+    );
   }
 
   /**
    * Dials until the connection has the wanted use. Even with `force`, libp2p can return the connection of a pending dial to
    * the same peer. The first caller decides how that connection is used, so the second one must dial again.
    */
-  async #dialOne(address: Multiaddr, use: Use, signal: AbortSignal): Promise<Connection> {
+  async #dialOne(address: Multiaddr, use: Use, signal: AbortSignal, onReached: () => void): Promise<Connection> {
+    const onProgress = ({ type }: { readonly type: string }): void => {
+      if (type === 'upgrader:encrypt-outbound-connection') onReached();
+    };
     for (let force = use === 'dedicated'; ; force = true) {
-      const connection = await this.libp2p.dial(address, { signal, force });
+      const connection = await this.libp2p.dial(address, { signal, force, onProgress });
       const actualUse = this.#uses.get(connection) ?? use;
       this.#uses.set(connection, actualUse);
       if (actualUse === use) return connection;

@@ -72,7 +72,7 @@ test('many links spread their first attempts, but one with a frame to send begin
   random.mockRestore();
   links.push(...many);
   many[0]!.send(someFrame(1));
-  await vi.advanceTimersByTimeAsync(2_999);
+  await vi.advanceTimersByTimeAsync(4_499);
   expect(connect).toHaveBeenCalledTimes(1);
   await vi.advanceTimersByTimeAsync(1);
   expect(connect).toHaveBeenCalledTimes(2);
