@@ -16,13 +16,18 @@ export class ImageHolders {
   readonly changed = new Emitter<string>();
   readonly #store: AttachmentStore;
   readonly #network: Pick<Network, 'send'>;
+  readonly #stretch: (intervalMs: number) => number;
   /** A member that is away keeps its images, so its entry stays until it connects again. */
   readonly #held = new Map<MemberId, Map<string, Attachment>>();
   /** The changes of this laptop that each connected member does not know yet. */
   readonly #unsent = new Map<MemberId, Set<string>>();
-  readonly #sending = new Throttle(frameIntervalMs, () => this.#send());
+  readonly #sending = new Throttle(
+    () => this.#stretch(frameIntervalMs),
+    () => this.#send(),
+  );
 
-  constructor(store: AttachmentStore, network: Pick<Network, 'send'>) {
+  constructor(store: AttachmentStore, network: Pick<Network, 'send'>, stretch: (intervalMs: number) => number) {
+    this.#stretch = stretch;
     this.#store = store;
     this.#network = network;
     store.changed.listen((name) => {

@@ -13,6 +13,7 @@ import {
   type Attachment,
 } from './identify-image.ts';
 import type { NoteListChanges } from '../editing/note-list-changes.ts';
+import type { ConnectedPeers } from '../membership/connected-peers.ts';
 import { ApiError } from '../../errors.ts';
 import { Emitter, Throttle } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
@@ -28,6 +29,7 @@ export type ImagesOptions = ImageFetcherOptions &
   ImageCleanupOptions & {
     readonly self: MemberId;
     readonly network: Pick<Network, 'send'>;
+    readonly connected: Pick<ConnectedPeers, 'stretch'>;
     readonly noteListChanges: Pick<NoteListChanges, 'reported'>;
     readonly memberEvents: Pick<MemberEvents, 'imagesChanged' | 'filesChanged'>;
   };
@@ -48,9 +50,9 @@ export class Images {
   #configuration = emptyConfiguration;
 
   constructor(options: ImagesOptions) {
-    const { attachments, network, noteListChanges } = options;
+    const { attachments, network, connected, noteListChanges } = options;
     this.#options = options;
-    this.holders = new ImageHolders(attachments, network);
+    this.holders = new ImageHolders(attachments, network, (intervalMs) => connected.stretch(intervalMs));
     this.#usage = new ImageUsage(options);
     this.#missing = new MissingImages(attachments, this.holders, this.#usage, new ImageFetcher(options, this.holders));
     this.#cleanup = new ImageCleanup(options, this.#usage);
