@@ -1,6 +1,6 @@
 import { Lan, membersOf } from '../../lan/support/lan.ts';
 import type { Machine, VirtualNetwork } from '../../lan/support/virtual-network.ts';
-import { everyoneVotes, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
+import { CallError, everyoneVotes, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
 import { cpuSeconds, pidOf, time } from '../usage.ts';
 
 /** Long, because 40 members fill the processor of a small machine. */
@@ -92,7 +92,17 @@ export class Classroom {
   }
 }
 
+/** All guests use one invite at the same moment. A version without such invites admits one guest after the other. */
 async function invite(host: MemberProcess, guests: readonly MemberProcess[]): Promise<void> {
+  const forRoom = await host.call('createInvite', { room: true, timeoutMs }).catch((error: unknown) => {
+    if (error instanceof CallError && error.code === 'invalid-request') return null;
+    throw error;
+  });
+  if (forRoom !== null) {
+    await Promise.all(guests.map((guest) => guest.call('joinByInvite', { link: forRoom.link })));
+    return;
+  }
+  console.error('This version has no invite for a room, so the members join one after the other.');
   for (const guest of guests) {
     const { link } = await host.call('createInvite', { timeoutMs });
     await guest.call('joinByInvite', { link });

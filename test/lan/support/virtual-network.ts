@@ -48,8 +48,8 @@ export class VirtualNetwork {
   }
 
   /**
-   * Gives each machine the hardware addresses of all others. Linux learns at most 1,024 addresses for all namespaces
-   * together, which is too few for more than 32 machines.
+   * Gives each machine the hardware addresses of all others. By default, Linux learns at most 1,024 addresses for all
+   * namespaces together, which is too few for more than 32 machines.
    */
   async fixNeighbours(): Promise<void> {
     for (const machine of this.#machines) await machine.fixNeighbours(this.#machines);
