@@ -4,6 +4,9 @@
  *
  * Subscribe to `trace` only while a person watches, because all members then record and send every event. A client that reads
  * too slowly misses events, and receives a new `state`.
+ *
+ * A large cluster (see `traceDelayMs`) traces only every tenth command, and the first one after a pause. The next `appended`,
+ * `stored` and `committed` include the commands between them.
  */
 export interface TraceBatch {
   /** In order: a message is received after it was sent, and otherwise the time decides. */
@@ -123,6 +126,12 @@ export const tracedMessageKinds = [
   'campaign-now',
   'other',
 ] as const;
+
+/**
+ * Returns the time for which a member of a large cluster collects events, by which all events are later. It then sends 20 answers
+ * per second even if everybody watches. 0: the cluster is small, and traces everything at once.
+ */
+export const traceDelayMs = (members: number): number => (members > 9 ? 50 * members : 0);
 
 /** The largest file with a recording of these events. */
 export const maxRecordingBytes = 16_000_000;

@@ -28,6 +28,7 @@ export const liveEn = {
 
   silent: 'No events arrive. Your notes are not affected. Close other programs that watch this laptop.',
   hint: 'The dots are real messages, in slow motion',
+  sampleHint: 'The dots are real messages, in slow motion: those of elections and of every tenth change',
   stillHint: 'Pause to see the messages',
   entries: 'The latest changes',
   noLogs: 'Logs are recorded only while somebody watches.',

@@ -16,6 +16,7 @@ export const liveZhCN: typeof liveEn = {
 
   silent: '收不到事件，笔记不受影响。请关闭其他正在观看这台电脑的程序。',
   hint: '圆点是真实的消息，已放慢显示',
+  sampleHint: '圆点是真实的消息，已放慢显示：选举的消息，以及每十处修改中一处的消息',
   stillHint: '暂停后可以看到消息',
   entries: '最近的修改',
   noLogs: '只在有人观看时才记录日志。',

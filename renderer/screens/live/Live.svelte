@@ -42,13 +42,13 @@
   });
   $effect(() => {
     const lines = cluster.members;
-    untrack(() => watch.takeNames(lines));
+    untrack(() => watch.takeMembers(lines));
   });
 
   const unpluggedSeconds = $derived(
     status.unpluggedUntilMs === null
       ? null
-      : Math.max(0, Math.floor((status.unpluggedUntilMs - playback.endMs) / 1_000)),
+      : Math.max(0, Math.floor((status.unpluggedUntilMs - playback.endMs - playback.delayMs) / 1_000)),
   );
 
   function unplug(): void {

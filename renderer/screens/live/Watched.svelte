@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import type { LogLine } from '../../../src/api/contract.ts';
+  import { traceDelayMs } from '../../../src/api/trace.ts';
   import type { LabView } from '../../../src/simulation/lab/view.ts';
   import { logSentence } from '../group/log-sentence.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -107,7 +108,7 @@
   {pageOf}
   {sentence}
   event={event?.type}
-  hint={playback.isStill ? t.live.stillHint : t.live.hint}
+  hint={playback.isStill ? t.live.stillHint : traceDelayMs(shown.ids.length) > 0 ? t.live.sampleHint : t.live.hint}
 >
   {#snippet menuItems()}
     {#if onsave !== undefined}

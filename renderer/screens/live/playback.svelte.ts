@@ -23,6 +23,8 @@ export class Playback implements Player {
   readonly recording: Recording;
   /** True if the recording still grows. */
   readonly isLive: boolean;
+  /** The time by which the events of a large group are later. */
+  delayMs = 0;
   #revision = $state(0);
   #atMs = $state(0);
   #endMs = $state(0);
@@ -151,7 +153,7 @@ export class Playback implements Player {
       ? this.#endMs
       : lastMs > Date.now() + liveDelayMs
         ? lastMs
-        : Math.max(Date.now() - liveDelayMs, this.#resumedAtMs);
+        : Math.max(Date.now() - liveDelayMs - this.delayMs, this.#resumedAtMs);
     if (lastShownMs - this.#endMs >= timelineEveryMs) this.#endMs = lastShownMs;
     if (!this.#isPlaying) return;
     this.#atMs = this.#isFollowing ? lastShownMs : Math.min(lastShownMs, this.atMs + passedMs * this.speed);

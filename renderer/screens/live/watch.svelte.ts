@@ -1,5 +1,5 @@
 import type { LogLine, MemberLine } from '../../../src/api/contract.ts';
-import type { TraceBatch } from '../../../src/api/trace.ts';
+import { traceDelayMs, type TraceBatch } from '../../../src/api/trace.ts';
 import type { MemberState } from '../../state/member-state.svelte.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { Playback } from './playback.svelte.ts';
@@ -62,7 +62,8 @@ export class Watch {
     };
   }
 
-  takeNames(members: readonly MemberLine[]): void {
+  takeMembers(members: readonly MemberLine[]): void {
+    this.playback.delayMs = traceDelayMs(members.length);
     const { recording } = this.playback;
     for (const { member } of members) {
       const name = this.#member.nameOf(member);

@@ -20,6 +20,8 @@ interface Sum {
 const maxBars = 40;
 /** A leader without a majority steps down before this many appends wait. */
 const maxWaiting = 1_000;
+/** A large group reports the commands before a pause together with their commit, which tells no duration. */
+const togetherMs = 0.02;
 
 /** The figures of the charts, from the events of all members. */
 export class Measurements {
@@ -49,7 +51,7 @@ export class Measurements {
       const waiting = this.#waiting.get(member) ?? [];
       for (let [first] = waiting; first !== undefined && first.to <= event.index; [first] = waiting) {
         waiting.shift();
-        this.#count('majority', atMs, atMs - first.atMs, first.count);
+        if (atMs - first.atMs > togetherMs) this.#count('majority', atMs, atMs - first.atMs, first.count);
         this.#count('commands', atMs, 1, first.count);
       }
     }

@@ -23,6 +23,10 @@ export class TraceFeed {
     this.#owner = owner;
   }
 
+  get waiting(): number {
+    return this.#events.length;
+  }
+
   push(event: RecordedEvent): void {
     if (this.#isStateDue) return;
     if (this.#events.length < maxWaiting) this.#events.push(event);
@@ -36,8 +40,10 @@ export class TraceFeed {
   /** Returns up to `count` events, oldest first. */
   take(count: number): readonly RecordedEvent[] {
     if (!this.#isStateDue) return this.#events.splice(0, count);
+    // Events that the owner pushes meanwhile are part of the state.
+    const state = this.#owner.state();
     this.#isStateDue = false;
-    return [this.#owner.state()];
+    return [state];
   }
 
   /** Resolves when an event waits, or after this time. */

@@ -1,7 +1,9 @@
-import { tracedEntries, type TracedEntries, type TracedEvent } from '../../../api/trace.ts';
+import { traceDelayMs, tracedEntries } from '../../../api/trace.ts';
+import type { TracedEntries, TracedEvent, TracedGroup } from '../../../api/trace.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import { asLogIndex } from '../../../raft/types.ts';
 import type { Configuration, Effect, Input, LogEntry, MemberId, Message, TraceEvent } from '../../../raft/types.ts';
+import { CommandSample } from './command-sample.ts';
 import { KeptEvents, type KeptEvent } from './kept-events.ts';
 import { eventTimeMs, type RecordedEvent } from './recorded-event.ts';
 import { TraceFeed } from './trace-feed.ts';
@@ -25,6 +27,8 @@ export class TraceRecorder {
   /** The last time at which the connection to each peer ended while somebody watched. */
   readonly disconnectedAtMs = new Map<MemberId, number>();
   #heartbeatAtMs = -Infinity;
+  /** Null: the cluster is small, or nobody watches. */
+  #sample: CommandSample | null = null;
 
   constructor(raft: Pick<Raft, 'status' | 'electionStatus' | 'entries'>) {
     this.#raft = raft;
@@ -37,9 +41,16 @@ export class TraceRecorder {
       this.#sentConfirmations.clear();
       this.#receivedConfirmations.clear();
     }
-    const feed = new TraceFeed({ state: () => this.#state(), closed: (closed) => this.#feeds.delete(closed) });
+    const feed = new TraceFeed({ state: () => this.#state(), closed: (closed) => this.#closed(closed) });
     this.#feeds.add(feed);
     return feed;
+  }
+
+  /** Returns the time for which events are collected for each watcher. 0: the cluster is small. */
+  delayMs(): number {
+    const { role, configuration } = this.#raft.status();
+    // The leader has most of the events, and its crash loses those that it has not sent yet.
+    return traceDelayMs(sizeOf(configuration)) / (role === 'leader' ? 2 : 1);
   }
 
   /** Returns up to `count` kept events that come after event `number`, and after the time `afterMs`. */
@@ -66,7 +77,7 @@ export class TraceRecorder {
       if (nowMs - this.#heartbeatAtMs < heartbeatIntervalMs) return;
       this.#heartbeatAtMs = nowMs;
       this.#record({ type: 'heartbeat', term });
-    } else if (!this.#sentConfirmations.isRepeated(to, message)) {
+    } else if (!this.#sentConfirmations.isRepeated(to, message) && this.#isSampled(`to ${to}`, message)) {
       this.#record({ type: 'sent', id: message.event, to, ...describeMessage(message), term });
     }
   }
@@ -76,14 +87,20 @@ export class TraceRecorder {
     if (this.#feeds.size > 0) this.#record({ type: 'stored', index, tookMs });
   }
 
+  #closed(feed: TraceFeed): void {
+    this.#feeds.delete(feed);
+    if (this.#feeds.size === 0) this.#sample = null;
+  }
+
   #recordStep(input: Input, effects: readonly Effect[]): void {
+    let write = effects.find((effect): effect is PersistEffect => effect.type === 'persist') ?? null;
+    this.#publish(this.#sample?.step(write?.entries[0]?.index ?? null, performance.now()) ?? []);
     if (input.type === 'message') this.#received(input.from, input.message);
     if (input.type === 'peer-disconnected') {
       this.disconnectedAtMs.set(input.peer, eventTimeMs());
       this.#sentConfirmations.disconnected(input.peer);
       this.#receivedConfirmations.disconnected(input.peer);
     }
-    let write = effects.find((effect): effect is PersistEffect => effect.type === 'persist') ?? null;
     const hasNewLog = write !== null && write.resetTo !== null;
     for (const effect of effects) {
       if (effect.type !== 'trace') continue;
@@ -98,7 +115,12 @@ export class TraceRecorder {
 
   #received(from: MemberId, message: Message): void {
     if (isHeartbeat(message) || this.#receivedConfirmations.isRepeated(from, message)) return;
-    this.#record({ type: 'received', id: message.event, from });
+    if (this.#isSampled(`from ${from}`, message)) this.#record({ type: 'received', id: message.event, from });
+  }
+
+  #isSampled(series: string, message: Message): boolean {
+    if (message.type !== 'append-request' && message.type !== 'append-accepted') return true;
+    return this.#sample?.reaches(series, describeMessage(message).index) ?? true;
   }
 
   #logChanged({ truncateFrom, entries }: PersistEffect): void {
@@ -112,14 +134,30 @@ export class TraceRecorder {
   }
 
   #record(event: RecordedEvent['event']): void {
-    const recorded = { atMs: eventTimeMs(), event };
-    if (event.type === 'role' || event.type === 'vote' || event.type === 'group') this.#kept.add(recorded);
-    for (const feed of this.#feeds) feed.push(recorded);
+    this.#publish(this.#sample?.filter(event) ?? [event]);
+    if (event.type === 'group') this.#fitSample(event);
+  }
+
+  #publish(events: readonly RecordedEvent['event'][]): void {
+    if (events.length === 0) return;
+    const atMs = eventTimeMs();
+    for (const event of events) {
+      const recorded = { atMs, event };
+      if (event.type === 'role' || event.type === 'vote' || event.type === 'group') this.#kept.add(recorded);
+      for (const feed of this.#feeds) feed.push(recorded);
+    }
+  }
+
+  #fitSample(group: TracedGroup): void {
+    this.#publish(this.#sample?.release() ?? []);
+    const isNeeded = this.#feeds.size > 0 && traceDelayMs(sizeOf(group)) > 0;
+    this.#sample = isNeeded ? (this.#sample ?? new CommandSample()) : null;
   }
 
   #state(): RecordedEvent {
     const { role, term, leader, commitIndex, lastIndex, durableIndex, snapshotIndex, configuration } =
       this.#raft.status();
+    this.#fitSample(configuration);
     const { votedFor } = this.#raft.electionStatus();
     const entries = this.#raft.entries(asLogIndex(Math.max(1, lastIndex - tracedEntries + 1)), lastIndex);
     const log = { commitIndex, lastIndex, durableIndex, snapshotIndex, log: runsOf(entries) };
@@ -141,6 +179,9 @@ function runsOf(entries: readonly LogEntry[]): TracedEntries[] {
   });
   return runs;
 }
+
+const sizeOf = ({ voters, votersOutgoing, learners }: TracedGroup): number =>
+  new Set([...voters, ...votersOutgoing, ...learners]).size;
 
 const groupOf = ({ voters, votersOutgoing, learners }: Configuration) => ({ voters, votersOutgoing, learners });
 

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RequestResponder } from '../../../network/types.ts';
+import type { KeptEvent } from './kept-events.ts';
 import { eventTimeMs, type RecordedEvent } from './recorded-event.ts';
 import { decodeTraceAsk, encodeTraceAnswer, maxEvents, maxPastEventsInAnswer } from './trace-codec.ts';
 import type { TraceFeed } from './trace-feed.ts';
@@ -7,6 +8,8 @@ import type { TraceRecorder } from './trace-recorder.ts';
 
 /** A quiet member answers at least this often, so that both sides notice a dead stream. */
 const longestWaitMs = 2_000;
+/** The same in a large cluster. Together with its delay, this stays well below the watcher's timeout of 10 s. */
+const longestWaitOfManyMs = 5_000;
 /** Events that follow each other within this time share an answer. */
 const batchMs = 10;
 
@@ -28,18 +31,26 @@ export class TraceSender implements RequestResponder {
       encodeTraceAnswer({ events, isPast, sentAtMs: eventTimeMs(), heldMs: performance.now() - askedAtMs });
     if (this.#feed === null) {
       this.#afterMs ??= afterMs ?? 0;
-      const past = this.#recorder.kept(this.#lastNumber, this.#afterMs, maxPastEventsInAnswer);
+      const past = this.#nextPast(this.#afterMs);
       this.#lastNumber = past.at(-1)?.number ?? this.#lastNumber;
       if (past.length > 0) return answer(past, true);
       this.#feed = this.#recorder.watch();
     } else {
-      await this.#feed.ready(longestWaitMs);
-      await delay(batchMs);
+      const delayMs = this.#recorder.delayMs();
+      await this.#feed.ready(delayMs === 0 ? longestWaitMs : longestWaitOfManyMs);
+      await delay(Math.max(batchMs, this.#feed.waiting < maxEvents ? delayMs : 0));
     }
     return answer(this.#feed.take(maxEvents), false);
   }
 
   close(): void {
     this.#feed?.close();
+  }
+
+  /** A large cluster sends only one answer with the newest roles and votes. The watcher has kept the configurations itself. */
+  #nextPast(afterMs: number): readonly KeptEvent[] {
+    if (this.#recorder.delayMs() === 0) return this.#recorder.kept(this.#lastNumber, afterMs, maxPastEventsInAnswer);
+    const kept = this.#recorder.kept(this.#lastNumber, afterMs, Infinity);
+    return kept.filter(({ event }) => event.type !== 'group').slice(-maxPastEventsInAnswer);
   }
 }

@@ -1,5 +1,5 @@
 import type { Events } from '../../../api/contract.ts';
-import type { TraceLine } from '../../../api/trace.ts';
+import { traceDelayMs, type TraceLine } from '../../../api/trace.ts';
 import type { Network } from '../../../network/network.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { EventOrder } from './event-order.ts';
@@ -9,8 +9,10 @@ import type { TraceFeed } from './trace-feed.ts';
 import type { TraceRecorder } from './trace-recorder.ts';
 
 const intervalMs = 75;
-/** In one event. Nothing more is read from a member of which this many lines wait. */
+/** In one event. */
 const maxLines = 1_000;
+/** Nothing more is read from a member of which this many lines wait. */
+const maxWaiting = 4_000;
 /** The first kept events wait this long for members that answer slowly. */
 const longestStartMs = 1_000;
 
@@ -98,7 +100,7 @@ class ClusterWatch {
     if (past.length > 0) watcher.notify('trace', { lines: past, isPast: true });
     if (this.#isStarting && this.#past.length > 0) return;
     this.#isStarting = false;
-    const lines = this.#order.take(nowMs, maxLines);
+    const lines = this.#order.take(nowMs - traceDelayMs(this.cluster.members().length), maxLines);
     if (lines.length > 0) watcher.notify('trace', { lines, isPast: false });
   }
 
@@ -110,7 +112,7 @@ class ClusterWatch {
     }
     for (const [member, followed] of this.#followed) {
       if (connected.has(member)) {
-        if (this.#order.waiting(member) < maxLines) followed.ask();
+        if (this.#order.waiting(member) < maxWaiting) followed.ask();
       } else if (followed.isLive) {
         this.#order.add(member, followed.take('live'));
         // The exact time, because the election after a crash is over before the next update.
@@ -130,7 +132,7 @@ class ClusterWatch {
     const { self } = this.#options.network;
     const past = [...this.#followed.values()].flatMap((followed) => followed.take('past'));
     if (past.length > 0) this.#past = [...this.#past, ...past].sort((a, b) => a.atMs - b.atMs);
-    if (this.#order.waiting(self) < maxLines) {
+    if (this.#order.waiting(self) < maxWaiting) {
       this.#order.add(self, this.#ownLines(this.#own.take(maxLines)));
     }
     for (const [member, followed] of this.#followed) this.#order.add(member, followed.take('live'));

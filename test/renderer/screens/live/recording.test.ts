@@ -30,6 +30,18 @@ describe('a recording', () => {
     expect(series.map(({ summary }) => summary)).toEqual([3, 1, 9, 1]);
   });
 
+  it('counts commands that were reported together with their commit, but not their duration', () => {
+    const commands = (from: number, to: number, ms: number, tookMs: number) => [
+      line(0, ms, { type: 'appended', from, to, term: 1, kind: 'command' }),
+      line(0, ms + tookMs, { type: 'committed', index: to }),
+    ];
+    const traced = [...states(10, 0, 0, 1), ...commands(2, 10, 100, 8), ...commands(11, 13, 600, 0.002)];
+    const { measurements } = new Recording(laptops(10), traced).replay;
+    const summaryOf = (measure: 'majority' | 'commands') =>
+      measurements.series(measure, startMs, startMs + 999).summary;
+    expect([summaryOf('majority'), summaryOf('commands')]).toEqual([8, 12]);
+  });
+
   it('shows a slowed answer after its request, and both at their true times in the slowest replay', () => {
     const kinds = (ms: number, shortestMs: number) =>
       example.replay.flights

@@ -1,0 +1,70 @@
+import type { RecordedEvent } from './recorded-event.ts';
+
+type Event = RecordedEvent['event'];
+type LogEvent = Extract<Event, { type: 'appended' | 'stored' | 'committed' }>;
+
+const sampledEvery = 10;
+/** Not a multiple of the interval of heartbeats, so that all members notice a pause at the same heartbeat. */
+const pauseMs = 400;
+
+/**
+ * Chooses the commands that a large cluster traces, because each one causes seven events for each member: every tenth, and the
+ * first one after a pause. The indexes decide, so all members choose the same commands without a message.
+ */
+export class CommandSample {
+  /** The latest index in each series of events. */
+  readonly #indexes = new Map<string, number>();
+  /** The changes of the log since the last traced ones, in the order in which they happen to an entry. */
+  #held: Record<LogEvent['type'], LogEvent | null> = { appended: null, stored: null, committed: null };
+  #grownAtMs = -Infinity;
+  #indexAfterPause = 0;
+
+  /**
+   * To be called before the events of each step. Returns the held events if the log has paused.
+   *
+   * @param newIndex the first entry that the step appends
+   */
+  step(newIndex: number | null, nowMs: number): Event[] {
+    const hasPaused = nowMs - this.#grownAtMs >= pauseMs;
+    if (newIndex !== null) this.#grownAtMs = nowMs;
+    if (newIndex !== null && hasPaused) this.#indexAfterPause = newIndex;
+    return hasPaused ? this.release() : [];
+  }
+
+  /** Tells if a series, such as the messages to one peer, passes a chosen command on its way to `index`. */
+  reaches(series: string, index: number): boolean {
+    const before = this.#indexes.get(series) ?? 0;
+    this.#indexes.set(series, index);
+    if (before < this.#indexAfterPause && this.#indexAfterPause <= index) return true;
+    return Math.floor(before / sampledEvery) !== Math.floor(index / sampledEvery);
+  }
+
+  /** Returns the events to trace instead of this one. */
+  filter(event: Event): Event[] {
+    if (event.type === 'sent' || event.type === 'received' || event.type === 'heartbeat') return [event];
+    if (event.type === 'stored' || event.type === 'committed') return this.#sample(event, event.index);
+    if (event.type !== 'appended' || event.kind !== 'command') return [...this.release(), event];
+    const held = this.#held.appended;
+    if (held?.type !== 'appended') return this.#sample(event, event.to);
+    if (held.term === event.term) return this.#sample({ ...event, from: held.from }, event.to);
+    return [...this.release(), ...this.#sample(event, event.to)];
+  }
+
+  /** Returns the held events, and forgets them. */
+  release(): Event[] {
+    const events = Object.values(this.#held).filter((event) => event !== null);
+    this.#held = { appended: null, stored: null, committed: null };
+    return events;
+  }
+
+  #sample(event: LogEvent, index: number): Event[] {
+    const isChosen = this.reaches(event.type, index);
+    this.#held[event.type] = isChosen ? null : event;
+    if (!isChosen) return [];
+    // An entry is never stored or committed before it is in the log.
+    const { appended } = this.#held;
+    if (appended?.type !== 'appended' || index < appended.from) return [event];
+    this.#held.appended = index < appended.to ? { ...appended, from: index + 1 } : null;
+    return [{ ...appended, to: Math.min(index, appended.to) }, event];
+  }
+}
