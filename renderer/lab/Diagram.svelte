@@ -270,6 +270,7 @@
     stroke-linecap: round;
   }
   .marked {
+    fill: none;
     stroke: var(--selection);
     stroke-width: 9;
     stroke-linecap: round;

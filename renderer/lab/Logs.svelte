@@ -172,7 +172,7 @@
     display: flex;
     align-items: center;
     gap: 10px;
-    height: 32px;
+    min-height: 32px;
     color: var(--ink-3);
     font-size: 12px;
     white-space: nowrap;
@@ -185,8 +185,9 @@
   }
   header > span {
     flex: 1;
-    overflow: hidden;
-    text-overflow: ellipsis;
+    min-width: 0;
+    line-height: 14px;
+    white-space: normal;
   }
   .scroller {
     display: grid;

@@ -38,6 +38,7 @@
 <g
   class="member {role}"
   class:selected={isSelected}
+  class:voted={vote !== null}
   class:small={label.type === 'spoke'}
   transform="translate({seat.x} {seat.y})"
   role="button"
@@ -72,7 +73,7 @@
       class:left={label.isLeft}
       transform="rotate({label.turn})"
       x={(label.isLeft ? -1 : 1) * (radius + 6)}
-      y="4.5">{fitted(name, label.width, 12)}</text
+      y="4.5">{fitted(name, label.width, 12.5)}</text
     >
     {#if role === 'leader'}<path class="star" d={star} transform="scale({radius / 10})" />{/if}
   {:else}
@@ -168,6 +169,13 @@
   .small.leader .name {
     fill: var(--leader);
     font-weight: 750;
+  }
+  .small.voted .disc {
+    fill: color-mix(in srgb, var(--candidate) 35%, var(--raised));
+    stroke: var(--candidate);
+  }
+  .small.voted.candidate .disc {
+    fill: var(--candidate);
   }
   .small .star {
     stroke: none;

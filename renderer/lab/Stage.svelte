@@ -14,6 +14,7 @@
   import { shapeOf } from './message-looks.ts';
   import Outcome from './Outcome.svelte';
   import Ring from './Ring.svelte';
+  import { largestSmallGroup } from './ring-layout.ts';
   import type { Role, Selection } from './selection.ts';
   import { nameOf, type Words } from './sentence.ts';
 
@@ -70,6 +71,7 @@
 
   const spanMs = $derived(spansMs[zoom] ?? 0);
   const members = $derived(view.members);
+  const isCrowd = $derived(members.length > largestSmallGroup);
   const target = $derived(selected?.target ?? null);
   const followed = $derived(rest.history.find((message) => isSame(message, inspected)));
   const requests = $derived(view.requests ?? []);
@@ -98,7 +100,11 @@
 </script>
 
 <div class="stage">
-  <div class="grid" style:--height="{members.length <= 5 ? 385 : 455}px" class:wide={picture === 'diagram'}>
+  <div
+    class="grid"
+    style:--height="{members.length <= 5 ? 385 : isCrowd ? 420 : 455}px"
+    class:wide={picture === 'diagram' || isCrowd}
+  >
     <div class="top" class:marked={isMenuMarked}>
       <p class="sentence" role="status" data-testid="lab-sentence" data-event={event}>
         {#key sentence}<span>{sentence}</span>{/key}

@@ -1,6 +1,6 @@
 /** Positions in the time-space diagram, in pixels. */
 import type { PastMessage } from '../../src/simulation/lab/view.ts';
-import { short } from './message-looks.ts';
+import { answers, short } from './message-looks.ts';
 import type { Point } from './ring-layout.ts';
 
 export interface Lane {
@@ -14,6 +14,8 @@ export interface Arrow {
   readonly message: PastMessage;
   readonly from: Point;
   readonly to: Point;
+  /** The distance by which the middle of the arrow lies to the right of a straight line. */
+  readonly bow: number;
   readonly state: 'arrived' | 'under-way' | 'lost';
 }
 
@@ -49,26 +51,44 @@ export function arrowOf(
   const toY = lanes[message.to]?.y ?? 0;
   // Exactly halfway there may be the lane of a third member.
   const reach = isLost || isHeld ? 0.42 : 1;
+  const from = { x: xOf(sentAtMs), y: fromY };
+  const to = { x: xOf(Math.min(atMs, endMs)), y: fromY + (toY - fromY) * part * reach };
+  // A real message takes no visible time. Upright arrows to different lanes, and their answers, would cover each other.
+  const bowPerHeight = lanes.every(({ isNamed }) => isNamed) ? 0.09 : 0.04;
+  const bow = Math.max(0, Math.abs(to.y - from.y) * bowPerHeight - (to.x - from.x));
   return {
     message,
-    from: { x: xOf(sentAtMs), y: fromY },
-    to: { x: xOf(Math.min(atMs, endMs)), y: fromY + (toY - fromY) * part * reach },
+    from,
+    to,
+    bow: answers.has(message.kind) ? bow : -bow,
     state: part < 1 || isHeld ? 'under-way' : isLost ? 'lost' : 'arrived',
   };
 }
 
-export const lineOf = ({ from, to }: Pick<Arrow, 'from' | 'to'>): string =>
-  `M${short(from.x)} ${short(from.y)}L${short(to.x)} ${short(to.y)}`;
+type Line = Pick<Arrow, 'from' | 'to'> & { readonly bow?: number };
 
-export function headOf({ from, to }: Pick<Arrow, 'from' | 'to'>, size: number): string {
-  const angle = Math.atan2(to.y - from.y, to.x - from.x);
+const controlOf = ({ from, to, bow = 0 }: Line): Point => ({
+  x: (from.x + to.x) / 2 + 2 * bow,
+  y: (from.y + to.y) / 2,
+});
+
+export function lineOf(line: Line): string {
+  const { from, to } = line;
+  const { x, y } = controlOf(line);
+  return `M${short(from.x)} ${short(from.y)}Q${short(x)} ${short(y)} ${short(to.x)} ${short(to.y)}`;
+}
+
+export function headOf(line: Line, size: number): string {
+  const { to } = line;
+  const control = controlOf(line);
+  const angle = Math.atan2(to.y - control.y, to.x - control.x);
   const corner = (turn: number): string =>
     `L${short(to.x - size * Math.cos(angle + turn))} ${short(to.y - size * Math.sin(angle + turn))}`;
   return `M${short(to.x)} ${short(to.y)}${corner(0.42)}${corner(-0.42)}z`;
 }
 
-export function distanceTo({ from, to }: Arrow, { x, y }: Point): number {
+export function distanceTo({ from, to, bow }: Arrow, { x, y }: Point): number {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const part = Math.max(0, Math.min(1, ((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy || 1)));
-  return Math.hypot(from.x + part * dx - x, from.y + part * dy - y);
+  return Math.hypot(from.x + part * dx + 4 * bow * part * (1 - part) - x, from.y + part * dy - y);
 }

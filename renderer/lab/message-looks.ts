@@ -35,6 +35,15 @@ const looks: Readonly<Record<MessageKind, Look>> = {
   other: 'beat',
 };
 
+export const answers: ReadonlySet<MessageKind> = new Set([
+  'stored',
+  'conflict',
+  'vote',
+  'pre-vote',
+  'no-vote',
+  'no-pre-vote',
+]);
+
 export const lookOf = (kind: MessageKind): Look => looks[kind];
 
 /** Short numbers are faster to write and to read. */

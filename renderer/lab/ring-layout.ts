@@ -56,17 +56,27 @@ function groupOf(members: number, width: number, height: number): RingLayout {
   return { seats, radius, bulge: 4 };
 }
 
+/** The members have equal distances on an ellipse, which uses the width of a screen. */
 function crowdOf(members: number, width: number, height: number): RingLayout {
-  const outer = Math.min(width, height) / 2;
-  const spoke = Math.min(78, outer * 0.3);
-  const radius = Math.min(16, (0.42 * 2 * Math.PI * (outer - spoke - 14)) / members);
-  const distance = outer - spoke - radius - 5;
-  const seats = directionsOf(members).map(({ x, y }): Seat => {
+  const high = height / 2 - Math.min(88, height * 0.22);
+  const wide = Math.min(width / 2 - Math.min(112, width * 0.22), 1.6 * high);
+  const outline = directionsOf(720).map(({ x, y }) => ({ x: wide * x, y: high * y }));
+  let length = 0;
+  const lengths = outline.map(({ x, y }, position) => {
+    const before = outline[position - 1] ?? { x, y };
+    return (length += Math.hypot(x - before.x, y - before.y));
+  });
+  const radius = Math.min(16, (0.42 * length) / members);
+  const seats = Array.from({ length: members }, (_, member): Seat => {
+    const { x, y } = outline[lengths.findIndex((each) => each >= (length * member) / members)] ?? { x: 0, y: 0 };
+    const angle = Math.atan2(y / high ** 2, x / wide ** 2);
     const isLeft = x < -0.01;
-    const turn = (Math.atan2(y, x) * 180) / Math.PI + (isLeft ? 180 : 0);
-    const room = Math.min(width / 2 / Math.abs(x), height / 2 / Math.abs(y)) - (outer - spoke);
-    const label = { type: 'spoke', turn, isLeft, width: Math.min(labelWidth, room) } as const;
-    return { x: distance * x, y: distance * y, label };
+    const toEdge = Math.min(
+      (width / 2 - Math.abs(x)) / Math.abs(Math.cos(angle)),
+      (height / 2 - Math.abs(y)) / Math.abs(Math.sin(angle)),
+    );
+    const turn = (angle * 180) / Math.PI + (isLeft ? 180 : 0);
+    return { x, y, label: { type: 'spoke', turn, isLeft, width: Math.min(labelWidth, toEdge - radius - 6) } };
   });
   return { seats, radius, bulge: -20 };
 }

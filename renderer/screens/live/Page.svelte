@@ -1,6 +1,7 @@
-<!-- The layout of the live view and of a saved recording: the stage fills the window, and the charts come last. -->
+<!-- The layout of the live view and of a saved recording: the stage fills the window, and the charts follow. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { largestSmallGroup } from '../../lab/ring-layout.ts';
   import Scaled from '../../lab/Scaled.svelte';
   import Chart from './Chart.svelte';
   import type { Playback } from './playback.svelte.ts';
@@ -16,15 +17,17 @@
   }
   let { testId, playback, bar, stage, children }: Props = $props();
   const replay = $derived(playback?.replay);
-  /** The stage needs more room for a larger ring and more lanes. */
-  const height = $derived((playback?.names.size ?? 0) <= 5 ? 610 : 690);
+  const laptops = $derived(playback?.names.size ?? 0);
+  const isCrowd = $derived(laptops > largestSmallGroup);
+  /** The stage needs more room for a larger ring and more lanes. That of a crowd fits on a projector with 720 lines. */
+  const height = $derived(laptops <= 5 ? 610 : isCrowd ? 656 : 690);
   /** The charts change once a second. */
   const endMs = $derived(Math.ceil((playback?.endMs ?? 0) / 1_000) * 1_000);
 </script>
 
 <main data-testid={testId}>
   {@render bar()}
-  <div class="scrolling">
+  <div class="scrolling" class:crowd={isCrowd}>
     <div class="first" class:empty={playback === null} style:--least="{height}px">
       {#if playback === null}{@render stage()}{:else}<Scaled width={1000} {height}>{@render stage()}</Scaled>{/if}
     </div>
@@ -75,6 +78,10 @@
     display: grid;
     grid-template-columns: repeat(4, minmax(0, 1fr));
     gap: 14px;
+  }
+  /* Nobody would find the charts below the list of a class. */
+  .crowd > :is(.first, .charts) {
+    order: -1;
   }
   @media (max-width: 1080px) {
     main > :global(header) {

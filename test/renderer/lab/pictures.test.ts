@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { stageEn } from '../../../renderer/i18n/en/stage.ts';
 import { labEn } from '../../../renderer/i18n/en/lab.ts';
-import { arrowOf, lanesOf } from '../../../renderer/lab/diagram-layout.ts';
+import { arrowOf, distanceTo, lanesOf } from '../../../renderer/lab/diagram-layout.ts';
 import { memberFacts } from '../../../renderer/lab/facts.ts';
 import { namedMembers } from '../../../renderer/lab/lanes.ts';
 import { cellWidthFor, contradictions, logRows } from '../../../renderer/lab/log-rows.ts';
@@ -118,9 +118,13 @@ describe('the ring', () => {
     }
   });
 
-  it('leaves room for the name of each of 40 laptops', () => {
-    const { seats, radius } = ringOf(40, 400, 400);
-    expect(Math.hypot(seats[0]!.x - seats[1]!.x, seats[0]!.y - seats[1]!.y)).toBeGreaterThan(Math.max(16, 2 * radius));
+  it.each([
+    [400, 400, 17],
+    [535, 360, 19],
+  ])('leaves room for the name of each of 40 laptops in %i × %i pixels', (width, height, room) => {
+    const { seats, radius } = ringOf(40, width, height);
+    const gaps = seats.map(({ x, y }, seat) => Math.hypot(x - seats.at(seat - 1)!.x, y - seats.at(seat - 1)!.y));
+    expect(Math.min(...gaps)).toBeGreaterThan(Math.max(room, 2 * radius));
   });
 });
 
@@ -136,6 +140,15 @@ describe('the diagram', () => {
     expect(tipAt(10, null)).toEqual([10, 100, 'under-way']);
     expect(tipAt(30, { atMs: 5, outcome: 'stale-term' })).toEqual([5, 150, 'arrived']);
     expect(tipAt(30, { atMs: 5, outcome: 'lost' })).toEqual([5, 92, 'lost']);
+  });
+
+  it('keeps instant messages to two followers and their answers apart', () => {
+    const three = lanesOf(3, [0, 1, 2], 0, 300);
+    const instant = (from: number, to: number, kind: PastMessage['kind']) =>
+      arrowOf({ ...sent, from, to, kind, arrivesAtMs: 0, fate: 'arrives', end: null }, 1, (ms) => ms, three);
+    const far = instant(0, 2, 'entries');
+    expect(distanceTo(far, instant(0, 1, 'entries').to)).toBeGreaterThan(12);
+    expect(distanceTo(instant(2, 0, 'stored'), { x: far.bow, y: 150 })).toBeGreaterThan(24);
   });
 
   it('has a line for each of 40 laptops, and names the leader although many were away since', () => {

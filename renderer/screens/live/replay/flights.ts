@@ -1,4 +1,5 @@
-import type { MessageKind, MessageView, PastMessage } from '../../../../src/simulation/lab/view.ts';
+import type { MessageView, PastMessage } from '../../../../src/simulation/lab/view.ts';
+import { answers } from '../../../lab/message-looks.ts';
 import { isOutOfReach, type ClusterState, type RecordedLine } from './cluster-state.ts';
 import { countUntil } from './search.ts';
 import type { LiveMembers } from './live-view.ts';
@@ -24,7 +25,6 @@ interface Sender {
   readonly asked: Map<string, Flight>;
 }
 
-const answers: ReadonlySet<MessageKind> = new Set(['stored', 'conflict', 'vote', 'pre-vote', 'no-vote']);
 /** Slower messages disappear on their way. */
 const longestFlightMs = 1_000;
 /** These limit the work for one frame. */
