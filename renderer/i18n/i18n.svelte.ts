@@ -1,10 +1,10 @@
 import type { Language } from '../../src/api/languages.ts';
 import type { Settings } from '../../src/api/shell.ts';
-import { list as listEn } from './en/grammar.ts';
+import * as grammarEn from './en/grammar.ts';
 import { en } from './en/index.ts';
 import type { Messages } from './en/index.ts';
 import { raftTerms } from './terms/index.ts';
-import { list as listZhCN } from './zh-CN/grammar.ts';
+import * as grammarZhCN from './zh-CN/grammar.ts';
 import { zhCN } from './zh-CN/index.ts';
 import { withTerms } from './vocabulary.ts';
 
@@ -13,7 +13,7 @@ const catalogues: { readonly [W in Settings['words']]: typeof plain } = {
   plain,
   raft: { en: withTerms(en, raftTerms.en), 'zh-CN': withTerms(zhCN, raftTerms['zh-CN']) },
 };
-const lists: { readonly [L in Language]: typeof listEn } = { en: listEn, 'zh-CN': listZhCN };
+const grammars: { readonly [L in Language]: typeof grammarZhCN } = { en: grammarEn, 'zh-CN': grammarZhCN };
 
 const minuteMs = 60_000;
 const dayMs = 24 * 60 * minuteMs;
@@ -131,8 +131,13 @@ class I18n {
     return this.#nowMs - atMs < minuteMs;
   }
 
+  /** Names a few people, and counts the others. */
   list(names: readonly string[]): string {
-    return lists[this.#language](names);
+    return grammars[this.#language].list(names);
+  }
+
+  fullList(items: readonly string[]): string {
+    return grammars[this.#language].fullList(items);
   }
 }
 

@@ -33,7 +33,7 @@
   {#if practice.hasBug}{t.bugs.on}
   {:else if extensions.length === 0}{t.extensions.none}
   {:else if extensions.length === extensionIds.length}{t.extensions.all}
-  {:else}{t.extensions.some(i18n.list(extensions))}{/if}
+  {:else}{t.extensions.some(i18n.fullList(extensions))}{/if}
   {#if tasks.length > 1}· {t.taskOf(current.task + 1, tasks.length)}{/if}
 </p>
 {#if current.wasReset}<p class="note" data-testid="lesson-reset">{t.wasReset}</p>{/if}

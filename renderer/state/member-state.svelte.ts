@@ -1,7 +1,8 @@
 import type { ClusterStatus, MemberStatus, NearbyStatus } from '../../src/api/contract.ts';
 import type { MemberProcessState, Shell } from '../../src/api/shell.ts';
 import { DeliveryWatch, noDelivery, type Delivery } from './delivery.ts';
-import { byColor, type Person } from '../ui/person.ts';
+import { distinctInitials } from '../ui/initials.ts';
+import { inOrder, type Person } from '../ui/person.ts';
 import type { MemberConnection } from '../client/rpc.ts';
 
 /** The latest state of this laptop's member and its cluster. */
@@ -12,6 +13,9 @@ export class MemberState {
   #connected = $state(false);
   #status = $state.raw<MemberStatus | null>(null);
   #nearby = $state.raw<NearbyStatus | null>(null);
+  #initials = $state.raw<ReadonlyMap<string, string>>(new Map());
+  /** The people for whom the initials were chosen. */
+  #initialsKey = '';
   #delivery = $state.raw(noDelivery);
   readonly #deliveryWatch = new DeliveryWatch((delivery) => (this.#delivery = delivery));
 
@@ -68,6 +72,7 @@ export class MemberState {
       name,
       color: color ?? 0,
       offline: !self && !connected,
+      initials: this.initialsOf(member),
     }));
   }
 
@@ -80,7 +85,12 @@ export class MemberState {
 
   /** The colour of a member: 0 to 8 for `--p1` to `--p9`. */
   colorOf(member: string): number {
-    return this.people.find((each) => each.member === member)?.color ?? 0;
+    return this.cluster?.members.find((each) => each.member === member)?.color ?? 0;
+  }
+
+  /** Undefined: no other member has the same colour. */
+  initialsOf(member: string): string | undefined {
+    return this.#initials.get(member);
   }
 
   async start(): Promise<void> {
@@ -105,7 +115,11 @@ export class MemberState {
   #takeStatus(status: MemberStatus): void {
     this.#connected = true;
     const { cluster } = status;
-    this.#status = { ...status, cluster: cluster && { ...cluster, members: [...cluster.members].sort(byColor) } };
+    const members = inOrder(cluster?.members ?? []);
+    this.#status = { ...status, cluster: cluster && { ...cluster, members } };
+    const key = JSON.stringify(members.map(({ member, name, color }) => [member, name, color]));
+    if (key !== this.#initialsKey) this.#initials = distinctInitials(members);
+    this.#initialsKey = key;
     this.#connection.hasLostMajority = (this.cluster?.lostMajority ?? null) !== null;
     this.#deliveryWatch.update(takesPartIn(status), status.waitingEdits);
   }

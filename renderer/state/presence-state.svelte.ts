@@ -1,12 +1,12 @@
 import type { Events, NoteSelection, PersonLine } from '../../src/api/contract.ts';
 import type { MemberState } from './member-state.svelte.ts';
-import { byColor, type Person } from '../ui/person.ts';
+import type { Person } from '../ui/person.ts';
 import type { NoteListState } from './note-list-state.svelte.ts';
 import type { MemberConnection } from '../client/rpc.ts';
 
 export interface PresenceOptions {
   readonly connection: Pick<MemberConnection, 'call' | 'on' | 'onDisconnected'>;
-  readonly member: Pick<MemberState, 'nameOf' | 'colorOf'>;
+  readonly member: Pick<MemberState, 'people' | 'nameOf' | 'colorOf' | 'initialsOf'>;
   readonly notes: Pick<NoteListState, 'select' | 'selected'>;
 }
 
@@ -34,10 +34,9 @@ export class PresenceState {
 
   /** The other people who look at this note now. */
   peopleIn(note: string): readonly Person[] {
-    return this.#places
-      .filter((place) => place.note === note)
-      .map(({ member }) => this.person(member))
-      .sort(byColor);
+    if (!this.#places.some((place) => place.note === note)) return [];
+    const people = this.#options.member.people.filter(({ member }) => this.noteOf(member) === note);
+    return people.map(({ member }) => this.person(member));
   }
 
   /** The note that another person looks at now. */
@@ -47,7 +46,8 @@ export class PresenceState {
 
   person(member: string): Person {
     const { member: members } = this.#options;
-    return { member, name: members.nameOf(member), color: members.colorOf(member), offline: false };
+    const look = { color: members.colorOf(member), initials: members.initialsOf(member) };
+    return { member, name: members.nameOf(member), ...look, offline: false };
   }
 
   /** The person whom `follow` follows. */

@@ -1,17 +1,18 @@
 <!-- A person: a coloured circle with the initial of the laptop's name. A dashed circle is offline. -->
 <script lang="ts">
+  import { initialOf } from './initials.ts';
+
   interface Props {
     name: string;
     /** `color` of the member, from 0 to 8. */
     color: number;
+    /** Replaces the initial of the name. */
+    initials?: string | undefined;
     /** Pixels. */
     size?: number;
     offline?: boolean;
   }
-  let { name, color, size = 24, offline = false }: Props = $props();
-
-  /** The first character that a reader sees as one, such as a letter with its accent. */
-  const initial = $derived([...new Intl.Segmenter().segment(name.trim())][0]?.segment.toLocaleUpperCase() ?? '?');
+  let { name, color, initials, size = 24, offline = false }: Props = $props();
 </script>
 
 <span
@@ -20,7 +21,8 @@
   title={name}
   aria-hidden="true"
   style:--size={`${size}px`}
-  style:--person={`var(--p${color + 1})`}>{initial}</span
+  style:--person={`var(--p${color + 1})`}
+  data-initials={initials}>{initials === undefined ? initialOf(name) : ''}</span
 >
 
 <style>
@@ -36,6 +38,11 @@
     font-size: calc(var(--size) * 0.4);
     font-weight: 700;
     line-height: 1;
+    white-space: nowrap;
+  }
+  /* Two letters as text would count as a word that the label of a button lacks. */
+  [data-initials]::before {
+    content: attr(data-initials);
   }
   .offline {
     border: 1.5px dashed var(--away);

@@ -7,6 +7,7 @@
     readonly name: string;
     readonly color: number;
     readonly offline?: boolean;
+    readonly initials?: string | undefined;
   }
   interface Props {
     people: readonly Person[];
@@ -18,11 +19,18 @@
     total?: number;
   }
   let { people, size = 24, most = 5, total = people.length }: Props = $props();
-  const shown = $derived(total > most ? people.slice(0, most - 1) : people);
+  const hasInitials = $derived(people.some(({ initials }) => initials !== undefined));
+  const shown = $derived(total > most ? people.slice(0, most - (hasInitials ? 2 : 1)) : people);
 </script>
 
-<span class="faces">
-  {#each shown as { member, name, color, offline = false } (member)}<Face {name} {color} {size} {offline} />{/each}
+<span class="faces" class:apart={hasInitials}>
+  {#each shown as { member, name, color, initials, offline = false } (member)}<Face
+      {name}
+      {color}
+      {initials}
+      {size}
+      {offline}
+    />{/each}
   {#if shown.length < total}<span class="more">+{total - shown.length}</span>{/if}
 </span>
 
@@ -41,9 +49,13 @@
   .faces > :global(.face + .face) {
     margin-inline-start: calc(var(--size) * -0.25);
   }
+  /* A circle must not cover the second letter of its neighbour. */
+  .apart > :global(.face + .face) {
+    margin-inline-start: 0;
+  }
   .more {
     margin-inline-start: 5px;
-    color: var(--ink-3);
+    color: var(--ink-2);
     font-size: 12px;
   }
 </style>

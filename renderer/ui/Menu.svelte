@@ -9,7 +9,8 @@
     label: string;
     /** The name of a key that opens the menu. */
     shortcut?: string | null;
-    icon?: IconName;
+    /** Null: only the text. */
+    icon?: IconName | null;
     /** Appears beside the icon. */
     text?: string;
     testId?: string;
@@ -61,7 +62,7 @@
   popovertarget={id}
   data-testid={testId}
 >
-  <Icon name={icon} />{text}
+  {#if icon !== null}<Icon name={icon} />{/if}{text}
 </button>
 <!-- svelte-ignore a11y_interactive_supports_focus -->
 <div

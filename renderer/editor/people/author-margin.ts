@@ -11,6 +11,8 @@ export interface AuthorMark {
   readonly name: string;
   /** 0 to 8, for `--p1` to `--p9`. Null: the author has left, or is not known. */
   readonly color: number | null;
+  /** Set if others have the same colour. */
+  readonly initials: string | undefined;
   readonly isKnown: boolean;
 }
 
@@ -71,13 +73,14 @@ class AuthorBar implements LayerMarker {
   }
 
   draw(): HTMLElement {
-    const { name, color, isKnown } = this.#mark;
+    const { name, color, initials, isKnown } = this.#mark;
     const element = document.createElement('div');
     element.dataset['testid'] = 'line-author';
     element.className = isKnown ? 'cm-author' : 'cm-author cm-author-unknown';
     element.style.setProperty('--person', color === null ? 'var(--ink-3)' : `var(--p${color + 1})`);
     element.title = name;
     element.appendChild(document.createElement('span')).textContent = name;
+    if (initials !== undefined) element.appendChild(document.createElement('b')).textContent = initials;
     this.#position(element);
     return element;
   }
@@ -90,7 +93,7 @@ class AuthorBar implements LayerMarker {
 
   #looksLike(other: AuthorBar): boolean {
     const [a, b] = [this.#mark, other.#mark];
-    return a.name === b.name && a.color === b.color && a.isKnown === b.isKnown;
+    return a.name === b.name && a.color === b.color && a.initials === b.initials && a.isKnown === b.isKnown;
   }
 
   #position(element: HTMLElement): void {
@@ -124,6 +127,15 @@ const theme = EditorView.theme({
   },
   // The name is then only a tooltip, and the bar needs a wider target.
   '.cm-author-narrow > span': { visibility: 'hidden' },
+  '.cm-author > b': {
+    position: 'absolute',
+    inset: '0 auto auto calc(100% + 3px)',
+    color: 'var(--person)',
+    font: '700 10px/27px var(--sans)',
+    whiteSpace: 'nowrap',
+    pointerEvents: 'none',
+  },
+  '.cm-author:not(.cm-author-narrow) > b': { display: 'none' },
   '.cm-author-narrow::before': { content: '""', position: 'absolute', inset: '0 -8px 0 0' },
 });
 

@@ -3,6 +3,8 @@ import { EditorSelection, StateEffect } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { EditorView, layer, RectangleMarker, ViewPlugin } from '@codemirror/view';
 import type { LayerMarker, ViewUpdate } from '@codemirror/view';
+import { initialOf } from '../../ui/initials.ts';
+import { flagsOf, nameHeight, nameWidth, shortWidth, type Flag } from './flags.ts';
 import { people, peopleOf, type ShownCursor } from './people.ts';
 
 const drawPeople = StateEffect.define();
@@ -44,34 +46,37 @@ const selections = layer({
 const cursors = layer({
   above: true,
   class: 'cm-people',
-  markers: (view) => peopleOf(view.state).flatMap((cursor) => CursorMarker.of(view, cursor)),
+  markers: (view) => CursorMarker.allOf(view),
   update: mustDraw,
   updateOnDocViewUpdate: false,
 });
 
-/** Longest name in pixels, and the height of a name. */
-const nameWidth = 160;
-const nameHeight = 18;
-
 class CursorMarker implements LayerMarker {
   readonly #cursor: ShownCursor;
   readonly #caret: RectangleMarker;
-  /** The name would be cut off above the first line, or at the right edge. */
-  readonly #isBelow: boolean;
-  readonly #isLeft: boolean;
+  /** `isAmbiguous`: another cursor has the same colour, so the initials stay when the name disappears. */
+  readonly #flag: Flag & { readonly isAmbiguous: boolean };
 
-  private constructor(view: EditorView, cursor: ShownCursor, caret: RectangleMarker) {
+  private constructor(cursor: ShownCursor, caret: RectangleMarker, flag: Flag & { readonly isAmbiguous: boolean }) {
     this.#cursor = cursor;
     this.#caret = caret;
-    this.#isBelow = caret.top < nameHeight;
-    this.#isLeft = caret.left + nameWidth > view.scrollDOM.clientWidth;
+    this.#flag = flag;
   }
 
-  /** Returns no marker if the cursor is outside the visible text. */
-  static of(view: EditorView, cursor: ShownCursor): CursorMarker[] {
-    // At a line wrap, the cursor stays behind the letter that was typed last.
-    const [caret] = RectangleMarker.forRange(view, '', EditorSelection.cursor(cursor.head, -1));
-    return caret === undefined ? [] : [new CursorMarker(view, cursor, caret)];
+  /** Returns no marker for a cursor outside the visible text. */
+  static allOf(view: EditorView): CursorMarker[] {
+    const all = peopleOf(view.state);
+    const shown = all.flatMap((cursor) => {
+      // At a line wrap, the cursor stays behind the letter that was typed last.
+      const [caret] = RectangleMarker.forRange(view, '', EditorSelection.cursor(cursor.head, -1));
+      return caret === undefined ? [] : { cursor, caret, name: cursor.name, left: caret.left, top: caret.top };
+    });
+    const flags = flagsOf(shown, view.scrollDOM.clientWidth);
+    return shown.flatMap(({ cursor, caret }, position) => {
+      const flag = flags[position];
+      const isAmbiguous = all.some((other) => other !== cursor && other.color === cursor.color);
+      return flag === undefined ? [] : new CursorMarker(cursor, caret, { ...flag, isAmbiguous });
+    });
   }
 
   eq(other: CursorMarker): boolean {
@@ -79,14 +84,15 @@ class CursorMarker implements LayerMarker {
       this.#isSamePerson(other) &&
       this.#cursor.moves === other.#cursor.moves &&
       this.#caret.eq(other.#caret) &&
-      this.#isLeft === other.#isLeft
+      JSON.stringify(this.#flag) === JSON.stringify(other.#flag)
     );
   }
 
   draw(): HTMLElement {
-    const { name, color } = this.#cursor;
+    const { name, color, initials = initialOf(name) } = this.#cursor;
     const element = document.createElement('div');
     element.dataset['testid'] = 'person-cursor';
+    element.dataset['initials'] = initials;
     const flag = element.appendChild(document.createElement('span'));
     flag.textContent = name;
     element.className = `cm-person cm-person-${color}`;
@@ -104,14 +110,19 @@ class CursorMarker implements LayerMarker {
 
   #isSamePerson(marker: CursorMarker): boolean {
     const other = marker.#cursor;
-    const { member, name, color } = this.#cursor;
-    return member === other.member && name === other.name && color === other.color;
+    const { member, name, color, initials } = this.#cursor;
+    return member === other.member && name === other.name && color === other.color && initials === other.initials;
   }
 
   #place(element: HTMLElement): void {
     this.#caret.update(element, this.#caret);
-    element.classList.toggle('cm-person-below', this.#isBelow);
-    element.classList.toggle('cm-person-left', this.#isLeft);
+    const { isLeft, isShort, isAmbiguous, shift } = this.#flag;
+    // The name would be cut off above the first line.
+    element.classList.toggle('cm-person-below', this.#caret.top < nameHeight);
+    element.classList.toggle('cm-person-left', isLeft);
+    element.classList.toggle('cm-person-short', isShort);
+    element.classList.toggle('cm-person-ambiguous', isAmbiguous);
+    element.style.setProperty('--shift', `${shift}px`);
   }
 }
 
@@ -165,7 +176,25 @@ const theme = EditorView.theme({
     textOverflow: 'ellipsis',
     visibility: 'hidden',
   },
-  '.cm-person-named > span, .cm-person-near > span': { visibility: 'visible' },
+  // Fits between two lines.
+  '.cm-person::before': {
+    content: 'attr(data-initials)',
+    position: 'absolute',
+    left: 'var(--shift)',
+    bottom: 'calc(100% - 2px)',
+    width: `${shortWidth - 1}px`,
+    borderRadius: '4px 4px 4px 0',
+    background: 'var(--person)',
+    color: 'var(--raised)',
+    font: '650 10px/12px var(--sans)',
+    textAlign: 'center',
+    whiteSpace: 'nowrap',
+    visibility: 'hidden',
+  },
+  '.cm-person-named:not(.cm-person-short) > span, .cm-person-near > span': { visibility: 'visible', zIndex: '1' },
+  '.cm-person-named.cm-person-short::before, .cm-person-ambiguous::before': { visibility: 'visible' },
+  '.cm-person-named:not(.cm-person-short)::before': { visibility: 'hidden' },
+  '.cm-person-below::before': { top: 'calc(100% - 2px)', bottom: 'auto', borderRadius: '0 4px 4px 4px' },
   '.cm-person-left > span': { left: 'auto', right: '0', borderRadius: '5px 5px 0 5px' },
   '.cm-person-below > span': { top: '100%', bottom: 'auto', borderRadius: '0 5px 5px 5px' },
 });

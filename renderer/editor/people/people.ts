@@ -9,6 +9,8 @@ export interface PersonCursor {
   readonly name: string;
   /** 0 to 8, for `--p1` to `--p9`. */
   readonly color: number;
+  /** Set if others in the group have the same colour. */
+  readonly initials?: string | undefined;
   readonly anchor: number;
   readonly head: number;
 }

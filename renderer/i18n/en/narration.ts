@@ -1,7 +1,7 @@
 import type { Harm, MessageOutcome, StepDownReason } from '../../../src/simulation/lab/view.ts';
-import { count, list, number } from './grammar.ts';
+import { count, fullList, list, number } from './grammar.ts';
 
-const quoted = (texts: readonly string[]): string => list(texts.map((text) => `“${text}”`));
+const quoted = (texts: readonly string[]): string => fullList(texts.map((text) => `“${text}”`));
 /** The live view knows no texts. */
 const change = (text: string, index: number): string => (text === '' ? `change ${number(index)}` : `“${text}”`);
 

@@ -5,7 +5,7 @@ import type {
   PeerTestVerdict,
   ReachOutcome,
 } from '../../../src/api/network.ts';
-import { count, list, number, verb } from './grammar.ts';
+import { count, fullList, list, number, verb } from './grammar.ts';
 
 const milliseconds = (ms: number): string => (ms < 10 ? `${ms.toFixed(1)} ms` : `${number(Math.round(ms))} ms`);
 const ago = (ms: number): string => {
@@ -89,7 +89,7 @@ export const networkEn = {
       case 'multicast-failed':
         return {
           title: 'Raftpad cannot look for others here',
-          text: `Disconnect from the network, and connect again. (${list(finding.interfaces)}: ${finding.code})`,
+          text: `Disconnect from the network, and connect again. (${fullList(finding.interfaces)}: ${finding.code})`,
         };
       case 'multicast-not-heard':
         return {
@@ -189,7 +189,7 @@ export const networkEn = {
   steps: {
     progress: 'The test, step by step',
     addresses: (addresses: readonly string[]): string =>
-      addresses.length === 0 ? 'Its address is not known' : `Known addresses: ${list(addresses)}`,
+      addresses.length === 0 ? 'Its address is not known' : `Known addresses: ${fullList(addresses)}`,
     connected: 'Connected already',
     dialing: (address: string): string => `Connecting to ${address}…`,
     dial: (address: string, outcome: DialOutcome, ms: number): string => {

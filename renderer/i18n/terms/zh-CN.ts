@@ -1,5 +1,6 @@
 import type { Messages } from '../en/index.ts';
 import type { Terms } from '../vocabulary.ts';
+import { list } from '../zh-CN/grammar.ts';
 import { labTermsZhCN } from './lab/zh-CN.ts';
 
 export const termsZhCN: Terms<Messages> = {
@@ -61,7 +62,7 @@ export const termsZhCN: Terms<Messages> = {
   },
   condition: { otherDisksFullText: '没有法定多数能存下新的日志条目。在那之前，你的修改保留在这里。' },
   recovery: {
-    lost: (missing) => (missing.length === 0 ? '没有法定多数' : `没有法定多数：${missing.join('、')}不在`),
+    lost: (missing) => (missing.length === 0 ? '没有法定多数' : `没有法定多数：${list(missing)}不在`),
     lostText: '现在无法提交任何内容。你的修改保留在这里，直到有法定多数。',
     lostTogether: '现在无法提交任何内容。在有法定多数之前，相连的成员共享草稿。',
     goneText: '这台电脑可以用它现有的日志，作为唯一的投票者开始集群的新纪元。',

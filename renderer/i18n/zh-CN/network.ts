@@ -1,7 +1,6 @@
 import type { networkEn } from '../en/network.ts';
-import { number } from './grammar.ts';
+import { list, number } from './grammar.ts';
 
-const list = (names: readonly string[]): string => names.join('、');
 const milliseconds = (ms: number): string => (ms < 10 ? `${ms.toFixed(1)} 毫秒` : `${number(Math.round(ms))} 毫秒`);
 const ago = (ms: number): string => {
   if (ms < 1_500) return '刚刚';
@@ -57,7 +56,7 @@ export const networkZhCN: typeof networkEn = {
       case 'multicast-failed':
         return {
           title: 'Raftpad 无法在这里寻找其他人',
-          text: `请断开网络，再重新连接。（${list(finding.interfaces)}：${finding.code}）`,
+          text: `请断开网络，再重新连接。（${finding.interfaces.join('、')}：${finding.code}）`,
         };
       case 'multicast-not-heard':
         return { title: '这台电脑的防火墙挡住了其他人', text: '允许 Raftpad 一次，他们就会出现。请在终端里运行：' };
@@ -144,7 +143,7 @@ export const networkZhCN: typeof networkEn = {
 
   steps: {
     progress: '逐步测试',
-    addresses: (addresses) => (addresses.length === 0 ? '不知道它的地址' : `已知地址：${list(addresses)}`),
+    addresses: (addresses) => (addresses.length === 0 ? '不知道它的地址' : `已知地址：${addresses.join('、')}`),
     connected: '已经连上',
     dialing: (address) => `正在连接 ${address}…`,
     dial: (address, outcome, ms) => {

@@ -1,8 +1,7 @@
 import type { welcomeEn } from '../en/welcome.ts';
-import { number } from './grammar.ts';
+import { list, number } from './grammar.ts';
 
 const anyOf = new Intl.ListFormat('zh-CN', { type: 'disjunction' });
-const allOf = new Intl.ListFormat('zh-CN');
 
 export const welcomeZhCN: typeof welcomeEn = {
   welcome: {
@@ -15,7 +14,7 @@ export const welcomeZhCN: typeof welcomeEn = {
       cannotFind: '找不到你的小组？',
       none: '附近还没有小组',
       noneHint: '在下面新建一个，其他人就会在这里看到它。或者在已加入小组的电脑上打开 Raftpad。',
-      alone: (names) => `${allOf.format(names)}也打开了 Raftpad，但还没有小组。新建一个，对方就能看到。`,
+      alone: (names) => `${list(names)}也打开了 Raftpad，但还没有小组。新建一个，对方就能看到。`,
       off: '这台电脑关闭了附近搜索',
       offHint: '仍然可以用邀请链接或地址加入。',
       people: (names, more) => `${names.join('、')}${more > 0 ? `等 ${number(names.length + more)} 人` : ''}`,

@@ -14,7 +14,7 @@
   <dd>{t.backup.savedBy(i18n.time(backup.savedAtMs), backup.savedBy)}</dd>
   <dt>{t.backup.contents}</dt>
   <dd>
-    {i18n.list([
+    {i18n.fullList([
       t.backup.notes(backup.notes),
       ...(backup.images > 0 ? [t.images.count(backup.images)] : []),
       ...(backup.files > 0 ? [t.chips.count(backup.files)] : []),

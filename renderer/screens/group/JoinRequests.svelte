@@ -171,7 +171,7 @@
   }
   .request {
     display: grid;
-    max-height: min(480px, 100vh - 80px);
+    max-height: calc(100vh - 124px);
     overflow-y: auto;
     padding: 0 16px;
     border-radius: var(--radius);
@@ -186,6 +186,9 @@
     }
   }
   summary {
+    position: sticky;
+    top: 0;
+    background: var(--raised);
     display: flex;
     align-items: center;
     gap: 10px;

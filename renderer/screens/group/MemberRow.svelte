@@ -49,7 +49,13 @@
 </script>
 
 <li data-testid="member-card" data-member={member.member} data-role={member.role} data-self={member.self}>
-  <Face {name} color={member.color ?? 0} size={30} offline={!member.self && !member.connected} />
+  <Face
+    {name}
+    color={member.color ?? 0}
+    initials={app.member.initialsOf(member.member)}
+    size={30}
+    offline={!member.self && !member.connected}
+  />
   <div class="who">
     <b>{name}</b>
     {#if member.self}<small>{t.cluster.self}</small>{/if}

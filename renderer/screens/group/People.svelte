@@ -5,7 +5,7 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import Face from '../../ui/Face.svelte';
   import Icon from '../../ui/Icon.svelte';
-  import type { Person } from '../../ui/person.ts';
+  import { isLargeGroup, type Person } from '../../ui/person.ts';
   import InviteDialog from './InviteDialog.svelte';
 
   let { status, cluster }: { status: MemberStatus; cluster: ClusterStatus } = $props();
@@ -31,11 +31,17 @@
         >
       </header>
       <p class="lead">{t.people.lead}</p>
-      <ul>
+      <ul class:columns={isLargeGroup(cluster.members)}>
         {#each app.member.people as person (person.member)}
           <li data-testid="person">
-            <Face name={person.name} color={person.color} offline={person.offline} size={34} />
-            <b class="one-line" dir="auto">{app.member.nameOf(person.member)}</b>
+            <Face
+              name={person.name}
+              color={person.color}
+              initials={person.initials}
+              offline={person.offline}
+              size={34}
+            />
+            <b class="one-line" dir="auto" title={person.name}>{app.member.nameOf(person.member)}</b>
             <span class="hint one-line">{whereabouts(person)}</span>
           </li>
         {/each}
@@ -74,6 +80,24 @@
   b {
     font-size: 15px;
     font-weight: 600;
+  }
+  .columns {
+    columns: 190px;
+    column-gap: 16px;
+  }
+  .columns > li {
+    grid-template-columns: auto minmax(0, 1fr);
+    gap: 0 10px;
+    padding: 4px 0;
+    border: 0;
+    line-height: 1.3;
+    break-inside: avoid;
+  }
+  .columns > li > :global(.face) {
+    grid-row: span 2;
+  }
+  .columns b {
+    font-size: 13.5px;
   }
   .link {
     margin-top: 14px;

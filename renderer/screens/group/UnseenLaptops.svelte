@@ -42,6 +42,7 @@
     onconfirm={() => void remove()}
     onclose={() => (isAsked = false)}
   >
+    {#if i18n.list(names) !== i18n.fullList(names)}<p>{i18n.fullList(names)}</p>{/if}
     <p>{t.removeUnseenText}</p>
   </ConfirmDialog>
 {/if}

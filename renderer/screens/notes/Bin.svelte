@@ -44,7 +44,12 @@
           {#each notes as line (line.note)}
             {@const title = line.title === '' ? t.notes.untitled : line.title}
             <li data-testid="bin-item">
-              <Face name={line.deletedBy} color={app.member.colorOf(line.deletedByMember)} size={30} />
+              <Face
+                name={line.deletedBy}
+                color={app.member.colorOf(line.deletedByMember)}
+                initials={app.member.initialsOf(line.deletedByMember)}
+                size={30}
+              />
               <div>
                 <h2>{title}</h2>
                 <small>{deletion(line)}</small>

@@ -27,7 +27,7 @@
   <h2>{t.settings.laptop}</h2>
   <div class="pane">
     <form onsubmit={save}>
-      <Face {name} color={app.member.colorOf(self.member)} size={34} />
+      <Face {name} color={app.member.colorOf(self.member)} initials={app.member.initialsOf(self.member)} size={34} />
       <label for="own-name">{t.settings.laptopName}</label>
       <input
         id="own-name"

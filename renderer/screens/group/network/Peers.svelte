@@ -1,7 +1,8 @@
 <!-- The other laptops, and tests of the connections to them. -->
 <script lang="ts">
-  import type { NetworkReport } from '../../../../src/api/network.ts';
+  import type { NetworkReport, PeerLine } from '../../../../src/api/network.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { byName, isLargeGroup } from '../../../ui/person.ts';
   import type { NetworkState } from './network-state.svelte.ts';
   import PeerRow from './PeerRow.svelte';
   import TestSteps from './TestSteps.svelte';
@@ -13,11 +14,19 @@
   }
   let { network, report, ownVersion }: Props = $props();
   const t = $derived(i18n.messages);
+  /** In a long list, the members that are not connected come first, because a person looks for those. */
+  const peers = $derived(
+    isLargeGroup(report.peers) ? [...report.peers].sort((a, b) => rank(a) - rank(b) || byName(a, b)) : report.peers,
+  );
   let address = $state('');
   /** The address that was last tested. */
   let asked = $state<string | null>(null);
   const test = $derived(asked === null ? null : network.testOf(asked));
   const failure = $derived(asked === null ? null : network.testFailureOf(asked));
+
+  function rank({ isMember, connection }: PeerLine): number {
+    return !isMember ? 2 : connection === null ? 0 : 1;
+  }
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
@@ -29,7 +38,7 @@
 <section aria-label={t.network.peers.title}>
   <h2 class="caption">{t.network.peers.title}</h2>
   <ul>
-    {#each report.peers as peer (peer.member)}
+    {#each peers as peer (peer.member)}
       <PeerRow
         {peer}
         {ownVersion}

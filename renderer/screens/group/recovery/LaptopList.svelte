@@ -1,6 +1,7 @@
 <!-- Laptops that are not here, and what is known about each. -->
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { byName } from '../../../ui/person.ts';
 
   interface Props {
     label: string;
@@ -13,10 +14,13 @@
     testId: string;
   }
   let { label, laptops, testId }: Props = $props();
+  const isLong = $derived(laptops.length > 6);
 </script>
 
-<ul class="pane" aria-label={label}>
-  {#each laptops as { member, name, fingerprint, text } (member)}
+<!-- A long list scrolls, so that the buttons below it stay in sight. The keyboard must then reach it. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<ul class="pane" class:long={isLong} tabindex={isLong ? 0 : undefined} aria-label={label}>
+  {#each isLong ? [...laptops].sort(byName) : laptops as { member, name, fingerprint, text } (member)}
     <li data-testid={testId}>
       <b>{name === '' ? fingerprint : name}</b>
       {#if i18n.isTechnical}<code class="fingerprint">{fingerprint}</code>{/if}
@@ -32,6 +36,13 @@
     align-items: baseline;
     gap: 2px 10px;
     padding: 12px 16px;
+  }
+  .long {
+    max-height: 248px;
+    overflow-y: auto;
+  }
+  .long > li {
+    padding-block: 6px;
   }
   li + li {
     border-top: 1px solid var(--hair);

@@ -22,7 +22,6 @@
   const app = useApp();
   const t = $derived(i18n.messages.comments);
   const isNew = $derived(card.status === 'new');
-  const colorOf = (name: string): number => app.member.people.find((person) => person.name === name)?.color ?? 8;
 
   /** The active card moves to its passage. So a button does not activate it: the button would leave the pointer. */
   function turnTo(): void {
@@ -83,7 +82,8 @@
           <span class="hint">{t.unsigned}</span>
         {:else}
           {@const atMs = Date.parse(signature.time)}
-          <Face name={signature.name} color={colorOf(signature.name)} size={20} />
+          {@const person = app.member.people.find(({ name }) => name === signature.name)}
+          <Face name={signature.name} color={person?.color ?? 8} initials={person?.initials} size={20} />
           <b class="one-line" dir="auto">{signature.name}</b>
           {#if atMs > 0}
             <time class="hint" datetime={signature.time} title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>

@@ -52,10 +52,11 @@
           {#each authors.slice(0, 2) as { member, name }, i (i)}<Face
               {name}
               color={app.member.colorOf(member)}
+              initials={app.member.initialsOf(member)}
               size={22}
             />{/each}
         </span>
-        <b>{authorNames(version, app.member.self)}</b>
+        <b title={i18n.fullList(authors.map(({ name }) => name))}>{authorNames(version, app.member.self)}</b>
         {#if atMs > 0}<time>{i18n.isJustNow(atMs) ? t.window.now : i18n.timeOfDay(atMs)}</time>{/if}
         <small>
           {#if what.type === 'changed'}

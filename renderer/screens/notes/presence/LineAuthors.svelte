@@ -76,7 +76,8 @@
     for (const { from: anchor, to: head, by } of answer.ranges) {
       const shown = session.toEditor({ epoch: answer.epoch, version: answer.version, anchor, head });
       if (shown === null) return askSoon(); // the editor has another version
-      const look = { name: by?.name ?? t.unknown, color: by?.color ?? null, isKnown: by !== null };
+      const initials = app.member.initialsOf(by?.member ?? '');
+      const look = { name: by?.name ?? t.unknown, color: by?.color ?? null, initials, isKnown: by !== null };
       marks.push({ from: shown.anchor, to: shown.head, ...look });
     }
     isRecorded = answer.isRecorded;
@@ -87,7 +88,7 @@
 <div class="place">
   <p role="status" data-testid="cursor-author">
     {#if author !== null && author.color !== null}<span aria-hidden="true"
-        ><Face name={author.name} color={author.color} size={20} /></span
+        ><Face name={author.name} color={author.color} initials={author.initials} size={20} /></span
       >{/if}
     {sentence}
   </p>

@@ -5,10 +5,13 @@
 
   let { people }: { people: readonly Person[] } = $props();
   const names = $derived(i18n.messages.presence.inNote(people.map(({ name }) => name)));
+  /** More dots would leave no room for the title of the note. */
+  const shown = $derived(people.length > 4 ? people.slice(0, 2) : people);
 </script>
 
 <span role="img" aria-label={names} title={names} data-testid="people-dots">
-  {#each people as { member, color } (member)}<i style:background={`var(--p${color + 1})`}></i>{/each}
+  {#each shown as { member, color } (member)}<i style:background={`var(--p${color + 1})`}></i>{/each}
+  {#if shown.length < people.length}+{people.length - shown.length}{/if}
 </span>
 
 <style>
@@ -17,6 +20,8 @@
     align-items: center;
     gap: 3px;
     height: 20px;
+    color: var(--ink-2);
+    font-size: 11.5px;
   }
   i {
     width: 7px;

@@ -1,6 +1,7 @@
 <!-- The other people who look at a note. A click follows one of them. -->
 <script lang="ts">
   import Face from '../../../ui/Face.svelte';
+  import Menu from '../../../ui/Menu.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
@@ -8,31 +9,56 @@
   const app = useApp();
   const t = $derived(i18n.messages.presence);
   const people = $derived(app.presence.peopleIn(note));
+  const shown = $derived(people.length > 4 ? people.slice(0, 3) : people);
 </script>
 
 {#if people.length > 0}
   <ul aria-label={t.here} data-testid="people-here">
-    {#each people as { member, name, color } (member)}
+    {#each shown as { member, name, color, initials } (member)}
       <li>
         <button
           type="button"
+          class="person"
           aria-label={t.follow(name)}
           title={t.follow(name)}
           aria-pressed={app.presence.followed?.member === member}
           onclick={() => app.presence.follow(member)}
         >
-          <Face {name} {color} size={28} />
+          <Face {name} {color} {initials} size={28} />
         </button>
       </li>
     {/each}
+    {#if shown.length < people.length}
+      <li>
+        <Menu
+          label={t.more(people.length - shown.length)}
+          icon={null}
+          text="+{people.length - shown.length}"
+          testId="more-people"
+        >
+          {#each people.slice(shown.length) as { member, name, color, initials } (member)}
+            <button
+              type="button"
+              role="menuitem"
+              aria-label={t.follow(name)}
+              title={t.follow(name)}
+              onclick={() => app.presence.follow(member)}
+            >
+              <Face {name} {color} {initials} /><span class="one-line" dir="auto">{name}</span>
+            </button>
+          {/each}
+        </Menu>
+      </li>
+    {/if}
   </ul>
 {/if}
 
 <style>
   ul {
     display: flex;
+    align-items: center;
   }
-  button {
+  .person {
     display: grid;
     place-items: center;
     width: 32px;
@@ -43,7 +69,7 @@
     background: none;
     cursor: pointer;
   }
-  button[aria-pressed='true'] {
+  .person[aria-pressed='true'] {
     box-shadow: 0 0 0 2px var(--accent);
   }
 </style>

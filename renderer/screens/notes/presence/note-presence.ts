@@ -143,12 +143,13 @@ class NotePresence {
 function isSame(a: readonly PersonCursor[], b: readonly PersonCursor[]): boolean {
   return (
     a.length === b.length &&
-    a.every(({ member, name, color, anchor, head }, i) => {
+    a.every(({ member, name, color, initials, anchor, head }, i) => {
       const other = b[i];
       return (
         member === other?.member &&
         name === other.name &&
         color === other.color &&
+        initials === other.initials &&
         anchor === other.anchor &&
         head === other.head
       );

@@ -1,0 +1,45 @@
+/** Places the flags with the names of cursors, so that none covers another. All lengths are in pixels. */
+
+export interface Caret {
+  readonly name: string;
+  readonly left: number;
+  readonly top: number;
+}
+
+export interface Flag {
+  /** True: the name has no room, so the flag shows initials. */
+  readonly isShort: boolean;
+  /** True: the flag ends at its caret, because of the right edge. */
+  readonly isLeft: boolean;
+  /** The distance by which a short flag makes way for its neighbours. */
+  readonly shift: number;
+}
+
+export const nameWidth = 160;
+export const nameHeight = 18;
+export const shortWidth = 22;
+/** More names would hide too much of the text. */
+const mostNames = 4;
+
+/** Returns a flag for each caret, in an editor of this width. */
+export function flagsOf(carets: readonly Caret[], width: number): Flag[] {
+  const places = carets.map(({ name, left, top }) => {
+    const isLeft = left + nameWidth > width;
+    const from = isLeft ? left - widthOf(name) : left;
+    return { left, top, from, to: from + widthOf(name), isLeft, isShort: false, shift: 0 };
+  });
+  const ordered = [...places].sort((a, b) => a.left - b.left);
+  for (const [position, place] of ordered.entries()) {
+    const isBeside = (other: typeof place): boolean => other !== place && Math.abs(other.top - place.top) < nameHeight;
+    const before = ordered.slice(0, position).filter((other) => other.isShort && isBeside(other));
+    const free = Math.max(...before.map(({ left, shift }) => left + shift + shortWidth));
+    const covers = (other: typeof place): boolean => other.from < place.to && place.from < other.to;
+    place.isShort =
+      carets.length > mostNames || free > place.from || places.some((other) => isBeside(other) && covers(other));
+    place.shift = Math.max(0, free - place.left);
+  }
+  return places.map(({ isShort, isLeft, shift }) => ({ isShort, isLeft, shift }));
+}
+
+/** Estimates the width of a flag, because measuring would force a layout for each letter that somebody types. */
+const widthOf = (name: string): number => Math.min(nameWidth, 14 + 7 * name.replace(/[\u2e80-\uffdc]/g, 'xx').length);

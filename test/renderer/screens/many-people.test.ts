@@ -1,0 +1,76 @@
+import { describe, expect, it } from 'vitest';
+import { flagsOf, shortWidth } from '../../../renderer/editor/people/flags.ts';
+import * as en from '../../../renderer/i18n/en/grammar.ts';
+import * as zhCN from '../../../renderer/i18n/zh-CN/grammar.ts';
+import { distinctInitials } from '../../../renderer/ui/initials.ts';
+import { inOrder, nextColor } from '../../../renderer/ui/person.ts';
+
+const person = (name: string, color: number, number: number) => ({
+  member: `member ${number}`,
+  name,
+  color,
+  self: false,
+});
+
+describe('people who share a colour', () => {
+  const initialsOf = (...names: string[]): string[] => [
+    ...distinctInitials(names.map((name, number) => person(name, 0, number))).values(),
+  ];
+
+  it.each([
+    [['Ana Silva', 'Amir Said', 'Bo'], 'AS Am Bo'],
+    [['王伟', '王芳', '李娜'], '王 芳 李'],
+    [['Lab 12', 'Lab 13', 'Room 113'], '12 13 Ro'],
+    [['Bo', 'Bo', 'Bo', 'Bo'], 'Bo B B1 B2'],
+  ])('get different initials: %j', (names, initials) => {
+    expect(initialsOf(...names).join(' ')).toBe(initials);
+  });
+
+  it('have the same initials on each laptop, and a person with an own colour needs none', () => {
+    const people = [person('Marta', 0, 1), person('Mateo', 0, 2), person('Mei', 1, 3)];
+    const expected = { 'member 1': 'Ma', 'member 2': 'Mt' };
+    expect(Object.fromEntries(distinctInitials(people))).toEqual(expected);
+    expect(Object.fromEntries(distinctInitials(people.reverse()))).toEqual(expected);
+  });
+});
+
+describe('a group with more people than colours', () => {
+  const people = Array.from({ length: 11 }, (_, number) => person(`Seat ${11 - number}`, number % 9, number));
+
+  it('is listed by name, after the own laptop', () => {
+    const names = inOrder(people.map((each) => ({ ...each, self: each.name === 'Seat 7' }))).map(({ name }) => name);
+    expect(names).toEqual([7, 1, 2, 3, 4, 5, 6, 8, 9, 10, 11].map((number) => `Seat ${number}`));
+  });
+
+  it('shows newcomers in the least used colours', () => {
+    expect([nextColor(people), nextColor(people, 1), nextColor(people, 7)]).toEqual([2, 3, 0]);
+  });
+});
+
+it('a sentence names four people, or three and the number of the others', () => {
+  const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
+  expect(en.list(names.slice(0, 4))).toBe('Ana, Bo, Chen, and Dee');
+  expect(en.verb(names, 'is away', 'are away')).toBe('Ana, Bo, Chen, and 2 others are away');
+  expect(zhCN.list(names)).toBe('Ana、Bo、Chen等 5 人');
+});
+
+describe('the flags of cursors', () => {
+  const flags = (...places: (readonly [left: number, top: number])[]) =>
+    flagsOf(
+      places.map(([left, top]) => ({ name: 'Maximiliane', left, top })),
+      800,
+    ).map(({ isShort, shift }) => (isShort ? shift : 'name'));
+
+  it('show names that have room, and else initials side by side', () => {
+    expect(flags([100, 0], [300, 0], [100, 27])).toEqual(['name', 'name', 'name']);
+    expect(flags([105, 0], [100, 0], [100, 0], [400, 0])).toEqual([2 * shortWidth - 5, 0, shortWidth, 'name']);
+  });
+
+  it('do not meet at the right edge, where they point to the left', () => {
+    expect(flags([600, 0], [750, 0])).toEqual([0, 0]);
+  });
+
+  it('show only initials if five people are in sight', () => {
+    expect(flags([0, 0], [0, 27], [0, 54], [0, 81], [0, 108])).toEqual([0, 0, 0, 0, 0]);
+  });
+});
