@@ -100,7 +100,8 @@ export interface MembershipResults {
   cancelJoin: Record<string, never>;
   createInvite: { invite: string; link: string; expiresAtMs: number };
   revokeInvite: Record<string, never>;
-  removeGuests: { removed: string[] };
+  /** `staying`: the guests that a majority needs, because too many of the other members are away. */
+  removeGuests: { removed: string[]; staying: string[] };
   readInvite: InvitationLine;
   joinByInvite: Record<string, never>;
   approve: { approved: string[] };

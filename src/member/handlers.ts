@@ -81,9 +81,8 @@ export function handlersFor(member: Member): Handlers {
       await soundParts().invitations.revoke(invite, timeoutMs);
       return {};
     },
-    removeGuests: async ({ invite, timeoutMs = defaultTimeoutMs }) => ({
-      removed: [...(await soundParts().invitations.removeGuests(invite, timeoutMs))],
-    }),
+    removeGuests: ({ invite, timeoutMs = defaultTimeoutMs }) =>
+      soundParts().invitations.removeGuests(invite, timeoutMs),
     readInvite: ({ link }) => lifecycle.joining.readInvite(link),
     joinByInvite: async ({ link, name }) => {
       await lifecycle.joining.byInvite(link, name);

@@ -68,7 +68,7 @@ export class Admissions {
     this.#options = options;
     const { self } = options.network;
     this.#record = new AdmissionRecord(options.notes, options.consensus);
-    this.guests = new Guests(self, this.#record, options.consensus);
+    this.guests = new Guests({ ...options, self, record: this.#record });
     this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
     this.#readmissions = new Readmissions({ ...options, clock: () => performance.now() });
   }

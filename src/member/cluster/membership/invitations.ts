@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import os from 'node:os';
-import type { InviteLine } from '../../../api/contract.ts';
+import type { InviteLine, Results } from '../../../api/contract.ts';
 import { encodeInviteLink } from '../../../network/invite/invite-link.ts';
 import { inviteBytes, inviteIdOf, inviteKey } from '../../../network/invite/invite-proof.ts';
 import type { Network } from '../../../network/network.ts';
@@ -165,8 +165,8 @@ export class Invitations implements InviteRegistry {
     );
   }
 
-  /** Ends an invite for a room, and removes its guests. Returns them. Throws ApiError. */
-  async removeGuests(id: string, timeoutMs: number): Promise<readonly MemberId[]> {
+  /** Ends an invite for a room, and removes its guests. Throws ApiError. */
+  async removeGuests(id: string, timeoutMs: number): Promise<Results['removeGuests']> {
     const { network, notes, consensus, guests } = this.#options;
     const deadlineMs = performance.now() + timeoutMs;
     const leftMs = (): number => Math.max(1, deadlineMs - performance.now());

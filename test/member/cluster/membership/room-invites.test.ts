@@ -35,6 +35,7 @@ function hostAt(featureLevel: number) {
   const notes = new NotesState();
   const trusted = new TrustedPeers(host, null);
   const changes: (readonly ConfigurationChange[])[] = [];
+  const away = new Set<MemberId>();
   const hooks = { beforeChange: (): Promise<unknown> => nextTurn() };
   let configuration = { ...emptyConfiguration, voters: [host] as readonly MemberId[] };
   const apply = (command: Command) => notes.apply(command, { index: 1, member: host });
@@ -68,10 +69,10 @@ function hostAt(featureLevel: number) {
       introduce: () => undefined,
       approvalFor: () => ({ type: 'approved' }),
     },
-    connected: { has: () => true, broadcast: () => undefined },
+    connected: { has: (peer: MemberId) => !away.has(peer), broadcast: () => undefined },
     events: { updateStatus: () => undefined },
   } as unknown as JoinApprovalsOptions & { readonly notes: NotesState };
-  const guests = new Guests(host, new AdmissionRecord(notes, parts.consensus), parts.consensus);
+  const guests = new Guests({ ...parts, record: new AdmissionRecord(notes, parts.consensus) });
   const approvals = new JoinApprovals({ ...parts, guests });
   const invitations = new Invitations({ ...parts, clusterId, network: { self: host }, approvals, guests });
   notes.configured([host]);
@@ -97,7 +98,12 @@ function hostAt(featureLevel: number) {
     return outcome.type === 'failed' ? outcome.reason : outcome.type;
   };
   const create = async (room: boolean): Promise<string> => (await invitations.create(60_000, timeoutMs, room)).invite;
-  return { invitations, approvals, changes, hooks, members, create, use, ask };
+  const promoteAll = () =>
+    queue.make(
+      configuration.learners.map((member) => ({ type: 'promote', member })),
+      timeoutMs,
+    );
+  return { invitations, approvals, changes, hooks, away, promoteAll, members, create, use, ask };
 }
 
 const times = (count: number, text: string): string[] => Array.from({ length: count }, () => text);
@@ -155,12 +161,28 @@ describe('the guests of an invite', () => {
     await use(third, chen);
     await invitations.removeGuests(third, timeoutMs);
     await use(await create(false), chen);
-    expect(await invitations.removeGuests(third, timeoutMs)).toEqual([]);
+    expect(await invitations.removeGuests(third, timeoutMs)).toEqual({ removed: [], staying: [] });
     changes.length = 0;
-    expect(await invitations.removeGuests(first, timeoutMs)).toEqual(guests);
+    expect(await invitations.removeGuests(first, timeoutMs)).toEqual({ removed: guests, staying: [] });
     expect(changes).toHaveLength(1);
     expect(new Set(members())).toEqual(new Set([host, bo, chen]));
     expect(await use(first, others[40]!)).toBe('revoked');
+  });
+
+  it('stay in the smallest number that keeps a majority while other members are away', async () => {
+    const { invitations, create, use, members, away, promoteAll } = hostAt(2);
+    const [colleagues, guests] = [others.slice(0, 2), others.slice(2, 12)];
+    for (const peer of colleagues) await use(await create(false), peer);
+    const invite = await create(true);
+    await Promise.all(guests.map((peer) => use(invite, peer)));
+    await promoteAll();
+    for (const peer of [...colleagues, ...guests.slice(0, 3)]) away.add(peer);
+    const { staying } = await invitations.removeGuests(invite, timeoutMs);
+    expect(staying.map((guest) => away.has(asMemberId(guest)))).toEqual([false, false]);
+    expect(members()).toHaveLength(5);
+    away.clear();
+    expect(await invitations.removeGuests(invite, timeoutMs)).toMatchObject({ staying: [] });
+    expect(members()).toHaveLength(3);
   });
 
   it('do not stay if their admission was in progress during the removal', async () => {
