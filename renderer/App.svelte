@@ -29,6 +29,7 @@
   import Elsewhere from './screens/group/recovery/Elsewhere.svelte';
   import FoundTexts from './screens/group/recovery/FoundTexts.svelte';
   import MissingLaptops from './screens/group/recovery/MissingLaptops.svelte';
+  import RemoveGuests from './screens/group/RemoveGuests.svelte';
   import RecoveryBanners from './screens/group/recovery/RecoveryBanners.svelte';
   import SearchPalette from './screens/frame/search/SearchPalette.svelte';
   import Settings from './screens/settings/Settings.svelte';
@@ -140,6 +141,12 @@
   {/if}
   {#if app.closing.step.type === 'closing'}
     <Closing isSlow={app.closing.step.isSlow} />
+  {:else if app.closing.step.type === 'guests'}
+    <RemoveGuests
+      invites={app.closing.step.invites}
+      onproceed={() => void app.closing.afterGuests()}
+      onclose={() => void app.closing.stay()}
+    />
   {:else if app.closing.step.type === 'background'}
     <BackgroundQuestion />
   {:else if app.closing.step.type === 'unkept'}

@@ -49,6 +49,7 @@ export interface Member {
 const majorityMethods: ReadonlySet<Method> = new Set<Method>([
   'createInvite',
   'revokeInvite',
+  'removeGuests',
   'approve',
   'refuse',
   'remove',

@@ -12,7 +12,8 @@ import { OpenNotes } from './sync/open-notes.ts';
 import { TagFilter } from './tag-filter.svelte.ts';
 import { PresenceState } from './presence-state.svelte.ts';
 import { BinState } from './bin-state.svelte.ts';
-import { ClosingState } from './closing-state.svelte.ts';
+import { ClosingState, type ClosingWindow } from './closing-state.svelte.ts';
+import { hostedInvites } from './guests.ts';
 import { CopiesState } from './copies-state.svelte.ts';
 import { InvitationsState } from './invitations-state.svelte.ts';
 import { MemberState } from './member-state.svelte.ts';
@@ -177,6 +178,10 @@ export class AppState {
 
   get isUndecided(): boolean {
     return this.member.cluster !== null && this.settings.current?.keepRunning === null;
+  }
+
+  get hostedInvites(): ClosingWindow['hostedInvites'] {
+    return hostedInvites(this.member.status);
   }
 
   async tidyUp(): Promise<void> {

@@ -1,3 +1,4 @@
+import type { InviteLine } from '../../src/api/contract.ts';
 import type { ClosingScope, Shell } from '../../src/api/shell.ts';
 import type { OpenNotes } from './sync/open-notes.ts';
 
@@ -5,6 +6,8 @@ export type ClosingStep =
   | { readonly type: 'open' }
   /** Some text exists only in this window, and the person decides about it. */
   | { readonly type: 'unkept'; readonly texts: ReturnType<OpenNotes['unsettled']> }
+  /** The person decides about the guests of these invites, who may be gone by the next start. */
+  | { readonly type: 'guests'; readonly invites: readonly InviteLine[] }
   /** The person decides, once, if the member continues without a window. */
   | { readonly type: 'background' }
   /** The member stops. `isSlow`: it takes longer than anyone would wait without a word. */
@@ -14,6 +17,8 @@ export type ClosingStep =
 export interface ClosingWindow {
   /** True if the person must still decide about running in the background. */
   readonly isUndecided: boolean;
+  /** The invites of this laptop whose guests can be removed now. */
+  readonly hostedInvites: readonly InviteLine[];
   /** The last work before the window closes. */
   tidyUp(): Promise<void>;
 }
@@ -47,6 +52,18 @@ export class ClosingState {
 
   /** Continues closing, even if some text exists only in this window. */
   async proceed(): Promise<void> {
+    const invites = this.#window.hostedInvites;
+    if (invites.length > 0) this.#step = { type: 'guests', invites };
+    else await this.#askAboutBackground();
+  }
+
+  /** Continues closing, even if guests are still members. */
+  async afterGuests(): Promise<void> {
+    // The person may have cancelled while the guests were being removed.
+    if (this.#step.type === 'guests') await this.#askAboutBackground();
+  }
+
+  async #askAboutBackground(): Promise<void> {
     if (this.#scope === 'window' && this.#window.isUndecided) this.#step = { type: 'background' };
     else await this.go();
   }

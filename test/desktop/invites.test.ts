@@ -12,6 +12,7 @@ describe('an invite', () => {
   let app: DesktopApp;
   let ana: MemberProcess;
   let chen: MemberProcess;
+  let dana: MemberProcess;
   let link: string;
 
   beforeAll(async () => {
@@ -140,7 +141,26 @@ describe('an invite', () => {
     await app.get('open-invites').getByTestId('revoke-invite').first().click();
     await app.get('invite-taken').filter({ hasText: 'took it back' }).waitFor();
     await check('ended');
-    const newcomer = await desktop.members.start({ name: 'Dana’s Framework' });
-    await expect(newcomer.call('joinByInvite', { link: made })).rejects.toThrow('invite-revoked');
+    dana = await desktop.members.start({ name: 'Dana’s Framework' });
+    await expect(dana.call('joinByInvite', { link: made })).rejects.toThrow('invite-revoked');
+  });
+
+  it('for a room shows who came in, and the app offers to remove the guests at its end and before it closes', async () => {
+    await app.page.getByText('Create another one').click();
+    await app.get('invite-for-room').check();
+    await app.get('make-invite').click();
+    await dana.call('joinByInvite', { link: await app.get('invite-link').inputValue() });
+    await app.get('guest-list').filter({ hasText: 'Dana’s Framework' }).waitFor();
+    await check('room');
+    await app.get('end-invite').click();
+    await app.get('keep-guests').click();
+    await app.get('close-button').click();
+    await app.get('guests-offer').waitFor();
+    await app.closeWindow();
+    await app.get('guests-dialog').waitFor();
+    await check('guests');
+    await app.get('confirm-button').click();
+    await app.get('background-question').waitFor();
+    await dana.until('it is removed', ({ phase }) => phase.type === 'removed');
   });
 });

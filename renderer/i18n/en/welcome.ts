@@ -3,6 +3,7 @@ import type { InviteFailure } from '../../../src/api/contract.ts';
 import { count, number, verb } from './grammar.ts';
 
 const anyOf = new Intl.ListFormat('en', { type: 'disjunction' });
+const allOf = new Intl.ListFormat('en');
 
 export const welcomeEn = {
   /** The texts of a laptop without a group, and of the first minutes of a group. */
@@ -106,6 +107,21 @@ export const welcomeEn = {
     action: 'Invite',
     title: (group: string): string => `Invite someone to ${group}`,
     text: 'The first laptop that opens the link is in, and nobody is asked. Give it only to the person it is for.',
+    kind: 'Who the invite is for',
+    kinds: {
+      one: { name: 'One laptop', description: 'A colleague who stays' },
+      room: { name: 'A whole room', description: 'Guests of a class or workshop' },
+    },
+    room: {
+      title: (group: string): string => `Invite a room to ${group}`,
+      text: 'Every laptop that opens the link is in, up to 40 in the group. Guests can read, change and delete all notes.',
+      unsupported: (names: readonly string[]): string =>
+        `Update Raftpad on ${allOf.format(names)} first. Until then, the group holds nine laptops, with one invite for each.`,
+      until: (time: string): string => `It lets everyone in until ${time}, or until you end it.`,
+      end: 'End the invite',
+      ended: (name: string): string => `${name} ended it`,
+      line: (guests: number): string => `for a room, ${count(guests, 'guest', 'guests')}`,
+    },
     goodFor: 'Good for',
     periods: { tenMinutes: '10 minutes', hour: 'an hour', day: 'a day', week: 'a week' },
     make: 'Create an invite',
@@ -144,15 +160,39 @@ export const welcomeEn = {
     reason: {
       expired: (name: string): string => `The invite has expired. Ask ${name} for a new one.`,
       used: (name: string): string =>
-        `The invite has been used, and lets only one laptop in. Ask ${name} for a new one.`,
+        `The invite has been used, and does not let this laptop in. Ask ${name} for a new one.`,
       revoked: (name: string): string => `The invite was taken back. Ask ${name} for a new one.`,
       'not-known': (name: string): string => `The group does not know this invite any more. Ask ${name} for a new one.`,
       unreachable: (name: string): string =>
         `No laptop of the group answers. Is Raftpad open on ${name}, on the same Wi-Fi? The invite still works.`,
       'no-majority': () => 'Too few of their laptops are open to let anyone in. The invite still works later.',
-      'cluster-full': () => 'The group is full. Someone has to leave first.',
+      'cluster-full': () => 'The group is full. It holds 40 laptops, or nine while one of them needs an update.',
       busy: () => 'The group was busy. Open the invite again in a moment: it still works.',
     } satisfies Record<InviteFailure, (inviter: string) => string>,
+  },
+
+  guests: {
+    list: 'Guests',
+    arrived: (guests: number): string =>
+      guests === 0 ? 'Nobody has come in yet' : `${count(guests, 'guest', 'guests')} came in`,
+    offer: (guests: number, host: string): string =>
+      `${count(guests, 'laptop is a guest', 'laptops are guests')} of ${host}.`,
+    offerText: 'Remove guests before they go, or too few laptops may be left to decide anything.',
+    ask: 'Remove the guests…',
+    title: (guests: number): string =>
+      guests === 1 ? 'Remove the guest from the group?' : `Remove the ${guests} guests from the group?`,
+    reason:
+      'The group needs more than half of its laptops to decide anything, and guests count too. Remove them while they are still here. This also ends their invite.',
+    notes:
+      'What they wrote stays in the group. Each guest keeps a copy of the notes to read and export, and any text that has not reached the group yet.',
+    keep: 'Keep them',
+    remove: 'Remove the guests',
+    removing: 'Removing them…',
+    keepAndClose: 'Keep them and close',
+    removeAndClose: 'Remove them and close',
+    staying: (guests: number): string => `${count(guests, 'guest stays', 'guests stay')} for now`,
+    stayingText:
+      'Without them, too few laptops of the group would be here. Remove them on the page of the laptops when your own laptops are back. The guests need not be there for that.',
   },
 
   join: {

@@ -1,13 +1,23 @@
 <!-- Creates an invite, and lists the other ones. -->
-<script lang="ts">
+<script lang="ts" module>
   import type { ClusterStatus, InviteLine, Results } from '../../../src/api/contract.ts';
+
+  /** The latest invite for a room. The host shows it again to latecomers, as long as the window is open. */
+  let latestRoom: Results['createInvite'] | null = null;
+</script>
+
+<script lang="ts">
   import CopyButton from '../frame/CopyButton.svelte';
   import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { guestsOf, invitesWithGuests } from '../../state/guests.ts';
+  import Choices from '../../ui/Choices.svelte';
   import Dialog from '../../ui/Dialog.svelte';
   import { closeDialog } from '../../ui/close-dialog.ts';
+  import GuestList from './GuestList.svelte';
   import QrCode from './QrCode.svelte';
+  import RemoveGuests from './RemoveGuests.svelte';
 
   interface Props {
     cluster: ClusterStatus;
@@ -21,8 +31,14 @@
   const making = new Action();
   const revoking = new Action();
   let period = $state<keyof typeof periods>('day');
+  let kind = $state<(typeof kinds)[number]>('one');
+  const isOpen = ({ state }: InviteLine): boolean => state === 'open' || state === 'claimed';
+  // svelte-ignore state_referenced_locally
+  const isRoomOpen = invites.some((each) => each.invite === latestRoom?.invite && isOpen(each));
   /** The member does not return the link again. */
-  let made = $state.raw<Results['createInvite'] | null>(null);
+  let made = $state.raw<Results['createInvite'] | null>(isRoomOpen ? latestRoom : null);
+  /** The invite whose guests the person is asked about. */
+  let asked = $state<string | null>(null);
 
   const minuteMs = 60_000;
   const periods = {
@@ -32,32 +48,47 @@
     week: 7 * 24 * 60 * minuteMs,
   };
   const names = ['tenMinutes', 'hour', 'day', 'week'] as const;
+  const kinds = ['one', 'room'] as const;
   const mostEnded = 5;
 
-  const open = $derived(invites.filter(({ state }) => state === 'open' || state === 'claimed'));
-  const ended = $derived(invites.filter((each) => !open.includes(each)).slice(0, mostEnded));
   const ownMade = $derived(invites.find(({ invite }) => invite === made?.invite));
-  const hasEnded = $derived(ownMade !== undefined && ownMade.state !== 'open' && ownMade.state !== 'claimed');
+  const hasEnded = $derived(ownMade !== undefined && !isOpen(ownMade));
+  const room = $derived(ownMade?.guests === null ? undefined : ownMade);
+  const open = $derived(invites.filter((each) => isOpen(each) && each !== room));
+  const ended = $derived(invites.filter((each) => !isOpen(each)).slice(0, mostEnded));
+  const withGuests = $derived(app.member.status === null ? [] : invitesWithGuests(app.member.status));
+  const hasGuests = (id: string): boolean => withGuests.some(({ invite }) => invite === id);
+  const isRoomUnsupported = $derived(kind === 'room' && cluster.featureLevel.current < 2);
+
+  function choose(chosen: typeof kind): void {
+    kind = chosen;
+    // A link that a whole room has seen should not outlast the meeting.
+    period = chosen === 'room' ? 'hour' : 'day';
+  }
 
   function make(): void {
     void making.run(async () => {
-      made = await app.connection.call('createInvite', { expiresInMs: periods[period] });
+      made = await app.connection.call('createInvite', { expiresInMs: periods[period], room: kind === 'room' });
+      if (kind === 'room') latestRoom = made;
     });
   }
 
   function revoke({ invite }: InviteLine): void {
-    void revoking.run(() => app.connection.call('revokeInvite', { invite }));
+    void revoking.run(async () => {
+      await app.connection.call('revokeInvite', { invite });
+      if (hasGuests(invite)) asked = invite;
+    });
   }
 
   const endOf = ({ expiresAtMs }: InviteLine): string => (expiresAtMs === null ? '' : i18n.time(expiresAtMs));
 
-  function fate({ state, by }: InviteLine): string {
+  function fate({ state, by, guests }: InviteLine): string {
     const name = by?.name ?? '';
     switch (state) {
       case 'used':
         return t.invite.usedBy(name);
       case 'revoked':
-        return t.invite.revoked(name);
+        return guests === null ? t.invite.revoked(name) : t.invite.room.ended(name);
       case 'expired':
       case 'open':
       case 'claimed':
@@ -66,18 +97,39 @@
   }
 </script>
 
-<Dialog title={t.invite.title(cluster.name)} class="invite-dialog" data-testid="invite-dialog" {onclose}>
+<Dialog
+  title={(kind === 'room' || room ? t.invite.room : t.invite).title(cluster.name)}
+  class="invite-dialog"
+  data-testid="invite-dialog"
+  {onclose}
+>
   {#if made === null}
-    <p>{t.invite.text}</p>
+    <div class="kinds">
+      <Choices
+        label={t.invite.kind}
+        choices={kinds.map((value) => ({ value, ...t.invite.kinds[value] }))}
+        current={kind}
+        columns={2}
+        testId="invite-for"
+        onchoose={choose}
+      />
+    </div>
+    {#if isRoomUnsupported}
+      <p role="status">{t.invite.room.unsupported(cluster.featureLevel.heldBackBy.map(({ name }) => name))}</p>
+    {:else}
+      <p>{kind === 'room' ? t.invite.room.text : t.invite.text}</p>
+    {/if}
     <div class="make">
       <label for="{id}-period">{t.invite.goodFor}</label>
-      <select id="{id}-period" class="input" bind:value={period} data-testid="invite-period">
+      <!-- Most invites are for one laptop, so the focus begins after that choice. -->
+      <!-- svelte-ignore a11y_autofocus -->
+      <select id="{id}-period" autofocus class="input" bind:value={period} data-testid="invite-period">
         {#each names as name (name)}<option value={name}>{t.invite.periods[name]}</option>{/each}
       </select>
       <button
         type="button"
         class="button primary large"
-        disabled={making.busy}
+        disabled={making.busy || isRoomUnsupported}
         data-testid="make-invite"
         onclick={make}
       >
@@ -89,6 +141,9 @@
     <div class="make" role="status" data-testid="invite-taken">
       <p>{fate(ownMade)}</p>
       <button type="button" class="button" onclick={() => (made = null)}>{t.invite.another}</button>
+      {#if hasGuests(ownMade.invite)}
+        <button type="button" class="button" onclick={() => (asked = ownMade.invite)}>{t.guests.ask}</button>
+      {/if}
     </div>
   {:else}
     <div class="made">
@@ -104,9 +159,30 @@
           onfocus={(event) => event.currentTarget.select()}
         />
         <div><CopyButton text={made.link} label={t.invite.copy} isPrimary /></div>
-        <p class="hint">{t.invite.until(i18n.time(made.expiresAtMs))}</p>
+        <p class="hint">{(room ? t.invite.room : t.invite).until(i18n.time(made.expiresAtMs))}</p>
+        {#if room}
+          <div class="steps">
+            <button
+              type="button"
+              class="button"
+              disabled={revoking.busy}
+              data-testid="end-invite"
+              onclick={() => revoke(room)}
+            >
+              {t.invite.room.end}
+            </button>
+            <button type="button" class="button quiet" onclick={() => (made = null)}>{t.invite.another}</button>
+          </div>
+        {/if}
       </div>
     </div>
+  {/if}
+
+  {#if room && (!hasEnded || guestsOf([room]).length > 0)}
+    <h3 class="caption arrived" aria-live="polite" data-testid="guest-count">
+      {t.guests.arrived(guestsOf([room]).length)}
+    </h3>
+    {#if guestsOf([room]).length > 0}<GuestList invites={[room]} />{/if}
   {/if}
 
   {#if open.length > 0}
@@ -118,6 +194,7 @@
             {each.state === 'claimed'
               ? t.invite.claimed(each.by?.name ?? '')
               : t.invite.by(each.inviterName, endOf(each))}
+            {#if each.guests !== null}· {t.invite.room.line(each.guests.length)}{/if}
           </span>
           <button
             type="button"
@@ -154,6 +231,10 @@
   </div>
 </Dialog>
 
+{#if asked !== null}
+  <RemoveGuests invites={withGuests.filter(({ invite }) => invite === asked)} onclose={() => (asked = null)} />
+{/if}
+
 <style>
   :global(.invite-dialog) {
     width: min(600px, calc(100vw - 48px));
@@ -165,6 +246,14 @@
   }
   p:not(.error, .hint) {
     color: var(--ink-2);
+  }
+  .kinds {
+    margin: 12px 0 14px;
+  }
+  .steps {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
   }
   .make {
     display: flex;
@@ -196,6 +285,9 @@
   }
   .caption {
     margin-top: 20px;
+  }
+  .arrived {
+    margin: 14px 0 8px;
   }
   summary {
     width: fit-content;

@@ -6,6 +6,7 @@
   import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import GuestsOffer from './GuestsOffer.svelte';
   import MemberRow from './MemberRow.svelte';
   import Standing from './Standing.svelte';
   import UnseenLaptops from './UnseenLaptops.svelte';
@@ -47,6 +48,7 @@
     </div>
     <button type="button" class="button" data-testid="leave-button" onclick={onleave}>{t.cluster.leave}</button>
   </header>
+  <GuestsOffer />
   <UnseenLaptops {cluster} />
   <ul>
     {#each cluster.members as member (member.member)}
