@@ -1,14 +1,15 @@
 import { isVoter } from './configuration.ts';
 import { limits } from './limits.ts';
 import type { Core, Leader } from './core.ts';
+import type { Progress } from './progress.ts';
 
 /**
  * The leader of a large cluster sends its news only with heartbeats, and sends these sooner while it has news. Otherwise
  * each keystroke would cost every member a message, a disk write and an answer. The first entry after a quiet time leaves
- * at once, and so does each round that a read starts.
+ * at once, and so does each round that a read starts. A member also learns at once that its own command is committed.
  */
 
-/** True if this leader sends nothing between its rounds. */
+/** True if this leader sends no entries between its rounds. */
 export function sendsBatches({ log, self }: Core, { peers }: Leader): boolean {
   // A leader that has lost its vote steps down right after the commit, and must report that commit first.
   return peers.size >= limits.smallCluster && isVoter(log.configuration, self);
@@ -20,4 +21,11 @@ export function scheduleBatch(core: Core, leader: Leader): void {
   if (lastIndex === core.log.lastIndex && commitIndex === core.commitIndex) return;
   const pauseMs = (leader.peers.size + 1 - limits.smallCluster) * limits.batchPausePerPeerMs;
   leader.heartbeatDueMs = Math.min(leader.heartbeatDueMs, Math.max(core.nowMs, atMs + pauseMs));
+}
+
+/** True if this member has its own latest command, but does not know yet that the command is committed. */
+export function awaitsCommit({ commitIndex }: Core, progress: Progress): boolean {
+  const { ownCommandIndex, sentCommitIndex, nextIndex, state } = progress;
+  const usableCommit = Math.min(commitIndex, nextIndex - 1);
+  return state === 'replicating' && sentCommitIndex < ownCommandIndex && ownCommandIndex <= usableCommit;
 }

@@ -61,6 +61,8 @@ export class Progress {
   heardAtMs: number | null = null;
   /** The highest commit index that this member received and has the entries for. */
   sentCommitIndex = asLogIndex(0);
+  /** The latest entry with a command of this member. */
+  ownCommandIndex = asLogIndex(0);
   removal: PendingRemoval | null = null;
   /** True if this member last reported a full disk. */
   isFull = false;

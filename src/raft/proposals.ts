@@ -169,6 +169,8 @@ function acceptCommands(core: Core, leader: Leader, member: MemberId, commands: 
     const index = asLogIndex(core.log.lastIndex + 1);
     core.log.append([{ kind: 'command', index, term: core.term, member, sequence, payload }]);
   }
+  const progress = leader.peers.get(member);
+  if (progress !== undefined && core.log.lastIndex > lastIndex) progress.ownCommandIndex = core.log.lastIndex;
   traceAppended(core, lastIndex);
   return handledCount;
 }

@@ -1,4 +1,4 @@
-import { scheduleBatch, sendsBatches } from './batching.ts';
+import { awaitsCommit, scheduleBatch, sendsBatches } from './batching.ts';
 import { announcedPause, heartbeatPauseMs } from './idle-cluster.ts';
 import { invariant } from './invariant.ts';
 import { limits } from './limits.ts';
@@ -39,7 +39,7 @@ export function replicate(core: Core): void {
   if (sendsBatches(core, role)) {
     role.commitNoticeDueMs = Infinity;
     scheduleBatch(core, role);
-    if (!role.broadcastDue) return;
+    if (!role.broadcastDue) return notifyAuthors(core, role);
   }
   for (const [peer, progress] of role.peers) {
     const needsCompacted = needsSnapshot(core, progress);
@@ -50,6 +50,12 @@ export function replicate(core: Core): void {
   }
   role.broadcastDue = false;
   if (core.nowMs >= role.commitNoticeDueMs) role.commitNoticeDueMs = Infinity;
+}
+
+function notifyAuthors(core: Core, leader: Leader): void {
+  for (const [peer, progress] of leader.peers) {
+    if (awaitsCommit(core, progress) && !needsSnapshot(core, progress)) send(core, leader, peer, progress, []);
+  }
 }
 
 /** The connection closed or opened. Messages in flight may be lost, so the leader probes the log of that peer again. */

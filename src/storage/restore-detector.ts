@@ -1,4 +1,4 @@
-import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { constants, mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { z } from 'zod';
@@ -83,7 +83,9 @@ export class RestoreDetector {
    * ran. The file is not synced, which saves disk time; after a power cut the counter may be too low.
    */
   async saveSealCounter(session: number, counter: number): Promise<void> {
-    await writeFile(this.#seals.path, `${session} ${counter}\n`).catch(() => undefined);
+    // Every line has the same length, so the file needs no truncation. That would make the file system flush it.
+    const line = `${session} ${String(counter).padStart(32 - String(session).length, '0')}\n`;
+    await writeFile(this.#seals.path, line, { flag: constants.O_WRONLY | constants.O_CREAT }).catch(() => undefined);
   }
 
   #isLogOlder(session: number): boolean {

@@ -34,6 +34,18 @@ describe('A leader', () => {
     expect(batches(leader)).toEqual([1, 2]);
   });
 
+  it('reports a commit at once only to the member whose command it is', () => {
+    const voters = votersOf(15);
+    const cluster = TestCluster.ledBy(A, voters);
+    cluster.pass(60);
+    cluster.of(B).propose(1);
+    cluster.passUntil(() => cluster.of(A).status.commitIndex === 3, 100, 1);
+    const commitsOf = (): number[] => [A, B, voters[2]!].map((member) => cluster.of(member).status.commitIndex);
+    expect(commitsOf()).toEqual([3, 3, 2]);
+    cluster.pass(30);
+    expect(commitsOf()).toEqual([3, 3, 3]);
+  });
+
   it('confirms a read during a pause', () => {
     const leader = quietLeader(15);
     leader.propose(1);
