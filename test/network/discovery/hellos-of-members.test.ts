@@ -15,9 +15,13 @@ const seenBy = (app: App, other: App): NearbyPeer | undefined => app.nearby.find
 async function startRoom(): Promise<readonly [App, App, App]> {
   const [[a, b], stranger] = await Promise.all([startPair(), startApp()]);
   for (const app of [a, b]) app.info = { ...app.info, cluster };
-  makeMembers([a, b]);
+  makeMembers([a, b], (app) => app === a);
   await untilConnected([a, b]);
-  for (const app of [a, b]) await stranger.network.hello(app.network.addresses()[0]!, new AbortController().signal);
+  for (const app of [a, b]) {
+    // Otherwise the jump of the clock could make the connection idle for too long.
+    stranger.memberships.set(app.self, { type: 'member' });
+    await app.network.hello(stranger.network.addresses()[0]!, new AbortController().signal);
+  }
   return [a, b, stranger];
 }
 
@@ -28,7 +32,7 @@ function change(app: App, info: Partial<HelloInfo>): void {
 
 test('news about the cluster and regular hellos go to strangers only, and members still list each other rightly', async () => {
   const [a, b, stranger] = await startRoom();
-  // A slow machine lets `b` begin its own hello before the stream opens. A later hello waits for that one.
+  // This hello follows all earlier ones on the only connection.
   change(b, { name: 'Bo' });
   await a.until(() => seenBy(a, b)?.name === 'Bo', 'the new name arrived');
   // Only a hello can tell this version.

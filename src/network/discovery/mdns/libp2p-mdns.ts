@@ -1,3 +1,4 @@
+import type { RemoteInfo } from 'node:dgram';
 import { start, stop } from '@libp2p/interface';
 import type { PeerDiscovery, PeerInfo } from '@libp2p/interface';
 import { mdns } from '@libp2p/mdns';
@@ -12,6 +13,8 @@ export interface Libp2pMdnsListener {
   onQuery(query: multicastDNS.QueryPacket, fromAddress: string): void;
   onAnswer(peer: MemberId, addresses: readonly string[]): void;
 }
+
+type Packet = multicastDNS.QueryPacket | multicastDNS.ResponsePacket;
 
 /** The longest possible timer, because `MdnsPace` decides about the queries. */
 const neverMs = 2 ** 31 - 1;
@@ -55,7 +58,8 @@ export class Libp2pMdns {
   async start(): Promise<void> {
     await start(this.#service);
     if (this.#socket === undefined) throw new Error('unexpected version of @libp2p/mdns');
-    this.#socket.on('packet', (packet: multicastDNS.QueryPacket | multicastDNS.ResponsePacket, { address }) => {
+    // Not `query`, which `answer` also emits.
+    this.#socket.on('packet', (packet: Packet, { address }: RemoteInfo) => {
       if (packet.type === 'query') this.#listener.onQuery(packet, address);
     });
   }
