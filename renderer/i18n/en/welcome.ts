@@ -1,9 +1,8 @@
 /** Starting a group, joining one, and inviting others. */
 import type { InviteFailure } from '../../../src/api/contract.ts';
-import { count, number, verb } from './grammar.ts';
+import { count, list, number, verb } from './grammar.ts';
 
 const anyOf = new Intl.ListFormat('en', { type: 'disjunction' });
-const allOf = new Intl.ListFormat('en');
 
 export const welcomeEn = {
   /** The texts of a laptop without a group, and of the first minutes of a group. */
@@ -116,7 +115,7 @@ export const welcomeEn = {
       title: (group: string): string => `Invite a room to ${group}`,
       text: 'Every laptop that opens the link is in, up to 40 in the group. Guests can read, change and delete all notes.',
       unsupported: (names: readonly string[]): string =>
-        `Update Raftpad on ${allOf.format(names)} first. Until then, the group holds nine laptops, with one invite for each.`,
+        `Update Raftpad on ${list(names)} first. Until then, the group holds nine laptops, with one invite for each.`,
       until: (time: string): string => `It lets everyone in until ${time}, or until you end it.`,
       end: 'End the invite',
       ended: (name: string): string => `${name} ended it`,

@@ -18,9 +18,9 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ul tabindex="0" aria-label={t.guests.list} data-testid="guest-list">
   {#each guests as { member, name, fingerprint } (member)}
-    {@const { color = 0, offline = false } = people.get(member) ?? {}}
+    {@const { color = 0, offline = false, initials } = people.get(member) ?? {}}
     <li title={i18n.isTechnical ? `${name} · ${fingerprint}` : name}>
-      <Face {name} {color} {offline} size={22} />
+      <Face {name} {color} {initials} {offline} size={22} />
       <span class="one-line" dir="auto">{name}</span>
       {#if offline}<span class="visually-hidden">{t.people.away}</span>{/if}
     </li>
