@@ -115,6 +115,8 @@ export class ConnectionLimiter implements ConnectionGater {
     const peer = asMemberId(connection.remotePeer.toString());
     const accept = muxer.onRemoteStream.bind(muxer);
     muxer.onRemoteStream = (stream) => {
+      // A hello is too short for `closeIdle` to see its stream.
+      this.#idleSince.delete(connection);
       if (this.#mayOpenStream(peer, remoteHost(connection))) return accept(stream);
       connection.abort(new Error('too many streams'));
     };

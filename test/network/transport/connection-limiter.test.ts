@@ -94,9 +94,11 @@ test('only idle connections of strangers are closed', () => {
   const connection = (remotePeer: string, streams: readonly unknown[]): Connection => {
     const abort = (): void => void closed.push(remotePeer);
     const remoteAddr = multiaddr('/ip4/10.0.0.7/tcp/1');
-    return { direction: 'inbound', remotePeer, remoteAddr, streams, abort } as unknown as Connection;
+    const muxer = { onRemoteStream: () => undefined };
+    return { direction: 'inbound', remotePeer, remoteAddr, streams, abort, muxer } as unknown as Connection;
   };
-  const open = [connection('idle', []), connection('busy', [{}]), connection('member', [])];
+  const greeting = connection('says hello', []);
+  const open = [greeting, connection('idle', []), connection('busy', [{}]), connection('member', [])];
   const limiter = new ConnectionLimiter({
     membershipOf: (peer) => ({ type: String(peer) === 'member' ? 'member' : 'stranger' }),
     connections: () => open,
@@ -104,6 +106,8 @@ test('only idle connections of strangers are closed', () => {
   });
   for (let nowMs = 0; nowMs <= 30_000; nowMs += 1_000) limiter.closeIdle(nowMs);
   expect(closed).toEqual([]);
+  limiter.watch(greeting);
+  (greeting as unknown as { muxer: { onRemoteStream(): void } }).muxer.onRemoteStream();
   limiter.closeIdle(31_000);
   expect(closed).toEqual(['idle']);
 });
