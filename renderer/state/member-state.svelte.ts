@@ -13,7 +13,7 @@ export class MemberState {
   #connected = $state(false);
   #status = $state.raw<MemberStatus | null>(null);
   #nearby = $state.raw<NearbyStatus | null>(null);
-  #initials = $state.raw<ReadonlyMap<string, string>>(new Map());
+  #initials = $state.raw<ReadonlyMap<string, string>>(distinctInitials([]));
   /** The people for whom the initials were chosen. */
   #initialsKey = '';
   #delivery = $state.raw(noDelivery);

@@ -54,7 +54,7 @@ const cursors = layer({
 class CursorMarker implements LayerMarker {
   readonly #cursor: ShownCursor;
   readonly #caret: RectangleMarker;
-  /** `isAmbiguous`: another cursor has the same colour, so the initials stay when the name disappears. */
+  /** `isAmbiguous`: colours repeat among these people, so the initials stay when the name disappears. */
   readonly #flag: Flag & { readonly isAmbiguous: boolean };
 
   private constructor(cursor: ShownCursor, caret: RectangleMarker, flag: Flag & { readonly isAmbiguous: boolean }) {
@@ -71,10 +71,10 @@ class CursorMarker implements LayerMarker {
       const [caret] = RectangleMarker.forRange(view, '', EditorSelection.cursor(cursor.head, -1));
       return caret === undefined ? [] : { cursor, caret, name: cursor.name, left: caret.left, top: caret.top };
     });
+    const isAmbiguous = all.some(({ initials }) => initials !== undefined);
     const flags = flagsOf(shown, view.scrollDOM.clientWidth);
     return shown.flatMap(({ cursor, caret }, position) => {
       const flag = flags[position];
-      const isAmbiguous = all.some((other) => other !== cursor && other.color === cursor.color);
       return flag === undefined ? [] : new CursorMarker(cursor, caret, { ...flag, isAmbiguous });
     });
   }
