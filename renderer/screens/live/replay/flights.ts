@@ -1,5 +1,6 @@
 import type { MessageView, PastMessage } from '../../../../src/simulation/lab/view.ts';
 import { answers } from '../../../lab/message-looks.ts';
+import { largestSmallGroup } from '../../../lab/ring-layout.ts';
 import { isOutOfReach, type ClusterState, type RecordedLine } from './cluster-state.ts';
 import { countUntil } from './search.ts';
 import type { LiveMembers } from './live-view.ts';
@@ -12,6 +13,8 @@ interface Flight extends Pick<MessageView, 'kind' | 'term' | 'index'> {
   readonly to: string | null;
   /** For an answer: the time at which its request was sent. */
   readonly askedAtMs: number;
+  /** In a crowd: the request for a pre-vote that this message is, or answers. */
+  readonly poll?: { readonly from: string; readonly term: number };
   /** The receivers that were out of reach. */
   readonly absent?: readonly string[];
   /** Null: the trace has no arrival. */
@@ -28,7 +31,7 @@ interface Sender {
 /** Slower messages disappear on their way. */
 const longestFlightMs = 1_000;
 /** These limit the work for one frame. */
-const maxSearched = 2_000;
+const maxSearched = 4_000;
 const maxShown = 200;
 const maxArrows = 1_500;
 
@@ -36,6 +39,11 @@ const maxArrows = 1_500;
 export class Flights {
   readonly #flights: Flight[] = [];
   readonly #senders = new Map<string, Sender>();
+  /**
+   * By term: the first candidate, or else the first member that asked for pre-votes. After a crash, everybody asks everybody,
+   * so a crowd shows only the pre-votes of this member.
+   */
+  readonly #askers = new Map<number, { readonly from: string; readonly isCandidate: boolean }>();
 
   add({ member: from, atMs, event }: RecordedLine, { members }: ClusterState): void {
     if (event.type === 'heartbeat') {
@@ -49,6 +57,12 @@ export class Flights {
       // The trace has one kind for refused votes and pre-votes.
       const kind = event.kind === 'no-vote' && request?.kind === 'pre-vote-request' ? 'no-pre-vote' : event.kind;
       const isAbsent = members.some((member) => member.id === to && isOutOfReach(member));
+      const isCandidate = kind === 'vote-request';
+      const asker = this.#askers.get(term);
+      if (isCandidate ? asker?.isCandidate !== true : kind === 'pre-vote-request' && asker === undefined) {
+        this.#askers.set(term, { from, isCandidate });
+      }
+      const poll = kind === 'pre-vote-request' && members.length > largestSmallGroup ? { from, term } : request?.poll;
       const flight: Flight = {
         atMs,
         from,
@@ -58,6 +72,7 @@ export class Flights {
         index,
         askedAtMs,
         arrivesAtMs: null,
+        ...(poll && { poll }),
         ...(isAbsent && { absent: [to] }),
       };
       this.#flights.push(flight);
@@ -113,7 +128,10 @@ export class Flights {
   #since(fromMs: number, toMs: number): [Flight, number][] {
     const end = countUntil(this.#flights, toMs);
     const first = Math.max(end - maxSearched, countUntil(this.#flights, fromMs));
-    return this.#flights.slice(first, end).map((flight, position) => [flight, first + position]);
+    return this.#flights
+      .slice(first, end)
+      .map((flight, position): [Flight, number] => [flight, first + position])
+      .filter(([{ poll }]) => poll === undefined || this.#askers.get(poll.term)?.from === poll.from);
   }
 
   #sender(id: string): Sender {

@@ -42,6 +42,24 @@ describe('a recording', () => {
     expect([summaryOf('majority'), summaryOf('commands')]).toEqual([8, 12]);
   });
 
+  it.each([
+    [9, ['1>0', '0>1', '2>0', '0>2', '2>0']],
+    [10, ['2>0', '0>2', '2>0']],
+  ])('shows all pre-votes of nine laptops, and of more only those of the candidate: %i', (members, shown) => {
+    const send = (from: number, to: number, id: number, kind: 'pre-vote-request' | 'pre-vote' | 'vote-request') => [
+      line(from, 2 * id, { type: 'sent', id, to: idOf(to), kind, term: 2, index: 0 }),
+      line(to, 2 * id + 1, { type: 'received', id, from: idOf(from) }),
+    ];
+    const polls = [1, 2].flatMap((asker) => [
+      ...send(asker, 0, 2 * asker, 'pre-vote-request'),
+      ...send(0, asker, 2 * asker + 1, 'pre-vote'),
+    ]);
+    const traced = [...states(members, 0, 3, 1), ...polls, ...send(2, 0, 9, 'vote-request')];
+    const recording = new Recording(laptops(members), traced);
+    const messages = recording.replay.flights.between(startMs, startMs + 99, shownAt(recording, 0).ids);
+    expect(messages.map(({ from, to }) => `${from}>${to}`)).toEqual(shown);
+  });
+
   it('shows a slowed answer after its request, and both at their true times in the slowest replay', () => {
     const kinds = (ms: number, shortestMs: number) =>
       example.replay.flights
