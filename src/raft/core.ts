@@ -175,6 +175,8 @@ export interface Core {
   readonly extensions: Extensions;
   /** See `RaftOptions`. */
   readonly entriesPerMessage: number;
+  /** See `RaftOptions`. */
+  readonly mostMembers: () => number;
   nowMs: number;
 
   /** See `RaftOptions`. */

@@ -26,6 +26,8 @@ export interface RaftOptions {
   readonly now: number;
   /** The number of entries before the latest snapshot that the log keeps. Default: `limits.trailingEntries`. */
   readonly trailingEntries?: number;
+  /** The number of members that this member admits as the leader. Default: `limits.members`. */
+  readonly mostMembers?: () => number;
   /** Default: all. */
   readonly extensions?: Extensions | undefined;
   /** Lowers `limits.messageEntries`. Figure 8 of the paper needs messages with one entry. */
@@ -49,6 +51,7 @@ export function createCore(options: RaftOptions): Core {
     random,
     timing,
     extensions: options.extensions ?? allExtensions,
+    mostMembers: options.mostMembers ?? (() => limits.members),
     entriesPerMessage: options.entriesPerMessage ?? Infinity,
     nowMs: now,
     // A new member belongs to the epoch in which it joined, even before its first hard state is written.

@@ -200,7 +200,8 @@ function proposeChanges(
   effective.push(...demotionsAfterRemoval(core, leader, effective));
   const after = applyChanges(configuration, effective);
   if (after.voters.length === 0) return { type: 'refused', reason: 'last-voter' };
-  if (membersOf(after).length > limits.members) return { type: 'refused', reason: 'too-many-members' };
+  const most = Math.max(core.mostMembers(), membersOf(configuration).length);
+  if (membersOf(after).length > most) return { type: 'refused', reason: 'too-many-members' };
   appendConfiguration(core, leader, after, effective, requester.from);
   leader.changes.set(core.log.configurationIndex, requester);
   return null;

@@ -378,15 +378,18 @@ describe('A configuration', () => {
   const newcomers = (count: number): readonly ConfigurationChange[] =>
     Array.from({ length: count }, (_, n) => ({ type: 'add-learner', member: `n${n}` as MemberId }));
 
-  it('has at most nine members', () => {
-    const leader = TestMember.leader();
+  it.each([
+    { most: 40, options: {} },
+    { most: 9, options: { mostMembers: () => 9 } },
+  ])('has at most $most members', ({ most, options }) => {
+    const leader = TestMember.leader(options);
     for (const id of [B, C]) leader.accept(id, 2);
-    leader.requestChange(newcomers(7));
+    leader.requestChange(newcomers(most - 2));
     expect(leader.settled).toMatchObject([{ outcome: { reason: 'too-many-members' } }]);
     leader.clear();
-    leader.requestChange(newcomers(6));
+    leader.requestChange(newcomers(most - 3));
     expect(leader.settled).toEqual([]);
-    expect(membersOf(leader.status.configuration)).toHaveLength(9);
+    expect(membersOf(leader.status.configuration)).toHaveLength(most);
   });
 
   it('can only be changed by the leader', () => {

@@ -21,6 +21,7 @@ import type { MemberMetrics } from '../monitoring/metrics/member-metrics.ts';
 import { Absences } from './membership/absences.ts';
 import { ConnectedPeers } from './membership/connected-peers.ts';
 import { MemberDirectory, type ClusterIdentity } from './membership/member-directory.ts';
+import { mostMembers } from './membership/member-limit.ts';
 import { MemberStreams } from './membership/member-streams.ts';
 import { ReplicationProgress } from './membership/replication-progress.ts';
 import { joinPositionOf, TrustedPeers } from './membership/trusted-peers.ts';
@@ -227,7 +228,10 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
 
 function createConsensus(options: ClusterOptions, { log, state, store }: OpenedCluster): Consensus {
   const { identity, network, session, awayMs, snapshots, metrics } = options;
+  // The closure must not contain `state`: see `createParts`.
+  const { notes } = state;
   const raft = new Raft({
+    mostMembers: () => mostMembers(notes.featureLevel),
     self: network.self,
     random: Math.random,
     timing: { ...lanTiming, awayMs },

@@ -104,7 +104,9 @@ async function invite(host: MemberProcess, guests: readonly MemberProcess[]): Pr
   }
   console.error('This version has no invite for a room, so the members join one after the other.');
   for (const guest of guests) {
-    const { link } = await host.call('createInvite', { timeoutMs });
-    await guest.call('joinByInvite', { link });
+    const join = async (): Promise<unknown> =>
+      await guest.call('joinByInvite', { link: (await host.call('createInvite', { timeoutMs })).link });
+    // Such a version fills the processor while a class joins, and an admission may fail. A person would try again.
+    await join().catch(join).catch(join);
   }
 }

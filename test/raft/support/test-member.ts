@@ -56,6 +56,7 @@ export interface MemberOptions {
   readonly idleAfterMs?: number;
   readonly joinedAt?: JoinPosition;
   readonly commitNoticeMs?: number;
+  readonly mostMembers?: () => number;
 }
 
 /** Independent of the timing of the app, because the tests contain matching times. */
@@ -98,6 +99,7 @@ export class TestMember {
       restored: { hardState: { epoch: options.epoch ?? 0, term, votedFor, commitIndex }, snapshot: null, entries },
       now: 0,
       ...(options.trailingEntries === undefined ? {} : { trailingEntries: options.trailingEntries }),
+      ...(options.mostMembers === undefined ? {} : { mostMembers: options.mostMembers }),
       joinedAt: options.joinedAt ?? null,
     });
   }
