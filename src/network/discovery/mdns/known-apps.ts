@@ -3,7 +3,7 @@ import type { Acquaintances } from './pace.ts';
 import { instanceName, knownForMs } from './packets.ts';
 
 /** The laptops that this one has found, as far as mDNS needs to know them. */
-export interface Neighbours {
+export interface ConnectedApps {
   connected(): Iterable<MemberId>;
   /** True while a person may wait for another laptop to appear. */
   isSearching(): boolean;
@@ -18,13 +18,13 @@ const observedKnownForMs = 4_000;
 /** The apps that need not answer a query: those that answered lately, and connected ones, which report their own changes. */
 export class KnownApps implements Acquaintances {
   readonly self: string;
-  readonly #neighbours: Neighbours;
+  readonly #apps: ConnectedApps;
   readonly #heardAtMs = new Map<string, number>();
   #observedAtMs = -Infinity;
 
-  constructor(self: MemberId, neighbours: Neighbours) {
+  constructor(self: MemberId, apps: ConnectedApps) {
     this.self = instanceName(self);
-    this.#neighbours = neighbours;
+    this.#apps = apps;
   }
 
   heard(peer: MemberId): void {
@@ -51,12 +51,12 @@ export class KnownApps implements Acquaintances {
   known(): ReadonlySet<string> {
     if (this.#isObserved()) return this.heardSince(performance.now() - observedKnownForMs);
     const names = this.heardSince(performance.now() - knownForMs);
-    for (const peer of this.#neighbours.connected()) names.add(instanceName(peer));
+    for (const peer of this.#apps.connected()) names.add(instanceName(peer));
     return names;
   }
 
   isSearching(): boolean {
-    return this.#isObserved() || this.#neighbours.isSearching();
+    return this.#isObserved() || this.#apps.isSearching();
   }
 
   #isObserved(): boolean {

@@ -19,12 +19,12 @@ import {
 import type { InterfaceAddress } from '../../transport/interface-watch.ts';
 import { InterfaceSocket } from './interface-socket.ts';
 import { KnownApps } from './known-apps.ts';
-import type { Neighbours } from './known-apps.ts';
+import type { ConnectedApps } from './known-apps.ts';
 import { Libp2pMdns } from './libp2p-mdns.ts';
 import { MdnsPace } from './pace.ts';
 import { encodeQuery, knownAnswersOf } from './packets.ts';
 
-export interface MdnsListener extends Neighbours {
+export interface MdnsListener extends ConnectedApps {
   /** Called for each answer of another app. */
   onAnnounced(peer: MemberId, addresses: readonly string[]): void;
 }
