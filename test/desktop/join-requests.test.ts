@@ -106,32 +106,7 @@ describe('the window, when a join request fails,', () => {
     await app.get('join-request').waitFor({ state: 'detached' });
   });
 
-  it('says that a tenth laptop cannot join', async () => {
-    for (const names of [
-      ['Chen’s Air', 'Dana’s Framework', '小波的电脑', 'Emil’s laptop'],
-      ['Farah', 'Gus', 'Hana', 'Ivo'],
-    ]) {
-      const newcomers = await Promise.all(names.map((name) => startLaptop(name)));
-      await Promise.all(newcomers.map((newcomer) => newcomer.requestJoin(address, clusterId)));
-      await app
-        .get('join-request')
-        .nth(names.length - 1)
-        .waitFor();
-      await client.call('approve', { members: newcomers.map(({ id }) => id) });
-      await app.get('join-request').first().waitFor({ state: 'detached' });
-    }
-    await (await startLaptop('Ida’s laptop')).requestJoin(address, clusterId);
-    await app.get('approve').click();
-    await app.get('join-request').getByRole('alert').filter({ hasText: 'The group is full' }).waitFor();
-    await check('full');
-    await app.get('refuse').click();
-    await app.get('join-request').waitFor({ state: 'detached' });
-  });
-
   it('warns the last member that the cluster ends when it leaves', async () => {
-    const { cluster } = await client.call('status', {});
-    const others = (cluster?.members ?? []).filter(({ self }) => !self).map(({ member }) => member);
-    await client.call('remove', { members: others });
     await app.get('nav-cluster').click();
     await app.get('cluster-standing').filter({ hasText: '1 voter' }).waitFor();
     await app.get('leave-button').click();

@@ -12,7 +12,7 @@ import { networkLimits, protocols } from '../types.ts';
 import type { PeerDirectory, RequestResponder, RequestStream } from '../types.ts';
 
 const openTimeoutMs = 5_000;
-/** A quiet member answers a watcher every two seconds. */
+/** A quiet member answers a watcher every two seconds, or every seven in the largest cluster. */
 const answerTimeoutMs = 10_000;
 /** A watcher that reads slowly asks late. */
 const requestTimeoutMs = 60_000;
