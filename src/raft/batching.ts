@@ -19,8 +19,10 @@ export function sendsBatches({ log, self }: Core, { peers }: Leader): boolean {
 export function scheduleBatch(core: Core, leader: Leader): void {
   const { atMs, lastIndex, commitIndex } = leader.broadcast;
   if (lastIndex === core.log.lastIndex && commitIndex === core.commitIndex) return;
-  const pauseMs = (leader.peers.size + 1 - limits.smallCluster) * limits.batchPausePerPeerMs;
-  leader.heartbeatDueMs = Math.min(leader.heartbeatDueMs, Math.max(core.nowMs, atMs + pauseMs));
+  // A new member must hear from its leader at once.
+  const hasNewConfiguration = core.log.configurationIndex > lastIndex;
+  const extraPeers = hasNewConfiguration ? 0 : leader.peers.size + 1 - limits.smallCluster;
+  leader.heartbeatDueMs = Math.min(leader.heartbeatDueMs, atMs + extraPeers * limits.batchPausePerPeerMs);
 }
 
 /** True if this member has its own latest command, but does not know yet that the command is committed. */

@@ -39,6 +39,7 @@ export function replicate(core: Core): void {
   if (sendsBatches(core, role)) {
     role.commitNoticeDueMs = Infinity;
     scheduleBatch(core, role);
+    heartbeatIfDue(core);
     if (!role.broadcastDue) return notifyAuthors(core, role);
   }
   for (const [peer, progress] of role.peers) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { asMemberId } from '../../src/raft/types.ts';
 import { TestCluster } from './support/test-cluster.ts';
-import { A, B, TestMember } from './support/test-member.ts';
+import { A, B, E, TestMember } from './support/test-member.ts';
 
 const votersOf = (count: number) => [A, B, ...Array.from({ length: count - 2 }, (_, at) => asMemberId(`M${at}`))];
 /** The numbers of entries in the messages to B. */
@@ -25,9 +25,7 @@ describe('A leader', () => {
 
   it('of more members sends the first command at once, and the next ones together after a pause', () => {
     const leader = quietLeader(15);
-    leader.propose(1);
-    leader.pass(0);
-    for (const sequence of [2, 3]) leader.propose(sequence);
+    for (const sequence of [1, 2, 3]) leader.propose(sequence);
     leader.pass(26);
     expect(batches(leader)).toEqual([1]);
     leader.pass(1);
@@ -46,10 +44,16 @@ describe('A leader', () => {
     expect(commitsOf()).toEqual([3, 3, 3]);
   });
 
+  it('sends to a new member during a pause', () => {
+    const leader = quietLeader(15);
+    leader.propose(1);
+    leader.requestChange([{ type: 'add-learner', member: E }]);
+    expect(leader.sent(E)).toHaveLength(1);
+  });
+
   it('confirms a read during a pause', () => {
     const leader = quietLeader(15);
     leader.propose(1);
-    leader.pass(0);
     leader.read(1);
     expect(batches(leader)).toEqual([1, 0]);
   });
