@@ -40,8 +40,13 @@ export class DraftLink {
     return this.#summaries.count <= summariesPerSecond;
   }
 
-  pack(note: NoteId, { note: version, findings }: FineMerge, isWhole: boolean): PackedVersion {
-    const base = isWhole ? undefined : this.#sent.get(note);
+  /** The neighbour has missed a version of this note, so the next one travels whole. */
+  startOver(note: NoteId): void {
+    this.#sent.delete(note);
+  }
+
+  pack(note: NoteId, { note: version, findings }: FineMerge): PackedVersion {
+    const base = this.#sent.get(note);
     const whole = encodings.get(version) ?? encodeDraft(version);
     encodings.set(version, whole);
     this.#sent.set(note, { id: versionId(version.clock), bytes: whole });
@@ -84,6 +89,10 @@ class LastVersions {
 
   get(note: NoteId): LastVersion | undefined {
     return this.#versions.get(note);
+  }
+
+  delete(note: NoteId): void {
+    this.#versions.delete(note);
   }
 
   set(note: NoteId, version: LastVersion): void {

@@ -7,6 +7,12 @@ export type VersionId = string;
 /** The notes are compared in this many groups, by the first two digits of their IDs. */
 export const groupCount = 256;
 
+/**
+ * The longest way to a stand-in. Parents can form a circle until the next announcements. This limit ends the search for a
+ * stand-in that has left, and the way of each message in such a circle.
+ */
+export const maximumHops = 8;
+
 /** An edit of a draft. `editor` and `sequence` name it wherever it is applied. */
 export interface DraftEdit {
   /** The version that `changes` applies to. */
@@ -40,6 +46,7 @@ export type DraftMessage =
   | { readonly type: 'list'; readonly groups: readonly number[]; readonly notes: readonly ListedNote[] }
   | NoteMessage;
 
+/** `hops`: the number of laptops that have passed the message on towards the stand-in. */
 export type NoteMessage = { readonly note: NoteId } & (
   | /** Asks for the receiver's version. `isWhole`: the sender could not read a difference. */
     { readonly type: 'want'; readonly isWhole: boolean }
@@ -52,8 +59,9 @@ export type NoteMessage = { readonly note: NoteId } & (
       readonly base: VersionId | null;
       readonly bytes: Uint8Array;
       readonly follows: VersionId | null;
+      readonly hops: number;
     }
-  | ({ readonly type: 'edit'; readonly standIn: EditorId } & DraftEdit)
+  | ({ readonly type: 'edit'; readonly standIn: EditorId; readonly hops: number } & DraftEdit)
   | ({ readonly type: 'step' } & DraftStep)
   /** The `members` have this version on disk. */
   | { readonly type: 'saved'; readonly id: VersionId; readonly members: readonly EditorId[] }

@@ -1,11 +1,8 @@
 import type { EditorId } from '../types.ts';
-import type { DraftMessage } from './messages.ts';
+import { maximumHops, type DraftMessage } from './messages.ts';
 
 export type Standing = Extract<DraftMessage, { type: 'apart' | 'led' }>;
 type Apart = Extract<Standing, { type: 'apart' }>;
-
-/** Ends the search for a stand-in that has left, in which its neighbours point to each other. */
-const maximumHops = 8;
 
 /**
  * Laptops without a leader form a tree, whose root is the stand-in: the smallest ID that they reach. No election is needed.

@@ -151,8 +151,10 @@ export class Dispatcher {
     if (message.type === 'list') return this.#sharing.receivedList(peer, message);
     const { note } = message;
     if (message.type === 'want') {
+      // Also without an answer: this laptop may only have passed the version on.
+      if (message.isWhole) link.startOver(note);
       const version = room.isApart ? this.#drafts.newest(note) : this.#parts.notes.stamped(note);
-      if (version !== null) room.sendVersion(peer, note, version, message);
+      if (version !== null) room.sendVersion(peer, note, version);
     } else if (message.type === 'version') {
       const version = link.unpack(note, message);
       if (version === null) {
@@ -209,9 +211,9 @@ export class Dispatcher {
 
   /** Takes a place among the laptops without a leader. */
   #arrange(): void {
-    const wasApart = this.#room.isApart;
-    if (this.#room.arrange()) this.#sharing.restart();
-    if (!wasApart) this.#advanceAll([...this.#inUse.open.values()]);
+    if (!this.#room.arrange()) return;
+    this.#sharing.restart();
+    this.#advanceAll([...this.#inUse.open.values()]);
   }
 
   #refreshAll(): void {

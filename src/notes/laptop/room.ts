@@ -103,9 +103,9 @@ export class Room {
   }
 
   sendVersion(peer: EditorId, note: NoteId, version: StampedNote, options: VersionOptions = {}): void {
-    const { follows = null, isWhole = false, findings = [] } = options;
-    const packed = this.#links.get(peer)?.pack(note, { note: version, findings }, isWhole);
-    if (packed !== undefined) this.send(peer, { type: 'version', note, ...packed, follows });
+    const { follows = null, hops = 0, findings = [] } = options;
+    const packed = this.#links.get(peer)?.pack(note, { note: version, findings });
+    if (packed !== undefined) this.send(peer, { type: 'version', note, ...packed, follows, hops });
   }
 
   sendDown(message: NoteMessage): void {
@@ -172,5 +172,5 @@ export class Room {
 export interface VersionOptions {
   readonly findings?: readonly MergeFinding[];
   readonly follows?: VersionId | null;
-  readonly isWhole?: boolean;
+  readonly hops?: number;
 }

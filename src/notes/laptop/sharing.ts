@@ -1,4 +1,10 @@
-import type { DraftMessage, DraftStep, NoteMessage, VersionId } from '../drafts/messages.ts';
+import {
+  maximumHops,
+  type DraftMessage,
+  type DraftStep,
+  type NoteMessage,
+  type VersionId,
+} from '../drafts/messages.ts';
 import { versionId } from '../drafts/version-id.ts';
 import { covers, hasSeen } from '../stamps/clock.ts';
 import { findingsAbout, untoldFindings, type MergeFinding } from '../stamps/findings.ts';
@@ -61,7 +67,7 @@ export class Sharing {
     if (draft.waiting.title !== null) return this.writeAlone(open);
     const edit = draft.takeForSending();
     this.#parts.outbox.save(session);
-    if (edit !== null) this.#room.send(parent, { type: 'edit', note, standIn, ...edit });
+    if (edit !== null) this.#room.send(parent, { type: 'edit', note, standIn, hops: 0, ...edit });
   }
 
   /** Makes the waiting edits and titles of a note steps of this laptop, and shares the result. */
@@ -98,16 +104,16 @@ export class Sharing {
     this.#drafts.distrust(note, version.clock);
     const own = this.#drafts.newest(note);
     if (from === parent) this.#follow(note, version, options);
-    else if (own === null || !covers(own.clock, version.clock)) this.include(note, version);
+    else if (own === null || !covers(own.clock, version.clock)) this.include(note, version, (options.hops ?? 0) + 1);
     else if (isChild) this.#room.sendVersion(from, note, own);
     else if (!covers(version.clock, own.clock)) this.#toRelay.add(note);
   }
 
   /** Takes a version with unseen steps into the shared draft. */
-  include(note: NoteId, version: StampedNote): void {
-    if (this.#drafts.isRejected(note, version)) return;
+  include(note: NoteId, version: StampedNote, hops = 0): void {
+    if (hops > maximumHops || this.#drafts.isRejected(note, version)) return;
     const { parent } = this.#room;
-    if (parent !== null) return this.#room.sendVersion(parent, note, version);
+    if (parent !== null) return this.#room.sendVersion(parent, note, version, { hops });
     const own = this.#drafts.newest(note);
     const each = this.#drafts.beginFor(note, version);
     if (each === null) return;
@@ -212,7 +218,8 @@ export class Sharing {
     const { note } = edit;
     const { parent } = this.#room;
     if (edit.standIn !== this.#room.standIn || this.#parts.notes.member(edit.editor) === undefined) return;
-    if (parent !== null) return this.#room.send(parent, edit);
+    if (edit.hops >= maximumHops) return;
+    if (parent !== null) return this.#room.send(parent, { ...edit, hops: edit.hops + 1 });
     const each = this.#draftAt(note, edit.base);
     const step = each?.draft.order(edit, this.#drafts.writer) ?? null;
     const own = this.#drafts.newest(note);

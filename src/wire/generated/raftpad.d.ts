@@ -225,6 +225,7 @@ export declare namespace raftpad {
             base?: string;
             data?: Uint8Array;
             follows?: string;
+            hops?: number;
         }
         namespace Version {
             const codec: () => Codec<Version>;
@@ -241,6 +242,7 @@ export declare namespace raftpad {
             standIn?: string;
             writer?: string;
             step?: number;
+            hops?: number;
         }
         namespace Edit {
             const codec: () => Codec<Edit>;

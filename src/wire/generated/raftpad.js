@@ -1711,6 +1711,10 @@ export var raftpad;
                             w.uint32(26);
                             w.string(obj.follows);
                         }
+                        if (obj.hops != null) {
+                            w.uint32(32);
+                            w.uint32(obj.hops);
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -1730,6 +1734,10 @@ export var raftpad;
                                 }
                                 case 3: {
                                     obj.follows = reader.string();
+                                    break;
+                                }
+                                case 4: {
+                                    obj.hops = reader.uint32();
                                     break;
                                 }
                                 default: {
@@ -1799,6 +1807,10 @@ export var raftpad;
                             w.uint32(72);
                             w.uint64Number(obj.step);
                         }
+                        if (obj.hops != null) {
+                            w.uint32(80);
+                            w.uint32(obj.hops);
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -1849,6 +1861,10 @@ export var raftpad;
                                 }
                                 case 9: {
                                     obj.step = reader.uint64Number();
+                                    break;
+                                }
+                                case 10: {
+                                    obj.hops = reader.uint32();
                                     break;
                                 }
                                 default: {

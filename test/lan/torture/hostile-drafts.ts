@@ -93,7 +93,8 @@ export class HostileDrafts {
     const version = (of: string, draft: StampedNote): Extract<DraftMessage, { type: 'version' }> => ({
       type: 'version',
       note: of,
-      ...new DraftLink().pack(of, { note: draft, findings: [] }, true),
+      ...new DraftLink().pack(of, { note: draft, findings: [] }),
+      hops: values.one([0, 0, 0, 2 ** 32 - 1]),
       follows: values.one([null, id]),
     });
     const whole = version(note, this.#version());
@@ -103,7 +104,7 @@ export class HostileDrafts {
       { ...whole, base: id },
       version(written, this.#versionAt({ writer: logWriter(0), step: values.one(impossibleSteps) })),
       { type: 'want', note, isWhole: true },
-      { type: 'edit', note, standIn: victim, ...edit },
+      { type: 'edit', note, standIn: victim, hops: 0, ...edit },
       { type: 'step', note, ...edit, ...this.#falseStamp() },
       { type: 'saved', note, id, members: [this.#self, victim, smallestId] },
       { type: 'summary', hashes: Array.from({ length: values.one([0, 1, groupCount]) }, () => values.below(2 ** 32)) },

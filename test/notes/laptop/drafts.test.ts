@@ -115,6 +115,35 @@ describe('laptops without a majority', () => {
     expect(b.text(note)).toBe('Bring: milk\nWe meet at nine');
   });
 
+  it('pass on a new note again if its first message to the stand-in was lost', () => {
+    const { office, a, c } = officeIn(['AB', 'BC'], { laptops: 7 });
+    a.local.received = () => undefined;
+    c.create(otherNote, 'Trip');
+    office.drain();
+    Reflect.deleteProperty(a.local, 'received');
+    office.wait(11_000);
+    expect(a.local.titleOf(otherNote)).toBe('Trip');
+  });
+
+  it.each([
+    ['an edit', (laptop: TestLaptop) => type(laptop, 'Bring:', ' milk')],
+    ['a new note', (laptop: TestLaptop) => laptop.create(otherNote, 'Trip')],
+  ])('do not pass on %s for ever while their parents form a circle', (_name, change) => {
+    const { office } = officeIn(['BCDE'], { laptops: 9 });
+    const { send } = office;
+    const parents = { B: 'C', C: 'D', D: 'B', E: 'B' };
+    // Each laptop has old news about the others, and its own announcements get lost.
+    office.send = (from, to, message) => void (message.type === 'apart' || send.call(office, from, to, message));
+    for (const [name, own] of Object.entries(parents))
+      for (const [peer, parent] of Object.entries(parents))
+        office.laptop(name).local.received(peer, { type: 'apart', standIn: 'A', hops: peer === own ? 1 : 2, parent });
+    office.drain();
+    const sent = record(office);
+    change(office.laptop('E'));
+    office.drain();
+    expect(sent.map(({ to }) => to).join('')).toBe('BCDBCDBCD');
+  });
+
   it('neither write nor send the whole note for a keystroke, also through a neighbour with a leader', () => {
     const text = Array.from({ length: 1_000 }, (_, i) => `Line ${i} of a long note`).join('\n');
     const { office, a, b } = officeIn(['AB', 'AC', 'CDEF'], { laptops: 7, text });
@@ -338,8 +367,8 @@ describe('a false clock', () => {
   /** B tells its stand-in A that it has seen a million steps of `writer`. */
   function claim(a: TestLaptop, version: StampedNote, writer: string): void {
     const forged = { ...version, clock: new Map([...version.clock, [writer, 1e6]]) };
-    const packed = new DraftLink().pack(note, { note: forged, findings: [] }, true);
-    a.local.received('B', { type: 'version', note, ...packed, follows: null });
+    const packed = new DraftLink().pack(note, { note: forged, findings: [] });
+    a.local.received('B', { type: 'version', note, ...packed, follows: null, hops: 0 });
   }
 
   it.each(['the log', 'a laptop'])('about %s hides none of its later changes', (victim) => {

@@ -56,8 +56,8 @@ function bodyToWire(message: DraftMessage): Wire {
     case 'want':
       return { want: { isWhole: message.isWhole } };
     case 'version': {
-      const { base, bytes: data, follows } = message;
-      return { version: { data, ...(base === null ? {} : { base }), ...(follows === null ? {} : { follows }) } };
+      const { base, bytes: data, follows, hops } = message;
+      return { version: { data, hops, ...(base === null ? {} : { base }), ...(follows === null ? {} : { follows }) } };
     }
     case 'edit':
       return { edit: { ...message, changes: message.changes.map(changePartToWire) } };
@@ -82,10 +82,13 @@ function noteMessageFromWire(note: string, wire: Wire): NoteMessage {
     const [base = null, follows = null] = [wire.version.base, wire.version.follows].map((id) =>
       id === undefined ? null : versionId(id),
     );
-    return { type: 'version', note, base, bytes: required(wire.version.data, 'version.data'), follows };
+    const bytes = required(wire.version.data, 'version.data');
+    return { type: 'version', note, base, bytes, follows, hops: wholeNumber(wire.version.hops, 'hops') };
   }
-  if (wire.edit)
-    return { type: 'edit', note, standIn: memberId(wire.edit.standIn, 'standIn'), ...editFromWire(wire.edit) };
+  if (wire.edit) {
+    const [standIn, hops] = [memberId(wire.edit.standIn, 'standIn'), wholeNumber(wire.edit.hops, 'hops')];
+    return { type: 'edit', note, standIn, hops, ...editFromWire(wire.edit) };
+  }
   if (wire.step) {
     const writer = required(wire.step.writer, 'writer');
     if (!isWriter(writer)) throw new DecodeError('writer is invalid');

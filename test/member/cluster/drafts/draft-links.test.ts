@@ -63,7 +63,8 @@ describe('A link for drafts', () => {
     const [ana, bo] = [new End().open(), new End().open()];
     deliver(ana, bo);
     const bytes = new Uint8Array(networkLimits.draftMessageBytes * 0.6);
-    for (let i = 0; i < 10; i += 1) ana.links.send(peer, { type: 'version', note, base: null, follows: null, bytes });
+    for (let i = 0; i < 10; i += 1)
+      ana.links.send(peer, { type: 'version', note, base: null, follows: null, hops: 0, bytes });
     deliver(ana, bo);
     expect(ana.heard).toEqual(['connected', 'disconnected', 'connected']);
     expect(bo.heard).toEqual(['connected', 'version', 'version', 'disconnected', 'connected']);
@@ -88,9 +89,9 @@ describe('A message about drafts', () => {
     { type: 'summary', hashes: [0, 2 ** 32 - 1] },
     { type: 'list', groups: [0, 255], notes: [{ note, id }] },
     { type: 'want', note, isWhole: false },
-    { type: 'version', note, base: id, follows: null, bytes: Uint8Array.of(1) },
-    { type: 'version', note, base: null, follows: id, bytes: Uint8Array.of(1) },
-    { type: 'edit', standIn: peer, ...edit },
+    { type: 'version', note, base: id, follows: null, hops: 0, bytes: Uint8Array.of(1) },
+    { type: 'version', note, base: null, follows: id, hops: 3, bytes: Uint8Array.of(1) },
+    { type: 'edit', standIn: peer, hops: 2, ...edit },
     { type: 'step', writer: 'w', step: 3, ...edit },
     { type: 'saved', note, id, members: [peer] },
   ])('of the kind $type survives its encoding', (message) => {

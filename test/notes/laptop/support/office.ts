@@ -37,7 +37,7 @@ export class Office {
   /** All laptops begin alone. */
   constructor({ seed = 1, laptops, text = '', featureLevel = 2 }: OfficeOptions) {
     this.random = new Random(seed);
-    this.names = Array.from('ABCDEFG'.slice(0, laptops));
+    this.names = Array.from('ABCDEFGHI'.slice(0, laptops));
     const add = (command: Command, member = 'A'): void => void this.log.push({ command, member });
     for (const member of this.names)
       add({ type: 'introduce-member', member, name: member, addresses: [], featureLevel }, member);

@@ -27,6 +27,8 @@ export interface NoteWindow {
   text: Text;
   version: number;
   cursor: number | null;
+  /** The cursor after the next update, which is an own edit. A merge can follow it in the same step. */
+  nextCursor?: number | undefined;
 }
 
 export interface Proposal {
@@ -214,6 +216,7 @@ export class TestLaptop {
     for (const update of event.change.updates) {
       const changes = ChangeSet.fromJSON(update.changes);
       window.cursor &&= inMovedLine(window.cursor, changes, window.text) ?? changes.mapPos(window.cursor, -1);
+      [window.cursor, window.nextCursor] = [window.nextCursor ?? window.cursor, undefined];
       window.text = changes.apply(window.text);
       window.version += 1;
     }

@@ -48,13 +48,14 @@ export class Typists {
     for (const each of written)
       this.#typed.set(each, { by: laptop, state: 'unsure', isDeleting: false, isErased: false });
     for (const each of deleted) Object.assign(each, { state: 'unsure', isDeleting: true });
+    if (splice.insert.includes(`${word}x`)) {
+      window.nextCursor = splice.from + splice.insert.indexOf('x') + 1;
+      this.#unfinished.set(window, `${word}y`);
+    }
     laptop.edit(note, splice, () => {
       for (const each of written.map((key) => this.#typed.get(key)!)) if (!each.isDeleting) each.state = 'written';
       for (const each of deleted) each.state = 'deleted';
     });
-    if (!splice.insert.includes(`${word}x`)) return;
-    window.cursor = splice.from + splice.insert.indexOf('x') + 1;
-    this.#unfinished.set(window, `${word}y`);
   }
 
   /**
