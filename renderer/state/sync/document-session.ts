@@ -16,6 +16,7 @@ import { carryOver } from './carry-over.ts';
 import { disturbsComposition } from './composition.ts';
 import { pendingInEditor, revealRange, selectionAtMember, selectionInEditor, type Range } from './editor-positions.ts';
 import { EventQueue, type QueuedEvent } from './event-queue.ts';
+import { SyncedText } from './synced-text.ts';
 import {
   confirmOwn,
   endOfOwnText,
@@ -77,14 +78,10 @@ export class DocumentSession {
   #wasEdited = false;
   #state: SessionState = { type: 'opening' };
   #epoch = '';
-  /** The member's local text at the synced version: the editor's text without its unconfirmed changes. */
-  #synced = Text.empty;
+  /** The editor's text without its unconfirmed changes. */
+  #synced = new SyncedText(Text.empty, 0);
   /** Changes that were sent and have not come back. */
   #inFlight = 0;
-  /** Changes that came back, since the editor began. */
-  #confirmed = 0;
-  /** The inverses of confirmed changes that are not persisted yet, oldest first. */
-  #reversals: readonly Edit[] = [];
   /** The number of batches that the member has not persisted yet. */
   #unanswered = 0;
   /** Ranges of the member's text that are not on a majority. */
@@ -325,19 +322,15 @@ export class DocumentSession {
     const transactions: Transaction[] = [];
     for (const { clientId, changes: json, continues, by } of event.updates.slice(known)) {
       const state = transactions.at(-1)?.state ?? editor.state;
-      const changes = ChangeSet.fromJSON(json);
+      const edit = { changes: ChangeSet.fromJSON(json), continues };
       const isOwn = clientId === this.#options.clientId;
       const asked = clientId === memberClientId ? this.#asked : null;
       if (asked !== null) asked.hasChanged = true;
       const origin = { by, isUndoable: asked !== null };
-      transactions.push(isOwn ? confirmOwn(state) : receive(state, { changes, continues }, origin));
-      this.#reversals = this.#reversals.map((reversal) => ({ ...reversal, changes: reversal.changes.map(changes) }));
-      if (isOwn) {
-        this.#inFlight = Math.max(0, this.#inFlight - 1);
-        this.#confirmed += 1;
-        this.#reversals = [...this.#reversals, { changes: changes.invert(this.#synced), continues }];
-      }
-      this.#synced = changes.apply(this.#synced);
+      const transaction = isOwn ? confirmOwn(state) : receive(state, edit, origin);
+      transactions.push(transaction);
+      if (isOwn) this.#inFlight = Math.max(0, this.#inFlight - 1);
+      this.#synced.received(edit, isOwn, transaction.state);
     }
     if (transactions.length > 0) {
       editor.update(transactions);
@@ -365,11 +358,12 @@ export class DocumentSession {
       version,
       updates: updates.map(({ changes, continues }) => ({ clientId, changes: toChange(changes), continues })),
     };
+    const upTo = this.#synced.confirmed + updates.length;
     this.#unanswered++;
     try {
       const { refused } = await member.call('notes.push', params).finally(() => this.#unanswered--);
       if (opening !== this.#opening) return;
-      this.#reversals = this.#reversals.slice(updates.length);
+      this.#synced.persisted(upTo);
       if (this.#state.type === 'open' && (this.#state.unkept !== null || this.#state.refused !== refused))
         this.#enter({ type: 'open', unkept: null, refused });
       this.#tellIfSettled();
@@ -401,24 +395,22 @@ export class DocumentSession {
 
   #takeDocument({ epoch, version, text, pending, received }: DocumentState): void {
     const synced = Text.of(text.split('\n'));
+    const { count = 0, end = 0 } = received.find(({ clientId }) => clientId === this.#options.clientId) ?? {};
     if (this.#editor === null) this.#editor = this.#view.makeEditor(text, synchronization(version));
     else {
       const { unconfirmed } = progressOf(this.#editor.state);
-      const { count = 0, end = 0 } = received.find(({ clientId }) => clientId === this.#options.clientId) ?? {};
       const local = {
-        synced: this.#synced,
+        synced: this.#synced.text,
         unconfirmed,
-        reversals: this.#reversals,
-        held: count - this.#confirmed,
+        reversals: this.#synced.reversals(),
+        held: count - this.#synced.confirmed,
         endOfOwnText: endOfOwnText(this.#editor.state),
       };
       this.#editor.update([restart(this.#editor.state, { version, ...carryOver(local, synced, end) })]);
-      this.#confirmed = count;
-      this.#reversals = [];
     }
     this.#isResting = false;
     this.#epoch = epoch;
-    this.#synced = synced;
+    this.#synced = new SyncedText(synced, count);
     this.#inFlight = 0;
     this.#enter({ type: 'open', unkept: null, refused: null });
     this.#showPending(pending);
@@ -435,7 +427,7 @@ export class DocumentSession {
 
   /** The ranges of the editor's text that no majority has yet. */
   get pendingRanges(): readonly Range[] {
-    return this.#editor === null ? [] : pendingInEditor(this.#editor.state, this.#pending, this.#synced.length);
+    return this.#editor === null ? [] : pendingInEditor(this.#editor.state, this.#pending, this.#synced.text.length);
   }
 
   #fail(code: FailureCode): void {

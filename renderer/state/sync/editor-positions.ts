@@ -33,11 +33,11 @@ export function selectionInEditor(
 /** Returns the ranges that no majority has yet. `pending`: those of the member's text, which has `syncedLength`. */
 export function pendingInEditor(state: EditorState, pending: readonly Range[], syncedLength: number): Range[] {
   const unconfirmed = progressOf(state).unconfirmed.reduce(
-    (all, { changes }) => all.compose(changes),
-    ChangeSet.empty(syncedLength),
+    (all, { changes }) => all.composeDesc(changes.desc),
+    ChangeSet.empty(syncedLength).desc,
   );
   const shown: Range[] = pending.map(([from, to]) => [unconfirmed.mapPos(from, 1), unconfirmed.mapPos(to, -1)]);
-  unconfirmed.iterChanges((_fromA, _toA, fromB, toB) => shown.push([fromB, toB]));
+  unconfirmed.iterChangedRanges((_fromA, _toA, fromB, toB) => shown.push([fromB, toB]));
   return shown.filter(([from, to]) => from < to && to <= state.doc.length);
 }
 

@@ -189,9 +189,9 @@ function parseUpdates(pushed: readonly PushedUpdate[], startLength: number): Loc
 /** Returns true if each single update keeps surrogate pairs complete. */
 function keepPairs(updates: readonly LocalUpdate[], before: Text): boolean {
   let text = before;
-  return updates.every(({ changes }) => {
+  return updates.every(({ changes }, i) => {
     const isWhole = keepsPairs(changes, text);
-    text = applyChanges(changes, text);
+    if (i < updates.length - 1) text = applyChanges(changes, text);
     return isWhole;
   });
 }

@@ -40,7 +40,7 @@ export function receivedAfter(
   if (ownClientIds.has(clientId)) return moved;
   const before = moved.find((each) => each.clientId === clientId) ?? { clientId, count: 0, end: 0 };
   let { end } = before;
-  changes.iterChangedRanges((_fromA, _toA, fromB, toB) => {
+  changes.desc.iterChangedRanges((_fromA, _toA, fromB, toB) => {
     if (fromB < toB) end = toB;
   });
   const others = moved.filter((each) => each.clientId !== clientId);

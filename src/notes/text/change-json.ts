@@ -25,7 +25,7 @@ export function changesToJson(changes: ChangeSet): WireChange {
 }
 
 export function sameChanges(a: ChangeSet, b: ChangeSet): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
+  return JSON.stringify(changesToJson(a)) === JSON.stringify(changesToJson(b));
 }
 
 /** Returns the number of inserted characters and changed places, which limits the memory and the JSON of a change. */

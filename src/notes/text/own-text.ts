@@ -33,7 +33,7 @@ export class OwnText {
   /** Returns the places after `changes` by the same editor. */
   afterOwn(changes: ChangeSet): OwnText {
     const ranges = this.#mapped(changes, true);
-    changes.iterChangedRanges((_fromA, _toA, fromB, toB) => {
+    changes.desc.iterChangedRanges((_fromA, _toA, fromB, toB) => {
       if (fromB === toB) return;
       const continued = ranges.findIndex(([from, to]) => from <= fromB && toB <= to);
       ranges.push(...(continued === -1 ? [[fromB, toB] as const] : ranges.splice(continued, 1)));
@@ -43,7 +43,7 @@ export class OwnText {
 
   /** Returns the places after `changes` by another editor. */
   afterOther(changes: ChangeSet): OwnText {
-    return new OwnText(this.#mapped(changes, false));
+    return changes.empty ? this : new OwnText(this.#mapped(changes, false));
   }
 
   #mapped(changes: ChangeSet, isOwn: boolean): (readonly [from: number, to: number])[] {

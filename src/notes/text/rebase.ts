@@ -87,7 +87,7 @@ function isReplacement({ from, to, insert }: Replacement): boolean {
 /** Returns the positions of insertions that replace nothing. Only there, the order of two edits matters. */
 export function insertionsOf(changes: ChangeSet): readonly number[] {
   const positions: number[] = [];
-  changes.iterChangedRanges((fromA, toA) => {
+  changes.desc.iterChangedRanges((fromA, toA) => {
     if (fromA === toA) positions.push(fromA);
   }, true);
   return positions;

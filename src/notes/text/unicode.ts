@@ -28,7 +28,7 @@ export function keepsPairs(changes: ChangeSet, text: Text): boolean {
 export function widenToPairs(changes: ChangeSet, before: Text, after: Text): ChangeSet {
   if (!cutsPair(changes, before)) return changes;
   const splices: { from: number; to: number; insert: Text }[] = [];
-  changes.iterChangedRanges((fromA, toA, fromB, toB) => {
+  changes.desc.iterChangedRanges((fromA, toA, fromB, toB) => {
     const left = isLowAt(before, fromA) ? 1 : 0;
     const right = isLowAt(before, toA) ? 1 : 0;
     splices.push({ from: fromA - left, to: toA + right, insert: after.slice(fromB - left, toB + right) });
@@ -42,7 +42,7 @@ export function widenToPairs(changes: ChangeSet, before: Text, after: Text): Cha
  */
 export function removeLoneHalves(changes: ChangeSet, after: Text): ChangeSet | null {
   const lone = new Set<number>();
-  changes.iterChangedRanges((_fromA, _toA, fromB, toB) => {
+  changes.desc.iterChangedRanges((_fromA, _toA, fromB, toB) => {
     // Only units next to the change can be half pairs. One more unit on each side is needed to check this.
     const start = Math.max(0, fromB - 2);
     const end = Math.min(after.length, toB + 2);

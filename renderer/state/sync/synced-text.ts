@@ -1,0 +1,58 @@
+import type { EditorState, Text } from '@codemirror/state';
+import type { Edit } from '../../../src/notes/text/rebase.ts';
+import { progressOf } from '../../editor/synchronization.ts';
+
+interface Received extends Edit {
+  readonly before: Text;
+  /** Counts the changes of this editor from 1. Null: the change is from outside. */
+  readonly number: number | null;
+}
+
+/**
+ * The member's text as an editor last received it. The member confirms a change before it is on disk, so a crash can take the latest
+ * own changes out of this text again.
+ */
+export class SyncedText {
+  #text: Text;
+  #confirmed: number;
+  #persisted: number;
+  /** All changes from the first own one that is not persisted. */
+  #recent: Received[] = [];
+
+  /** `confirmed`: the number of this editor's changes that `text` contains. */
+  constructor(text: Text, confirmed: number) {
+    this.#text = text;
+    this.#confirmed = this.#persisted = confirmed;
+  }
+
+  get text(): Text {
+    return this.#text;
+  }
+
+  /** The number of own changes that came back, since the editor began. */
+  get confirmed(): number {
+    return this.#confirmed;
+  }
+
+  /** `after`: the editor when it has received the change. */
+  received({ changes, continues }: Edit, isOwn: boolean, after: EditorState): void {
+    const number = isOwn ? ++this.#confirmed : null;
+    if (this.#confirmed > this.#persisted) this.#recent.push({ changes, continues, before: this.#text, number });
+    this.#text = progressOf(after).unconfirmed.length === 0 ? after.doc : changes.apply(this.#text);
+  }
+
+  /** The first `count` own changes are on disk. They may not have come back yet. */
+  persisted(count: number): void {
+    this.#persisted = Math.max(this.#persisted, count);
+    const first = this.#recent.findIndex(({ number }) => number !== null && number > count);
+    this.#recent = first === -1 ? [] : this.#recent.slice(first);
+  }
+
+  /** Returns the changes that take the own changes that are not persisted out of the text, oldest first. */
+  reversals(): Edit[] {
+    return this.#recent.reduce<Edit[]>((earlier, { changes, continues, before, number }) => {
+      const moved = earlier.map((reversal) => ({ ...reversal, changes: reversal.changes.map(changes) }));
+      return number === null ? moved : [...moved, { changes: changes.invert(before), continues }];
+    }, []);
+  }
+}
