@@ -1,5 +1,6 @@
 import { snapshotFromWire, snapshotToWire } from '../../network/codec/message-codec.ts';
 import { SnapshotError } from '../../notes/encoding/snapshot-error.ts';
+import type { SnapshotOrigin } from '../../notes/state/note-stamps.ts';
 import { NotesState } from '../../notes/state/state-machine.ts';
 import { StateRestorer } from '../../notes/state/state-restorer.ts';
 import type { SnapshotMetadata } from '../../raft/types.ts';
@@ -43,7 +44,7 @@ export async function restoreNewest({ store, damaged }: OpenedSnapshots, base: L
     if (stored.id.index < base.index) break;
     try {
       const snapshot = decodeSnapshotMetadata(stored.metadata);
-      return { snapshot, notes: await restoreState(store, stored) };
+      return { snapshot, notes: await restoreStateFrom(store.read(stored.id), { origin: 'own' }) };
     } catch (error) {
       if (!isDamage(error)) throw error;
       console.error(`raftpad: the snapshot of entry ${stored.id.index} cannot be read: ${String(error)}`);
@@ -66,16 +67,17 @@ export function restoreState(store: SnapshotStore, snapshot: StoredSnapshot): Pr
 /** Restores a state from its bytes, and lets other work run in between. Throws SnapshotError, and errors of `pieces`. */
 export async function restoreStateFrom(
   pieces: AsyncIterable<Uint8Array>,
-  progress: (bytes: number) => void = () => undefined,
+  { origin, progress }: { readonly origin?: SnapshotOrigin; readonly progress?: (bytes: number) => void } = {},
 ): Promise<NotesState> {
-  const restorer = new StateRestorer();
+  const restorer = new StateRestorer(origin);
   let bytes = 0;
   for await (const piece of pieces) {
     for (let at = 0; at < piece.length; at += bytesPerTurn) {
       restorer.push(piece.subarray(at, at + bytesPerTurn));
       await nextTurn();
     }
-    progress((bytes += piece.length));
+    bytes += piece.length;
+    progress?.(bytes);
   }
   return restorer.finish();
 }

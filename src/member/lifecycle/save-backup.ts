@@ -129,7 +129,7 @@ function parseMetadata(bytes: Uint8Array): z.infer<typeof backupMetadata> | null
 /** Reads the notes of a backup. Calls `progress` with the number of bytes read, out of `plainBytes`. Throws ApiError. */
 export async function notesIn(file: BackupFile, progress: (bytes: number) => void): Promise<NotesState> {
   try {
-    if (!file.isEarlier) return await restoreStateFrom(file.data(), progress);
+    if (!file.isEarlier) return await restoreStateFrom(file.data(), { progress });
     const { convertBackup } = await import('../disk/conversion/earlier-snapshot.ts');
     return await convertBackup(file);
   } catch (error) {

@@ -113,7 +113,7 @@ export function writeStamps(bytes: ByteWriter, note: StampedNote, editors: Itera
   new StampWriter(bytes, editors).stamps(note);
 }
 
-/** Reads the result of `writeStamps`, which `verifiedClock` has accepted. */
+/** Reads the result of `writeStamps`, which must be valid. */
 export function readStamps(encoding: Uint8Array, title: string, text: Text, editors: Iterable<EditorId>): StampedNote {
   const {
     clock,
@@ -124,7 +124,12 @@ export function readStamps(encoding: Uint8Array, title: string, text: Text, edit
   return { clock, title: { ...stamped, text: title }, runs, repeated, text, earlier: [] };
 }
 
-/** Returns the clock in the result of `writeStamps`. Throws a `SnapshotError` if any part is damaged. */
+/** Returns the clock in the result of `writeStamps`, and ignores the rest. */
+export function readClock(encoding: Uint8Array, editors: Iterable<EditorId>): Clock {
+  return new StampReader(new ByteReader(encoding), editors).clock();
+}
+
+/** Like `readClock`, but throws a `SnapshotError` if any part is damaged. */
 export function verifiedClock(encoding: Uint8Array, text: Text, editors: Iterable<EditorId>): Clock {
   const bytes = new ByteReader(encoding);
   const { lines, clock } = new StampReader(bytes, editors).listedStamps(text.lines);

@@ -40,14 +40,14 @@ export class StampReader {
 
   /** Enough to verify the stamps, and faster. */
   listedStamps(mostLines: number): ReadStamps<readonly LineRun[]> {
-    const clock = this.#clock();
+    const clock = this.clock();
     const title = { stamp: this.stamp(), edit: this.edit() };
     const runs = this.#runs(mostLines);
     const repeated = this.list(repeatLimits.edits, () => this.#repeated());
     return { clock, title, runs, repeated, lines: runs.reduce((sum, { count }) => sum + count, 0) };
   }
 
-  #clock(): Clock {
+  clock(): Clock {
     const stamps = this.list(mostWriters, () => this.stamp());
     const clock = new Map(stamps.map(({ writer, step }) => [writer, step]));
     if (clock.size < stamps.length || stamps.includes(firstStamp)) throw damaged('a clock is invalid');

@@ -2,13 +2,13 @@
 import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { Clock, Stamp, Writer } from '../stamps/clock.ts';
-import { readStamps, verifiedClock, writeStamps } from '../stamps/encoding.ts';
+import { readClock, readStamps, verifiedClock, writeStamps } from '../stamps/encoding.ts';
 import type { EditName } from '../stamps/lines.ts';
 import { storableTime } from '../stamps/stamp-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { ApplyContext, EditorId } from '../types.ts';
 
-/** After a restart, stamps remain the verified bytes of the snapshot until they are needed: objects take ten times the memory. */
+/** After a restart, stamps remain the bytes of the snapshot until they are needed: objects take ten times the memory. */
 interface PackedStamps {
   readonly clock: Clock;
   readonly bytes: Uint8Array;
@@ -17,9 +17,16 @@ interface PackedStamps {
 export type NoteStamps = StampedNote | PackedStamps;
 type Editors = ReadonlyMap<EditorId, unknown>;
 
+/**
+ * `own`: this member has written the snapshot, or has checked it when it arrived. A checksum then protects the stamps, and a start
+ * takes a tenth less time without checking them again (`bench notes`).
+ */
+export type SnapshotOrigin = 'own' | 'outside';
+
 /** Keeps `bytes`. Throws a `SnapshotError` if they are invalid. */
-export function packedStamps(bytes: Uint8Array, text: Text, editors: Editors): NoteStamps {
-  return { clock: verifiedClock(bytes, text, editors.keys()), bytes };
+export function packedStamps(bytes: Uint8Array, text: Text, editors: Editors, origin: SnapshotOrigin): NoteStamps {
+  const names = editors.keys();
+  return { clock: origin === 'own' ? readClock(bytes, names) : verifiedClock(bytes, text, names), bytes };
 }
 
 export function unpacked(stamps: NoteStamps, title: string, text: Text, editors: Editors): StampedNote {

@@ -13,7 +13,7 @@ import { MemberColors } from './member-colors.ts';
 import { isId } from './valid-values.ts';
 import type { EditorProgress, NoteCapture } from './note-capture.ts';
 import { isLogWriter, isWriter } from '../stamps/clock.ts';
-import { packedStamps } from './note-stamps.ts';
+import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
 import { parseStaged, StagedMerges } from './staged-merges.ts';
 import { Notebook } from './notebook.ts';
 import { mostRegisters, Registers } from './registers.ts';
@@ -50,11 +50,16 @@ export function restoreState(chunks: Iterable<Uint8Array>): NotesState {
  * state. Histories are checked but remain packed (see `NoteHistory`).
  */
 export class StateRestorer {
+  readonly #origin: SnapshotOrigin;
   readonly #queue = new ByteQueue();
   /** Null until the header has arrived. */
   #parser: BlockParser<NotesState> | null = null;
   #state: NotesState | null = null;
   #failure: SnapshotError | null = null;
+
+  constructor(origin: SnapshotOrigin = 'outside') {
+    this.#origin = origin;
+  }
 
   /** Throws a `SnapshotError` as soon as the snapshot is invalid. Do not call this again then. */
   push(bytes: Uint8Array): void {
@@ -86,7 +91,7 @@ export class StateRestorer {
           `The snapshot of the notes has format ${version}, which this version of the app does not know. Update it.`,
         );
       if (version === 0) throw damaged('format 0 does not exist');
-      this.#parser = parseState(version);
+      this.#parser = parseState(version, this.#origin);
       this.#parser.next(); // runs until the parser waits for the first block
     }
     for (let block = this.#nextBlock(); block !== null; block = this.#nextBlock()) {
@@ -112,7 +117,7 @@ export class StateRestorer {
   }
 }
 
-function* parseState(format: number): BlockParser<NotesState> {
+function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesState> {
   const sizes = new ByteReader(yield);
   const notes = sizes.number(limits.notes);
   const binned = sizes.number(limits.notes);
@@ -136,8 +141,8 @@ function* parseState(format: number): BlockParser<NotesState> {
   const stagedCount = rules.hasStamps ? sizes.number(limits.stagedMerges) : 0;
   sizes.end();
   const notebook = new Notebook(writer);
-  for (let i = 0; i < notes; i += 1) accept(notebook.restoreNote(yield* parseNote(rules)));
-  for (let i = 0; i < binned; i += 1) accept(notebook.restoreBinned(yield* parseBinned(rules)));
+  for (let i = 0; i < notes; i += 1) accept(notebook.restoreNote(yield* parseNote(rules, origin)));
+  for (let i = 0; i < binned; i += 1) accept(notebook.restoreBinned(yield* parseBinned(rules, origin)));
   for (let left = deleted; left > 0; left -= deletedPerBlock) {
     const ids = new ByteReader(yield);
     for (let i = 0; i < Math.min(left, deletedPerBlock); i += 1) accept(notebook.restorePurged(readId(ids)));
@@ -200,15 +205,15 @@ function readInviteState(reader: ByteReader): InviteState {
   }
 }
 
-function* parseBinned(rules: LevelRules): BlockParser<BinnedCapture> {
+function* parseBinned(rules: LevelRules, origin: SnapshotOrigin): BlockParser<BinnedCapture> {
   const reader = new ByteReader(yield);
   const deletion = { index: reader.number(), by: reader.text(), atMs: reader.number(), bytes: reader.number() };
   reader.end();
   if (!isId(deletion.by)) throw damaged('the member that deleted a note has no valid ID');
-  return { note: yield* parseNote(rules), deletion };
+  return { note: yield* parseNote(rules, origin), deletion };
 }
 
-function* parseNote(rules: LevelRules): BlockParser<NoteCapture> {
+function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<NoteCapture> {
   const head = new ByteReader(yield);
   const id = readId(head);
   const title = head.text();
@@ -227,7 +232,7 @@ function* parseNote(rules: LevelRules): BlockParser<NoteCapture> {
   const history = new HistoryReader(edits, version, [...editors.values()], rules.hasStamps);
   while (!history.complete) history.read(yield);
   const revisions = Revisions.decode(yield, text.length, rules);
-  const stamps = rules.hasStamps ? packedStamps(yield* parseStamps(), text, editors) : null;
+  const stamps = rules.hasStamps ? packedStamps(yield* parseStamps(), text, editors, origin) : null;
   return {
     id,
     title,

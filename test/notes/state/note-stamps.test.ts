@@ -1,0 +1,19 @@
+import { Text } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { linesOf, stampWhole } from '../../../src/notes/stamps/stamped-note.ts';
+import { packedStamps, stampBytes, unpacked } from '../../../src/notes/state/note-stamps.ts';
+
+const text = Text.of(['tent', 'rope']);
+const stamped = stampWhole('Plan', text, { writer: 'log-1', step: 7 });
+const editors = new Map();
+const bytes = stampBytes(stamped, editors);
+
+it.each(['own', 'outside'] as const)('stamps from a snapshot of the origin %s are complete', (origin) => {
+  const packed = packedStamps(bytes, text, editors, origin);
+  expect(packed.clock).toEqual(stamped.clock);
+  expect(linesOf(unpacked(packed, 'Plan', text, editors))).toEqual(linesOf(stamped));
+});
+
+it('stamps from outside must fit their text', () => {
+  expect(() => packedStamps(bytes, Text.of(['tent', 'rope', 'map']), editors, 'outside')).toThrow('do not fit');
+});
