@@ -76,7 +76,7 @@ export class CommittedChanges {
     const open = this.#inUse.open.get(note);
     if (open === undefined || open.session.isApart || open.session.hasDraft) return;
     const wasWaiting = open.session.isWaiting;
-    this.#inUse.emit(open, open.session.applied(edit), edit.editor);
+    this.#inUse.emit(open, open.session.applied(edit, this.#inUse.document(note)), edit.editor);
     if (wasWaiting) this.#settled(open, index);
   }
 

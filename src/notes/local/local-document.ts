@@ -1,4 +1,4 @@
-import type { ChangeSet } from '@codemirror/state';
+import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import { parseChanges } from '../text/change-json.ts';
@@ -8,6 +8,7 @@ import { rebaseAll } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
 import { limits } from '../types.ts';
 import { keepsPairs, removeLoneHalves, widenToPairs } from '../text/unicode.ts';
+import { composed } from './listed-commands.ts';
 
 /** Client IDs for updates that do not come from a window: those of other laptops and repairs, and those of scripts. */
 export const remoteClientId = 'cluster';
@@ -121,24 +122,24 @@ export class LocalDocument {
   }
 
   #accept(updates: readonly LocalUpdate[]): PushResult {
-    const sum = compose(updates);
-    if (sum === null) return { type: 'accepted', updates: [], edits: [], isTooLong: false };
-    if (sum.newLength > limits.noteLength) return refused('too-large');
-    const before = this.#text;
-    this.#text = applyChanges(sum, before);
+    if ((updates.at(-1)?.changes.newLength ?? 0) > limits.noteLength) return refused('too-large');
     for (const update of updates) this.#push(update);
+    const after = applyIfWhole(updates, this.#text);
+    if (after === null) return this.#completePairs(updates);
+    this.#text = after;
+    return { type: 'accepted', updates, edits: updates, isTooLong: false };
+  }
+
+  /** Applies updates that split a surrogate pair as one edit, which leaves no half pair. */
+  #completePairs(updates: readonly LocalUpdate[]): PushResult {
+    const before = this.#text;
+    const sum = composed(updates) ?? ChangeSet.empty(before.length);
+    this.#text = applyChanges(sum, before);
     const repair = removeLoneHalves(sum, this.#text);
     const repairs = repair === null ? [] : [this.applyRemote({ changes: repair, continues: false })];
-    const whole = widenToPairs(repair === null ? sum : sum.compose(repair), before, this.#text);
-    return {
-      type: 'accepted',
-      updates: [...updates, ...repairs],
-      edits:
-        whole === sum && keepPairs(updates, before)
-          ? updates
-          : [{ changes: whole, continues: updates.every(({ continues }) => continues) }],
-      isTooLong: false,
-    };
+    const changes = widenToPairs(repair === null ? sum : sum.compose(repair), before, this.#text);
+    const edits = [{ changes, continues: updates.every(({ continues }) => continues) }];
+    return { type: 'accepted', updates: [...updates, ...repairs], edits, isTooLong: false };
   }
 
   #acceptOneByOne(pushed: readonly LocalUpdate[]): PushResult {
@@ -186,18 +187,14 @@ function parseUpdates(pushed: readonly PushedUpdate[], startLength: number): Loc
   return updates;
 }
 
-/** Returns true if each single update keeps surrogate pairs complete. */
-function keepPairs(updates: readonly LocalUpdate[], before: Text): boolean {
+/** Returns the text after the updates, or null if one of them splits a surrogate pair. */
+function applyIfWhole(updates: readonly LocalUpdate[], before: Text): Text | null {
   let text = before;
-  return updates.every(({ changes }, i) => {
-    const isWhole = keepsPairs(changes, text);
-    if (i < updates.length - 1) text = applyChanges(changes, text);
-    return isWhole;
-  });
-}
-
-function compose(updates: readonly LocalUpdate[]): ChangeSet | null {
-  return updates.reduce<ChangeSet | null>((sum, { changes }) => sum?.compose(changes) ?? changes, null);
+  for (const { changes } of updates) {
+    if (!keepsPairs(changes, text)) return null;
+    text = applyChanges(changes, text);
+  }
+  return text;
 }
 
 function refused(reason: PushRefusal): PushResult {

@@ -317,14 +317,16 @@ export class NoteSession {
   /**
    * Processes an accepted edit of any laptop. Call this for all edits in log order. Edits from before the opening are
    * skipped.
+   *
+   * @param present the note in the state machine. If the edit is its latest one, the session shares its text
    */
-  applied(edit: AcceptedEdit): DocumentChange {
+  applied(edit: AcceptedEdit, present: NoteDocument | null = null): DocumentChange {
     if (this.isApart || this.#draft !== null || edit.version <= this.#waiting.version) return this.#change([]);
     const changes = parseChanges(edit.changes, this.#confirmed.length);
     if (changes === null)
       throw new Error(`edit ${edit.version} of note ${this.note} does not fit the session's confirmed text`);
     const meant = this.#waiting.applied(edit, changes);
-    this.#confirmed = applyChanges(changes, this.#confirmed);
+    this.#confirmed = present?.version === edit.version ? present.text : applyChanges(changes, this.#confirmed);
     return this.#change(meant.type === 'confirmed' ? [] : [this.#applyRemote(meant.edit)]);
   }
 

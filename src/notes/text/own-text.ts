@@ -47,9 +47,13 @@ export class OwnText {
   }
 
   #mapped(changes: ChangeSet, isOwn: boolean): (readonly [from: number, to: number])[] {
-    return this.#ranges
-      .map(([from, to]): [number, number] => [changes.mapPos(from, isOwn ? -1 : 1), changes.mapPos(to, isOwn ? 1 : -1)])
-      .filter(([from, to]) => from < to);
+    const mapped: (readonly [from: number, to: number])[] = [];
+    for (const range of this.#ranges) {
+      const from = changes.mapPos(range[0], isOwn ? -1 : 1);
+      const to = changes.mapPos(range[1], isOwn ? 1 : -1);
+      if (from < to) mapped.push(from === range[0] && to === range[1] ? range : [from, to]);
+    }
+    return mapped;
   }
 }
 
