@@ -38,6 +38,8 @@ function rendererConfig(): InlineConfig {
       modulePreload: { polyfill: false },
       assetsInlineLimit: 0,
       chunkSizeWarningLimit: 2000,
+      // The main process answers each request, so the window starts sooner with one script than with twenty.
+      rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'app', tags: ['$initial'] }] } } },
     },
   };
 }

@@ -16,7 +16,6 @@ import { attachmentHost, leaveLabel } from '../preview/attachments.ts';
 import { cellAt } from '../tables/table-cells.ts';
 import { insertText, replacingSelection } from './insertion.ts';
 import { problems, setProblems } from './problems.ts';
-import { decodeText } from '../../../src/api/text-encoding.ts';
 
 export interface DroppedFileWords {
   readonly unreadable: (file: string) => string;
@@ -116,7 +115,8 @@ async function convert(file: File, insertsText: boolean, state: EditorState, wor
   const buffer = await file.arrayBuffer().catch(() => null);
   if (buffer === null) return problem(words.unreadable(file.name));
   const content = new Uint8Array(buffer);
-  const text = insertsText && textEnding.test(file.name) && file.size <= largestTextBytes ? decodeText(content) : null;
+  const mayBeText = insertsText && textEnding.test(file.name) && file.size <= largestTextBytes;
+  const text = mayBeText ? (await import('../../../src/api/text-encoding.ts')).decodeText(content) : null;
   if (text !== null) return { type: 'text', text };
   try {
     // The member recognises images by their content.
