@@ -6,6 +6,7 @@ import { defaultPort } from '../transport/addresses.ts';
 import type { PeerDiscovery } from '../discovery/peer-discovery.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
 import { portsTried } from '../transport/host.ts';
+import type { PeerContact } from '../peers/peer-link.ts';
 import type { Host } from '../transport/host.ts';
 import { interfaceFacts } from './interfaces.ts';
 import type { InterfaceFacts } from './interfaces.ts';
@@ -78,9 +79,7 @@ interface DiagnosisParts {
   readonly host: Host;
   readonly discovery: PeerDiscovery;
   readonly reach: ReachProtocol;
-  readonly links: {
-    contact(peer: MemberId): { readonly connection: Connection; readonly heardAtMs: number } | null;
-  };
+  readonly links: { contact(peer: MemberId): PeerContact | null };
   readonly settings: Pick<NetworkOptions, 'listen' | 'mdns'>;
 }
 
@@ -236,9 +235,9 @@ export class NetworkDiagnosis implements Diagnosis {
   #peer(peer: MemberId, nowMs: number): PeerFacts {
     const { discovery, links } = this.#parts;
     const contact = discovery.contacts.of(peer);
-    const open = links.contact(peer);
+    const link = links.contact(peer);
     const connection = this.#connection(peer);
-    const heardAtMs = Math.max(open?.heardAtMs ?? -Infinity, contact.helloAtMs ?? -Infinity);
+    const heardAtMs = Math.max(link?.heardAtMs ?? -Infinity, contact.helloAtMs ?? -Infinity);
     const asked = this.#reaches.get(peer);
     return {
       peer,
@@ -251,7 +250,7 @@ export class NetworkDiagnosis implements Diagnosis {
           : {
               address: placeText(connection),
               direction: connection.direction === 'outbound' ? 'outgoing' : 'incoming',
-              isStream: open !== null,
+              isStream: link?.connection === connection,
             },
       heardAgoMs: ago(heardAtMs === -Infinity ? null : heardAtMs, nowMs),
       announcedAgoMs: ago(contact.announcedAtMs, nowMs),

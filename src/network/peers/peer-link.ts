@@ -13,6 +13,13 @@ export interface PeerDialer {
   sayHello(connection: Connection, signal: AbortSignal): Promise<NearbyPeer>;
 }
 
+export interface PeerContact {
+  /** Null: no stream is open. */
+  readonly connection: Connection | null;
+  /** The time of the last frame of any stream, on the clock of `performance`. */
+  readonly heardAtMs: number;
+}
+
 export interface PeerLinkListener {
   onConnected(): void;
   onDisconnected(): void;
@@ -60,7 +67,6 @@ interface OpenStream {
   readonly frames: FramedStream;
   readonly connection: Connection;
   readonly openedAtMs: number;
-  heardAtMs: number;
   /** The first keep-alive frame was exchanged. */
   ready: boolean;
   sentSinceTick: boolean;
@@ -98,6 +104,7 @@ export class PeerLink {
   #open: OpenStream | null = null;
   #attempt: AbortController | null = null;
   #attemptedAtMs = -Infinity;
+  #heardAtMs = -Infinity;
   #failures = 0;
   /** The time of the next attempt if it did not wait for its turn among many links. null: it does not wait. */
   #dueAtMs: number | null = null;
@@ -124,9 +131,8 @@ export class PeerLink {
     return this.#open?.ready ?? false;
   }
 
-  /** The connection of the stream, and the time of the last frame on the clock of `performance`. null: no stream. */
-  get contact(): { readonly connection: Connection; readonly heardAtMs: number } | null {
-    return this.#open?.ready === true ? this.#open : null;
+  get contact(): PeerContact {
+    return { connection: this.#open?.ready === true ? this.#open.connection : null, heardAtMs: this.#heardAtMs };
   }
 
   send(frame: PeerFrame): boolean {
@@ -284,7 +290,6 @@ export class PeerLink {
       frames,
       connection,
       openedAtMs: performance.now(),
-      heardAtMs: performance.now(),
       ready: false,
       sentSinceTick: false,
       sentAtMs: -Infinity,
@@ -311,7 +316,7 @@ export class PeerLink {
 
   #onFrame(open: OpenStream, bytes: Uint8Array): void {
     open.silentTicks = 0;
-    open.heardAtMs = performance.now();
+    this.#heardAtMs = performance.now();
     open.isSuspect = false;
     if (bytes.byteLength === restingFrame.byteLength) {
       open.isPeerResting = true;

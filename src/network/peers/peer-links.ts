@@ -51,8 +51,8 @@ export class PeerLinks implements Reconnector {
     return this.#links.get(peer)?.connected ?? false;
   }
 
-  /** See `PeerLink.contact`. */
-  contact(peer: MemberId): PeerLink['contact'] {
+  /** Null: the peer is no member. */
+  contact(peer: MemberId): PeerLink['contact'] | null {
     return this.#links.get(peer)?.contact ?? null;
   }
 

@@ -9,7 +9,7 @@ import {
 } from '../../../src/network/diagnosis/reach-codec.ts';
 import { DecodeError } from '../../../src/wire/checks.ts';
 import type { App } from '../support/apps.ts';
-import { makeMembers, startApp, startPair, stopAllApps, untilConnected } from '../support/apps.ts';
+import { makeMembers, startApp, startPair, stopAllApps, stopApp, untilConnected } from '../support/apps.ts';
 
 const servers: Server[] = [];
 afterEach(async () => {
@@ -151,4 +151,18 @@ test('ports below 1024 and invalid ports are rejected', () => {
   const answer = { outcome: 'no-answer', tookMs: 3_000, host: '192.168.1.20' } as const;
   expect(decodeReachAnswer(encodeReachAnswer(answer))).toEqual(answer);
   expect(() => decodeReachAnswer(new Uint8Array([0x08, 0x63]))).toThrow(DecodeError);
+});
+
+test('the report keeps the time of the last message when a member is gone', async () => {
+  const apps = await startPair();
+  const [a, b] = apps;
+  makeMembers(apps);
+  await untilConnected(apps);
+  const connectedAtMs = performance.now();
+  const factsOfB = () => a.network.diagnosis.facts().peers[0]!;
+  const heardAtMs = (): number => performance.now() - factsOfB().heardAgoMs!;
+  await expect.poll(heardAtMs, { timeout: 10_000 }).toBeGreaterThan(connectedAtMs + 500);
+  await stopApp(b);
+  await expect.poll(() => factsOfB().connection).toBeNull();
+  expect(heardAtMs()).toBeGreaterThan(connectedAtMs + 400);
 });
