@@ -5,6 +5,7 @@
   import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Offer from './Offer.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
@@ -26,12 +27,14 @@
 
 <!-- Without a leader, this laptop may only have missed what the others did. -->
 {#if members.length > 0 && cluster.writable}
-  <div data-testid="unseen-laptops">
-    <p><b>{t.unseen(names)}</b> {t.unseenText}</p>
-    <button type="button" class="button" data-testid="remove-unseen" onclick={ask}>
-      {t.removeUnseen(members.length)}
-    </button>
-  </div>
+  <Offer
+    title={t.unseen(names)}
+    text={t.unseenText}
+    label={t.removeUnseen(members.length)}
+    testId="unseen-laptops"
+    actionTestId="remove-unseen"
+    onclick={ask}
+  />
 {/if}
 
 {#if isAsked && members.length > 0}
@@ -46,24 +49,3 @@
     <p>{t.removeUnseenText}</p>
   </ConfirmDialog>
 {/if}
-
-<style>
-  div {
-    display: flex;
-    align-items: center;
-    justify-content: space-between;
-    gap: 16px;
-    padding: 10px 0;
-    border-top: 1px solid var(--hair);
-  }
-  p {
-    color: var(--ink-2);
-  }
-  b {
-    color: var(--ink);
-    font-weight: 600;
-  }
-  button {
-    flex: none;
-  }
-</style>
