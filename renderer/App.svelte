@@ -16,7 +16,7 @@
   import UpdateBanner from './screens/frame/UpdateBanner.svelte';
   import Toast from './ui/Toast.svelte';
   import LabBar from './screens/live/LabBar.svelte';
-  import { practiceAddress } from './lab/practice-state.svelte.ts';
+  import { practiceAddress } from './lab/practice/practice-state.svelte.ts';
   import type { AppState } from './state/app-state.svelte.ts';
   import { provideApp } from './state/app-state.svelte.ts';
   import { i18n } from './i18n/i18n.svelte.ts';
@@ -98,7 +98,7 @@
     {:else if app.screen === 'network'}
       <Network {status} />
     {:else if app.screen === 'practice'}
-      {#await import('./lab/Practice.svelte') then { default: Practice }}
+      {#await import('./lab/practice/Practice.svelte') then { default: Practice }}
         <Practice
           practice={app.practice}
           toast={app.toast}

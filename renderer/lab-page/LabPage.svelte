@@ -4,11 +4,11 @@
   import type { Settings } from '../../src/api/shell.ts';
   import Segments from '../ui/Segments.svelte';
   import Toast from '../ui/Toast.svelte';
-  import { practiceAddress, PracticeState } from '../lab/practice-state.svelte.ts';
-  import Practice from '../lab/Practice.svelte';
+  import { practiceAddress, PracticeState } from '../lab/practice/practice-state.svelte.ts';
+  import Practice from '../lab/practice/Practice.svelte';
   import WordsSwitch from '../lab/WordsSwitch.svelte';
   // Inline, because browsers start no worker from a file on disk.
-  import LabThread from '../lab/worker.ts?worker&inline';
+  import LabThread from '../lab/practice/worker.ts?worker&inline';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import { ToastState } from '../ui/toast-state.svelte.ts';
   import { remember, remembered } from '../ui/window-memory.ts';

@@ -6,16 +6,16 @@
   import Segments from '../ui/Segments.svelte';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import Clients from './Clients.svelte';
-  import Diagram from './Diagram.svelte';
-  import type { FaultPage } from './fault-items.ts';
-  import Inspected from './Inspected.svelte';
-  import Logs from './Logs.svelte';
+  import Diagram from './time/Diagram.svelte';
+  import type { FaultPage } from './inspector/fault-items.ts';
+  import Inspected from './inspector/Inspected.svelte';
+  import Logs from './logs/Logs.svelte';
   import './marks.css';
   import { shapeOf } from './message-looks.ts';
-  import Outcome from './Outcome.svelte';
-  import Ring from './Ring.svelte';
+  import Outcome from './inspector/Outcome.svelte';
+  import Ring from './ring/Ring.svelte';
   import { largestSmallGroup } from './ring-layout.ts';
-  import type { Role, Selection } from './selection.ts';
+  import type { Role, Selection } from './inspector/selection.ts';
   import { nameOf, type Words } from './sentence.ts';
 
   interface Props {

@@ -1,7 +1,7 @@
 import type { Messages } from '../i18n/en/index.ts';
-import type { LabIcon } from './fault-items.ts';
-import type { Player } from './player.ts';
-import type { PracticeState } from './practice-state.svelte.ts';
+import type { LabIcon } from './inspector/fault-items.ts';
+import type { Player } from './time/player.ts';
+import type { PracticeState } from './practice/practice-state.svelte.ts';
 
 export interface LabCommand {
   readonly id: string;

@@ -1,6 +1,6 @@
 import type { InvitationLine } from '../../src/api/contract.ts';
 import type { Shell } from '../../src/api/shell.ts';
-import { practiceAddress } from '../lab/practice-state.svelte.ts';
+import { practiceAddress } from '../lab/practice/practice-state.svelte.ts';
 import { failureCode } from '../client/failure.ts';
 import type { FailureCode, MemberConnection } from '../client/rpc.ts';
 

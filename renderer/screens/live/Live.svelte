@@ -8,7 +8,7 @@
   import { mayLead } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
   import Spinner from '../../ui/Spinner.svelte';
-  import type { FaultItem } from '../../lab/fault-items.ts';
+  import type { FaultItem } from '../../lab/inspector/fault-items.ts';
   import LabBar from './LabBar.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { backupName } from '../files/backup-name.ts';

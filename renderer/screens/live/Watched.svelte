@@ -6,12 +6,12 @@
   import type { LabView } from '../../../src/simulation/lab/view.ts';
   import { logSentence } from '../group/log-sentence.ts';
   import Icon from '../../ui/Icon.svelte';
-  import Controls from '../../lab/Controls.svelte';
-  import type { FaultItem, FaultPage, FaultTarget } from '../../lab/fault-items.ts';
+  import Controls from '../../lab/time/Controls.svelte';
+  import type { FaultItem, FaultPage, FaultTarget } from '../../lab/inspector/fault-items.ts';
   import Keys from '../../lab/Keys.svelte';
   import { playerCommands, runKey } from '../../lab/lab-commands.ts';
   import Stage from '../../lab/Stage.svelte';
-  import Timeline from '../../lab/Timeline.svelte';
+  import Timeline from '../../lab/time/Timeline.svelte';
   import { command } from '../frame/commands/commands.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';

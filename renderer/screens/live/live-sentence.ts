@@ -1,5 +1,5 @@
 import { leaderIn, type LabView, type MemberView } from '../../../src/simulation/lab/view.ts';
-import { rolesOf, type Role } from '../../lab/selection.ts';
+import { rolesOf, type Role } from '../../lab/inspector/selection.ts';
 import { eventSentence } from '../../lab/sentence.ts';
 import type { Messages } from '../../i18n/en/index.ts';
 import type { LiveEvent } from './replay/story.ts';

@@ -1,5 +1,5 @@
 import { prefersReducedMotion } from 'svelte/motion';
-import type { Player } from '../../lab/player.ts';
+import type { Player } from '../../lab/time/player.ts';
 import { countUntil, findLast } from './replay/search.ts';
 import type { Recording } from './replay/recording.ts';
 import type { Replay } from './replay/replay.ts';

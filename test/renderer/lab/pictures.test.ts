@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { stageEn } from '../../../renderer/i18n/en/stage.ts';
 import { labEn } from '../../../renderer/i18n/en/lab.ts';
-import { arrowOf, distanceTo, lanesOf } from '../../../renderer/lab/diagram-layout.ts';
-import { memberFacts } from '../../../renderer/lab/facts.ts';
-import { namedMembers } from '../../../renderer/lab/lanes.ts';
-import { cellWidthFor, contradictions, logRows } from '../../../renderer/lab/log-rows.ts';
+import { arrowOf, distanceTo, lanesOf } from '../../../renderer/lab/time/diagram-layout.ts';
+import { memberFacts } from '../../../renderer/lab/inspector/facts.ts';
+import { namedMembers } from '../../../renderer/lab/time/lanes.ts';
+import { cellWidthFor, contradictions, logRows } from '../../../renderer/lab/logs/log-rows.ts';
 import { centreOf, labelHeight, ringOf } from '../../../renderer/lab/ring-layout.ts';
-import { tallyOf } from '../../../renderer/lab/tally.ts';
+import { tallyOf } from '../../../renderer/lab/ring/tally.ts';
 import type { MemberView, PastMessage } from '../../../src/simulation/lab/view.ts';
 
 const range = (length: number): number[] => Array.from({ length }, (_, number) => number);

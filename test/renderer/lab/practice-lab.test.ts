@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { sentenceFor } from '../../../renderer/lab/sentence.ts';
-import { LabSession, updatedView, type LabFrame, type LabRequest } from '../../../renderer/lab/session.ts';
+import { LabSession, updatedView, type LabFrame, type LabRequest } from '../../../renderer/lab/practice/session.ts';
 import { labEn } from '../../../renderer/i18n/en/lab.ts';
 import { labZhCN } from '../../../renderer/i18n/zh-CN/lab.ts';
-import { translated } from '../../../renderer/lab/translated.ts';
+import { translated } from '../../../renderer/lab/practice/translated.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import { Lab } from '../../../src/simulation/lab/lab.ts';
 import { lessons } from '../../../src/simulation/lab/lessons.ts';

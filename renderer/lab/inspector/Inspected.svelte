@@ -1,0 +1,68 @@
+<!-- The inspector of the selected object, with the facts that the view has about it. -->
+<script lang="ts">
+  import type { LabView, PastMessage } from '../../../src/simulation/lab/view.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { memberFacts, messageFacts } from './facts.ts';
+  import Facts from './Facts.svelte';
+  import type { FaultPage } from './fault-items.ts';
+  import Inspector from './Inspector.svelte';
+  import Outcome from './Outcome.svelte';
+  import type { Role, Selection } from './selection.ts';
+  import { nameOf, type Words } from '../sentence.ts';
+
+  interface Props {
+    view: LabView;
+    t: Words;
+    roles: readonly Role[];
+    target: Selection;
+    /** The selected message. */
+    message: PastMessage | null;
+    /** Null: nothing can be done with the object. */
+    page: FaultPage | null;
+    /** True for real members, whose trace leaves out some facts. */
+    isTraced: boolean;
+    x: number;
+    y: number;
+    onturn: (target: Selection) => void;
+    onclose: () => void;
+  }
+  let { view, t, roles, target, message, page, isTraced, ...place }: Props = $props();
+  const words = $derived(i18n.messages.stage.facts);
+
+  const member = $derived(target.type === 'member' ? view.members[target.member] : undefined);
+  const title = $derived.by(() => {
+    if (target.type === 'member') return `${nameOf(target.member, t)} · ${roles[target.member]?.name ?? ''}`;
+    if (message === null) return page?.title ?? '';
+    return t.message(t.kind[message.kind], nameOf(message.from, t), nameOf(message.to, t));
+  });
+</script>
+
+{#snippet facts()}
+  {#if member !== undefined}
+    <Facts facts={memberFacts(member, t, words)} peers={member.peers} {t} />
+    {#if isTraced}<p class="hint">{member.power === 'off' ? words.lastKnown : words.tracedMember}</p>{/if}
+  {:else if message !== null}
+    {@const { rpc, because, end, from, to, fate } = message}
+    {#if rpc !== undefined}<p class="caption">
+        {rpc.isResponse ? words.response(rpc.name) : words.request(rpc.name)}
+      </p>{/if}
+    <Facts facts={messageFacts(message, t, words)} {t} />
+    {#if because !== undefined}<Outcome caption={words.because(nameOf(from, t))} outcome={because} />{/if}
+    {#if end !== null}
+      <Outcome caption={words.at(nameOf(to, t))} outcome={end.outcome} />
+    {:else if isTraced}
+      <p class="hint">{words.tracedMessage}</p>
+    {:else if fate === 'lost'}
+      <Outcome caption="" outcome="lost" />
+    {:else}
+      <p class="hint">{words.underWay(nameOf(to, t))}</p>
+    {/if}
+  {/if}
+{/snippet}
+
+<Inspector
+  {target}
+  page={{ title, items: message?.fate === 'lost' ? [] : (page?.items ?? []) }}
+  facts={member === undefined && message === null ? undefined : facts}
+  {...place}
+/>

@@ -1,0 +1,156 @@
+<!-- The facts and the menu of a member, a link or a message. Escape closes it, and the focus returns to the object. -->
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { menuItems, moveInMenu, placeMenu } from '../../ui/menu-keys.ts';
+  import type { FaultItem, FaultPage, FaultTarget } from './fault-items.ts';
+
+  interface Props {
+    target: FaultTarget;
+    page: FaultPage;
+    /** Pixels in the window. */
+    x: number;
+    y: number;
+    facts: Snippet | undefined;
+    onturn: (target: FaultTarget) => void;
+    onclose: () => void;
+  }
+  let { target, page, x, y, facts, onturn, onclose }: Props = $props();
+  let popover: HTMLDivElement;
+
+  $effect(() => popover.showPopover());
+
+  // Also after the page was turned.
+  $effect(() => {
+    void target;
+    void tick().then(() => {
+      placeMenu(popover, x, y);
+      (menuItems(popover)[0] ?? popover).focus({ preventScroll: true });
+    });
+  });
+
+  function choose({ leadsTo }: FaultItem): void {
+    if (typeof leadsTo !== 'function') return onturn(leadsTo);
+    leadsTo();
+    popover.hidePopover();
+  }
+
+  /** A phone changes its height whenever its address bar moves. */
+  const widthAtOpening = innerWidth;
+</script>
+
+<svelte:window onresize={() => innerWidth !== widthAtOpening && popover.hidePopover()} />
+
+<div
+  bind:this={popover}
+  class="menu inspector"
+  role="dialog"
+  aria-label={page.title}
+  tabindex="-1"
+  popover="auto"
+  data-testid="fault-menu"
+  ontoggle={({ newState }) => newState === 'closed' && onclose()}
+  onkeydown={(event) => moveInMenu(event, popover)}
+>
+  <div class="heading">
+    <h2>{page.title}</h2>
+    <button
+      type="button"
+      class="button quiet square"
+      aria-label={i18n.messages.app.close}
+      data-testid="inspector-close"
+      onclick={() => popover.hidePopover()}><Icon name="close" size={16} /></button
+    >
+  </div>
+  <div class="columns">
+    {#if facts !== undefined}<div class="contents">{@render facts()}</div>{/if}
+    {#if page.items.length > 0}
+      <div class="menu items" role="menu" aria-label={page.title}>
+        {#each page.items as item, position (position)}
+          <button type="button" role="menuitem" data-testid="fault-{item.id}" onclick={() => choose(item)}>
+            <Icon name={item.icon} />{item.label}
+            {#if typeof item.leadsTo !== 'function' && !item.label.endsWith('…')}
+              <small><Icon name="turn" size={14} /></small>
+            {/if}
+          </button>
+        {/each}
+      </div>
+    {/if}
+  </div>
+</div>
+
+<style>
+  .inspector {
+    width: max-content;
+    max-width: calc(100vw - 24px);
+    max-height: calc(100vh - 24px);
+    overflow-y: auto;
+  }
+  .heading {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    padding-inline-start: 8px;
+  }
+  h2 {
+    font-size: 13.5px;
+    font-weight: 650;
+  }
+  .columns {
+    display: flex;
+  }
+  .contents {
+    display: grid;
+    align-content: start;
+    gap: 8px;
+    width: 280px;
+    padding: 4px 12px 8px 8px;
+    font-size: 13px;
+  }
+  .items {
+    position: static;
+    flex: 1;
+    width: max-content;
+    min-width: 190px;
+    padding: 0;
+    border-radius: 0;
+    box-shadow: none;
+  }
+  .contents + .items {
+    padding-inline-start: 6px;
+    border-inline-start: 1px solid var(--hair);
+  }
+  /* A sheet at the bottom of a phone, whose menu stays within reach of the thumb. */
+  @media (max-width: 700px) {
+    .menu.inspector {
+      inset: auto 8px 8px !important;
+      width: auto;
+      max-width: none;
+      max-height: 72dvh;
+    }
+    .columns {
+      display: block;
+    }
+    .contents {
+      width: auto;
+    }
+    .items {
+      display: grid;
+      grid-template-columns: 1fr 1fr;
+      width: auto;
+      line-height: 1.25;
+    }
+    .contents + .items {
+      position: sticky;
+      bottom: -6px;
+      padding: 4px 0;
+      border: 0;
+      border-top: 1px solid var(--hair);
+    }
+    .items > button {
+      min-height: 44px;
+    }
+  }
+</style>

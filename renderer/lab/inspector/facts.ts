@@ -1,0 +1,58 @@
+/** The contents of the inspector. The names are those of figure 2 in the Raft paper, in each language. */
+import type { EntryView, GroupView, MemberView, MessageView, RpcField } from '../../../src/simulation/lab/view.ts';
+import type { Messages } from '../../i18n/en/index.ts';
+import { nameOf, type Words } from '../sentence.ts';
+
+export interface Fact {
+  readonly name: string;
+  readonly value: string | readonly EntryView[];
+}
+
+type FactWords = Messages['stage']['facts'];
+
+/** Leaves out what a trace does not tell. */
+export function memberFacts(member: MemberView, t: Words, words: FactWords): Fact[] {
+  const { term, votedFor, votes, commitIndex, appliedIndex, applied, lastIndex, snapshot, snapshotIndex } = member;
+  const isLogKnown = lastIndex > 0 || applied !== undefined;
+  if (term === 0 && !isLogKnown) return [];
+  const facts: Record<string, string | number | false | undefined> = {
+    currentTerm: term,
+    votedFor: votedFor === null ? isLogKnown && 'null' : nameOf(votedFor, t),
+    [member.role === 'candidate' ? words.votes : words.preVotes]: votes.length > 0 && namesOf(votes, t, words),
+    commitIndex: isLogKnown && commitIndex,
+    lastApplied: appliedIndex,
+    [words.stateMachine]: applied && (applied.length > 4 ? '… ' : '') + (applied.slice(-4).join(' · ') || words.empty),
+    [words.configuration]: groupInWords(member.group, t, words),
+    lastIncludedIndex: snapshotIndex > 0 && snapshotIndex,
+    lastIncludedTerm: snapshot?.lastTerm,
+    [words.snapshotMembers]: snapshot ? groupInWords(snapshot.group, t, words) : undefined,
+  };
+  return Object.entries(facts).flatMap(([name, value]) =>
+    value === false || value === undefined ? [] : { name, value: String(value) },
+  );
+}
+
+export function messageFacts({ rpc, term }: MessageView, t: Words, words: FactWords): Fact[] {
+  return (rpc?.fields ?? [{ name: 'term', value: term }]).map((field) => ({
+    name: field.name,
+    value: valueOf(field, t, words),
+  }));
+}
+
+function valueOf(field: RpcField, t: Words, words: FactWords): Fact['value'] {
+  if ('value' in field) return String(field.value);
+  if ('member' in field) return nameOf(field.member, t);
+  if ('group' in field) return groupInWords(field.group, t, words);
+  return field.entries.length === 0 ? words.empty : field.entries;
+}
+
+export function groupInWords({ voters, votersOutgoing, learners }: GroupView, t: Words, words: FactWords): string {
+  const present = namesOf(voters, t, words);
+  const all = votersOutgoing.length === 0 ? present : words.joint(namesOf(votersOutgoing, t, words), present);
+  return learners.length === 0 ? all : words.withLearners(all, namesOf(learners, t, words));
+}
+
+function namesOf(members: readonly number[], t: Words, words: FactWords): string {
+  const names = [...members].sort((a, b) => a - b).map((member) => nameOf(member, t));
+  return words.names(names);
+}

@@ -1,0 +1,255 @@
+<!-- The logs of all members below a ruler of indexes, and beside each log the value of its state machine. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { leaderIn, type MemberView } from '../../../src/simulation/lab/view.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Log from './Log.svelte';
+  import { cellWidthFor, contradictions, logRows, type LogRow } from './log-rows.ts';
+  import LogsLegend from './LogsLegend.svelte';
+  import { columnWidth, fitted, shortened, sizeToFit } from '../names.ts';
+  import { nameOf, type Words } from '../sentence.ts';
+
+  interface Props {
+    members: readonly MemberView[];
+    t: Words;
+    /** The member whose inspector is open. If it leads, the marks are its own. */
+    selected: number | null;
+    children?: Snippet | undefined;
+  }
+  let { members, t, selected, children }: Props = $props();
+  const words = $derived(i18n.messages.stage.logs);
+
+  /** People can scroll back this many entries. */
+  const longestRuler = 60;
+  const rulerHeight = 22;
+  let width = $state(400);
+  let height = $state(300);
+  let scroller: HTMLElement;
+  /** The first visible index. Null: the logs follow their end. */
+  let chosenOrigin = $state<number | null>(null);
+
+  const rows = $derived(logRows(members));
+  const isGrouped = $derived(rows.length < members.length);
+  /** Only the practice knows the words and the state machines. */
+  const hasWords = $derived(members.some(({ applied }) => applied !== undefined));
+  const contradicted = $derived(contradictions(rows.map(({ shown }) => shown)));
+  const peers = $derived.by(() => {
+    const inspected = members[selected ?? -1];
+    return (inspected?.role === 'leader' ? inspected : members[leaderIn({ members }) ?? -1])?.peers ?? [];
+  });
+
+  const nameWidth = $derived(Math.min(width * 0.3, Math.max(isGrouped ? 88 : 0, columnWidth(t.names, 13))));
+  const valueWidth = $derived(hasWords ? (width < 420 ? 54 : 66) : 0);
+  const logsWidth = $derived(width - nameWidth - valueWidth);
+  const rowHeight = $derived(Math.max(isGrouped ? 36 : 24, Math.min(64, (height - rulerHeight - 1) / rows.length)));
+  const boxHeight = $derived(Math.round(Math.min(46, rowHeight - (rowHeight < 36 ? 8 : 11))));
+
+  const last = $derived(Math.max(1, ...members.map(({ lastIndex }) => lastIndex), ...peers.map((p) => p.nextIndex)));
+  const first = $derived(Math.max(1, last - longestRuler + 1));
+  const cellWidth = $derived(cellWidthFor(last - first + 1, logsWidth, hasWords));
+  const cells = $derived(Math.max(1, Math.floor(logsWidth / cellWidth)));
+  const latestOrigin = $derived(Math.max(first, last - cells + 1));
+  const origin = $derived(Math.max(first, Math.min(chosenOrigin ?? latestOrigin, latestOrigin)));
+  const end = $derived(origin + cells - 1);
+  /** Long indexes have no room above each box. */
+  const rulerStep = $derived(Math.ceil((String(end).length * 7.5 + 6) / cellWidth));
+
+  $effect(() => {
+    if (chosenOrigin === null) scroller.scrollLeft = (latestOrigin - first) * cellWidth;
+  });
+
+  function scrolled(): void {
+    const index = first + Math.round(scroller.scrollLeft / cellWidth);
+    chosenOrigin = index >= latestOrigin ? null : index;
+  }
+
+  const namesOf = (row: LogRow): string[] => row.members.map((member) => nameOf(member, t));
+</script>
+
+<section class="pane" style:--rows={Math.min(rows.length, 9)}>
+  <header>
+    <h2>{words.title}</h2>
+    <span>{words.hint}</span>
+    {#if origin > first}
+      <button
+        type="button"
+        class="link"
+        data-testid="lab-earlier"
+        onclick={() => scroller.scrollBy(-(cells - 1) * cellWidth, 0)}>{words.earlier}</button
+      >
+    {/if}
+    {#if origin < latestOrigin}
+      <button type="button" class="link" data-testid="lab-latest" onclick={() => (chosenOrigin = null)}
+        >{words.latest}</button
+      >
+    {/if}
+  </header>
+  <!-- The logs scroll, so the keyboard must reach them. The drawing stays in place, and shows other entries. -->
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
+  <div
+    class="scroller"
+    role="group"
+    aria-label={words.title}
+    tabindex="0"
+    data-testid="lab-logs"
+    style:--hidden="{(latestOrigin - first) * cellWidth}px"
+    bind:this={scroller}
+    bind:clientWidth={width}
+    bind:clientHeight={height}
+    onscroll={scrolled}
+    onkeydown={(event) => event.key.startsWith('Arrow') && event.stopPropagation()}
+  >
+    <svg {width} height={Math.floor(rulerHeight + rowHeight * rows.length)} role="group">
+      <g class="ruler" aria-hidden="true" data-testid="lab-ruler">
+        <text class="caption" y="14">{words.index}</text>
+        {#each { length: cells }, column}
+          {#if (origin + column) % rulerStep === 0}
+            <text x={nameWidth + (column + 0.5) * cellWidth - 2} y="14">{origin + column}</text>
+          {/if}
+        {/each}
+        {#if hasWords}<text class="caption end" x={width} y="14">{words.value}</text>{/if}
+      </g>
+      {#each rows as row, position (position)}
+        {@const { log, power, commitIndex, lastIndex, applied } = row.shown}
+        {@const names = namesOf(row)}
+        {@const middle = boxHeight / 2 + 4.5}
+        <g
+          class:off={power === 'off'}
+          transform="translate(0 {Math.round(rulerHeight + rowHeight * position)})"
+          role="img"
+          aria-label={words.summary(i18n.list(names), lastIndex, commitIndex, applied?.at(-1) ?? null)}
+          data-testid="lab-log"
+          data-last={log.at(-1)?.index}
+          data-commit={commitIndex}
+          data-texts={log.flatMap(({ text }) => (text === '' ? [] : [text])).join(' · ')}
+        >
+          <text class="name" y={middle - (names.length > 1 ? 7 : 0)}
+            >{fitted(shortened(names[0] ?? ''), nameWidth - 4, 13)}</text
+          >
+          {#if names.length > 1}<text class="others" y={middle + 8}>{words.others(names.length - 1)}</text>{/if}
+          <g transform="translate({nameWidth})">
+            <Log
+              {t}
+              member={row.shown}
+              progress={peers.find(({ member }) => member === row.members[0])}
+              {contradicted}
+              {hasWords}
+              {origin}
+              {end}
+              {cellWidth}
+              height={boxHeight}
+            />
+          </g>
+          {#if applied !== undefined}
+            {@const value = applied.at(-1)}
+            {@const size = sizeToFit(value ?? '–', valueWidth - 14, 9, 12.5)}
+            {@const pill = Math.min(24, boxHeight)}
+            <g class="value" class:empty={value === undefined} transform="translate({width - valueWidth + 6})">
+              {#key value}<rect y={(boxHeight - pill) / 2} width={valueWidth - 6} height={pill} rx={pill / 2} />{/key}
+              <text x={(valueWidth - 6) / 2} y={middle - 0.5} style:font-size="{size}px" data-testid="lab-value"
+                >{fitted(value ?? '–', valueWidth - 9, size)}</text
+              >
+            </g>
+          {/if}
+        </g>
+      {/each}
+    </svg>
+  </div>
+  <LogsLegend hasProgress={hasWords} hasContradiction={contradicted.size > 0} />
+  {@render children?.()}
+</section>
+
+<style>
+  section {
+    display: grid;
+    grid-area: logs;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    gap: 4px;
+    padding: 6px 14px 10px;
+    overflow: hidden;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: 32px;
+    color: var(--ink-3);
+    font-size: 12px;
+    white-space: nowrap;
+  }
+  h2 {
+    flex: none;
+    color: var(--ink);
+    font-size: 13.5px;
+    font-weight: 650;
+  }
+  header > span {
+    flex: 1;
+    min-width: 0;
+    line-height: 14px;
+    white-space: normal;
+  }
+  .scroller {
+    display: grid;
+    grid-template-columns: calc(100% + var(--hidden));
+    overflow: auto;
+    contain: strict;
+  }
+  /* Takes the width of the whole log. */
+  .scroller::after {
+    content: '';
+    grid-area: 1 / 1;
+  }
+  @container (max-width: 719px) {
+    section {
+      grid-template-rows: auto calc(34px + var(--rows) * 35px);
+    }
+  }
+  svg {
+    position: sticky;
+    left: 0;
+    grid-area: 1 / 1;
+  }
+  .off {
+    opacity: 0.55;
+  }
+  text {
+    fill: var(--ink-3);
+    font: 500 12px var(--sans);
+    font-variant-numeric: tabular-nums;
+    text-anchor: middle;
+  }
+  .name {
+    fill: var(--ink);
+    font-size: 13px;
+    font-weight: 600;
+  }
+  .name,
+  .others,
+  .caption {
+    text-anchor: start;
+  }
+  .caption {
+    font-size: 11px;
+  }
+  .end {
+    text-anchor: end;
+  }
+  .value > rect {
+    fill: var(--accent-soft);
+    animation: applied 0.7s ease-out;
+  }
+  .value > text {
+    fill: var(--ink);
+    font-weight: 600;
+  }
+  .empty > rect {
+    fill: var(--paper-2);
+    animation: none;
+  }
+  @keyframes applied {
+    from {
+      fill: color-mix(in srgb, var(--accent) 55%, var(--raised));
+    }
+  }
+</style>

@@ -1,0 +1,57 @@
+<!-- Opens a moment that another person copied. -->
+<script lang="ts">
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Dialog from '../../ui/Dialog.svelte';
+  import { closeDialog } from '../../ui/close-dialog.ts';
+  import type { PracticeState } from './practice-state.svelte.ts';
+
+  let { practice, onclose }: { practice: PracticeState; onclose: () => void } = $props();
+  const t = $derived(i18n.messages);
+  const id = $props.id();
+  let text = $state('');
+  let isInvalid = $state(false);
+
+  function open(event: SubmitEvent): void {
+    event.preventDefault();
+    isInvalid = !practice.openMoment(text);
+    if (!isInvalid) closeDialog(event);
+  }
+</script>
+
+<Dialog title={t.lab.openMoment.title} {onclose}>
+  <div class="words">{t.lab.openMoment.text}</div>
+  <form onsubmit={open}>
+    <input
+      class="input"
+      aria-label={t.lab.openMoment.label}
+      aria-invalid={isInvalid}
+      aria-describedby="{id}-error"
+      autocomplete="off"
+      spellcheck="false"
+      data-testid="moment-text"
+      bind:value={text}
+    />
+    <p class="error" id="{id}-error" role="alert">{isInvalid ? t.lab.openMoment.invalid : ''}</p>
+    <div class="actions">
+      <button type="button" class="button" onclick={closeDialog}>{t.app.cancel}</button>
+      <button type="submit" class="button primary" disabled={text.trim() === ''} data-testid="moment-open"
+        >{t.lab.openMoment.action}</button
+      >
+    </div>
+  </form>
+</Dialog>
+
+<style>
+  .error {
+    min-height: 20px;
+    margin: 6px 0 10px;
+  }
+  .words {
+    margin-bottom: 10px;
+  }
+  .actions {
+    display: flex;
+    justify-content: flex-end;
+    gap: 8px;
+  }
+</style>

@@ -1,0 +1,261 @@
+<!-- The practice lab: a simulated cluster that people watch, break and rewind, with lessons. Needs no member. -->
+<script lang="ts">
+  import { onMount, type Snippet } from 'svelte';
+  import { lessons } from '../../../src/simulation/lab/lessons.ts';
+  import { slowMotion } from '../../../src/simulation/lab/view.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import type { ToastState } from '../../ui/toast-state.svelte.ts';
+  import Controls from '../time/Controls.svelte';
+  import Course from './Course.svelte';
+  import { faultPage, type FaultTarget } from '../inspector/fault-items.ts';
+  import Keys from '../Keys.svelte';
+  import { labCommands, runKey } from '../lab-commands.ts';
+  import OpenMoment from './OpenMoment.svelte';
+  import type { PracticeState } from './practice-state.svelte.ts';
+  import Safety from './Safety.svelte';
+  import Scaled from '../Scaled.svelte';
+  import { rolesOf } from '../inspector/selection.ts';
+  import Stage from '../Stage.svelte';
+  import Timeline from '../time/Timeline.svelte';
+
+  interface Props {
+    practice: PracticeState;
+    toast: ToastState;
+    /** Puts a link to an encoded moment on the clipboard. */
+    copyLink: (moment: string) => Promise<void>;
+    /** The bar of the app or of the web page. */
+    children: Snippet;
+  }
+  let { practice, toast, copyLink, children }: Props = $props();
+  const t = $derived(i18n.messages.lab);
+  const view = $derived(practice.view);
+  const members = $derived(view?.members ?? []);
+  const roles = $derived(rolesOf(members, t));
+  const memberCount = $derived(members.length);
+  const names = $derived(t.names.slice(0, memberCount));
+  /** The timeline arrives less often than the view, so its last periods go on. */
+  const periods = $derived.by(() => {
+    const { periods, endMs } = practice.timeline;
+    return periods.map((period) => (period.toMs < endMs ? period : { ...period, toMs: Infinity }));
+  });
+  const seconds = (ms: number): string => i18n.number(Math.round((ms * slowMotion) / 1000));
+
+  /** On a phone, the list of lessons is folded. */
+  let showsLessons = $state(false);
+  let dialog = $state<'keys' | 'open-moment' | null>(null);
+  const commands = $derived(labCommands(practice, t));
+
+  $effect(() => {
+    practice.onOutcome = (outcome) => {
+      if (outcome !== 'forked') toast.show(t[outcome]);
+      else toast.show(t.forked, { label: t.return, run: () => practice.returnToDiscarded() });
+    };
+  });
+  onMount(() => {
+    practice.enter(lessons.find(({ id }) => !practice.passed.includes(id))?.id ?? null);
+    return () => practice.leave();
+  });
+
+  /** Time stands still while a menu is open, so that messages do not arrive before the person chooses. */
+  function menuToggled({ newState }: ToggleEvent): void {
+    if (newState === 'open') practice.hold();
+    else if (document.querySelector(':popover-open') === null) practice.release();
+  }
+
+  function foldLessons({ target }: MouseEvent): void {
+    if (target instanceof Element && target.closest('li') !== null) showsLessons = false;
+  }
+
+  async function copyMoment(): Promise<void> {
+    try {
+      await copyLink(practice.moment);
+      toast.show(t.copied);
+    } catch {
+      toast.show(t.notCopied);
+    }
+  }
+</script>
+
+<svelte:window onkeydown={(event: KeyboardEvent) => runKey(event, commands, () => (dialog = 'keys'))} />
+
+<main data-testid="practice" ontogglecapture={menuToggled}>
+  <Scaled width={1200} height={memberCount <= 5 ? 720 : 770}
+    ><div class="page">
+      {@render children()}
+      <div class="course" class:open={showsLessons} onclickcapture={foldLessons}>
+        <button
+          type="button"
+          class="button unfold"
+          aria-expanded={showsLessons}
+          data-testid="lessons-button"
+          onclick={() => (showsLessons = !showsLessons)}
+          ><Icon name="list" size={16} />{i18n.messages.stage.lessons}</button
+        >
+        <Course {practice} oncopy={() => void copyMoment()} />
+      </div>
+      {#if view !== null}
+        <div class="pictures">
+          <Stage
+            {view}
+            {t}
+            {roles}
+            isStill={practice.isStill}
+            history={practice.history}
+            {periods}
+            onhistory={(ms: number) => (practice.historyMs = ms)}
+            pageOf={(target: FaultTarget) => faultPage(target, practice, t)}
+            sentence={practice.sentence(t)}
+            isMenuMarked={practice.isWaiting}
+            event={view.event?.type}
+            hint={practice.isStill ? i18n.messages.live.stillHint : t.hint}
+          >
+            {#snippet menuItems()}
+              {#each commands.filter(({ isInMenu }) => isInMenu) as { id, icon, label, keys, run } (id)}
+                <button type="button" role="menuitem" data-testid="lab-{id}" onclick={run}>
+                  <Icon name={icon} />{label}
+                  {#if keys[0] !== undefined}<kbd>{keys[0].toUpperCase()}</kbd>{/if}
+                </button>
+              {/each}
+              <hr />
+              <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}
+                ><Icon name="copy" />{t.menu.copyMoment}</button
+              >
+              <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open-moment')}
+                ><Icon name="link" />{t.menu.openMoment}</button
+              >
+              <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}
+                ><Icon name="info" />{t.menu.keys}<kbd>?</kbd></button
+              >
+            {/snippet}
+            {#snippet time()}
+              <Controls
+                player={practice}
+                atMs={view.atMs}
+                time={practice.isPast ? t.back(seconds(practice.endMs - view.atMs)) : t.seconds(seconds(view.atMs))}
+              >
+                {#if practice.isPast}
+                  <button
+                    type="button"
+                    class="button soft"
+                    data-testid="lab-continue"
+                    onclick={() => practice.continueFromHere()}>{t.continue}</button
+                  >
+                {/if}
+                {#snippet end()}<Safety {view} />{/snippet}
+              </Controls>
+              <Timeline
+                timeline={practice.timeline}
+                {names}
+                atMs={view.atMs}
+                endMs={practice.endMs}
+                time={t.seconds(seconds(view.atMs))}
+                onseek={(atMs: number) => practice.seek(atMs)}
+              />
+            {/snippet}
+          </Stage>
+        </div>
+      {/if}
+    </div></Scaled
+  >
+</main>
+
+{#if dialog === 'keys'}
+  <Keys {commands} onclose={() => (dialog = null)} />
+{:else if dialog === 'open-moment'}
+  <OpenMoment {practice} onclose={() => (dialog = null)} />
+{/if}
+
+<style>
+  main {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  .page {
+    display: grid;
+    grid-template: 56px minmax(0, 1fr) / 264px minmax(0, 1fr);
+    gap: 0 16px;
+    padding: 0 18px 0 24px;
+  }
+  .page > :global(header) {
+    grid-column: 1 / -1;
+  }
+  .course,
+  .pictures {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    padding-bottom: 16px;
+  }
+  .pictures {
+    grid-template-rows: minmax(min-content, 1fr);
+    margin-inline: -2px -12px;
+    padding-inline: 2px 12px;
+    overflow-y: auto;
+  }
+  .unfold {
+    display: none;
+  }
+  @media (max-width: 1080px) {
+    .page {
+      grid-template-columns: 228px minmax(0, 1fr);
+      gap: 0 14px;
+      padding: 0 16px;
+    }
+  }
+  /* On a phone, the pictures scroll above the lesson. */
+  @media (max-width: 700px) {
+    .page {
+      grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+      padding: 0 10px;
+    }
+    .pictures {
+      grid-row: 2;
+      margin-inline: -10px;
+      padding: 0 10px 10px;
+    }
+    .course {
+      position: relative;
+      grid-row: 3;
+      max-height: 36dvh;
+      margin-inline: -10px;
+      padding: 0 10px;
+      background: var(--raised);
+      box-shadow: var(--float);
+    }
+    .course.open {
+      max-height: 70dvh;
+    }
+    .unfold {
+      position: absolute;
+      top: 6px;
+      right: 8px;
+      z-index: 1;
+      display: flex;
+      margin: 0;
+    }
+    .course:not(.open) > :global(ol > li:not([aria-current])) {
+      display: none;
+    }
+    .course > :global(ol > li > .name) {
+      min-height: 44px;
+    }
+    .course > :global(ol > li > .pane) {
+      margin: 0;
+      padding: 6px 4px 4px;
+      box-shadow: none;
+    }
+    .course > :global(ol > li > .pane h2) {
+      min-height: 30px;
+      padding-inline-end: 104px;
+    }
+    .course > :global(ol > li > .pane .text) {
+      font-size: 13.5px;
+      line-height: 1.4;
+    }
+    .course > :global(ol > li > .pane .button.go) {
+      position: sticky;
+      bottom: 0;
+      min-height: 42px;
+    }
+  }
+</style>

@@ -1,0 +1,25 @@
+import { leaderIn, type LabView } from '../../../src/simulation/lab/view.ts';
+import type { LabAction } from '../../../src/simulation/lab/actions.ts';
+
+/** Lets everything work again: laptops and links. */
+export function repairs({ members, links }: LabView): readonly LabAction[] {
+  return [
+    ...members.flatMap(({ power, disk }, member): LabAction[] => [
+      ...(power === 'off' ? [{ type: 'start', member } as const] : []),
+      ...(power === 'paused' ? [{ type: 'resume', member } as const] : []),
+      ...(disk === 'normal' ? [] : [{ type: 'normal-disk', member } as const]),
+    ]),
+    ...(links.length > 0 ? [{ type: 'heal-all' } as const] : []),
+  ];
+}
+
+/** Switches the leader off and on again. */
+export function restartOfLeader(view: LabView): readonly LabAction[] {
+  const member = leaderIn(view);
+  return member === null
+    ? []
+    : [
+        { type: 'stop', member },
+        { type: 'start', member },
+      ];
+}

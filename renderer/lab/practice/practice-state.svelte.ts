@@ -1,0 +1,380 @@
+import { prefersReducedMotion } from 'svelte/motion';
+import { labBugs, type LabBugId } from '../../../src/simulation/lab/bugs.ts';
+import { lessons } from '../../../src/simulation/lab/lessons.ts';
+import { decodeLink, encodeLink, type LinkedTask } from '../../../src/simulation/lab/link.ts';
+import {
+  allExtensions,
+  decodeMoment,
+  type Extensions,
+  type LabMoment,
+  type LabSetUp,
+} from '../../../src/simulation/lab/moment.ts';
+import {
+  leaderIn,
+  slowMotion,
+  type LabTimeline,
+  type LabView,
+  type PastMessage,
+} from '../../../src/simulation/lab/view.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import { remember, remembered } from '../../ui/window-memory.ts';
+import { repairs, restartOfLeader } from './composed-actions.ts';
+import { LabWorker } from './lab-worker.ts';
+import { openingSentence, sentenceFor, type Words } from '../sentence.ts';
+import { updatedView, type LabFrame, type LabRequest, type TaskState } from './session.ts';
+import { translated } from './translated.ts';
+import type { LabAction } from '../../../src/simulation/lab/actions.ts';
+
+/** A link to a moment is this address or that of the web page, `#`, and the encoded moment. */
+export const practiceAddress = 'raftpad://practice';
+
+const speeds = [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10] as const;
+
+const timelineEveryMs = 100;
+/** A window that was hidden or busy does not run the missed time. */
+const longestFrameMs = 60;
+const passedKey = 'lab.passed';
+/** The logs of most lessons already contain the first three. */
+const exampleWords = ['bread', 'rope', 'map', 'tent', 'cup', 'jam', 'rice', 'pen', 'ink', 'hat'];
+
+/** The example of a bug with the bug switched `on` or `off`, or a `challenge`, in which the person has to cause the harm. */
+export interface BugExample {
+  readonly bug: LabBugId;
+  readonly mode: 'on' | 'off' | 'challenge';
+}
+
+/** The practice lab of this window. It keeps its state while the person looks at other screens. */
+export class PracticeState {
+  readonly #Thread: new () => Worker;
+  #worker: LabWorker | null = null;
+  #view = $state.raw<LabView | null>(null);
+  readonly #shownView = $derived(translated(this.#view, i18n.messages.lab.examples));
+  #setUp = $state.raw<LabSetUp | null>(null);
+  #timeline = $state.raw<LabTimeline>({ endMs: 0, periods: [], commitsMs: [] });
+  #history = $state.raw<readonly PastMessage[]>([]);
+  readonly #shownHistory = $derived(translated(this.#history, i18n.messages.lab.examples));
+  #historyMs = 0;
+  #endMs = $state(0);
+  #task = $state.raw<TaskState | null>(null);
+  #example = $state.raw<BugExample | null>(null);
+  #passed = $state.raw<readonly string[]>([]);
+  #isPlaying = $state(false);
+  #speed = $state<number>(speeds.indexOf(1));
+  #moment = '';
+  /** A lesson, or a moment. */
+  #beginning: string | LabMoment = '';
+  #mustResume = false;
+  /** True if a lesson has stopped the time. An action lets it go on. */
+  #isPausedByLesson = false;
+  #written = 0;
+  #animation = 0;
+  #lastFrameMs = 0;
+  #lastTimelineMs = 0;
+  /** The person's answer to the question of the current task. */
+  prediction = $state<'yes' | 'no' | null>(null);
+  /** Called when an action was impossible, failed, or discarded a part of the recording. */
+  onOutcome: (outcome: 'refused' | 'failed' | 'forked') => void = () => undefined;
+
+  /** `Thread` runs `worker.ts`. */
+  constructor(Thread: new () => Worker) {
+    this.#Thread = Thread;
+    const passed = remembered(passedKey);
+    if (Array.isArray(passed)) this.#passed = passed.filter((id): id is string => typeof id === 'string');
+  }
+
+  /** Null until the worker has started. */
+  get view(): LabView | null {
+    return this.#shownView;
+  }
+  get timeline(): LabTimeline {
+    return this.#timeline;
+  }
+  /** The messages of the last `historyMs` before the shown moment. */
+  get history(): readonly PastMessage[] {
+    return this.#shownHistory;
+  }
+  get historyMs(): number {
+    return this.#historyMs;
+  }
+  /** Set this to 0 while nothing shows the history, because each change copies it. */
+  set historyMs(ms: number) {
+    if (ms === this.#historyMs) return;
+    this.#historyMs = ms;
+    this.#request({ type: 'keep-history', ms });
+  }
+  get endMs(): number {
+    return this.#endMs;
+  }
+  /** True if the shown moment is not the last one. */
+  get isPast(): boolean {
+    return this.#view !== null && this.#view.atMs < this.#endMs;
+  }
+  /** Null: a practice without a lesson. */
+  get task(): TaskState | null {
+    return this.#task;
+  }
+  get example(): BugExample | null {
+    return this.#example;
+  }
+  get extensions(): Extensions {
+    return this.#setUp?.extensions ?? allExtensions;
+  }
+  get hasBug(): boolean {
+    return this.#setUp?.bug !== undefined;
+  }
+  /** The lessons that the person has completed, also before the last start. */
+  get passed(): readonly string[] {
+    return this.#passed;
+  }
+  /** True while a task holds the time. The time goes on by itself after the person has acted. */
+  get isWaiting(): boolean {
+    return this.#task?.isWaiting === true;
+  }
+  get isPlaying(): boolean {
+    return this.#isPlaying && !this.isWaiting;
+  }
+  /** True if messages must be hidden, because they would move. */
+  get isStill(): boolean {
+    return prefersReducedMotion.current && this.isPlaying;
+  }
+  get speed(): number {
+    return speeds[this.#speed] ?? 1;
+  }
+  /** The shown moment with its task or example as a text, for other people. */
+  get moment(): string {
+    const moment = decodeMoment(this.#moment);
+    const task = this.#task;
+    const example = this.#example;
+    if (moment === null) return this.#moment;
+    if (task !== null && task.atMs <= moment.atMs) return encodeLink({ moment, task });
+    return encodeLink(example === null || example.mode === 'challenge' ? { moment } : { moment, example: example.bug });
+  }
+
+  /** Returns the sentence about the shown moment. */
+  sentence(words: Words): string {
+    const { view } = this;
+    if (view === null) return '';
+    if (this.isWaiting) return words.timeWaits;
+    return this.#task?.isUntouched === true ? openingSentence(view, words) : sentenceFor(view, words);
+  }
+
+  /** Shows the lab, which goes on if it was running. The first time, it starts with this lesson; null: without one. */
+  enter(lesson: string | null): void {
+    if (this.#worker !== null) return this.release();
+    if (lesson === null) this.beginFreely(5);
+    else this.begin(lesson);
+    if (prefersReducedMotion.current && lesson === null) this.pause();
+  }
+
+  leave(): void {
+    this.hold();
+  }
+
+  /** Stops the time until `release`. */
+  hold(): void {
+    this.#mustResume ||= this.#isPlaying;
+    this.#stop();
+  }
+
+  release(): void {
+    if (this.#mustResume) this.play();
+  }
+
+  begin(from: string | LabMoment, shownMs = Infinity, task?: LinkedTask): void {
+    const isLesson = typeof from === 'string' || task !== undefined;
+    this.#worker ??= new LabWorker(new this.#Thread(), (frame) => this.#take(frame));
+    this.#beginning = task?.lesson ?? from;
+    this.#example = isLesson || from.bug === undefined ? null : { bug: from.bug, mode: 'challenge' };
+    this.#written = isLesson ? 3 : 0;
+    this.prediction = null;
+    if (isLesson) this.#pauseForLesson();
+    else this.play();
+    this.#request({ type: 'begin', from, shownMs, task });
+    this.#request({ type: 'keep-history', ms: this.#historyMs });
+  }
+
+  beginFreely(members: number, extensions = allExtensions): void {
+    const seed = Math.floor(Math.random() * 2 ** 32);
+    this.begin({ seed, members, extensions, takesSnapshots: true, actions: [], atMs: 0 });
+  }
+
+  /** Records the whole example, and plays it from `shownMs`. A challenge begins like the example, but without its actions. */
+  beginExample(example: BugExample, shownMs = 0): void {
+    const { bug, mode } = example;
+    const moment = decodeMoment(labBugs[bug].moment);
+    if (moment === null) throw new Error(`The example of the bug ${bug} is no moment.`);
+    if (mode === 'challenge') this.begin({ ...moment, bug, actions: [], atMs: 0 });
+    else this.begin(mode === 'on' ? { ...moment, bug } : moment, shownMs);
+    this.#example = example;
+  }
+
+  beginAgain(): void {
+    if (this.#example === null) this.begin(this.#beginning);
+    else this.beginExample(this.#example);
+  }
+
+  /** Opens a link of the app or of the web page. Returns false if the link contains no moment. */
+  openMoment(address: string): boolean {
+    const link = decodeLink(address.slice(address.indexOf('#') + 1).trim());
+    if (link === null) return false;
+    const { moment, task, example } = link;
+    if (example === undefined) this.begin(moment, Infinity, task);
+    else this.beginExample({ bug: example, mode: moment.bug === undefined ? 'off' : 'on' }, moment.atMs);
+    if (task === undefined) this.pause();
+    return true;
+  }
+
+  play(): void {
+    this.#mustResume = this.#isPausedByLesson = false;
+    if (this.#isPlaying) return;
+    this.#isPlaying = true;
+    this.#lastFrameMs = performance.now();
+    this.#animation = requestAnimationFrame((now) => this.#advance(now));
+  }
+
+  pause(): void {
+    this.#mustResume = this.#isPausedByLesson = false;
+    this.#stop();
+  }
+
+  toggle(): void {
+    if (this.isPlaying) this.pause();
+    else this.play();
+  }
+
+  changeSpeed(steps: number): void {
+    this.#speed = Math.max(0, Math.min(speeds.length - 1, this.#speed + steps));
+  }
+
+  seek(atMs: number): void {
+    this.pause();
+    this.#request({ type: 'show', atMs, withTimeline: true });
+  }
+
+  step(isBack = false): void {
+    this.pause();
+    this.#request({ type: 'step', isBack });
+  }
+
+  act(...actions: readonly LabAction[]): void {
+    if (actions.length === 0) return this.onOutcome('refused');
+    this.#leaveExample();
+    this.#request({ type: 'act', actions });
+    if (this.#isPausedByLesson) this.play();
+  }
+
+  /** Writes the next example word on a laptop; by default, on the one that leads. */
+  write(member = this.#view === null ? 0 : (leaderIn(this.#view) ?? 0)): void {
+    const text = exampleWords[this.#written % exampleWords.length];
+    if (text === undefined) return;
+    this.#written += 1;
+    this.act({ type: 'write', member, text });
+  }
+
+  restartLeader(): void {
+    if (this.#view !== null) this.act(...restartOfLeader(this.#view));
+  }
+
+  repairAll(): void {
+    if (this.#view !== null) this.act(...repairs(this.#view));
+  }
+
+  addLaptop(): void {
+    if (this.#view !== null) this.act({ type: 'add', member: this.#view.members.length });
+  }
+
+  /** Solves the current task. */
+  solve(): void {
+    this.#request({ type: 'solve' });
+    this.play();
+  }
+
+  nextTask(): void {
+    this.prediction = null;
+    this.#pauseForLesson();
+    this.#request({ type: 'next-task' });
+  }
+
+  /** Discards everything after the shown moment. */
+  continueFromHere(): void {
+    this.#leaveExample();
+    this.#request({ type: 'continue' });
+  }
+
+  /** Brings back what was discarded last. */
+  returnToDiscarded(): void {
+    this.pause();
+    this.#request({ type: 'return' });
+  }
+
+  #pauseForLesson(): void {
+    this.pause();
+    this.#isPausedByLesson = true;
+  }
+
+  /** The texts of an example are true only of its own actions. */
+  #leaveExample(): void {
+    const example = this.#example;
+    if (example !== null) this.#example = example.mode === 'off' ? null : { ...example, mode: 'challenge' };
+  }
+
+  #stop(): void {
+    if (!this.#isPlaying) return;
+    this.#isPlaying = false;
+    cancelAnimationFrame(this.#animation);
+    // The latest frame may have had no timeline.
+    this.#request({ type: 'stay' });
+  }
+
+  #request(request: LabRequest): void {
+    void this.#worker?.request(request).then((frame) => {
+      if (frame === null) {
+        this.pause();
+        this.onOutcome('failed');
+      } else if (frame.isRefused) this.onOutcome('refused');
+      else if (frame.hasForked) this.onOutcome('forked');
+    });
+  }
+
+  /** Asks for the next frame, unless the worker is still busy. */
+  #advance(nowMs: number): void {
+    if (!this.#isPlaying) return;
+    if (this.#worker?.isBusy === false && this.#view !== null) {
+      const passedMs = Math.min(longestFrameMs, Math.max(0, nowMs - this.#lastFrameMs));
+      const withTimeline = nowMs - this.#lastTimelineMs >= timelineEveryMs;
+      if (withTimeline) this.#lastTimelineMs = nowMs;
+      this.#lastFrameMs = nowMs;
+      this.#request({ type: 'show', atMs: this.#view.atMs + (passedMs * this.speed) / slowMotion, withTimeline });
+    }
+    this.#animation = requestAnimationFrame((now) => this.#advance(now));
+  }
+
+  #take(frame: LabFrame): void {
+    const wasHarmless = this.#view?.harms?.length === 0;
+    this.#view = updatedView(this.#view, frame);
+    if (JSON.stringify(frame.setUp) !== JSON.stringify(this.#setUp)) this.#setUp = frame.setUp;
+    this.#endMs = frame.endMs;
+    if (frame.history !== null) this.#history = frame.history;
+    if (frame.timeline !== null) this.#timeline = frame.timeline;
+    if (frame.moment !== null) this.#moment = frame.moment;
+    this.#takeTask(frame.task);
+    if (this.#view.broken !== null && !this.isPast) this.pause();
+    // The link that wins a challenge must include the harm, and has no fractions of a millisecond.
+    const [harm] = this.#view.harms ?? [];
+    if (wasHarmless && harm !== undefined && this.#isPlaying && this.#example?.mode === 'challenge')
+      this.seek(Math.ceil(harm.atMs));
+  }
+
+  #takeTask(task: TaskState | null): void {
+    if (JSON.stringify(task) === JSON.stringify(this.#task)) return;
+    const before = this.#task;
+    this.#task = task;
+    if (task !== null && task.lesson === before?.lesson && task.done > before.done && this.#isPlaying)
+      this.#pauseForLesson();
+    const tasks = lessons.find(({ id }) => id === task?.lesson)?.tasks ?? [];
+    const isPassed = task?.task === tasks.length - 1 && task.done === tasks.at(-1)?.statements.length;
+    if (!isPassed || this.#passed.includes(task.lesson)) return;
+    this.#passed = [...this.#passed, task.lesson];
+    remember(passedKey, this.#passed);
+  }
+}

@@ -1,0 +1,316 @@
+import { Lab } from '../../../src/simulation/lab/lab.ts';
+import { hasSameFaults, labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lesson.ts';
+import { lessons } from '../../../src/simulation/lab/lessons.ts';
+import { encodeMoment } from '../../../src/simulation/lab/moment.ts';
+import type { LabAction } from '../../../src/simulation/lab/actions.ts';
+import type { LabCores } from '../../../src/simulation/lab/bugs.ts';
+import type { Lesson } from '../../../src/simulation/lab/lesson.ts';
+import type { LinkedTask } from '../../../src/simulation/lab/link.ts';
+import type { LabMoment, LabSetUp } from '../../../src/simulation/lab/moment.ts';
+import type { LabTimeline, LabView, MemberView, PastMessage } from '../../../src/simulation/lab/view.ts';
+
+/** Each request gets one `LabFrame`, in the same order. */
+export type LabRequest = Readonly<
+  /** Starts from the beginning of a lesson, or from any moment, which may be in a task. `shownMs` shows an earlier time first. */
+  | { type: 'begin'; from: string | LabMoment; shownMs?: number; task?: LinkedTask | undefined }
+  /** Shows a recorded moment, or runs until this time or the next statement. The timeline is slow: request it a few times a second. */
+  | { type: 'show'; atMs: number; withTimeline: boolean }
+  /** Frames contain the messages of this time before the shown moment. */
+  | { type: 'keep-history'; ms: number }
+  /** Only returns a complete frame. */
+  | { type: 'stay' }
+  /** To the next change, or to the event before. */
+  | { type: 'step'; isBack: boolean }
+  /** At an earlier moment, this discards everything after the moment. */
+  | { type: 'act'; actions: readonly LabAction[] }
+  /** Solves the current task. Discards the run if the solution no longer works there. */
+  | { type: 'solve' }
+  /** Discards everything after the shown moment. */
+  | { type: 'continue' }
+  /** Brings back the latest discarded run. */
+  | { type: 'return' }
+  | { type: 'next-task' }
+>;
+
+/** Contains only what changed since the last frame. */
+export interface LabFrame {
+  readonly view: Partial<Omit<LabView, 'members'>>;
+  readonly members: readonly Partial<MemberView>[];
+  /** Null: unchanged. */
+  readonly history: readonly PastMessage[] | null;
+  /** The end of the recording. */
+  readonly endMs: number;
+  readonly timeline: LabTimeline | null;
+  readonly setUp: LabSetUp;
+  /** Null outside of lessons. */
+  readonly task: TaskState | null;
+  /** The shown moment as a short text. Null without a timeline. */
+  readonly moment: string | null;
+  /** True if an action was impossible. */
+  readonly isRefused: boolean;
+  /** True if the request discarded a part of the recording. */
+  readonly hasForked: boolean;
+}
+
+export interface TaskState extends LinkedTask {
+  /** The number of statements that are true. */
+  readonly done: number;
+  /** True after `solve`. */
+  readonly isSolving: boolean;
+  /** True while the task holds the time until the person acts. */
+  readonly isWaiting: boolean;
+  /** True if the shown moment is in the task, but before its first event. */
+  readonly isUntouched: boolean;
+  /** True if the person's run did not fit the task, and was replaced. */
+  readonly wasReset: boolean;
+}
+
+/** The lab that one window shows. */
+export class LabSession {
+  private readonly cores: LabCores;
+  private lab: Lab;
+  private shownMs = 0;
+  private discarded: Readonly<{ lab: Lab; shownMs: number; tasks: readonly TaskProgress[] }> | null = null;
+  /** The tasks that have begun in this run. The last one is current. */
+  private tasks: readonly TaskProgress[] = [];
+  private isSolving = false;
+  private wasReset = false;
+  private sent: LabView | null = null;
+  private historyMs = 0;
+  private sentHistory: readonly PastMessage[] = [];
+
+  constructor(cores: LabCores) {
+    this.cores = cores;
+    this.lab = new Lab(cores.correct, { seed: 0, members: 1, actions: [], atMs: 0 });
+  }
+
+  handle(request: LabRequest): LabFrame {
+    const before = this.discarded;
+    const isPossible = this.perform(request);
+    const hasForked = this.discarded !== null && this.discarded !== before;
+    const isRunning = request.type === 'show' && !request.withTimeline;
+    return {
+      ...this.changes(),
+      history: this.changedHistory(),
+      endMs: this.lab.nowMs,
+      timeline: isRunning ? null : this.lab.timeline(),
+      setUp: this.lab.setUp,
+      task: this.taskState(),
+      moment: isRunning ? null : encodeMoment(this.lab.moment(this.shownMs)),
+      isRefused: !isPossible,
+      hasForked,
+    };
+  }
+
+  private get progress(): TaskProgress | null {
+    return this.tasks.at(-1) ?? null;
+  }
+
+  /** Returns false if an action was impossible. */
+  private perform(request: LabRequest): boolean {
+    switch (request.type) {
+      case 'begin':
+        this.begin(request.from, request.task);
+        this.shownMs = Math.min(this.lab.nowMs, request.shownMs ?? Infinity);
+        return true;
+      case 'show':
+        this.advance(request.atMs);
+        return true;
+      case 'keep-history':
+        this.historyMs = request.ms;
+        return true;
+      case 'stay':
+        return true;
+      case 'step':
+        this.step(request.isBack);
+        return true;
+      case 'act':
+        this.isSolving = false;
+        return this.act(request.actions);
+      case 'solve': {
+        this.reachSolvableMoment();
+        this.isSolving = true;
+        return this.act(this.progress?.task.solution?.(this.lab.view()) ?? []);
+      }
+      case 'continue':
+        this.fork();
+        return true;
+      case 'return':
+        if (this.discarded === null) return false;
+        ({ lab: this.lab, shownMs: this.shownMs, tasks: this.tasks } = this.discarded);
+        this.discarded = null;
+        this.isSolving = false;
+        return true;
+      case 'next-task':
+        this.startNextTask();
+        return true;
+    }
+  }
+
+  private begin(from: string | LabMoment, task?: LinkedTask): void {
+    const lesson = lessons.find(({ id }) => id === (task?.lesson ?? from));
+    this.discarded = null;
+    this.tasks = [];
+    this.isSolving = this.wasReset = false;
+    if (typeof from !== 'string') {
+      if (lesson === undefined || task === undefined) this.lab = this.labAt(from);
+      else this.replayTask(from, lesson, task);
+    } else if (lesson === undefined) throw new Error('There is no such lesson.');
+    else this.restartAt(lesson, 0);
+  }
+
+  private labAt(moment: LabMoment): Lab {
+    return new Lab(this.cores[moment.bug ?? 'correct'], moment);
+  }
+
+  /** Ticks the statements again that were true in the moment of a link. */
+  private replayTask(moment: LabMoment, lesson: Lesson, { task, atMs, earlierActions }: LinkedTask): void {
+    const lab = this.labAt({ ...moment, atMs, actions: moment.actions.slice(0, earlierActions) });
+    const progress = new TaskProgress(lesson, task, lab);
+    const runTo = (toMs: number): void => {
+      // A link may be hours long, and checking is slow.
+      progress.run(lab, Math.min(toMs, lab.nowMs + patienceMs));
+      lab.advance(toMs);
+    };
+    for (const timed of moment.actions.slice(earlierActions)) {
+      runTo(timed.atMs);
+      lab.act(timed.action);
+      progress.update(lab);
+    }
+    runTo(moment.atMs);
+    this.lab = lab;
+    this.tasks = [progress];
+  }
+
+  /** Replaces the run by one in which the task has just begun. */
+  private restartAt(lesson: Lesson, position: number): void {
+    this.lab = labForTask(this.cores, lesson, position);
+    this.shownMs = this.lab.nowMs;
+    this.tasks = [new TaskProgress(lesson, position, this.lab)];
+  }
+
+  /** The person's run goes on only if the text of the next task is true of that run, and the task can be solved there. */
+  private startNextTask(): void {
+    const { progress } = this;
+    const task = progress?.lesson.tasks[progress.position + 1];
+    if (progress === null || task === undefined) return;
+    this.finishMillisecond();
+    const { lab, tasks } = this;
+    const next = new TaskProgress(progress.lesson, progress.position + 1, lab);
+    this.restartAt(next.lesson, next.position);
+    this.discarded = null;
+    this.isSolving = this.wasReset = false;
+    if (task.begin !== undefined) return;
+    this.wasReset = !hasSameFaults(this.lab.view(), lab.view()) || !next.isSolvable(lab);
+    if (this.wasReset) return;
+    this.lab = lab;
+    this.shownMs = lab.nowMs;
+    this.tasks = [...tasks, next];
+  }
+
+  /** A lab can be rewound only to a full millisecond. */
+  private finishMillisecond(): void {
+    this.lab.advance(Math.ceil(this.lab.nowMs));
+    this.shownMs = this.lab.nowMs;
+  }
+
+  /** Begins the current task again if its solution no longer works. */
+  private reachSolvableMoment(): void {
+    const { lab, shownMs, tasks, progress } = this;
+    if (progress === null) return;
+    this.fork();
+    this.finishMillisecond();
+    if (this.tasks.length === tasks.length && this.progress?.isSolvable(this.lab) === true) return;
+    this.restartAt(progress.lesson, progress.position);
+    this.discarded = { lab, shownMs, tasks };
+  }
+
+  private advance(toMs: number): void {
+    const { lab, progress } = this;
+    if (progress === null) lab.advance(toMs);
+    else progress.advance(lab, toMs);
+    this.shownMs = Math.min(toMs, lab.nowMs);
+  }
+
+  /** Shows events at the next full millisecond, because a shared moment has no fractions. */
+  private step(isBack: boolean): void {
+    const { lab, shownMs } = this;
+    if (!isBack && shownMs >= lab.nowMs) {
+      lab.step();
+      lab.advance(Math.ceil(lab.nowMs));
+      this.progress?.update(lab);
+      this.shownMs = lab.nowMs;
+      return;
+    }
+    const times = lab.events(-1).map(({ atMs }) => Math.ceil(atMs));
+    this.shownMs = isBack
+      ? (times.filter((atMs) => atMs < shownMs).at(-1) ?? 0)
+      : Math.min(lab.nowMs, times.find((atMs) => atMs > shownMs) ?? lab.nowMs);
+  }
+
+  private act(actions: readonly LabAction[]): boolean {
+    this.fork();
+    const isPossible = actions.map((action) => this.lab.act(action)).includes(true);
+    this.progress?.update(this.lab);
+    this.shownMs = this.lab.nowMs;
+    return isPossible || actions.length === 0;
+  }
+
+  /** Continues from the shown moment, if that is not the last one. A lesson keeps its set-up, which its tasks need. */
+  private fork(): void {
+    if (this.shownMs >= this.lab.nowMs) return;
+    this.discarded = { lab: this.lab, shownMs: this.shownMs, tasks: this.tasks };
+    const [first] = this.tasks;
+    this.lab = this.lab.rewound(Math.max(this.shownMs, first?.start.atMs ?? 0));
+    this.shownMs = this.lab.nowMs;
+    this.isSolving = false;
+    this.tasks = this.tasks.flatMap((task) => task.rewound(this.lab) ?? []);
+  }
+
+  private taskState(): TaskState | null {
+    const { progress, shownMs, isSolving, wasReset } = this;
+    if (progress === null) return null;
+    const { lesson, position, start, done } = progress;
+    const isWaiting = progress.holdsTime && shownMs >= this.lab.nowMs;
+    const isUntouched = shownMs >= start.atMs && shownMs < progress.firstEventMs;
+    return { lesson: lesson.id, task: position, ...start, done, isSolving, isWaiting, isUntouched, wasReset };
+  }
+
+  private changedHistory(): readonly PastMessage[] | null {
+    const { lab, shownMs, historyMs } = this;
+    const history = historyMs === 0 ? [] : lab.messagesBetween(shownMs - historyMs, shownMs);
+    if (haveSameItems(history, this.sentHistory)) return null;
+    this.sentHistory = history;
+    return history;
+  }
+
+  private changes(): Pick<LabFrame, 'view' | 'members'> {
+    const previous = this.sent;
+    const next = this.lab.view(this.shownMs);
+    const isSameTraffic = previous !== null && haveSameItems(previous.messages, next.messages);
+    this.sent = isSameTraffic ? { ...next, messages: previous.messages } : next;
+    const { members, ...view } = this.sent;
+    return {
+      view: changed(view, previous),
+      members: members.map((member, number) => changed(member, previous?.members[number])),
+    };
+  }
+}
+
+/** Puts a frame together with the view before. Unchanged parts stay the same objects, so that they need no update. */
+export function updatedView(previous: LabView | null, { view, members }: LabFrame): LabView {
+  const before = previous?.members ?? [];
+  const isSame = members.length === before.length && members.every((member) => Object.keys(member).length === 0);
+  const next = isSame ? before : members.map((member, number) => ({ ...before[number], ...member }) as MemberView);
+  return { ...previous, ...view, members: next } as LabView;
+}
+
+function haveSameItems(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.length === b.length && a.every((item, position) => item === b[position]);
+}
+
+function changed<Of extends object>(next: Of, previous: Of | null | undefined): Partial<Of> {
+  if (previous === null || previous === undefined) return next;
+  const entries = Object.entries(next) as [keyof Of, unknown][];
+  return Object.fromEntries(entries.filter(([key, value]) => previous[key] !== value)) as Partial<Of>;
+}

@@ -1,0 +1,229 @@
+<!-- The members in a ring, with the links and the messages between them. -->
+<script lang="ts">
+  import { leaderIn, type LabView, type MemberView, type MessageView } from '../../../src/simulation/lab/view.ts';
+  import Dial from './Dial.svelte';
+  import Member from './Member.svelte';
+  import { joined, lookOf, shapeOf } from '../message-looks.ts';
+  import { clicked, placeIn } from '../pointer.ts';
+  import { along, centreOf, curve, largestSmallGroup, ringOf, type Point } from '../ring-layout.ts';
+  import type { Role, Select, Selection } from '../inspector/selection.ts';
+  import { nameOf, type Words } from '../sentence.ts';
+  import { isCampaigning, tallyOf } from './tally.ts';
+
+  interface Props {
+    view: LabView;
+    t: Words;
+    /** For each member. */
+    roles: readonly Role[];
+    /** True if links have a menu. */
+    hasFaults: boolean;
+    selected: Selection | null;
+    onselect: Select;
+  }
+  let { view, t, roles, hasFaults, selected, onselect }: Props = $props();
+
+  let width = $state(360);
+  let height = $state(380);
+  const members = $derived(view.members);
+  const count = $derived(members.length);
+  const isCrowd = $derived(count > largestSmallGroup);
+  const ring = $derived(ringOf(count, width, height));
+  const centre = $derived({ x: width / 2, y: centreOf(ring, height) });
+  const viewBox = $derived(`${-centre.x} ${-centre.y} ${width} ${height}`);
+  const leader = $derived(leaderIn(view));
+  const links = $derived(view.links);
+  const allRequests = $derived(view.requests ?? []);
+  /** Clients leave some time after their answer. */
+  const requests = $derived(
+    allRequests.filter((each) => each.state === 'waiting' || allRequests.slice(-2).includes(each)),
+  );
+  const tally = $derived(tallyOf(members));
+  const placeOf = (member: number): Point => ring.seats[member] ?? { x: 0, y: 0 };
+
+  /** A crowd has hundreds of pairs, so only the links of the leader and those with a fault are drawn. */
+  const pairs = $derived(
+    Array.from({ length: count }).flatMap((_, b) =>
+      Array.from({ length: b }).flatMap((_, a) => {
+        const faults = links.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+        const isUsed = a === leader || b === leader;
+        if (isCrowd && !isUsed && faults.length === 0) return [];
+        const cuts = faults.filter(({ fault }) => fault === 'cut');
+        return {
+          a,
+          b,
+          path: curve(placeOf(a), placeOf(b), ring.bulge),
+          isUsed,
+          cuts,
+          isPoor: faults.length > cuts.length,
+        };
+      }),
+    ),
+  );
+
+  const dots = $derived(view.messages.map((message) => dotOf(message, view.atMs)));
+  const paths = $derived(
+    joined(dots, (dot) => {
+      const look = lookOf(dot.message.kind);
+      return [dot.message.fate === 'held' ? `${look} held` : look, shapeOf(look, dot, dot.scale)];
+    }),
+  );
+
+  /** Messages move slowly at both ends, where they grow and shrink, and stay outside of the members. */
+  function dotOf(message: MessageView, atMs: number): Point & { message: MessageView; scale: number } {
+    const { from, to, sentAtMs, arrivesAtMs, fate } = message;
+    const part = fate === 'held' ? 0.5 : Math.min(1, Math.max(0, (atMs - sentAtMs) / (arrivesAtMs - sentAtMs)));
+    const eased = part < 0.5 ? 2 * part * part : 1 - 2 * (1 - part) * (1 - part);
+    const isLost = fate === 'lost';
+    // A lesson pauses when a message leaves, so the message is visible from its start.
+    const scale = Math.min(1, isLost ? 2 * (1 - part) : 0.7 + 3 * Math.min(part, 1 - part)) * (isCrowd ? 0.75 : 1);
+    const [a, b] = [placeOf(from), placeOf(to)];
+    const end = Math.min(0.35, (ring.radius + 9) / Math.hypot(a.x - b.x, a.y - b.y));
+    return { message, scale, ...along(a, b, Math.min(end + (1 - 2 * end) * eased, isLost ? 0.45 : 1), ring.bulge) };
+  }
+
+  /** A click near a message is not for the link below it. */
+  function selectMessage(event: MouseEvent & { currentTarget: HTMLElement }): void {
+    if (event.target instanceof Element && event.target.closest('[data-testid=lab-member]') !== null) return;
+    const click = placeIn(event.currentTarget, event);
+    const dot = clicked(dots, ({ x, y }) => Math.hypot(centre.x + x - click.x, centre.y + y - click.y));
+    if (dot === undefined) return;
+    event.stopPropagation();
+    onselect({ type: 'message', message: dot.message.id }, event);
+  }
+
+  function voteOf({ votedFor, term }: MemberView): string | null {
+    const isOpen = members.some((other) => isCampaigning(other) && other.role === 'candidate' && other.term === term);
+    return isOpen && votedFor !== null ? nameOf(votedFor, t) : null;
+  }
+</script>
+
+<div
+  class:passive={!hasFaults}
+  class:crowd={isCrowd}
+  bind:clientWidth={width}
+  bind:clientHeight={height}
+  onclickcapture={selectMessage}
+>
+  <svg {viewBox} role="group" aria-label={t.ring}>
+    {#each pairs as { a, b, path, isUsed, cuts, isPoor } (`${a} ${b}`)}
+      {@const select = (event: MouseEvent | KeyboardEvent) => onselect({ type: 'link', a, b }, event)}
+      <g
+        class="link"
+        class:used={isUsed}
+        class:poor={isPoor}
+        class:cut={cuts.length > 0}
+        class:selected={selected?.type === 'link' && selected.a === a && selected.b === b}
+        role="button"
+        tabindex="-1"
+        aria-hidden={!hasFaults}
+        aria-label={t.link(nameOf(a, t), nameOf(b, t))}
+        data-testid="lab-link"
+        data-link="{a}-{b}"
+        onclick={select}
+        onkeydown={(event) => event.key === 'Enter' && select(event)}
+      >
+        <path class="area" d={path} />
+        <path class="wire" d={path} />
+        {#each isCrowd ? [] : cuts as { from, to } (from)}
+          <!-- A cut in one direction is next to the sender. -->
+          {@const { x, y } = along(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3, ring.bulge)}
+          <path class="cross" d="M{x - 4.5} {y - 4.5}l9 9m0 -9l-9 9" />
+        {/each}
+      </g>
+    {/each}
+
+    {#if tally !== null}<Dial {tally} {t} />{/if}
+
+    {#each ring.seats as seat, number (number)}
+      {@const member = members[number]}
+      {@const role = roles[number]}
+      {#if member !== undefined && role !== undefined}
+        <Member
+          name={nameOf(number, t)}
+          {member}
+          role={role.id}
+          roleName={role.name}
+          vote={voteOf(member)}
+          request={requests.filter((request) => request.member === number).at(-1)?.state}
+          atMs={view.atMs}
+          {seat}
+          radius={ring.radius}
+          isSelected={selected !== null && 'member' in selected && selected.member === number}
+          onselect={(event: MouseEvent | KeyboardEvent) => onselect({ type: 'member', member: number }, event)}
+        />
+      {/if}
+    {/each}
+  </svg>
+  <!-- A drawing of its own, because it changes in each frame. By keyboard, the diagram leads to the messages. -->
+  <svg class="messages" {viewBox} aria-hidden="true">
+    <g data-testid="lab-messages" data-count={view.messages.length}>
+      {#each paths as [name, path] (name)}
+        <path class="message {name}" d={path} data-testid="lab-message" />
+      {/each}
+    </g>
+  </svg>
+</div>
+
+<style>
+  div {
+    contain: strict;
+  }
+  svg {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+    contain: strict;
+  }
+  .messages {
+    pointer-events: none;
+    will-change: transform;
+  }
+  .link,
+  .message {
+    outline: 0;
+    cursor: pointer;
+  }
+  .passive .link > path {
+    pointer-events: none;
+  }
+  .area {
+    fill: none;
+    stroke: transparent;
+    stroke-width: 16;
+    pointer-events: stroke;
+  }
+  .link:is(:hover, :focus-visible, .selected) > .area {
+    stroke: var(--hover);
+  }
+  .wire {
+    fill: none;
+    stroke: var(--line);
+  }
+  .used > .wire {
+    stroke: color-mix(in srgb, var(--line-strong) 75%, transparent);
+    stroke-width: 1.25;
+  }
+  .poor > .wire {
+    stroke: var(--warn);
+    stroke-dasharray: 1 5;
+    stroke-linecap: round;
+    stroke-width: 2;
+  }
+  .cut > .wire {
+    stroke: var(--danger);
+    stroke-dasharray: 3 5;
+    stroke-width: 1.5;
+  }
+  .cross {
+    stroke: var(--danger);
+    stroke-linecap: round;
+    stroke-width: 2.25;
+  }
+  .crowd .wire {
+    stroke-width: 1;
+    opacity: 0.45;
+  }
+  div:not(.crowd) .message {
+    pointer-events: all;
+  }
+</style>

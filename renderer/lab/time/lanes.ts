@@ -1,0 +1,15 @@
+import type { RolePeriod } from '../../../src/simulation/lab/view.ts';
+import { largestSmallGroup } from '../ring-layout.ts';
+
+const mostNamedInCrowd = 5;
+
+/**
+ * Returns the members that get a lane with their name, in the order of the ring. In a crowd, these are the first laptop, and
+ * the latest leaders, candidates and absent members.
+ */
+export function namedMembers(members: number, periods: readonly RolePeriod[]): number[] {
+  if (members <= largestSmallGroup) return Array.from({ length: members }, (_, member) => member);
+  const ranks = { leader: 0, candidate: 1, off: 2 };
+  const notable = [...periods].sort((a, b) => ranks[a.state] - ranks[b.state] || b.fromMs - a.fromMs);
+  return [...new Set([0, ...notable.map(({ member }) => member)])].slice(0, mostNamedInCrowd).sort((a, b) => a - b);
+}
