@@ -24,13 +24,15 @@ export class SearchCache {
   }
 
   /** Forgets all other notes. */
-  retain(notes: ReadonlySet<NoteId>): void {
-    this.sieves.retain(notes);
-    this.texts.retain(notes);
+  retain(notes: readonly { readonly note: NoteId }[]): void {
+    if (this.sieves.isEmpty && this.texts.isEmpty) return;
+    const kept = new Set(notes.map(({ note }) => note));
+    this.sieves.retain(kept);
+    this.texts.retain(kept);
   }
 
   clear(): void {
-    this.retain(new Set());
+    this.retain([]);
   }
 }
 
@@ -50,6 +52,10 @@ class KeptResults<Result extends { readonly length: number }> {
   /** The total length of the kept results. */
   get length(): number {
     return this.#length;
+  }
+
+  get isEmpty(): boolean {
+    return this.#results.size === 0;
   }
 
   *get(note: NoteId, text: Text): Generator<void, Result> {

@@ -57,11 +57,12 @@ export function* searchNotes(
     yield;
   }
   const allParts = sieveParts(words);
-  for (const { note, missing } of [...first, ...later]) {
+  for (const [rank, { note, missing }] of [...first, ...later].entries()) {
     if (found.length >= limit) break;
-    const sieve = yield* sieves.get(note.note, note.text);
+    // A sieve would let the first notes pass anyway.
+    const sieve = rank < first.length ? null : yield* sieves.get(note.note, note.text);
     yield;
-    if (!sieve.mayContain(missing.length === words.length ? allParts : sieveParts(missing))) continue;
+    if (sieve?.mayContain(missing.length === words.length ? allParts : sieveParts(missing)) === false) continue;
     const match = yield* (yield* texts.get(note.note, note.text)).find(missing);
     if (match !== null) found.push({ ...note, match });
   }

@@ -14,9 +14,10 @@ export function searchWords(query: string): readonly string[] {
 
 /** Returns the first place of the words one after another, or else of the longest word. Null if a word is missing. */
 export function wordPlace(folded: string, words: readonly string[]): TextRange | null {
-  if (!words.every((word) => placeOf(folded, word) !== null)) return null;
+  const together = placeOf(folded, words.join(' '));
+  if (together !== null || !words.every((word) => placeOf(folded, word) !== null)) return together;
   const longest = words.reduce((best, word) => (word.length > best.length ? word : best), '');
-  return placeOf(folded, words.join(' ')) ?? placeOf(folded, longest);
+  return placeOf(folded, longest);
 }
 
 /** A space in a phrase stands for any white space, also for a line break. */

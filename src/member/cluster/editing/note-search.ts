@@ -37,7 +37,7 @@ export class NoteSearch {
     clearTimeout(this.#idle);
     this.#idle = setTimeout(() => this.#texts.clear(), idleMs).unref();
     const notes = localTexts(this.#options);
-    this.#texts.retain(new Set(notes.map(({ note }) => note)));
+    this.#texts.retain(notes);
     const words = searchWords(query);
     const steps = searchNotes(notes, words, limit, this.#texts);
     this.#current.set(client, steps);
