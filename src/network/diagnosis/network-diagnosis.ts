@@ -6,7 +6,6 @@ import { defaultPort } from '../transport/addresses.ts';
 import type { PeerDiscovery } from '../discovery/peer-discovery.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
 import { portsTried } from '../transport/host.ts';
-import type { PeerContact } from '../peers/peer-link.ts';
 import type { Host } from '../transport/host.ts';
 import { interfaceFacts } from './interfaces.ts';
 import type { InterfaceFacts } from './interfaces.ts';
@@ -79,7 +78,9 @@ interface DiagnosisParts {
   readonly host: Host;
   readonly discovery: PeerDiscovery;
   readonly reach: ReachProtocol;
-  readonly links: { contact(peer: MemberId): PeerContact | null };
+  readonly links: {
+    contact(peer: MemberId): { readonly connection: Connection | null; readonly heardAtMs: number } | null;
+  };
   readonly settings: Pick<NetworkOptions, 'listen' | 'mdns'>;
 }
 

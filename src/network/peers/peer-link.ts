@@ -13,7 +13,7 @@ export interface PeerDialer {
   sayHello(connection: Connection, signal: AbortSignal): Promise<NearbyPeer>;
 }
 
-export interface PeerContact {
+interface PeerContact {
   /** Null: no stream is open. */
   readonly connection: Connection | null;
   /** The time of the last frame of any stream, on the clock of `performance`. */
