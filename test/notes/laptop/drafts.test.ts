@@ -130,10 +130,10 @@ describe('laptops without a majority', () => {
     ['a new note', (laptop: TestLaptop) => laptop.create(otherNote, 'Trip')],
   ])('do not pass on %s for ever while their parents form a circle', (_name, change) => {
     const { office } = officeIn(['BCDE'], { laptops: 9 });
-    const { send } = office;
+    const send = office.send.bind(office);
     const parents = { B: 'C', C: 'D', D: 'B', E: 'B' };
     // Each laptop has old news about the others, and its own announcements get lost.
-    office.send = (from, to, message) => void (message.type === 'apart' || send.call(office, from, to, message));
+    office.send = (from, to, message) => void (message.type === 'apart' || send(from, to, message));
     for (const [name, own] of Object.entries(parents))
       for (const [peer, parent] of Object.entries(parents))
         office.laptop(name).local.received(peer, { type: 'apart', standIn: 'A', hops: peer === own ? 1 : 2, parent });
