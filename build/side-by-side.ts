@@ -18,6 +18,7 @@ interface Outcome {
 
 /**
  * Runs jobs in parallel and prints the output of each job in one piece. Returns 0 or the status of the first failed job.
+ * The output of a failed job appears again at the end, where a reader looks first, and where CI does not cut it off.
  * A job that ends with `skippedStatus` has not failed, and reports the reason itself.
  * With `stopAtFirst`, a failure stops the other jobs without output. Forwards SIGINT and SIGTERM to the jobs.
  */
@@ -28,16 +29,17 @@ export async function runSideBySide(
   const waiting = [...jobs];
   const stop = new AbortController();
   const stopped = (): boolean => stop.signal.aborted;
-  let firstStatus = 0;
+  const failures: Outcome[] = [];
   const worker = async (): Promise<void> => {
     for (let job = waiting.shift(); job !== undefined && !stopped(); job = waiting.shift()) {
       const startedMs = Date.now();
       const { status, output } = await runJob(job, stop.signal);
       if (stopped()) return;
-      console.log(`--- ${outcomeLine(job.title, status, startedMs)}`);
-      if (output.trim() !== '') console.log(`${output.trim()}\n`);
+      const heading = `--- ${outcomeLine(job.title, status, startedMs)}`;
+      const report = output.trim() === '' ? heading : `${heading}\n${output.trim()}\n`;
+      console.log(report);
       if (status === 0 || status === skippedStatus) continue;
-      if (firstStatus === 0) firstStatus = status;
+      failures.push({ status, output: report });
       if (stopAtFirst) stop.abort();
     }
   };
@@ -45,7 +47,9 @@ export async function runSideBySide(
   process.on('SIGINT', skipWaiting).on('SIGTERM', skipWaiting);
   await Promise.all(Array.from({ length: atOnce }, worker));
   process.off('SIGINT', skipWaiting).off('SIGTERM', skipWaiting);
-  return firstStatus;
+  if (!stopAtFirst && failures.length > 0)
+    console.log(`=== What failed\n\n${failures.map(({ output }) => output).join('\n')}`);
+  return failures[0]?.status ?? 0;
 }
 
 export function outcomeLine(title: string, status: number, startedMs: number): string {
