@@ -32,6 +32,6 @@ describe('after the update of a group from 3ccad12', () => {
     expect(await app.get('elsewhere').innerText()).toContain('Ana went on after the update');
     await checkScreen(app, 'update-4-join');
     await app.get('rejoin-button').click();
-    await expect.poll(async () => (await client.call('status', {})).foundTexts, { timeout: 45_000 }).toBe(3);
+    await expect.poll(async () => (await client.call('status', {})).foundTexts).toBe(3);
   });
 });

@@ -276,17 +276,15 @@ describe('the editor', () => {
   });
 
   it('makes the text larger with Ctrl and the key with + on it', { tags: ['electron', 'no-mac'] }, async () => {
-    const level = await app.electron.evaluate(async ({ BrowserWindow }) => {
-      const { webContents } = BrowserWindow.getAllWindows()[0]!;
-      for (const type of ['keyDown', 'keyUp'] as const) {
-        webContents.sendInputEvent({ type, keyCode: '=', modifiers: ['control'] });
-      }
-      await new Promise((resolve) => setTimeout(resolve, 500));
-      const changed = webContents.getZoomLevel();
-      webContents.setZoomLevel(0);
-      return changed;
+    const page = await app.electron.evaluateHandle(
+      ({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]!.webContents,
+    );
+    await page.evaluate((contents) => {
+      for (const type of ['keyDown', 'keyUp'] as const)
+        contents.sendInputEvent({ type, keyCode: '=', modifiers: ['control'] });
     });
-    expect(level).toBeGreaterThan(0);
+    await expect.poll(() => page.evaluate((contents) => contents.getZoomLevel())).toBeGreaterThan(0);
+    await page.evaluate((contents) => contents.setZoomLevel(0));
   });
 
   it('begins a line and a title in Hebrew at the right', async () => {

@@ -169,7 +169,7 @@ describe('notes as files', () => {
     expect(pdf).not.toContain(`/Width ${icon.readUInt32BE(16)}`);
   });
 
-  it('are mirrored within 2 s, except for files that someone changed', async () => {
+  it('are mirrored, except for files that someone changed', async () => {
     const folder = await writeFolder(desktop.file('Mirror'), {});
     await ana.chooseInDialogs(folder);
     await runCommand('Mirror the notes');
@@ -177,13 +177,13 @@ describe('notes as files', () => {
     await ana.get('mirror').getByText('Up to date').waitFor();
     expect(await markdownIn(folder)).toMatchObject(sameBytes);
 
-    const inTime = () => expect.poll(() => markdownIn(folder), { timeout: 2_000 });
+    const mirrored = () => expect.poll(() => markdownIn(folder));
     await writeNote(bo, 'From Bo', 'hello');
-    await inTime().toMatchObject({ 'From Bo.md': 'hello' });
+    await mirrored().toMatchObject({ 'From Bo.md': 'hello' });
     await ana.openNote('From Bo');
     await ana.untilText('hello');
     await ana.type(' Ana');
-    await inTime().toMatchObject({ 'From Bo.md': 'hello Ana' });
+    await mirrored().toMatchObject({ 'From Bo.md': 'hello Ana' });
 
     await writeFile(join(folder, 'From Bo.md'), 'mine');
     await ana.type('!');

@@ -32,7 +32,7 @@ describe('a laptop that was removed from its cluster', () => {
   });
 
   it('shows who removed it, and keeps its last notes and uncommitted text', async () => {
-    await expect.poll(() => notesOf(ana), { timeout: 20_000 }).toContainEqual(['Field trip', shared]);
+    await expect.poll(() => notesOf(ana)).toContainEqual(['Field trip', shared]);
     await Promise.all([ana.end('SIGKILL'), bo.end('SIGKILL')]);
     await app.type('\nTyped while nobody was there.');
     await app.get('saved').filter({ hasText: 'Saved here' }).waitFor();

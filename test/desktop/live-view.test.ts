@@ -56,10 +56,7 @@ describe('the live view', { tags: 'linux' }, () => {
       await ana.get('fault-transfer').press('Enter', { timeout: 5_000 });
       await ana.get('hand-over-outcome').filter({ hasText: 'Bo leads now' }).waitFor({ timeout: 6_000 });
     });
-    await Promise.all([
-      ana.page.locator('[data-testid=lab-message].change').first().waitFor(),
-      chen.type('We meet at the harbour'),
-    ]);
+    await ana.untilGlimpsed('[data-testid=lab-message].change', () => chen.type('We meet at the harbour'));
     await ana.get('log-row').filter({ hasText: 'Offsite in Lisbon: “' }).first().waitFor();
     await expectStateOf(ana, bo, chen);
   });

@@ -62,7 +62,6 @@ describe('after the loss of a majority', () => {
     const { cluster } = await ana.until(
       'it discovers the recovered cluster',
       (status) => status.cluster?.elsewhere.length === 1,
-      20_000,
     );
     const rejoins = ana.until('it is rejoining', ({ phase }) => phase.type === 'rejoining');
     await ana.call('rejoin', { epoch: cluster?.elsewhere[0]?.epoch ?? 0 });
@@ -70,7 +69,6 @@ describe('after the loss of a majority', () => {
     await ana.until(
       'it is a member again',
       ({ phase, cluster: now }) => phase.type === 'member' && now?.members.length === 2,
-      30_000,
     );
     await ana.until('both vote', ({ cluster: now }) => now?.members.every(({ vote }) => vote) === true);
     expect(await notesOf(ana)).toEqual([['Field trip', 'Shared before it happened. Typed without a majority.']]);
@@ -81,7 +79,7 @@ describe('after the loss of a majority', () => {
     await app.untilPersisted(' Only here.');
     await app.kill();
     ana = await desktop.members.restart(ana);
-    await ana.until('its majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null, 20_000);
+    await ana.until('its majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null);
     await ana.call('recover', { clusterName });
     await ana.until('it leads', (status) => status.cluster?.writable === true);
     await app.start();
@@ -97,7 +95,7 @@ describe('after the loss of a majority', () => {
     await app.get('rejoining').waitFor();
     await checkScreen(app, 'recovery-6-rejoining');
     ana = await desktop.members.restart(ana);
-    await banner('found').waitFor({ timeout: 40_000 });
+    await banner('found').waitFor();
     await banner('found').getByTestId('recovery-banner-button').click();
     await app.get('found-text').filter({ hasText: 'Only here.' }).waitFor();
     await checkScreen(app, 'recovery-7-found');

@@ -93,12 +93,7 @@ describe('while all members write', { tags: 'linux' }, () => {
     for (const writer of writers.values()) writer.longestGapMs = 0;
     await chen.openNote('Field trip');
     await chen.type(typed.slice(0, 15));
-    const card = await chen.memberCard(laptopNames.bo);
-    await card.getByTestId('hand-over').click();
-    await chen
-      .get('hand-over-outcome')
-      .filter({ hasText: `${laptopNames.bo} leads now` })
-      .waitFor();
+    await chen.handOverTo(await chen.memberCard(laptopNames.bo));
     await chen.screenshot('handed-over');
     for (const app of [ana, bo, chen, dana]) await app.untilLeader(laptopNames.bo);
     await allWrite([ana, bo, chen, dana], 3);

@@ -109,7 +109,7 @@ describe('“Find the others”', { tags: 'linux' }, () => {
   it('reports that multicast does not arrive', async () => {
     run('nft', 'flush chain inet raftpad_test input');
     run('nft', 'add rule inet raftpad_test input udp dport 5353 drop');
-    await finding('multicast-not-heard').waitFor({ timeout: 30_000 });
+    await finding('multicast-not-heard').waitFor();
     await capture('not-heard');
     run('nft', 'flush chain inet raftpad_test input');
   });

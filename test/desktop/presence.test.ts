@@ -37,7 +37,6 @@ describe('two people in one note', () => {
       `${name} is behind “${text}”`,
       async () => ((await app.page.evaluate<number | null>(distance)) ?? 99) < 2,
       async () => String(await app.page.evaluate(distance)),
-      10_000,
     );
   };
 

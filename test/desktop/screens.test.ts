@@ -75,16 +75,9 @@ describe('screens are accessible:', () => {
 
   it('a note', async () => {
     // Delays the text of the new note. The title must work before, and later input must go into the text.
-    await app.page.evaluate(`(() => {
-      const post = MessagePort.prototype.postMessage;
-      MessagePort.prototype.postMessage = function (message, ...rest) {
-        if (message.method !== 'notes.open') return post.call(this, message, ...rest);
-        MessagePort.prototype.postMessage = post;
-        window.openLate = () => post.call(this, message, ...rest);
-      };
-    })()`);
+    const release = await app.holdCall('notes.open');
     await app.createNote('实验记录 · 第三组');
-    await app.page.evaluate('openLate()');
+    await release();
     await app.page.locator('[data-testid=editor]:focus').waitFor();
     await app.type(
       '# Field trip\n\nCheck the **tents** and count the *pegs*.\n\n- [ ] Copy the permit\n备用电池\n\n> A quote, `code` and https://example.org\n',
@@ -129,14 +122,15 @@ describe('screens are accessible:', () => {
   });
 
   it('a failed and a successful transfer of leadership', { tags: 'posix' }, async () => {
-    const takeOver = app.get('hand-over');
-    const outcome = app.get('hand-over-outcome');
+    // The button disappears soon after the leader has stopped, so the click comes first.
+    const release = await app.holdCall('handOver');
+    await app.get('hand-over').click();
+    await app.get('hand-over-outcome').getByRole('status').waitFor();
+    await app.screenshot(`${screens}-handing-over`);
     ana.child.kill('SIGSTOP');
     try {
-      await takeOver.click();
-      await outcome.getByRole('status').waitFor();
-      await app.screenshot(`${screens}-handing-over`);
-      await outcome.getByRole('alert').waitFor();
+      await release();
+      await app.get('hand-over-outcome').getByRole('alert').waitFor();
       await check('hand-over-failed');
     } finally {
       ana.child.kill('SIGCONT');
@@ -147,9 +141,7 @@ describe('screens are accessible:', () => {
     );
     // Fails until the leader knows that both members are connected.
     await vi.waitFor(() => ana.call('handOver', { to: idOf(ana) }), { timeout: 60_000 });
-    await takeOver.click();
-    await app.page.locator('[data-testid=member-card][data-self=true][data-role=leader]').waitFor();
-    await outcome.getByRole('paragraph').waitFor();
+    await app.handOverTo(app.page.locator('[data-testid=member-card][data-self=true]'));
     await check('handed-over');
   });
 
@@ -158,8 +150,7 @@ describe('screens are accessible:', () => {
     await app.get('confirm-dialog').waitFor();
     await check('leave');
     await app.page.keyboard.press('Escape');
-    await app.get('hand-over').click();
-    await app.page.locator('[data-testid=member-card][data-self=true][data-role=follower]').waitFor();
+    await app.handOverTo(app.page.locator('[data-testid=member-card][data-self=false]'));
     await app.get('remove-member').click();
     await app.get('confirm-dialog').waitFor();
     await check('remove-leader');
@@ -244,7 +235,7 @@ describe('screens are accessible:', () => {
     await confirm
       .filter({ hasNotText: new RegExp(`^\\s*${label}\\s*$`) })
       .and(app.page.locator(':enabled'))
-      .waitFor({ timeout: 30_000 });
+      .waitFor();
     await check('small-leave-anyway');
     await confirm.click();
     await app.get('welcome').waitFor();

@@ -96,7 +96,7 @@ describe('the window shows', () => {
     await app.page.locator('[data-testid=repairing] summary').click();
     await check('repairing-no-majority');
     const chenAgain = await desktop.members.restart(chen);
-    await app.page.locator('[data-testid=notice][data-type=repaired]').waitFor({ timeout: 30_000 });
+    await app.page.locator('[data-testid=notice][data-type=repaired]').waitFor();
     await everyoneVotes([boAgain, chenAgain], 3);
     await check('repaired');
     others = [boAgain, chenAgain];
@@ -127,7 +127,7 @@ describe('the window shows', () => {
     await fill({ dataDirectory }, withNewerApp, { committed: false });
     await app.start();
     await app.get('outdated').filter({ hasText: 'Update Raftpad' }).waitFor();
-    await expect.poll(() => app.memberPid(), { timeout: 20_000 }).toBe(null);
+    await expect.poll(() => app.memberPid()).toBe(null);
     await app.get('outdated').waitFor();
     expect(await app.get('process-banner').count()).toBe(0);
     await app.close();
@@ -146,7 +146,7 @@ describe('the window shows', () => {
     try {
       app = await desktop.start('SmallDisk', '--no-mdns');
       await app.createCluster('Field team', 'This laptop');
-      await app.page.locator('[data-testid=condition][data-type=disk-low]').waitFor({ timeout: 30_000 });
+      await app.page.locator('[data-testid=condition][data-type=disk-low]').waitFor();
       await app.get('nav-settings').click();
       await app.get('settings-details').locator('summary').click();
       await app.get('free-space').waitFor();
@@ -157,7 +157,7 @@ describe('the window shows', () => {
       await app.untilCommitted('Tents and pegs');
       await execFile('dd', ['if=/dev/zero', `of=${join(folder, 'filler')}`, 'bs=64k']).catch(() => undefined);
       await execFile('dd', ['if=/dev/zero', `of=${join(folder, 'filler-2')}`, 'bs=512']).catch(() => undefined);
-      await app.page.locator('[data-testid=condition][data-type=disk-full]').waitFor({ timeout: 30_000 });
+      await app.page.locator('[data-testid=condition][data-type=disk-full]').waitFor();
       await app.type(', not kept');
       await app.get('unkept').waitFor();
       await app.get('saved').filter({ hasText: 'not saved' }).waitFor();
@@ -171,8 +171,8 @@ describe('the window shows', () => {
       await app.openNote('Camp');
       await app.untilText('Tents and pegs, not kept');
       await Promise.all(['filler', 'filler-2'].map((name) => rm(join(folder, name))));
-      await app.get('unkept').waitFor({ state: 'detached', timeout: 30_000 });
-      await app.page.locator('[data-testid=condition][data-type=disk-low]').waitFor({ timeout: 30_000 });
+      await app.get('unkept').waitFor({ state: 'detached' });
+      await app.page.locator('[data-testid=condition][data-type=disk-low]').waitFor();
       await app.page.locator('[data-testid=saved][data-waiting="0"]').waitFor();
       await app.untilText('Tents and pegs, not kept');
     } finally {

@@ -69,7 +69,6 @@ async function setAppearance(app: DesktopApp, [language, colorScheme]: Appearanc
     colorScheme,
     () => app.page.evaluate<boolean>(`matchMedia('(prefers-color-scheme: ${colorScheme})').matches`),
     () => Promise.resolve('another colour scheme'),
-    5_000,
   );
 }
 

@@ -276,6 +276,38 @@ export class DesktopApp {
     return this.get('member-card').filter({ hasText: laptopName });
   }
 
+  /** Makes the laptop of a card the leader. A transfer fails after one election timeout, so a busy machine needs several. */
+  async handOverTo(card: Locator): Promise<void> {
+    const outcome = this.get('hand-over-outcome');
+    const success = `${await card.locator('b').first().innerText()} leads now`;
+    await this.until(
+      success,
+      async () => {
+        await this.untilGlimpsed('[data-testid=hand-over-outcome] [role=status]', () =>
+          card.getByTestId('hand-over').click(),
+        );
+        await outcome.getByRole('status').waitFor({ state: 'detached' });
+        if (await outcome.getByRole('alert').isVisible()) return (await card.getAttribute('data-role')) === 'leader';
+        await outcome.filter({ hasText: success }).waitFor();
+        return true;
+      },
+      () => outcome.innerText(),
+    );
+  }
+
+  /** Keeps the next call of a method in the window. Returns a function that passes it on to the member. */
+  async holdCall(method: string): Promise<() => Promise<void>> {
+    await this.page.evaluate(`(() => {
+      const post = MessagePort.prototype.postMessage;
+      MessagePort.prototype.postMessage = function (message, ...rest) {
+        if (message.method !== '${method}') return post.call(this, message, ...rest);
+        MessagePort.prototype.postMessage = post;
+        window.releaseCall = () => post.call(this, message, ...rest);
+      };
+    })()`);
+    return () => this.page.evaluate('releaseCall()');
+  }
+
   /** Replaces the file dialogs of the system: they return this path from now on. */
   async chooseInDialogs(path: string): Promise<void> {
     await this.electron.evaluate(({ dialog }, chosen) => {
@@ -427,18 +459,28 @@ export class DesktopApp {
   }
 
   /** Waits for a condition, and checks it after each frame. `actual` describes the state for the error message. */
-  async until(
-    what: string,
-    holds: () => Promise<boolean>,
-    actual: () => Promise<string>,
-    timeoutMs = patienceMs,
-  ): Promise<void> {
-    const deadlineMs = Date.now() + timeoutMs;
+  async until(what: string, holds: () => Promise<boolean>, actual: () => Promise<string>): Promise<void> {
+    const deadlineMs = Date.now() + patienceMs;
     while (!(await holds())) {
       if (Date.now() > deadlineMs)
-        throw new Error(`${this.profile}: not within ${timeoutMs} ms: ${what}; actual: ${await actual()}`);
+        throw new Error(`${this.profile}: not within ${patienceMs} ms: ${what}; actual: ${await actual()}`);
       await this.page.evaluate('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 20)))');
     }
+  }
+
+  /** Waits until `action` has made an element appear. Unlike a locator, this cannot miss one that stays only for a moment. */
+  async untilGlimpsed(selector: string, action: () => Promise<void>): Promise<void> {
+    await this.page.evaluate(`window.glimpsed = false;
+      new MutationObserver((_, observer) => {
+        window.glimpsed = document.querySelector(${JSON.stringify(selector)}) !== null;
+        if (window.glimpsed) observer.disconnect();
+      }).observe(document.body, { subtree: true, childList: true, attributes: true })`);
+    await action();
+    await this.until(
+      `${selector} appears`,
+      () => this.page.evaluate<boolean>('window.glimpsed'),
+      () => Promise.resolve('it never did'),
+    );
   }
 
   #detach(): { process: ChildProcess | null; ended: Promise<void> } {
