@@ -65,6 +65,7 @@ describe('in a group of five that the app created', () => {
       .get('unseen-laptops')
       .filter({ hasText: /(Dee and Eli|Eli and Dee) have not been seen/ })
       .waitFor();
+    expect(await ana.get('member-card').filter({ hasText: 'Dee' }).innerText()).toContain('its log is not known');
     await ana.get('remove-unseen').scrollIntoViewIfNeeded();
     await checkScreen(ana, 'next-morning-unseen');
     await ana.get('remove-unseen').click();

@@ -28,7 +28,11 @@
     return connected ? t.cluster.noVote : `${t.cluster.noVote}, ${t.cluster.notConnected}`;
   });
   const since = $derived(member.awaySinceMs === null ? null : i18n.time(member.awaySinceMs));
-  const match = $derived(member.self ? cluster.lastIndex : member.matchIndex);
+  const match = $derived.by(() => {
+    if (member.self) return cluster.lastIndex;
+    // A new leader begins with 0 for every member, and learns more only from those that answer.
+    return member.matchIndex === 0 && !member.connected ? null : member.matchIndex;
+  });
   const transfer = $derived(
     cluster.snapshotTransfers.find(({ direction, member: peer }) =>
       member.self ? direction === 'receiving' : direction === 'sending' && peer === member.member,
