@@ -185,7 +185,7 @@ describe('the editor', () => {
     })()`);
     await app.get('unkept').filter({ hasText: 'million' }).waitFor();
     await press('ControlOrMeta+z');
-    await app.page.keyboard.type('After.');
+    await app.page.keyboard.insertText('After.');
     await app.get('unkept').waitFor({ state: 'detached' });
     await expect.poll(() => markdownOf('Long')).toBe('Before. After.');
     await app.openNote('List');

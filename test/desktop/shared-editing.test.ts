@@ -131,7 +131,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
 
   it('undo reverts only edits of the same person', async () => {
     const before = await ana.text();
-    await ana.type(' MINE');
+    await ana.insert(' MINE');
     await allShow(all(), `${before} MINE`);
     await bo.type(' THEIRS');
     await allShow(all(), `${before} MINE THEIRS`);

@@ -19,7 +19,7 @@ describe('the window', () => {
 
   it('undoes and redoes the text with the menu, and leaves the title alone', async () => {
     await app.createNote('Minutes');
-    await app.type('Agreed');
+    await app.insert('Agreed');
     await chooseInEditMenu('undo');
     await app.untilText('');
     await chooseInEditMenu('redo');

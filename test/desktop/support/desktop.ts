@@ -404,6 +404,12 @@ export class DesktopApp {
     await this.page.keyboard.type(text);
   }
 
+  /** Inserts text at the end of the open note, as one step for undo. A busy machine can split typed letters into several. */
+  async insert(text: string): Promise<void> {
+    await this.type('');
+    await this.page.keyboard.insertText(text);
+  }
+
   /**
    * Waits until the committed text of some note begins with `beginning`. With a majority, the list of notes shows committed text only.
    */
