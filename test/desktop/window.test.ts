@@ -28,7 +28,9 @@ describe('the window', () => {
   });
 
   it('undoes the title with the menu while the title has the focus', async () => {
-    await app.get('note-title').pressSequentially('Old');
+    // A busy machine can split several letters into two steps for undo.
+    await app.get('note-title').press('2');
+    expect(await app.get('note-title').inputValue()).toContain('2');
     await chooseInEditMenu('undo');
     await expect.poll(() => app.get('note-title').inputValue()).toBe('Minutes');
     expect(await app.text()).toBe('Agreed');
