@@ -44,7 +44,7 @@ export class DraftDelivery {
     this.#report = report;
   }
 
-  update(members: readonly Replica[], holders: readonly string[]): void {
+  update(members: readonly Pick<Replica, 'member' | 'connected'>[], holders: readonly string[]): void {
     this.stop();
     const nowMs = performance.now();
     const dues = members.map(({ member, connected }) => {

@@ -1,4 +1,4 @@
-import type { ClusterStatus, MemberStatus, NearbyStatus } from '../../src/api/contract.ts';
+import type { ClusterStatus, MemberStatus, NearbyStatus, NewcomerLine } from '../../src/api/contract.ts';
 import type { MemberProcessState, Shell } from '../../src/api/shell.ts';
 import { DeliveryWatch, noDelivery, type Delivery } from './delivery.ts';
 import { distinctInitials } from '../ui/initials.ts';
@@ -64,28 +64,37 @@ export class MemberState {
     return this.#status?.self.member ?? null;
   }
 
+  /** All laptops of the group, including those that joined while this one was away. */
+  get laptops(): readonly NewcomerLine[] {
+    return laptopsOf(this.cluster);
+  }
+
+  /** The number of `laptops` that are reachable, including this one. */
+  get laptopsHere(): number {
+    return this.laptops.filter(({ connected }) => connected).length;
+  }
+
   /** The members of the group, as circles show them. */
   get people(): readonly Person[] {
-    const members = this.cluster?.members ?? [];
-    return members.map(({ member, name, color, self, connected }) => ({
+    return this.laptops.map(({ member, name, color, connected }) => ({
       member,
       name,
       color: color ?? 0,
-      offline: !self && !connected,
+      offline: member !== this.self && !connected,
       initials: this.initialsOf(member),
     }));
   }
 
   /** The name of a member for people; of one that is no longer in the cluster, its id shortened. */
   nameOf(member: string): string {
-    const line = this.cluster?.members.find((each) => each.member === member);
+    const line = this.laptops.find((each) => each.member === member);
     if (line !== undefined) return line.name === '' ? line.fingerprint : line.name;
     return member.length > 40 ? `${member.slice(0, 4)}…${member.slice(-4)}` : member;
   }
 
   /** The colour of a member: 0 to 8 for `--p1` to `--p9`. */
   colorOf(member: string): number {
-    return this.cluster?.members.find((each) => each.member === member)?.color ?? 0;
+    return this.laptops.find((each) => each.member === member)?.color ?? 0;
   }
 
   /** Undefined: no other member has the same colour. */
@@ -117,8 +126,9 @@ export class MemberState {
     const { cluster } = status;
     const members = inOrder(cluster?.members ?? []);
     this.#status = { ...status, cluster: cluster && { ...cluster, members } };
-    const key = JSON.stringify(members.map(({ member, name, color }) => [member, name, color]));
-    if (key !== this.#initialsKey) this.#initials = distinctInitials(members);
+    const laptops = laptopsOf(this.#status.cluster);
+    const key = JSON.stringify(laptops.map(({ member, name, color }) => [member, name, color]));
+    if (key !== this.#initialsKey) this.#initials = distinctInitials(laptops);
     this.#initialsKey = key;
     this.#connection.hasLostMajority = (this.cluster?.lostMajority ?? null) !== null;
     this.#deliveryWatch.update(takesPartIn(status), status.waitingEdits);
@@ -129,6 +139,10 @@ export class MemberState {
     // A port whose other end has died says nothing by itself: the shell's word is what ends it.
     if (state.type !== 'starting' && state.type !== 'running') this.#connection.disconnect();
   }
+}
+
+function laptopsOf(cluster: ClusterStatus | null): readonly NewcomerLine[] {
+  return cluster === null ? [] : [...cluster.members, ...cluster.newcomers];
 }
 
 function takesPartIn({ phase, cluster }: MemberStatus): ClusterStatus | null {

@@ -10,6 +10,11 @@ export interface ClusterStatus {
   readonly appliedIndex: number;
   readonly lastIndex: number;
   readonly members: readonly MemberLine[];
+  /**
+   * Members that joined while this laptop was away, as other members name them. They share drafts with this laptop, and move to
+   * `members` when a leader has brought its log up to date. `reachable` does not count them.
+   */
+  readonly newcomers: readonly NewcomerLine[];
   /** The number of members that are reachable now, including this laptop. */
   readonly reachable: number;
   /** True if a leader is known and the disks of a majority have free space, so that changes can be committed. */
@@ -123,6 +128,9 @@ export interface SnapshotTransferLine {
   readonly writtenBytes: number;
   readonly totalBytes: number;
 }
+
+/** `color` may change when the laptop moves to `members`. */
+export type NewcomerLine = Pick<MemberLine, 'member' | 'fingerprint' | 'name' | 'color' | 'connected'>;
 
 export interface MemberLine {
   readonly member: string;

@@ -136,6 +136,8 @@ export type PeerFrame =
       readonly type: 'membership';
       readonly configurationIndex: LogIndex;
       readonly members: readonly KnownMember[];
+      /** Later members, as other members named them to the sender. Absent: the sender runs release 38f6b2b or an earlier one. */
+      readonly newcomers?: readonly Pick<KnownMember, 'member' | 'name'>[];
     }
   /**
    * The sender's notes differ from those of the majority. The sender requests a snapshot of entry `atLeast` or a later

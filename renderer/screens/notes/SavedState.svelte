@@ -25,7 +25,7 @@
   const draftDelivery = $derived(draftNote === null ? null : new DraftDelivery((count) => (draftHolders = count)));
   $effect(() => {
     const delivery = draftDelivery;
-    delivery?.update(cluster?.members ?? [], draft ?? []);
+    delivery?.update(app.member.laptops, draft ?? []);
     return () => delivery?.stop();
   });
 
@@ -33,7 +33,7 @@
     const { delivery, connected } = app.member;
     if (isUnkept) return t.unkept;
     if (!connected) return t.reconnecting;
-    if (draft !== null && draftHolders > 1) return t.draftOn(draftHolders, members.length);
+    if (draft !== null && draftHolders > 1) return t.draftOn(draftHolders, app.member.laptops.length);
     if (isHeldUp) return writable ? t.sending : t.waiting;
     const holders = countHolders(members, line ?? { changedIndex: commitIndex, waiting: waitingEdits > 0 }, delivery);
     if (holders > 1) return holders === members.length ? t.savedOnAll(holders) : t.savedOn(holders, members.length);

@@ -23,6 +23,7 @@ import { ConnectedPeers } from './membership/connected-peers.ts';
 import { MemberDirectory, type ClusterIdentity } from './membership/member-directory.ts';
 import { mostMembers } from './membership/member-limit.ts';
 import { MemberStreams } from './membership/member-streams.ts';
+import { Newcomers } from './membership/newcomers.ts';
 import { ReplicationProgress } from './membership/replication-progress.ts';
 import { joinPositionOf, TrustedPeers } from './membership/trusted-peers.ts';
 import { Consensus } from '../raft/consensus.ts';
@@ -83,7 +84,8 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const events = new ClusterEvents(memberEvents, (intervalMs) => connected.stretch(intervalMs));
   const absences = new Absences();
   const consensus = createConsensus(options, state);
-  const directory = new MemberDirectory({ ...options, notes, consensus, trusted });
+  const newcomers = new Newcomers(notes, trusted);
+  const directory = new MemberDirectory({ ...options, notes, consensus, trusted, newcomers });
   const progress = new ReplicationProgress(consensus, connected, events);
   const streams = new MemberStreams({ network, consensus, directory, connected, progress, events });
   const shared = {
@@ -93,6 +95,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     notes,
     consensus,
     trusted,
+    newcomers,
     connected,
     absences,
     directory,
@@ -189,6 +192,11 @@ export function connectParts(parts: ClusterParts): void {
     consensus.proposals.stop(unknownResultError());
   });
   quarantine.failed.listen((error) => events.halt(new ApiError('storage-failed', messageOf(error))));
+  parts.newcomers.changed.listen(() => {
+    parts.connected.broadcast(parts.directory.membershipFrame());
+    for (const note of documents.waitingNotes()) parts.noteListChanges.changed(note);
+    events.updateStatus();
+  });
   documents.noteChanged.listen((note) => parts.presence.draftChanged(note));
   parts.noteListChanges.reported.listen((change) => parts.memberEvents.noteListChanged.emit(change));
 }

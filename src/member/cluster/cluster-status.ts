@@ -24,6 +24,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     appliedIndex: raft.appliedIndex,
     lastIndex: raft.lastIndex,
     members,
+    newcomers: newcomerLines(parts),
     reachable: members.filter((member) => member.connected).length,
     firstIndex: raft.firstIndex,
     snapshotIndex: raft.snapshotIndex,
@@ -37,6 +38,19 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     votes: raft.configuration.votes ?? null,
     writable: isLeaderReachable && diskQuorum.refusal() === null,
   };
+}
+
+function newcomerLines({ self, newcomers, connected }: ClusterParts): ClusterStatus['newcomers'] {
+  return newcomers
+    .all()
+    .filter(({ member }) => member !== self)
+    .map(({ member, name }) => ({
+      member,
+      fingerprint: fingerprint(member),
+      name,
+      color: newcomers.colorOf(member),
+      connected: connected.has(member),
+    }));
 }
 
 function featureLevel({ self, notes, directory }: ClusterParts): ClusterStatus['featureLevel'] {

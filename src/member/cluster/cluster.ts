@@ -72,7 +72,7 @@ export class Cluster {
     if (diverged !== null && !this.isOnlyMember()) quarantine.resume(diverged);
     if (this.#snapshot !== null) {
       this.#applier.configured(this.#snapshot.configuration);
-      admissions.snapshotInstalled(this.#snapshot.configuration);
+      admissions.snapshotInstalled(this.#snapshot);
       absences.restore(consensus.entries(consensus.status().firstIndex, this.#snapshot.index));
     }
     consensus.start(this.#applier);

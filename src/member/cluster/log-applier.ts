@@ -189,7 +189,7 @@ export class LogApplier implements Replica {
     documents.snapshotInstalled(snapshot.index);
     this.#parts.presence.snapshotInstalled();
     this.#parts.images.configured(snapshot.configuration);
-    admissions.snapshotInstalled(snapshot.configuration);
+    admissions.snapshotInstalled(snapshot);
     this.#parts.directory.completeIntroduction();
     this.#parts.noteListChanges.replaced();
     this.#parts.logChanges.ask();

@@ -61,6 +61,7 @@ export class PeerProtocol {
     absences.disconnected(peer, Date.now());
     diskQuorum.peerDisconnected(peer);
     admissions.approvals.requests.forgetVia(peer);
+    this.#parts.newcomers.disconnected(peer);
     presence.disconnected(peer);
     this.#parts.images.holders.disconnected(peer);
     consensus.input({ type: 'peer-disconnected', peer });

@@ -10,6 +10,7 @@ import { messageOf } from '../errors.ts';
 import type { MemberMetrics } from '../monitoring/metrics/member-metrics.ts';
 import type { ClusterIdentity } from '../cluster/membership/member-directory.ts';
 import type { ReadOnlyNotes } from './repair/read-only-notes.ts';
+import { SavedNewcomers } from './saved-newcomers.ts';
 import { Emitter, Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
@@ -54,12 +55,14 @@ export class CurrentCluster {
 
   readonly #parts: MemberParts;
   readonly #policies: ClusterPolicies;
+  readonly #savedNewcomers: SavedNewcomers;
   #cluster: Cluster | null = null;
   #memberThrottle: Throttle | null = null;
 
   constructor(parts: MemberParts, policies: ClusterPolicies) {
     this.#parts = parts;
     this.#policies = policies;
+    this.#savedNewcomers = new SavedNewcomers(parts.directory);
   }
 
   get cluster(): Cluster | null {
@@ -87,6 +90,7 @@ export class CurrentCluster {
       isRepair: repair !== undefined,
       diverged,
     };
+    const savedNewcomers = await this.#savedNewcomers.read(identity.id);
     const cluster = new Cluster(options, opened ?? (await openCluster(directory, record)));
     if (record.file.restored === true) await record.save({ restored: undefined });
     cluster.parts.divergence.diverged.listen((finding) => {
@@ -101,6 +105,9 @@ export class CurrentCluster {
     this.entered.emit(cluster);
     this.#cluster = cluster;
     cluster.start();
+    const { newcomers } = cluster.parts;
+    newcomers.restore(savedNewcomers);
+    newcomers.changed.listen(() => this.#savedNewcomers.save(identity.id, newcomers.all()));
     network.announce();
     events.updateStatus();
     for (const { what, keptIn } of cluster.setAside) events.notice({ type: 'set-aside', what, keptIn });
@@ -132,6 +139,7 @@ export class CurrentCluster {
     this.#memberThrottle?.stop();
     await this.#cluster?.parts.shutdown.begin();
     await this.#cluster?.stop();
+    await this.#savedNewcomers.written();
   }
 
   /** Replaces wrong notes. The only snapshot on this disk contains those of the majority. */

@@ -93,8 +93,10 @@ function peerFrameToWire(frame: PeerFrame): raftpad.PeerFrame {
     case 'progress':
       return { progress: { matches: frame.matches.map(({ member, matchIndex }) => ({ member, matchIndex })) } };
     case 'membership': {
-      const { configurationIndex, members } = frame;
-      return { membership: { configurationIndex, members: members.map(knownMemberToWire) } };
+      const { configurationIndex, members, newcomers } = frame;
+      const named = newcomers?.map((newcomer) => knownMemberToWire({ ...newcomer, addresses: [] }));
+      const later = named === undefined ? {} : { newcomers: { members: named } };
+      return { membership: { configurationIndex, members: members.map(knownMemberToWire), ...later } };
     }
     case 'snapshot-wanted':
       return { snapshotWanted: { request: frame.request, atLeast: frame.atLeast } };
@@ -122,7 +124,7 @@ const peerFrameLimits = {
   raft: { propose: { commands: fieldLimits.commands } },
   joinAsked: { addresses: fieldLimits.addresses },
   progress: { matches: maxMembers },
-  membership: knownMembersLimits,
+  membership: { ...knownMembersLimits, newcomers: knownMembersLimits },
   images: imagesLimits,
 };
 
@@ -160,7 +162,9 @@ export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
     if (wire.draftReceipt) return { type: 'draft-receipt', size: wholeNumber(wire.draftReceipt.size, 'receipt.size') };
     if (wire.images) return imagesFromWire(wire.images);
     if (wire.presence) return { type: 'presence', place: placeFromWire(wire.presence) };
-    if (wire.membership) return { type: 'membership', ...membershipFromWire(wire.membership) };
+    if (wire.membership) {
+      return { type: 'membership', ...membershipFromWire(wire.membership), ...newcomersFromWire(wire.membership) };
+    }
     throw new DecodeError('unknown kind of frame');
   });
 }
@@ -200,6 +204,13 @@ function membershipFromWire(wire: Pick<raftpad.Membership, 'configurationIndex' 
     configurationIndex: logIndex(wire.configurationIndex, 'configurationIndex'),
     members: wire.members.map((member) => ({ member: memberId(member.member, 'member'), ...introduction(member) })),
   };
+}
+function newcomersFromWire({ newcomers }: raftpad.Membership): { newcomers?: Pick<KnownMember, 'member' | 'name'>[] } {
+  const named = newcomers?.members.map((each) => ({
+    member: memberId(each.member, 'newcomer'),
+    name: introduction(each).name,
+  }));
+  return named === undefined ? {} : { newcomers: named };
 }
 /** Encodes the value of the log register for admissions. */
 export function encodeAdmissions(admissions: readonly SignedAdmission[]): Uint8Array {

@@ -10,10 +10,13 @@ type Apart = Extract<Standing, { type: 'apart' }>;
  */
 export class Neighbours {
   readonly #self: EditorId;
+  readonly #isAcceptedByAll: (editor: EditorId) => boolean;
   readonly #heard = new Map<EditorId, { readonly standing: Standing; readonly atMs: number }>();
 
-  constructor(self: EditorId) {
+  /** @param isAcceptedByAll see `LocalHost` */
+  constructor(self: EditorId, isAcceptedByAll: (editor: EditorId) => boolean) {
     this.#self = self;
+    this.#isAcceptedByAll = isAcceptedByAll;
   }
 
   heard(peer: EditorId, standing: Standing, atMs: number): void {
@@ -54,7 +57,8 @@ export class Neighbours {
     for (const [peer, { standing }] of this.#heard) {
       if (standing.type === 'led' || standing.parent === this.#self || standing.hops >= maximumHops) continue;
       const place = { ...standing, hops: standing.hops + 1, parent: peer };
-      if (isBetter(place, best)) best = place;
+      const isAccepted = this.#isAcceptedByAll(place.standIn);
+      if (isAccepted === this.#isAcceptedByAll(best.standIn) ? isBetter(place, best) : isAccepted) best = place;
     }
     return best;
   }

@@ -202,7 +202,7 @@ export class Dispatcher {
   }
 
   #heard(peer: EditorId, standing: Extract<DraftMessage, { type: 'apart' | 'led' }>): void {
-    if (standing.type === 'apart' && this.#parts.notes.member(standing.standIn) === undefined) return;
+    if (standing.type === 'apart' && this.#parts.host.nameOf(standing.standIn) === null) return;
     this.#room.neighbours.heard(peer, standing, this.#parts.host.now());
     if (this.#leadership.type !== 'lost') {
       if (standing.type === 'apart') this.#room.send(peer, { type: 'led' });

@@ -102,9 +102,9 @@ export class DraftKeeper {
   }
 
   merge(theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp): FineMerge {
-    const { notes, host } = this.#parts;
+    const { host } = this.#parts;
     return mergeFinely(theirs, own, nextStamp, ({ editor, atMs }) => ({
-      name: notes.member(editor)?.name ?? '?',
+      name: host.nameOf(editor) ?? '?',
       time: host.localTime(atMs),
     }));
   }

@@ -14,6 +14,10 @@ export interface LocalHost {
   localTime(atMs: number): string;
   /** Returns the same note ID for the same seed. */
   derivedId(seed: string): NoteId;
+  /** Returns the name of a member, also of a former one and of one that the log does not name yet. Null: a stranger. */
+  nameOf(editor: EditorId): string | null;
+  /** False if a neighbour of an earlier release would not accept this member as its stand-in. */
+  isAcceptedByAll(editor: EditorId): boolean;
   /** Asks for a call of `takeWrite`, after the write that is under way. */
   wantsWrite(): void;
   /** Asks for one call of `tick`, in about 100 ms. */

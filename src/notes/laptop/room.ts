@@ -29,7 +29,7 @@ export class Room {
   constructor(parts: LaptopParts, inUse: NotesInUse) {
     this.#parts = parts;
     this.#inUse = inUse;
-    this.neighbours = new Neighbours(parts.self);
+    this.neighbours = new Neighbours(parts.self, (editor) => parts.host.isAcceptedByAll(editor));
   }
 
   get isApart(): boolean {

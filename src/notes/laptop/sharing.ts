@@ -217,7 +217,7 @@ export class Sharing {
   #takeEdit(from: EditorId, edit: MessageOfType<'edit'>): void {
     const { note } = edit;
     const { parent } = this.#room;
-    if (edit.standIn !== this.#room.standIn || this.#parts.notes.member(edit.editor) === undefined) return;
+    if (edit.standIn !== this.#room.standIn || this.#parts.host.nameOf(edit.editor) === null) return;
     if (edit.hops >= maximumHops) return;
     if (parent !== null) return this.#room.send(parent, { ...edit, hops: edit.hops + 1 });
     const each = this.#draftAt(note, edit.base);
@@ -260,12 +260,12 @@ export class Sharing {
   }
 
   #confirmed({ note, id, members }: MessageOfType<'saved'>): void {
-    const { self, notes, host } = this.#parts;
+    const { self, host } = this.#parts;
     const draft = this.#inUse.open.get(note)?.session.draft;
     if (draft?.id !== id) return;
     const { holders } = draft;
     const known = holders.size;
-    for (const member of members) if (member !== self && notes.member(member) !== undefined) holders.add(member);
+    for (const member of members) if (member !== self && host.nameOf(member) !== null) holders.add(member);
     if (holders.size > known) host.report({ type: 'changed', note });
     if (holders.size > known || members.length <= holders.size) this.#toConfirm.add(note);
   }

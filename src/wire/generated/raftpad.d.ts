@@ -640,8 +640,17 @@ export declare namespace raftpad {
     interface Membership {
         configurationIndex?: number;
         members: raftpad.KnownMember[];
+        newcomers?: raftpad.Membership.Newcomers;
     }
     namespace Membership {
+        interface Newcomers {
+            members: raftpad.KnownMember[];
+        }
+        namespace Newcomers {
+            const codec: () => Codec<Newcomers>;
+            function encode(obj: Partial<Newcomers>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Newcomers>): Newcomers;
+        }
         const codec: () => Codec<Membership>;
         function encode(obj: Partial<Membership>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Membership>): Membership;

@@ -5250,6 +5250,61 @@ export var raftpad;
     })(Progress = raftpad.Progress || (raftpad.Progress = {}));
     let Membership;
     (function (Membership) {
+        let Newcomers;
+        (function (Newcomers) {
+            let _codec;
+            Newcomers.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.members != null && obj.members.length > 0) {
+                            for (const value of obj.members) {
+                                w.uint32(10);
+                                raftpad.KnownMember.codec().encode(value, w);
+                            }
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {
+                            members: []
+                        };
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    if (opts.limits?.members != null && obj.members.length === opts.limits.members) {
+                                        throw new MaxLengthError('Decode error - repeated field "members" had too many elements');
+                                    }
+                                    obj.members.push(raftpad.KnownMember.codec().decode(reader, reader.uint32(), {
+                                        limits: opts.limits?.members$
+                                    }));
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Newcomers.codec());
+            }
+            Newcomers.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Newcomers.codec(), opts);
+            }
+            Newcomers.decode = decode;
+        })(Newcomers = Membership.Newcomers || (Membership.Newcomers = {}));
         let _codec;
         Membership.codec = () => {
             if (_codec == null) {
@@ -5266,6 +5321,10 @@ export var raftpad;
                             w.uint32(18);
                             raftpad.KnownMember.codec().encode(value, w);
                         }
+                    }
+                    if (obj.newcomers != null) {
+                        w.uint32(26);
+                        raftpad.Membership.Newcomers.codec().encode(obj.newcomers, w);
                     }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
@@ -5289,6 +5348,12 @@ export var raftpad;
                                 obj.members.push(raftpad.KnownMember.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.members$
                                 }));
+                                break;
+                            }
+                            case 3: {
+                                obj.newcomers = raftpad.Membership.Newcomers.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.newcomers
+                                });
                                 break;
                             }
                             default: {

@@ -49,6 +49,8 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
     },
     disk: { hasRoom: true, path: '' },
     draftLinks: { open: ignore, stop: ignore, send: ignore },
+    directory: { authorName: (member) => notes.member(member)?.name ?? null },
+    newcomers: { isAcceptedByAll: () => true },
     // No caller waits for a majority.
     recovery: { lostMajority: () => ({ sinceMs: 0, missing: [] }) },
     noteList: { changed: ignore, binChanged: ignore },

@@ -7,15 +7,15 @@
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
+  const here = $derived(app.member.laptopsHere);
+  const all = $derived(app.member.laptops.length);
   const dots = [
     [9, 3.6],
     [3.9, 12.6],
     [14.1, 12.6],
   ] as const;
   /** The share of the members that are here, as one to three dots. */
-  const lit = $derived(
-    Math.max(1, Math.floor((dots.length * cluster.reachable) / Math.max(2, cluster.members.length))),
-  );
+  const lit = $derived(Math.max(1, Math.floor((dots.length * here) / Math.max(2, all))));
   const leader = $derived(cluster.leader === null ? null : app.member.nameOf(cluster.leader));
 </script>
 
@@ -23,14 +23,14 @@
   type="button"
   aria-current={app.screen === 'cluster' || app.screen === 'practice' ? 'page' : undefined}
   data-testid="nav-cluster"
-  data-here="{cluster.reachable}/{cluster.members.length}"
+  data-here="{here}/{all}"
   onclick={() => app.show('cluster')}
 >
   <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true" focusable="false">
     {#each dots as [x, y], at (at)}<circle cx={x} cy={y} r="2.6" class:faint={at >= lit} />{/each}
   </svg>
   <span class="one-line">
-    {t.window.here(cluster.reachable, cluster.members.length)}{#if i18n.isTechnical}
+    {t.window.here(here, all)}{#if i18n.isTechnical}
       <small>{t.window.leads(leader, cluster.term)}</small>
     {/if}
   </span>

@@ -17,7 +17,7 @@
   const lost = new Steady(() => isLost, 3_000);
   const missing = $derived((cluster?.lostMajority?.missing ?? []).map(({ member }) => app.member.nameOf(member)));
   // Drafts begin with feature level 2.
-  const isTogether = $derived(cluster !== null && cluster.reachable > 1 && cluster.featureLevel.current >= 2);
+  const isTogether = $derived(cluster !== null && app.member.laptopsHere > 1 && cluster.featureLevel.current >= 2);
 
   interface Decision {
     readonly type: 'elsewhere' | 'update' | 'lost' | 'found';

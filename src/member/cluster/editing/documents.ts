@@ -240,6 +240,14 @@ export class Documents {
     return session !== undefined && this.#local.exists(session) && this.#options.notes.document(note) === null;
   }
 
+  /** Notes with a draft or with waiting changes. */
+  waitingNotes(): readonly NoteId[] {
+    return this.#local
+      .sessions()
+      .filter(({ isWaiting }) => isWaiting)
+      .map(({ note }) => note);
+  }
+
   /** Notes whose deletion waits for a majority. */
   deletedNotes(): readonly NoteId[] {
     const { notes } = this.#options;

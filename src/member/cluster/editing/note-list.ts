@@ -15,7 +15,7 @@ export interface NoteListOptions {
   readonly notes: NotesState;
   readonly documents: Documents;
   readonly consensus: Pick<Consensus, 'status'>;
-  readonly directory: Pick<MemberDirectory, 'nameOf'>;
+  readonly directory: Pick<MemberDirectory, 'nameOf' | 'colorOf'>;
 }
 
 /** The list of notes, including drafts and the waiting changes of this laptop. */

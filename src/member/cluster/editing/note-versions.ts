@@ -102,7 +102,7 @@ export class NoteVersions {
     const version = session?.draft?.version ?? notes.stamped(note) ?? newNote('', null);
     const ranges = lineAuthors({ version, text, editor: self }, from, to).map(({ by, ...range }) => ({
       ...range,
-      by: by === null ? null : { member: by, name: directory.nameOf(by), color: notes.colorOf(by) },
+      by: by === null ? null : { member: by, name: directory.nameOf(by), color: directory.colorOf(by) },
     }));
     return { ...position, isRecorded: true, ranges };
   }

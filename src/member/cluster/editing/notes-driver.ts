@@ -8,6 +8,8 @@ import { asMemberId } from '../../../raft/types.ts';
 import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
+import type { MemberDirectory } from '../membership/member-directory.ts';
+import type { Newcomers } from '../membership/newcomers.ts';
 import { LocalReports, type LocalReportsOptions } from './local-reports.ts';
 import { WriteLoop, type WriteLoopOptions } from './write-loop.ts';
 
@@ -16,6 +18,8 @@ export type NotesDriverOptions = WriteLoopOptions &
     readonly editor: EditorId;
     readonly notes: NotesState;
     readonly consensus: Pick<Consensus, 'propose' | 'withdraw' | 'read'>;
+    readonly directory: Pick<MemberDirectory, 'authorName'>;
+    readonly newcomers: Pick<Newcomers, 'isAcceptedByAll'>;
     readonly draftLinks: Pick<DraftLinks, 'send'>;
   };
 
@@ -67,6 +71,14 @@ export class NotesDriver implements LocalHost {
 
   derivedId(seed: string): NoteId {
     return createHash('sha256').update(seed).digest('hex').slice(0, 32);
+  }
+
+  nameOf(editor: EditorId): string | null {
+    return this.#options.directory.authorName(editor);
+  }
+
+  isAcceptedByAll(editor: EditorId): boolean {
+    return this.#options.newcomers.isAcceptedByAll(editor);
   }
 
   wantsWrite(): void {

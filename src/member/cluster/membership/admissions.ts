@@ -10,7 +10,7 @@ import type {
 } from '../../../network/types.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { isMember } from '../../../raft/configuration.ts';
-import type { Configuration, ConfigurationEntry, MemberId } from '../../../raft/types.ts';
+import type { ConfigurationEntry, MemberId, SnapshotMetadata } from '../../../raft/types.ts';
 import { ApiError } from '../../errors.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from './member-directory.ts';
@@ -20,9 +20,11 @@ import type { Consensus } from '../../raft/consensus.ts';
 import type { MajorityRecovery } from './majority-recovery.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import { Emitter } from '../../shared/emitter.ts';
+import { fingerprint } from '../../shared/names.ts';
 import { AdmissionRecord } from './admission-record.ts';
 import { Guests } from './guests.ts';
 import { JoinApprovals, withValidName } from './join-approvals.ts';
+import type { Newcomers } from './newcomers.ts';
 import { Readmissions } from './readmissions.ts';
 import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './signed-admissions.ts';
 
@@ -32,6 +34,7 @@ export interface AdmissionsOptions {
   readonly notes: NotesState;
   readonly consensus: Consensus;
   readonly trusted: TrustedPeers;
+  readonly newcomers: Newcomers;
   readonly directory: MemberDirectory;
   readonly streams: MemberStreams;
   readonly connected: ConnectedPeers;
@@ -120,7 +123,7 @@ export class Admissions {
         return;
       case 'membership':
         if (this.#options.trusted.introduced(frame)) this.#options.streams.update();
-        return;
+        return this.#options.newcomers.received(from, frame);
       default:
         frame satisfies never;
     }
@@ -147,12 +150,8 @@ export class Admissions {
     const { identity, trusted, streams } = this.#options;
     const [own] = admissions;
     if (own === undefined || !trusted.isBehind || trusted.membershipOf(peer).type === 'member') return;
-    const isProven = leadsToMember(peer, admissions, {
-      clusterId: identity.id,
-      logIndex: this.#configurationIndex,
-      isNamed: (member) => trusted.isNamed(member),
-    });
-    const members = [{ member: peer, name: '', addresses: [] }];
+    const isProven = leadsToMember(peer, admissions, identity.id, trusted);
+    const members = [{ member: peer, name: fingerprint(peer), addresses: [] }];
     if (isProven && trusted.introduced({ configurationIndex: own.index, members })) streams.update();
   }
 
@@ -160,11 +159,12 @@ export class Admissions {
 
   /** To be called when the configuration in force may have changed. */
   configurationChanged(): void {
-    const { consensus, trusted, streams, network } = this.#options;
+    const { consensus, trusted, newcomers, streams, network } = this.#options;
     const { configuration, configurationIndex } = consensus.status();
     if (configurationIndex === this.#configurationIndex) return;
     this.#configurationIndex = configurationIndex;
     trusted.configured(configuration, configurationIndex);
+    newcomers.update();
     streams.update();
     streams.introduceMembers();
     network.announce();
@@ -172,13 +172,14 @@ export class Admissions {
 
   /** This laptop follows another leader now, or none. */
   leaderChanged(): void {
-    const { consensus, trusted, streams } = this.#options;
+    const { consensus, trusted, newcomers, streams } = this.#options;
     if (trusted.led(consensus.status().leader)) streams.update();
+    newcomers.update();
   }
 
   /** @param isReplay the entry was committed before this start, and is only read again */
   committed(entry: ConfigurationEntry, isReplay: boolean): void {
-    this.#options.trusted.committed(entry.configuration);
+    this.#options.trusted.committed(entry.configuration, entry.index);
     for (const change of entry.changes) {
       switch (change.type) {
         case 'create':
@@ -204,8 +205,8 @@ export class Admissions {
   }
 
   /** A snapshot replaced the state. */
-  snapshotInstalled(committed: Configuration): void {
-    this.#options.trusted.committed(committed);
+  snapshotInstalled({ configuration, configurationIndex }: SnapshotMetadata): void {
+    this.#options.trusted.committed(configuration, configurationIndex);
     this.configurationChanged();
     this.#options.streams.update();
   }

@@ -4,10 +4,11 @@ import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { limits } from '../../../notes/types.ts';
 import { membersOf } from '../../../raft/configuration.ts';
-import type { MemberId } from '../../../raft/types.ts';
+import { asLogIndex, asMemberId, type MemberId } from '../../../raft/types.ts';
 import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { fingerprint } from '../../shared/names.ts';
+import type { Newcomers } from './newcomers.ts';
 import type { Introduction, TrustedPeers } from './trusted-peers.ts';
 
 /** The cluster as `member.json` describes it. */
@@ -28,6 +29,7 @@ export interface MemberDirectoryOptions {
   readonly notes: NotesState;
   readonly consensus: Pick<Consensus, 'status' | 'propose'>;
   readonly trusted: TrustedPeers;
+  readonly newcomers: Newcomers;
 }
 
 /** Names and addresses of the members. Each member writes its own into the log. */
@@ -44,9 +46,22 @@ export class MemberDirectory {
   }
 
   nameOf(member: string): string {
-    const { network, ownName, notes, trusted } = this.#options;
+    const { network, ownName, trusted } = this.#options;
     if (member === network.self) return ownName();
-    return notes.member(member)?.name ?? trusted.introducedName(member) ?? fingerprint(member);
+    return this.authorName(member) ?? trusted.introducedName(member) ?? fingerprint(member);
+  }
+
+  /** Returns the name of a laptop that may appear in a draft: a member, a former one or a newcomer. Null: a stranger. */
+  authorName(member: string): string | null {
+    const { notes, trusted, newcomers } = this.#options;
+    const name = notes.member(member)?.name ?? newcomers.nameOf(member);
+    // The log gets the name of a member shortly after its admission.
+    return name ?? (trusted.isNamed(asMemberId(member)) ? fingerprint(member) : null);
+  }
+
+  colorOf(member: string): number | null {
+    const { notes, newcomers } = this.#options;
+    return notes.colorOf(member) ?? newcomers.colorOf(member);
   }
 
   /** The addresses in the log. */
@@ -108,8 +123,8 @@ export class MemberDirectory {
   /** The answer for a laptop that was admitted: everything that it needs to take part. */
   approvalFor(peer: MemberId): JoinAnswer {
     const { identity, consensus, trusted } = this.#options;
-    const { configurationIndex, members } = this.membershipFrame();
-    const { term, epoch } = consensus.status();
+    const { members } = this.membershipFrame();
+    const { configurationIndex, term, epoch } = consensus.status();
     return {
       type: 'approved',
       clusterId: identity.id,
@@ -123,13 +138,15 @@ export class MemberDirectory {
   }
 
   membershipFrame(): Extract<PeerFrame, { type: 'membership' }> {
-    const { network, consensus } = this.#options;
-    const { configuration, configurationIndex } = consensus.status();
+    const { network, consensus, newcomers } = this.#options;
+    const { configuration, configurationIndex, commitIndex, leader } = consensus.status();
     const members = membersOf(configuration).map((member): KnownMember => ({
       member,
       name: this.nameOf(member),
       addresses: member === network.self ? network.addresses() : this.addressesOf(member),
     }));
-    return { type: 'membership', configurationIndex, members };
+    // Without a leader, the last entries may never be committed. Their index must not outrank a removal that was.
+    const index = leader === null ? asLogIndex(Math.min(configurationIndex, commitIndex)) : configurationIndex;
+    return { type: 'membership', configurationIndex: index, members, newcomers: newcomers.all() };
   }
 }

@@ -4,6 +4,7 @@ import { fieldLimits } from '../../../network/codec/frame-codec.ts';
 import type { SignedAdmission } from '../../../network/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { RecordedAdmissions } from './admission-record.ts';
+import type { TrustedPeers } from './trusted-peers.ts';
 
 /** The log keeps this many admissions, the latest of each member. The oldest go first. */
 const mostKept = 100;
@@ -41,20 +42,21 @@ export function lineageOf(member: MemberId, { signed }: RecordedAdmissions): rea
 
 /**
  * True if `lineage` proves to a laptop whose log is behind that `peer` is a member: it leads to a member that this log names.
- * An admission up to `logIndex` proves nothing, because the log has everything that happened to that member since.
+ * An admission that is not ahead of this log proves nothing, because the log has everything that happened to that member since.
  */
 export function leadsToMember(
   peer: MemberId,
   lineage: readonly SignedAdmission[],
-  { clusterId, logIndex, isNamed }: { clusterId: string; logIndex: number; isNamed: (member: MemberId) => boolean },
+  clusterId: string,
+  log: Pick<TrustedPeers, 'isNamed' | 'isAhead'>,
 ): boolean {
   let at = peer;
   for (const admission of lineage) {
-    if (isNamed(at)) return true;
-    if (admission.member !== at || admission.index <= logIndex || !isGenuine(clusterId, admission)) return false;
+    if (log.isNamed(at)) return true;
+    if (admission.member !== at || !log.isAhead(admission.index) || !isGenuine(clusterId, admission)) return false;
     at = admission.approver;
   }
-  return isNamed(at);
+  return log.isNamed(at);
 }
 
 /** True if the approver signed this admission, for this cluster. */

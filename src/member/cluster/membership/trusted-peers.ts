@@ -25,7 +25,7 @@ export function joinPositionOf({ configurationIndex, term, epoch }: Introduction
 }
 
 /** A hostile member could introduce any number of others. */
-const mostIntroduced = 64;
+export const mostIntroduced = 64;
 
 /**
  * Decides which peers are members. Members are in the configuration in force or in the last committed one, because a removal
@@ -42,6 +42,7 @@ export class TrustedPeers {
   #configuration = emptyConfiguration;
   #configurationIndex = 0;
   #committed = emptyConfiguration;
+  #committedIndex = 0;
   #leader: MemberId | null = null;
   readonly #introduced = new Map<MemberId, KnownMember & { readonly configurationIndex: number }>();
   /** Members that report the removal of this laptop. */
@@ -60,8 +61,9 @@ export class TrustedPeers {
     this.#forgetIntroductions();
   }
 
-  committed(configuration: Configuration): void {
+  committed(configuration: Configuration, index: LogIndex): void {
     this.#committed = configuration;
+    this.#committedIndex = index;
     this.#forgetIntroductions();
   }
 
@@ -76,9 +78,17 @@ export class TrustedPeers {
     return this.#leader === null || !this.isNamed(this.#leader) || !this.isNamed(this.#self);
   }
 
+  /**
+   * True if the configuration at `index` may be unknown here. Only committed entries count: a leader that lost its majority
+   * may have other entries at the same indexes.
+   */
+  isAhead(index: number): boolean {
+    return index > this.#committedIndex;
+  }
+
   /** A member introduces the members of a configuration. Returns true if some of them were unknown. */
   introduced({ members, configurationIndex }: Introduction): boolean {
-    if (!this.isBehind || configurationIndex <= this.#configurationIndex) return false;
+    if (!this.isBehind || !this.isAhead(configurationIndex)) return false;
     const unknown = members.filter(({ member }) => this.membershipOf(member).type !== 'member');
     for (const known of unknown.slice(0, mostIntroduced - this.#introduced.size)) {
       this.#introduced.set(known.member, { ...known, configurationIndex });
@@ -146,10 +156,14 @@ export class TrustedPeers {
     return isMember(this.#configuration, member) || isMember(this.#committed, member);
   }
 
+  /** The members that the log names. */
+  named(): readonly MemberId[] {
+    return [...new Set([...membersOf(this.#committed), ...membersOf(this.#configuration)])];
+  }
+
   /** All members except this laptop, with the addresses from introductions. */
   peers(): Map<MemberId, readonly string[]> {
-    const named = [...membersOf(this.#committed), ...membersOf(this.#configuration)];
-    const peers = new Map<MemberId, readonly string[]>(named.map((member) => [member, []]));
+    const peers = new Map<MemberId, readonly string[]>(this.named().map((member) => [member, []]));
     for (const { member, addresses } of this.#introduced.values()) peers.set(member, addresses);
     peers.delete(this.#self);
     return peers;
@@ -167,7 +181,7 @@ export class TrustedPeers {
   #forgetIntroductions(): boolean {
     const before = this.#introduced.size;
     for (const [member, { configurationIndex }] of this.#introduced) {
-      if (!this.isBehind || configurationIndex <= this.#configurationIndex) this.#introduced.delete(member);
+      if (!this.isBehind || !this.isAhead(configurationIndex)) this.#introduced.delete(member);
     }
     return this.#introduced.size < before;
   }

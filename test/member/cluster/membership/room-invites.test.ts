@@ -47,7 +47,7 @@ function hostAt(featureLevel: number) {
       configuration = withoutOldVoters(applyChanges(configuration, change));
       notes.configured(membersOf(configuration));
       trusted.configured(configuration, index);
-      trusted.committed(configuration);
+      trusted.committed(configuration, index);
       for (const { type, member } of change) if (type === 'add-learner') approvals.admissionCommitted(member, host);
       return { type: 'committed', index };
     },

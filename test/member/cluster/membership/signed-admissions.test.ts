@@ -39,9 +39,8 @@ describe('a lineage of signed admissions', () => {
   let [ana, bo, chen, mallory] = [] as unknown as [Laptop, Laptop, Laptop, Laptop];
   let log: Log;
   const accepts = (peer: Laptop, logIndex: number, named: readonly Laptop[], cluster = clusterId): boolean =>
-    leadsToMember(peer.id, lineageOf(peer.id, log.record), {
-      clusterId: cluster,
-      logIndex,
+    leadsToMember(peer.id, lineageOf(peer.id, log.record), cluster, {
+      isAhead: (index) => index > logIndex,
       isNamed: (member) => named.some(({ id }) => id === member),
     });
 

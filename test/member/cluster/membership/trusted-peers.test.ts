@@ -33,10 +33,10 @@ describe('trusted peers', () => {
   it('an added member counts as admitted when its configuration is committed, or when it has a vote', () => {
     const trusted = new TrustedPeers(ana, null);
     trusted.configured(configurationOf(ana, bo), asLogIndex(3));
-    trusted.committed(configurationOf(ana, bo));
+    trusted.committed(configurationOf(ana, bo), asLogIndex(3));
     trusted.configured({ ...configurationOf(ana, bo), learners: [chen] }, asLogIndex(5));
     expect([bo, chen, dana].map((member) => trusted.isIn(member))).toEqual([true, false, false]);
-    trusted.committed({ ...configurationOf(ana, bo), learners: [chen] });
+    trusted.committed({ ...configurationOf(ana, bo), learners: [chen] }, asLogIndex(5));
     expect(trusted.isIn(chen)).toBe(true);
     trusted.configured({ ...configurationOf(ana, bo, dana), votersOutgoing: [ana, bo] }, asLogIndex(7));
     expect(trusted.isIn(dana)).toBe(true);
@@ -45,10 +45,10 @@ describe('trusted peers', () => {
   it('a removed member is trusted until its removal is committed, so that it can learn of it', () => {
     const trusted = new TrustedPeers(ana, null);
     trusted.configured(configurationOf(ana, bo, chen), asLogIndex(3));
-    trusted.committed(configurationOf(ana, bo, chen));
+    trusted.committed(configurationOf(ana, bo, chen), asLogIndex(3));
     trusted.configured(configurationOf(ana, bo), asLogIndex(5));
     expect(trusted.membershipOf(chen)).toEqual({ type: 'member' });
-    trusted.committed(configurationOf(ana, bo));
+    trusted.committed(configurationOf(ana, bo), asLogIndex(5));
     trusted.removed(chen, { type: 'removed', by: 'Bo', atMs: 1, index: asLogIndex(5) });
     expect(trusted.membershipOf(chen)).toMatchObject({ type: 'removed', by: 'Bo' });
     expect([...trusted.peers().keys()]).toEqual([bo]);
@@ -61,12 +61,14 @@ describe('trusted peers', () => {
     trusted.led(dana);
     expect(trusted.membershipOf(dana)).toEqual({ type: 'member' });
     trusted.configured(configurationOf(ana, bo), asLogIndex(9));
+    trusted.committed(configurationOf(ana, bo), asLogIndex(9));
     expect(trusted.membershipOf(dana)).toEqual({ type: 'stranger' });
   });
 
   it('an introduction with an older configuration is ignored', () => {
     const trusted = new TrustedPeers(ana, null);
     trusted.configured(configurationOf(ana, bo), asLogIndex(9));
+    trusted.committed(configurationOf(ana, bo), asLogIndex(9));
     expect(trusted.introduced(introduction(5, ana, bo, dana))).toBe(false);
     expect(trusted.membershipOf(dana)).toEqual({ type: 'stranger' });
   });
@@ -97,7 +99,7 @@ describe('reports that this laptop was removed', () => {
   it('a majority of the other voters must report the removal', () => {
     const trusted = new TrustedPeers(ana, null);
     trusted.configured(configurationOf(ana, bo, chen, dana), asLogIndex(3));
-    trusted.committed(configurationOf(ana, bo, chen, dana));
+    trusted.committed(configurationOf(ana, bo, chen, dana), asLogIndex(3));
     const says = (witness: never): boolean => trusted.isRemovedAccordingTo(witness, 2 ** 40);
     expect([bo, bo, emil, chen].map(says)).toEqual([false, false, false, true]);
   });

@@ -192,6 +192,8 @@ export class TestLaptop {
       random: office.random.next,
       localTime: () => '2026-03-14 09:30',
       derivedId: (seed) => createHash('sha256').update(seed).digest('hex').slice(0, 32),
+      nameOf: (editor) => this.notes.member(editor)?.name ?? null,
+      isAcceptedByAll: () => true,
       wantsWrite: () => undefined,
       wantsTick: () => void (this.wantsTick = true),
       propose: (command) => {

@@ -1,0 +1,103 @@
+import type { KnownMember, PeerFrame } from '../../../network/types.ts';
+import { MemberColors } from '../../../notes/state/member-colors.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { fitName } from '../../../notes/text/names.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import { Emitter } from '../../shared/emitter.ts';
+import { fingerprint } from '../../shared/names.ts';
+import { mostIntroduced, type TrustedPeers } from './trusted-peers.ts';
+
+export type Newcomer = Pick<KnownMember, 'member' | 'name'>;
+
+type MemberList = Extract<PeerFrame, { type: 'membership' }>;
+
+/**
+ * The members that joined while this laptop was away, as its neighbours name them. They write in the same drafts, so they need
+ * names until the log has arrived. A name opens no stream: `TrustedPeers` decides that.
+ *
+ * Example: Dee joins while Ana and Bo are away. Dee meets Bo, and Bo names her to Ana, who reaches only Bo.
+ */
+export class Newcomers {
+  /** The result of `all` has changed. */
+  readonly changed = new Emitter<void>();
+  readonly #notes: Pick<NotesState, 'member' | 'colorOf'>;
+  readonly #trusted: TrustedPeers;
+  /** The last list of each neighbour. It may arrive before this laptop notices that its leader is gone. */
+  readonly #lists = new Map<MemberId, MemberList>();
+  #names = new Map<string, Newcomer>();
+
+  constructor(notes: Pick<NotesState, 'member' | 'colorOf'>, trusted: TrustedPeers) {
+    this.#notes = notes;
+    this.#trusted = trusted;
+  }
+
+  /** Takes the newcomers from before this start. */
+  restore(newcomers: readonly Newcomer[]): void {
+    this.#replace(newcomers);
+  }
+
+  received(from: MemberId, list: MemberList): void {
+    this.#lists.set(from, list);
+    this.update();
+  }
+
+  disconnected(peer: MemberId): void {
+    this.#lists.delete(peer);
+  }
+
+  /** To be called when the leader or the members in the log have changed. */
+  update(): void {
+    if (!this.#trusted.isBehind) return this.#replace([]);
+    const heard = [...this.#lists.values()].flatMap(({ configurationIndex, members, newcomers = [] }) =>
+      this.#trusted.isAhead(configurationIndex) ? [...members, ...newcomers] : newcomers,
+    );
+    // Two neighbours may know different names. The first one stays, so that passing names on comes to rest.
+    this.#replace([...this.all(), ...heard]);
+  }
+
+  all(): readonly Newcomer[] {
+    return [...this.#names.values()];
+  }
+
+  nameOf(member: string): string | null {
+    return this.#names.get(member)?.name ?? null;
+  }
+
+  /** Returns the colour that the log would give next. It changes later if other members have left meanwhile. */
+  colorOf(member: string): number | null {
+    if (!this.#names.has(member)) return null;
+    const colors = new MemberColors();
+    const named = this.#trusted.named();
+    for (const each of named) {
+      const color = this.#notes.colorOf(each);
+      if (color !== null) colors.restore(each, color);
+    }
+    colors.configured([...named, ...this.#names.keys()]);
+    return colors.of(member);
+  }
+
+  /** False if a neighbour does not know `member` and runs release 38f6b2b, which takes no draft messages about newcomers. */
+  isAcceptedByAll(member: string): boolean {
+    return [...this.#lists.values()].every(
+      ({ members, newcomers }) => newcomers !== undefined || members.some((each) => each.member === member),
+    );
+  }
+
+  #replace(candidates: readonly Newcomer[]): void {
+    const names = new Map<string, Newcomer>();
+    for (const { member, name } of candidates) {
+      if (names.size === mostIntroduced || names.has(member) || !this.#isNew(member)) continue;
+      names.set(member, { member, name: fitName(name, fingerprint(member)) });
+    }
+    const isSame = names.size === this.#names.size && [...names.keys()].every((member) => this.#names.has(member));
+    this.#names = names;
+    if (!isSame) this.changed.emit();
+  }
+
+  /** The log keeps the names of former members. Such a laptop is new only if it was admitted again. */
+  #isNew(member: MemberId): boolean {
+    if (this.#trusted.isNamed(member)) return false;
+    const { type } = this.#trusted.membershipOf(member);
+    return type === 'member' || (type === 'stranger' && this.#notes.member(member) === undefined);
+  }
+}

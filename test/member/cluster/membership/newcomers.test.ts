@@ -1,0 +1,98 @@
+import { beforeEach, expect, it } from 'vitest';
+import { MemberDirectory } from '../../../../src/member/cluster/membership/member-directory.ts';
+import { Newcomers } from '../../../../src/member/cluster/membership/newcomers.ts';
+import { TrustedPeers } from '../../../../src/member/cluster/membership/trusted-peers.ts';
+import { Neighbours } from '../../../../src/notes/drafts/neighbours.ts';
+import { NotesState } from '../../../../src/notes/state/state-machine.ts';
+import { emptyConfiguration } from '../../../../src/raft/configuration.ts';
+import { asLogIndex, asMemberId, type MemberId, type RaftStatus } from '../../../../src/raft/types.ts';
+
+const [ana, bo, dee, ed] = [asMemberId('Ana'), asMemberId('Bo'), asMemberId('Dee'), asMemberId('Ed')];
+const known = (members: readonly MemberId[]) => members.map((member) => ({ member, name: member, addresses: [] }));
+const list = (index: number, members: readonly MemberId[], later?: readonly MemberId[]) => ({
+  type: 'membership' as const,
+  configurationIndex: asLogIndex(index),
+  members: known(members),
+  ...(later && { newcomers: known(later) }),
+});
+
+let notes: NotesState;
+let trusted: TrustedPeers;
+let newcomers: Newcomers;
+const names = (): string[] => newcomers.all().map(({ name }) => name);
+
+// Ana's log ends with the removal of Ed, at index 10.
+beforeEach(() => {
+  notes = new NotesState();
+  notes.configured([ana, bo, ed]);
+  notes.apply(
+    { type: 'introduce-member', member: ed, name: 'Ed', addresses: [], featureLevel: 2 },
+    { index: 2, member: ed },
+  );
+  notes.configured([ana, bo]);
+  trusted = new TrustedPeers(ana, null);
+  trusted.configured({ ...emptyConfiguration, voters: [ana, bo] }, asLogIndex(10));
+  trusted.committed({ ...emptyConfiguration, voters: [ana, bo] }, asLogIndex(10));
+  newcomers = new Newcomers(notes, trusted);
+});
+
+it('a name that a neighbour passes on opens no stream', () => {
+  newcomers.received(bo, list(10, [ana, bo], [dee]));
+  expect(names()).toEqual(['Dee']);
+  expect(trusted.membershipOf(dee).type).toBe('stranger');
+});
+
+it('former members and the members of an older list are no newcomers', () => {
+  newcomers.received(bo, list(8, [ana, bo, dee], [ed]));
+  expect(names()).toEqual([]);
+});
+
+it('a list counts only without a leader, also if it arrived before the leader was missed', () => {
+  trusted.led(bo);
+  newcomers.received(bo, list(20, [ana, bo, dee], []));
+  expect(names()).toEqual([]);
+  trusted.led(null);
+  newcomers.update();
+  expect(names()).toEqual(['Dee']);
+});
+
+it('a member cannot name any number of newcomers', () => {
+  const many = Array.from({ length: 500 }, (_, i) => asMemberId(`Laptop ${i}`));
+  newcomers.received(bo, list(10, [ana, bo], many));
+  expect(names()).toHaveLength(64);
+});
+
+it('an uncommitted configuration of this laptop does not hide a newcomer with a lower index', () => {
+  trusted.configured({ ...emptyConfiguration, voters: [ana], learners: [bo] }, asLogIndex(50));
+  expect(trusted.introduced(list(20, [ana, bo, dee]))).toBe(true);
+  expect(trusted.membershipOf(dee).type).toBe('member');
+});
+
+it('an uncommitted configuration of a neighbour does not bring back a removed laptop', () => {
+  const configuration = { ...emptyConfiguration, voters: [ana, ed], learners: [bo] };
+  const status = { configuration, configurationIndex: 50, commitIndex: 7, leader: null } as unknown as RaftStatus;
+  const directoryOfBo = new MemberDirectory({
+    identity: { id: '', name: 'Camp', introduction: null },
+    ownName: () => 'Bo',
+    network: { self: bo, addresses: () => [] },
+    consensus: { status: () => status, propose: () => undefined },
+    notes,
+    trusted,
+    newcomers,
+  });
+  trusted.introduced(directoryOfBo.membershipFrame());
+  expect(trusted.membershipOf(ed).type).toBe('stranger');
+});
+
+it('a newcomer is not the stand-in next to a laptop of release 38f6b2b that does not know it', () => {
+  const first = asMemberId('A newcomer');
+  const standInOf = (self: MemberId, heard: readonly MemberId[]): string => {
+    const neighbours = new Neighbours(self, (editor) => newcomers.isAcceptedByAll(editor));
+    for (const peer of heard) neighbours.heard(peer, { type: 'apart', standIn: peer, hops: 0, parent: null }, 0);
+    return neighbours.place().standIn;
+  };
+  newcomers.received(bo, list(10, [ana, bo]));
+  expect([standInOf(ana, [first, bo]), standInOf(first, [bo])]).toEqual([ana, bo]);
+  newcomers.received(bo, list(10, [ana, bo], []));
+  expect([standInOf(ana, [first, bo]), standInOf(first, [bo])]).toEqual([first, first]);
+});
