@@ -1,0 +1,324 @@
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { globSync, readFileSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { afterEach, expect, it } from 'vitest';
+import { errorCodes, eventTopics, methods, type MemberStatus } from '../../src/api/contract.ts';
+import {
+  addressOf,
+  askAt,
+  everyoneVotes,
+  idOf,
+  Laptops,
+  type ControlClient,
+  type MemberProcess,
+} from '../member/support/harness.ts';
+import { writeFolder } from '../member/support/folders.ts';
+import { png } from '../member/support/images.ts';
+import { appendText, notesOf, writeNote } from '../member/support/notes.ts';
+import { inOwnNetwork } from '../namespace.ts';
+import { callExamples, eventExamples, namesInTable, projectDirectory, shellExamples } from './support/api-page.ts';
+import { ExampleRunner } from './support/example-runner.ts';
+import { typeNamesIn } from './support/shown-value.ts';
+
+const laptops = new Laptops();
+afterEach(() => laptops.close());
+
+it('the page has an example of each method and each event', () => {
+  expect(new Set(callExamples().map(({ method }) => method))).toEqual(new Set(Object.keys(methods)));
+  expect(new Set(namesInTable('Events'))).toEqual(new Set(eventTopics));
+});
+
+it('the types and error codes that the page names exist', () => {
+  const files = globSync('src/api/**/*.ts', { cwd: projectDirectory });
+  const contract = files.map((file) => readFileSync(join(projectDirectory, file), 'utf8')).join('\n');
+  const declared = [...contract.matchAll(/^export (?:interface|type) (\w+)/gm)].map(([, name]) => name);
+  const shown = [...callExamples().map(({ answer }) => answer), ...eventExamples().map(({ params }) => params)];
+  expect(shown.flatMap(typeNamesIn).filter((name) => !declared.includes(name))).toEqual([]);
+  expect(errorCodes).toEqual(expect.arrayContaining(namesInTable('Errors')));
+});
+
+it('the page lists the metrics that a member serves', async () => {
+  const [ana] = await laptops.clusterOf([{ name: 'Ana', metricsPort: 0 }]);
+  const answer = await fetch(/http:\S+\/metrics/.exec(ana!.output)![0]);
+  const served = [...(await answer.text()).matchAll(/^# TYPE (\w+)/gm)].map(([, name = '']) => name);
+  const listed = namesInTable('Metrics').map((name) => name.replace(/\{.*/, ''));
+  expect(new Set(listed)).toEqual(new Set(served.map((name) => name.replace(/^process_.*/, 'process_*'))));
+});
+
+it('the shell example starts a group, prints the answer, and ends', { tags: 'linux' }, async () => {
+  const folder = await laptops.folder();
+  const blocks = shellExamples().map((commands) => commands.replaceAll('/tmp/ana', folder));
+  expect(blocks).toHaveLength(2);
+  const [startMember, createGroup] = blocks as [string, string];
+
+  // This member sends mDNS. Its own process group lets the test end it together with npm.
+  const [program, ...args] = inOwnNetwork(['sh', '-c', startMember]);
+  const env = { ...process.env, XDG_STATE_HOME: `${folder}.state` };
+  const member = spawn(program!, args, {
+    cwd: projectDirectory,
+    env,
+    detached: true,
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  let output = '';
+  member.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
+  try {
+    await expect.poll(() => output).toContain('is running');
+    const { stdout } = await promisify(execFile)('sh', ['-c', createGroup], { timeout: 60_000 });
+    expect(JSON.parse(stdout)).toEqual({ jsonrpc: '2.0', id: 1, result: {} });
+  } finally {
+    process.kill(-member.pid!, 'SIGKILL');
+    await once(member, 'close');
+  }
+});
+
+it('each example has the fields of the real answer or event', async () => {
+  const examples = new ExampleRunner();
+  const ana = await laptops.start({ name: 'Ana' });
+  const bo = await laptops.start({ name: 'Bo' });
+  const watcher = await examples.watch(ana);
+
+  await startGroup(examples, ana);
+  const note = await writeNotes(examples, ana);
+  await useTagsAndBin(examples, ana, note);
+  await useAttachments(examples, ana);
+  await useFolders(examples, ana);
+  const backup = await useBackups(examples, ana);
+  await askToJoin(examples, ana, bo);
+  await writeTogether(examples, bo, watcher, note);
+  await useCluster(examples, ana, bo);
+  await useInvites(examples, ana, bo, note);
+  await startAfterDamage(examples, backup);
+  await recoverGroup(examples);
+
+  expect(
+    examples.remaining.map(({ method }) => method),
+    'Add a step for each new example',
+  ).toEqual([]);
+  await expect.poll(() => eventExamples().flatMap((event) => examples.differencesFromEvents(event))).toEqual([]);
+});
+
+async function startGroup(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
+  await examples.run(ana, 'setName');
+  await examples.run(ana, 'create');
+  await ana.until('it leads at its highest feature level', ({ cluster }) => {
+    return cluster !== null && cluster.featureLevel.current === cluster.featureLevel.supported;
+  });
+  await examples.run(ana, 'status');
+  await examples.run(ana, 'subscribe');
+  await examples.run(ana, 'setVotes');
+  await examples.run(ana, 'log');
+  await examples.run(ana, 'metrics');
+  await examples.run(ana, 'registers.set');
+  await examples.run(ana, 'registers.get');
+  await examples.run(ana, 'registers.compareAndSet');
+}
+
+async function writeNotes(examples: ExampleRunner, ana: MemberProcess): Promise<string> {
+  await examples.run(ana, 'notes.read'); // the example of an error
+  const { note } = await examples.run(ana, 'notes.create');
+  await examples.run(ana, 'notes.rename', { note });
+  await examples.run(ana, 'notes.pin', { note });
+  await examples.run(ana, 'notes.edit', { note });
+  await examples.run(ana, 'notes.read', { note });
+  await examples.run(ana, 'notes.list');
+  await examples.run(ana, 'search');
+
+  const { epoch, version } = await examples.run(ana, 'notes.open', { note });
+  await examples.run(ana, 'notes.push', { note, epoch, version });
+  await examples.run(ana, 'notes.close', { note });
+  await appendText(ana, note, ' #travel');
+
+  const { versions } = await examples.run(ana, 'history.list', { note });
+  const { index } = versions[0]!;
+  await examples.run(ana, 'history.read', { note, index });
+  await examples.run(ana, 'history.authors', { note });
+  // A large deletion ends the version, so that there is something to restore.
+  await ana.call('notes.edit', { note, splices: [{ from: 0, to: 12, insert: '' }], committed: true });
+  await examples.run(ana, 'history.restore', { note, index });
+  return note;
+}
+
+async function useTagsAndBin(examples: ExampleRunner, ana: MemberProcess, trip: string): Promise<void> {
+  const note = await writeNote(ana, 'Plan', 'See [[Trip]]');
+  await examples.run(ana, 'tags.list');
+  await examples.run(ana, 'tags.notes');
+  await examples.run(ana, 'notes.backlinks', { note: trip });
+  await examples.run(ana, 'links.targets');
+
+  await examples.run(ana, 'notes.delete', { note });
+  await examples.run(ana, 'bin.list');
+  await examples.run(ana, 'bin.restore', { note });
+  await ana.call('notes.delete', { note });
+  await examples.run(ana, 'bin.empty');
+}
+
+async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
+  const folder = await writeFolder(await laptops.folder(), { 'plan.png': png().content, 'Offer.pdf': '%PDF-1.7\n' });
+  const image = await examples.run(ana, 'images.add', { path: join(folder, 'plan.png') });
+  await examples.run(ana, 'images.list');
+  await examples.run(ana, 'images.check', { name: image.name });
+  const file = await examples.run(ana, 'files.add', { path: join(folder, 'Offer.pdf') });
+  await examples.run(ana, 'files.list');
+  await examples.run(ana, 'files.check', { name: file.name });
+}
+
+async function useFolders(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
+  const vault = await writeFolder(await laptops.folder(), { 'Work/Camp.md': 'Tents\n' });
+  await examples.run(ana, 'notes.previewImport', { path: vault });
+  await examples.run(ana, 'notes.import', { path: vault });
+  await examples.run(ana, 'notes.cancelImport');
+  await examples.run(ana, 'notes.export', { path: await laptops.folder() });
+
+  const mirror = await laptops.folder();
+  await examples.run(ana, 'mirror.start', { path: mirror });
+  await ana.call('mirror.check', {});
+  await writeFile(join(mirror, 'Camp.md'), 'Changed in the folder\n');
+  await examples.run(ana, 'mirror.check');
+  await examples.run(ana, 'mirror.stop');
+}
+
+/** Returns the path of a backup. */
+async function useBackups(examples: ExampleRunner, ana: MemberProcess): Promise<string> {
+  const path = join(await laptops.folder(), 'camp.raftpad');
+  await examples.run(ana, 'backup.save', { path });
+  await examples.run(ana, 'backup.inspect', { path });
+  await examples.run(ana, 'backup.import', { path });
+  return path;
+}
+
+/** Bo asks three times: he cancels, is refused, and is approved. */
+async function askToJoin(examples: ExampleRunner, ana: MemberProcess, bo: MemberProcess): Promise<void> {
+  const hasRequests = (count: number) => (status: MemberStatus) => status.joinRequests.length === count;
+  await examples.run(bo, 'requestJoin', { address: addressOf(ana) });
+  await ana.until('the request arrives', hasRequests(1));
+  await expect.poll(async () => (await bo.call('nearby', {})).clusters).toHaveLength(1);
+  const { clusters } = await examples.run(bo, 'nearby');
+  await examples.run(bo, 'cancelJoin');
+  await ana.until('the request is gone', hasRequests(0));
+
+  await examples.run(bo, 'requestJoin', { clusterId: clusters[0]!.id });
+  await ana.until('the second request arrives', hasRequests(1));
+  await examples.run(ana, 'refuse', { member: idOf(bo) });
+  await bo.until('it is refused', ({ phase }) => phase.type === 'refused');
+  await examples.run(bo, 'dismiss');
+
+  await askAt(ana, bo);
+  const { member, code } = ana.status.joinRequests[0]!;
+  await examples.run(ana, 'approve', { members: [member], codes: { [member]: code } });
+  await untilBothCommit(ana, bo);
+}
+
+/** Bo shows a cursor and types in a note that the watcher of Ana's events has open. */
+async function writeTogether(
+  examples: ExampleRunner,
+  bo: MemberProcess,
+  watcher: ControlClient,
+  note: string,
+): Promise<void> {
+  await watcher.call('notes.open', { note });
+  const isCursorShown = new Promise<void>((resolve) => {
+    watcher.on('presence', ({ people }) => {
+      if (people.some(({ selection }) => selection !== null)) resolve();
+    });
+  });
+  const { epoch, version, confirmedVersion } = await examples.call(bo, 'notes.open', { note });
+  await examples.run(bo, 'presence.show', { selection: { note, epoch, version, anchor: 0, head: 5 } });
+  await isCursorShown;
+  await examples.run(bo, 'presence.show');
+
+  await watcher.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Boats. ' }], committed: true });
+  await notesOf(bo);
+  await examples.run(bo, 'notes.insertedSince', { note, version: confirmedVersion });
+}
+
+async function useCluster(examples: ExampleRunner, ana: MemberProcess, bo: MemberProcess): Promise<void> {
+  await examples.run(ana, 'network');
+  await examples.run(ana, 'testPeer', { address: addressOf(bo) });
+  await examples.run(ana, 'testPeer', { member: idOf(bo) });
+  await examples.run(ana, 'cancelTest', { target: idOf(bo) });
+  await examples.run(ana, 'handOver', { to: idOf(ana) });
+  await examples.run(bo, 'sleep');
+  await examples.run(bo, 'wake');
+  await untilBothCommit(ana, bo);
+}
+
+/** Ana removes Bo, who reads his copy of the notes, returns as a guest, is removed again, returns again, and leaves. */
+async function useInvites(examples: ExampleRunner, ana: MemberProcess, bo: MemberProcess, note: string): Promise<void> {
+  await examples.run(ana, 'remove', { members: [idOf(bo)] });
+  await bo.until('it is removed', ({ phase }) => phase.type === 'removed');
+  const { copies } = await examples.run(bo, 'copies.list');
+  const { copy } = copies[0]!;
+  await examples.run(bo, 'copies.open', { copy });
+  await examples.run(bo, 'copies.read', { copy, note });
+  await examples.run(bo, 'copies.delete', { copy });
+
+  const { invite } = await examples.run(ana, 'createInvite');
+  await examples.run(ana, 'revokeInvite', { invite });
+  const room = await ana.call('createInvite', { room: true });
+  await examples.run(bo, 'readInvite', { link: room.link });
+  await examples.run(bo, 'joinByInvite', { link: room.link });
+  await untilBothCommit(ana, bo);
+  await examples.run(ana, 'removeGuests', { invite: room.invite });
+  await bo.until('it is removed again', ({ phase }) => phase.type === 'removed');
+
+  await bo.call('joinByInvite', { link: (await ana.call('createInvite', {})).link });
+  await untilBothCommit(ana, bo);
+  await examples.run(bo, 'leave');
+}
+
+async function startAfterDamage(examples: ExampleRunner, backup: string): Promise<void> {
+  const chen = await laptops.start({ name: 'Chen' });
+  await examples.run(chen, 'backup.restore', { path: backup });
+  await writeNote(chen, 'Later', 'text');
+  await chen.end('SIGKILL');
+  const segment = join(chen.dataDirectory, globSync('log/*.log', { cwd: chen.dataDirectory }).sort().at(-1)!);
+  await writeFile(segment, (await readFile(segment)).fill('damage', 100, 106));
+
+  const damaged = await laptops.restart(chen);
+  await damaged.until('it is read-only', ({ phase }) => phase.type === 'read-only');
+  await examples.run(damaged, 'backup.startAnew');
+  await examples.run(damaged, 'unplug');
+}
+
+/** Dee goes on alone, while Eli has two texts that nobody else knows. Eli cancels his first attempt to rejoin. */
+async function recoverGroup(examples: ExampleRunner): Promise<void> {
+  const hasNoMajority = ({ cluster }: MemberStatus): boolean => (cluster?.lostMajority ?? null) !== null;
+  let [dee, eli] = (await laptops.cluster('Dee', 'Eli')) as [MemberProcess, MemberProcess];
+  const notes = [await writeNote(eli, 'Tents', 'two'), await writeNote(eli, 'Boats', 'one')];
+  await notesOf(dee);
+  await dee.end('SIGKILL');
+  await eli.until('it has no majority', hasNoMajority);
+  for (const note of notes)
+    await eli.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Only here. ' }] });
+  await eli.end('SIGKILL');
+
+  dee = await laptops.restart(dee);
+  await dee.until('it has no majority', hasNoMajority);
+  await examples.run(dee, 'recover');
+  eli = await laptops.restart(eli);
+  const knowsRecovery = ({ cluster }: MemberStatus): boolean => cluster?.elsewhere.length === 1;
+  const { epoch } = (await eli.until('it hears of the recovery', knowsRecovery)).cluster!.elsewhere[0]!;
+  await dee.end('SIGKILL');
+  await examples.run(eli, 'rejoin', { epoch });
+  await eli.until('it rejoins', ({ phase }) => phase.type === 'rejoining');
+  await examples.run(eli, 'cancelRejoin');
+
+  dee = await laptops.restart(dee);
+  await eli.until('it hears of the recovery again', knowsRecovery);
+  await eli.call('rejoin', { epoch });
+  await eli.until('it has found both texts', ({ foundTexts }) => foundTexts === 2);
+  await everyoneVotes([dee, eli]);
+  const { texts } = await examples.run(eli, 'found.list');
+  await examples.run(eli, 'found.read', { id: texts[0]!.id });
+  await examples.run(eli, 'found.add', { id: texts[0]!.id });
+  await examples.run(eli, 'found.discard', { id: texts[1]!.id });
+}
+
+async function untilBothCommit(ana: MemberProcess, bo: MemberProcess): Promise<void> {
+  await everyoneVotes([ana, bo]);
+  await notesOf(bo);
+}
