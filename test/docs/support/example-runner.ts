@@ -2,7 +2,7 @@ import { EventEmitter, once } from 'node:events';
 import { createConnection, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { expect } from 'vitest';
-import type { EventTopic, Method, Params, Results } from '../../../src/api/contract.ts';
+import type { Method, Params, Results } from '../../../src/api/contract.ts';
 import { eventTopics } from '../../../src/api/events.ts';
 import { controlSocketPath } from '../../../src/member/server/control-socket.ts';
 import { ControlClient, type MemberProcess } from '../../member/support/harness.ts';
