@@ -1,4 +1,4 @@
-/** Checks that `src` exports each type name once, and that the Markdown pages name existing files and headings. */
+/** Checks that `src` exports each type name once, that the pages name existing files and headings, and that the READMEs list all pages. */
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectDirectory, runScript } from '../project.ts';
@@ -7,6 +7,8 @@ await runScript(() => {
   const problems = [
     ...duplicateTypes(),
     ...globSync(['*.md', 'docs/*.md'], { cwd: projectDirectory }).flatMap(brokenLinks),
+    ...unlistedPages('README.md', 'docs/guide.zh-CN.md'),
+    ...unlistedPages('README.zh-CN.md', 'docs/guide.md'),
   ];
   for (const problem of problems) console.error(problem);
   return Promise.resolve(problems.length === 0 ? 0 : 1);
@@ -37,6 +39,15 @@ function brokenLinks(page: string): string[] {
   return [...links, ...paths.map(([, file = '']) => ({ file, heading: '' }))]
     .filter(({ file, heading }) => !existsSync(path.join(projectDirectory, file)) || !hasHeading(file, heading))
     .map(({ file, heading }) => `${page} names ${file}${heading && ` "${heading}"`}, which does not exist.`);
+}
+
+/** Each README lists the guide of its own language only. */
+function unlistedPages(readme: string, otherGuide: string): string[] {
+  const tableRows = read(readme).match(/^\|.*/gm) ?? [];
+  return globSync('*.md', { cwd: path.join(projectDirectory, 'docs') })
+    .map((name) => `docs/${name}`)
+    .filter((page) => page !== otherGuide && !tableRows.some((row) => row.includes(`](${page})`)))
+    .map((page) => `The table of pages in ${readme} lacks ${page}.`);
 }
 
 function hasHeading(file: string, anchor: string): boolean {
