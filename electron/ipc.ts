@@ -1,13 +1,13 @@
 /** Calls from the window to the main process. Main validates each call and rejects unknown ones. */
 import { z } from 'zod';
-import { schemaBuilders } from '../src/api/schema-builders.ts';
+import { schemaBuilders } from '../src/api/shell/schema-builders.ts';
 import {
   shellMethods,
   type ShellAnswer,
   type ShellCall,
   type ShellMethod,
   type ShellParams,
-} from '../src/api/shell.ts';
+} from '../src/api/shell/shell.ts';
 
 export type ShellHandlers = {
   readonly [M in ShellMethod]: (params: ShellParams<M>) => ShellAnswer<M> | Awaited<ShellAnswer<M>>;

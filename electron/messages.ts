@@ -1,6 +1,6 @@
 /** Texts of the menu, the file dialogs, the notifications and the member process. The texts of the page are in renderer/i18n. */
-import { appCommands } from '../src/api/app-commands.ts';
-import type { Language } from '../src/api/languages.ts';
+import { appCommands } from '../src/api/shell/app-commands.ts';
+import type { Language } from '../src/api/shell/languages.ts';
 
 const english = {
   file: 'File',

@@ -1,6 +1,6 @@
 /** The preload script. It gives the page `window.raftpad` and the port to the member. */
 import { contextBridge, ipcRenderer, type IpcRendererEvent } from 'electron';
-import { memberPortMessage, shellEvents, shellMethods } from '../src/api/shell.ts';
+import { memberPortMessage, shellEvents, shellMethods } from '../src/api/shell/shell.ts';
 import { channels } from './channels.ts';
 
 /** The part of the page's `window` that this file uses. The other files here are type-checked without DOM types. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { Language } from '../src/api/languages.ts';
-import { schemaBuilders } from '../src/api/schema-builders.ts';
-import { defaultSettings, settingsSchema, type Settings, type ShellSettings } from '../src/api/shell.ts';
+import type { Language } from '../src/api/shell/languages.ts';
+import { schemaBuilders } from '../src/api/shell/schema-builders.ts';
+import { defaultSettings, settingsSchema, type Settings, type ShellSettings } from '../src/api/shell/shell.ts';
 import { readJsonFile, writeJsonFile } from './json-file.ts';
 
 type Changes = { readonly [K in keyof Settings]?: Settings[K] | undefined };

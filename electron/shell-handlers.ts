@@ -1,8 +1,8 @@
-/** Implements the calls of `src/api/shell.ts`. */
+/** Implements the calls of `src/api/shell/shell.ts`. */
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { clipboard, ipcMain, shell } from 'electron';
-import type { LicenceLine, ShellInfo } from '../src/api/shell.ts';
+import type { LicenceLine, ShellInfo } from '../src/api/shell/shell.ts';
 import type { loginItem } from './background/login-item.ts';
 import { channels } from './channels.ts';
 import { saveAttachment, showAttachment } from './files/attached-files.ts';

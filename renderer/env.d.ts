@@ -1,4 +1,4 @@
-import type { Shell } from '../src/api/shell.ts';
+import type { Shell } from '../src/api/shell/shell.ts';
 
 declare global {
   interface Window {

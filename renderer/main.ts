@@ -5,8 +5,8 @@ import App from './App.svelte';
 import './app.css';
 import { AppState } from './state/app-state.svelte.ts';
 import { listenForMemberPort } from './client/member-port.ts';
-import { runMenuCommand } from './screens/frame/commands/commands.ts';
-import { guardDoubleClicks } from './ui/double-clicks.ts';
+import { runMenuCommand } from './screens/commands/commands.ts';
+import { guardDoubleClicks } from './ui/input/double-clicks.ts';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');

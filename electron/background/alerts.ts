@@ -1,5 +1,5 @@
-import type { MemberSummary } from '../../src/api/member-summary.ts';
-import type { AvailableUpdate, MemberProcessState } from '../../src/api/shell.ts';
+import type { MemberSummary } from '../../src/api/shell/member-summary.ts';
+import type { AvailableUpdate, MemberProcessState } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
 
 export type AlertTopic = 'join' | 'waiting' | 'update' | 'member' | 'window';

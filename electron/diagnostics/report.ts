@@ -1,13 +1,13 @@
 import os from 'node:os';
 import path from 'node:path';
 import { app, dialog, type BrowserWindow } from 'electron';
+import type { MemberProcessState } from '../../src/api/shell/shell.ts';
 import { writeJsonFile } from '../json-file.ts';
-import type { MemberProcess } from '../member/member-process.ts';
 import type { Messages } from '../messages.ts';
 import type { LogFile } from './log-file.ts';
 
 interface ReportSources {
-  readonly member: Pick<MemberProcess, 'state' | 'diagnostics'>;
+  readonly member: { readonly state: Pick<MemberProcessState, 'type'>; diagnostics(): Promise<unknown> };
   readonly log: Pick<LogFile, 'lines'>;
 }
 

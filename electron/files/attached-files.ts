@@ -4,8 +4,8 @@ import { createReadStream } from 'node:fs';
 import { lstat, mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { app, shell, type BrowserWindow } from 'electron';
-import { attachmentAddress, savedFileName } from '../../src/api/attachments.ts';
-import type { AttachedFile } from '../../src/api/shell.ts';
+import { attachmentAddress, savedFileName } from '../../src/api/attachments/attachments.ts';
+import type { AttachedFile } from '../../src/api/shell/shell.ts';
 import { askWhereToSave } from './file-dialogs.ts';
 import { replaceFile } from './replace-file.ts';
 

@@ -1,8 +1,8 @@
 /** File dialogs of the system. The member gets the chosen path. The page gets only the file name. */
 import path from 'node:path';
 import { app, dialog, type BrowserWindow, type FileFilter } from 'electron';
-import { proposedFileName } from '../../src/api/file-names.ts';
-import type { FileChoice, PageExport } from '../../src/api/shell.ts';
+import { proposedFileName } from '../../src/api/files/file-names.ts';
+import type { FileChoice, PageExport } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
 
 export const backupExtension = 'raftpad';

@@ -2,9 +2,9 @@
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { app, dialog, type BrowserWindow } from 'electron';
-import { proposedFileName } from '../../src/api/file-names.ts';
-import type { RecordingFile, ShellParams } from '../../src/api/shell.ts';
-import { maxRecordingBytes } from '../../src/api/trace.ts';
+import { proposedFileName } from '../../src/api/files/file-names.ts';
+import type { RecordingFile, ShellParams } from '../../src/api/shell/shell.ts';
+import { maxRecordingBytes } from '../../src/api/cluster/trace.ts';
 import type { Messages } from '../messages.ts';
 import { replaceFile } from './replace-file.ts';
 

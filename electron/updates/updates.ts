@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { AvailableUpdate } from '../../src/api/shell.ts';
+import type { AvailableUpdate } from '../../src/api/shell/shell.ts';
 import { readJsonFile, writeJsonFile } from '../json-file.ts';
 
 /** More than the highest version, so that one laptop with a wrong number does not hide all later releases. */

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { attachmentAddress, imageAt } from '../../src/api/attachments.ts';
+import { attachmentAddress, imageAt } from '../../src/api/attachments/attachments.ts';
 import { imageForScreen } from './upright-images.ts';
 
 export const appOrigin = 'app://raftpad';

@@ -1,5 +1,5 @@
 import { app, type BrowserWindow } from 'electron';
-import type { ClosingAnswer, ShellEvents } from '../../src/api/shell.ts';
+import type { ClosingAnswer, ShellEvents } from '../../src/api/shell/shell.ts';
 import { channels } from '../channels.ts';
 import { showContextMenus } from './context-menu.ts';
 import type { MemberProcess } from '../member/member-process.ts';

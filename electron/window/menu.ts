@@ -1,6 +1,6 @@
 import { Menu, type MenuItemConstructorOptions } from 'electron';
-import { appCommandIds, appCommands, type AppCommand, type MenuCommand } from '../../src/api/app-commands.ts';
-import type { Language } from '../../src/api/languages.ts';
+import { appCommandIds, appCommands, type AppCommand, type MenuCommand } from '../../src/api/shell/app-commands.ts';
+import type { Language } from '../../src/api/shell/languages.ts';
 import { messagesFor } from '../messages.ts';
 
 interface MenuActions {

@@ -1,6 +1,6 @@
 /** Turns photos as their Exif data asks for, without decoding or losing pixels. */
-import { attachmentTypes, isImageType, typeOfAttachment } from '../../src/api/attachments.ts';
-import { blocksOf, exifIn, orientationOf, withoutBlocks } from '../../src/api/photo-blocks.ts';
+import { attachmentTypes, isImageType, typeOfAttachment } from '../../src/api/attachments/attachments.ts';
+import { blocksOf, exifIn, orientationOf, withoutBlocks } from '../../src/api/files/photo-blocks.ts';
 
 export interface ServedImage {
   /** The media type. */

@@ -2,7 +2,7 @@
  * Closes the window in three steps. The page first saves its text, or asks the user if that is impossible. The member
  * then shuts down, unless it continues in the tray, while the window shows the progress. The window closes last.
  */
-import type { ClosingAnswer, ClosingScope } from '../../src/api/shell.ts';
+import type { ClosingAnswer, ClosingScope } from '../../src/api/shell/shell.ts';
 
 export interface WindowClosingOptions {
   readonly member: { stop(): Promise<void>; killNow(): void };

@@ -1,4 +1,4 @@
-import { memberPortMessage } from '../../src/api/shell.ts';
+import { memberPortMessage } from '../../src/api/shell/shell.ts';
 import type { Port } from './rpc.ts';
 
 /** Hears the member's port each time this page's own preload script hands one over, for as long as the page lives. */

@@ -1,6 +1,6 @@
 import type { Transaction } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { isMac } from '../ui/shortcuts.ts';
+import { isMac } from '../ui/input/shortcuts.ts';
 
 /**
  * Inserts typed letters without Chromium's own editing, which lays out the text a second time. On macOS, the spelling

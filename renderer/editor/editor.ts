@@ -10,8 +10,8 @@ import { commentLook } from './comments/look.ts';
 import { directTyping } from './direct-typing.ts';
 import { droppedFiles, type DroppedFileWords } from './paste/dropped-files.ts';
 import { foundText } from './found-text.ts';
-import { editing } from './commands/editing.ts';
-import { insertMenu, type InsertMenuWords } from './commands/insert-menu.ts';
+import { editing } from './editing.ts';
+import { insertMenu, type InsertMenuWords } from './insert-menu.ts';
 import { openLinks } from './preview/links.ts';
 import { livePreview } from './preview/live-preview.ts';
 import { noteLanguage } from './syntax/markdown-language.ts';
@@ -23,7 +23,7 @@ import { hideToolbar, selectionToolbar, type ToolbarCommand, type ToolbarWords }
 import { steadyText } from './steady-text.ts';
 import { tableClicks } from './tables/table-clicks.ts';
 import { tableControls, type TableWords } from './tables/table-controls.ts';
-import { tableStyle } from './tables/tables.ts';
+import { tableStyle } from './preview/tables.ts';
 import { textLimit } from './text-limit.ts';
 import { theme } from './theme.ts';
 

@@ -9,7 +9,7 @@ import { OwnText } from '../../src/notes/text/own-text.ts';
 import { rebaseAll } from '../../src/notes/text/rebase.ts';
 import type { Edit } from '../../src/notes/text/rebase.ts';
 import { inMovedLine } from '../../src/notes/text/selections.ts';
-import { tableOf } from './tables/table-cells.ts';
+import { tableOf } from './marks/table-cells.ts';
 
 interface Progress {
   /** The version of the member's text that the editor has received. */

@@ -1,5 +1,5 @@
-import type { Language } from '../../src/api/languages.ts';
-import type { Settings } from '../../src/api/shell.ts';
+import type { Language } from '../../src/api/shell/languages.ts';
+import type { Settings } from '../../src/api/shell/shell.ts';
 import * as grammarEn from './en/grammar.ts';
 import { en } from './en/index.ts';
 import type { Messages } from './en/index.ts';

@@ -1,16 +1,16 @@
 <!-- The practice lab as a web page. The part of its address after `#` is a moment. -->
 <script lang="ts">
-  import { languages, type Language } from '../../src/api/languages.ts';
-  import type { Settings } from '../../src/api/shell.ts';
+  import { languages, type Language } from '../../src/api/shell/languages.ts';
+  import type { Settings } from '../../src/api/shell/shell.ts';
   import Segments from '../ui/Segments.svelte';
-  import Toast from '../ui/Toast.svelte';
+  import Toast from '../ui/feedback/Toast.svelte';
   import { practiceAddress, PracticeState } from '../lab/practice/practice-state.svelte.ts';
   import Practice from '../lab/practice/Practice.svelte';
   import WordsSwitch from '../lab/WordsSwitch.svelte';
   // Inline, because browsers start no worker from a file on disk.
   import LabThread from '../lab/practice/worker.ts?worker&inline';
   import { i18n } from '../i18n/i18n.svelte.ts';
-  import { ToastState } from '../ui/toast-state.svelte.ts';
+  import { ToastState } from '../ui/feedback/toast-state.svelte.ts';
   import { remember, remembered } from '../ui/window-memory.ts';
   import { endonyms } from '../i18n/languages.ts';
 

@@ -1,6 +1,6 @@
 <!-- The latest requests of clients, and their answers. -->
 <script lang="ts">
-  import type { ClientRequest } from '../../src/simulation/lab/view.ts';
+  import type { ClientRequest } from '../../src/simulation/lab/view/view.ts';
   import Icon from '../ui/Icon.svelte';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import { nameOf, requestSentence, type Words } from './sentence.ts';

@@ -1,8 +1,8 @@
 <!-- The pictures that the practice and the live view share: a sentence, the ring or the diagram, the logs and the time. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { LabView, PastMessage, RolePeriod } from '../../src/simulation/lab/view.ts';
-  import Menu from '../ui/Menu.svelte';
+  import type { LabView, PastMessage, RolePeriod } from '../../src/simulation/lab/view/view.ts';
+  import Menu from '../ui/menus/Menu.svelte';
   import Segments from '../ui/Segments.svelte';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import Clients from './Clients.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Settings } from '../../src/api/shell.ts';
+  import type { Settings } from '../../src/api/shell/shell.ts';
   import Segments from '../ui/Segments.svelte';
   import { i18n } from '../i18n/i18n.svelte.ts';
 

@@ -1,4 +1,4 @@
-import type { MessageKind } from '../../src/simulation/lab/view.ts';
+import type { MessageKind } from '../../src/simulation/lab/view/view.ts';
 import type { Point } from './ring-layout.ts';
 
 /** The radius of each look. Questions are hollow and answers are filled. Pre-votes are diamonds, because they bind nobody. */

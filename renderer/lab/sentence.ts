@@ -1,6 +1,6 @@
-import { leaderIn, votersIn } from '../../src/simulation/lab/view.ts';
+import { leaderIn, votersIn } from '../../src/simulation/lab/view/view.ts';
 import type { LabAction } from '../../src/simulation/lab/actions.ts';
-import type { ClientRequest, Harm, LabEvent, LabView, MemberView } from '../../src/simulation/lab/view.ts';
+import type { ClientRequest, Harm, LabEvent, LabView, MemberView } from '../../src/simulation/lab/view/view.ts';
 import type { Messages } from '../i18n/en/index.ts';
 
 /** The live view replaces `names` with those of the real laptops. */

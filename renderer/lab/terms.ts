@@ -1,4 +1,4 @@
-import type { RolePeriod } from '../../src/simulation/lab/view.ts';
+import type { RolePeriod } from '../../src/simulation/lab/view/view.ts';
 
 /** Returns the terms in their order. The first candidate or leader of a term starts it. */
 export function termStarts(periods: readonly RolePeriod[]): { term: number; fromMs: number }[] {

@@ -1,5 +1,5 @@
 import type { InviteLine } from '../../src/api/contract.ts';
-import type { ClosingScope, Shell } from '../../src/api/shell.ts';
+import type { ClosingScope, Shell } from '../../src/api/shell/shell.ts';
 import type { OpenNotes } from './sync/open-notes.ts';
 
 export type ClosingStep =

@@ -1,4 +1,4 @@
-import type { AvailableUpdate, Settings, Shell, ShellInfo, ShellSettings } from '../../src/api/shell.ts';
+import type { AvailableUpdate, Settings, Shell, ShellInfo, ShellSettings } from '../../src/api/shell/shell.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 
 /** The window's own settings and what the shell says about itself. */

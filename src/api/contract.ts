@@ -10,16 +10,16 @@ import type { ErrorCode } from './errors.ts';
 import type { EventTopic } from './events.ts';
 
 export * from './methods.ts';
-export * from './member-status.ts';
-export * from './phase.ts';
-export * from './cluster-status.ts';
-export type * from './notes.ts';
-export type * from './history.ts';
-export type * from './presence.ts';
-export * from './log.ts';
-export type * from './trace.ts';
-export type * from './metrics.ts';
-export type * from './folders.ts';
+export * from './cluster/member-status.ts';
+export * from './cluster/phase.ts';
+export * from './cluster/cluster-status.ts';
+export type * from './notes/notes.ts';
+export type * from './notes/history.ts';
+export type * from './notes/presence.ts';
+export * from './cluster/log.ts';
+export type * from './cluster/trace.ts';
+export type * from './cluster/metrics.ts';
+export type * from './import-export/folders.ts';
 export * from './events.ts';
 export * from './errors.ts';
 

@@ -1,12 +1,12 @@
-import type { FileChanges } from './files.ts';
-import type { ImageChanges } from './images.ts';
-import type { LogLine } from './log.ts';
-import type { MemberStatus, NearbyStatus } from './member-status.ts';
-import type { PeerTestLine } from './network.ts';
-import type { Change, DocumentState, NoteLine } from './notes.ts';
-import type { PersonLine } from './presence.ts';
-import type { TraceBatch } from './trace.ts';
-import { typed, type TypesOf } from './typed.ts';
+import type { FileChanges } from './attachments/files.ts';
+import type { ImageChanges } from './attachments/images.ts';
+import type { LogLine } from './cluster/log.ts';
+import type { MemberStatus, NearbyStatus } from './cluster/member-status.ts';
+import type { PeerTestLine } from './cluster/network.ts';
+import type { Change, DocumentState, NoteLine } from './notes/notes.ts';
+import type { PersonLine } from './notes/presence.ts';
+import type { TraceBatch } from './cluster/trace.ts';
+import { typed, type TypesOf } from './shared/typed.ts';
 
 /** The events that a client receives after `subscribe`, by topic. */
 const events = {

@@ -1,10 +1,10 @@
 /** The methods about this laptop itself. */
 import { z } from 'zod';
 import { eventTopics } from './events.ts';
-import type { LogLine } from './log.ts';
-import type { MemberStatus } from './member-status.ts';
-import type { MetricsReport } from './metrics.ts';
-import { name, none, wait } from './parameters.ts';
+import type { LogLine } from './cluster/log.ts';
+import type { MemberStatus } from './cluster/member-status.ts';
+import type { MetricsReport } from './cluster/metrics.ts';
+import { name, none, wait } from './shared/parameters.ts';
 
 export const laptopMethods = {
   status: none,

@@ -1,16 +1,16 @@
 import type { z } from 'zod';
-import { backupMethods, type BackupResults } from './backups.ts';
-import { copyMethods, type CopyResults } from './copies.ts';
-import { fileMethods, type FileResults } from './files.ts';
-import { folderMethods, type FolderResults } from './folders.ts';
-import { historyMethods, type HistoryResults } from './history.ts';
-import { imageMethods, type ImageResults } from './images.ts';
+import { backupMethods, type BackupResults } from './import-export/backups.ts';
+import { copyMethods, type CopyResults } from './notes/copies.ts';
+import { fileMethods, type FileResults } from './attachments/files.ts';
+import { folderMethods, type FolderResults } from './import-export/folders.ts';
+import { historyMethods, type HistoryResults } from './notes/history.ts';
+import { imageMethods, type ImageResults } from './attachments/images.ts';
 import { laptopMethods, type LaptopResults } from './laptop.ts';
-import { membershipMethods, type MembershipResults } from './membership.ts';
-import { networkMethods, type NetworkResults } from './network.ts';
-import { noteMethods, type NoteResults } from './notes.ts';
-import { presenceMethods, type PresenceResults } from './presence.ts';
-import { registerMethods, type RegisterResults } from './registers.ts';
+import { membershipMethods, type MembershipResults } from './cluster/membership.ts';
+import { networkMethods, type NetworkResults } from './cluster/network.ts';
+import { noteMethods, type NoteResults } from './notes/notes.ts';
+import { presenceMethods, type PresenceResults } from './notes/presence.ts';
+import { registerMethods, type RegisterResults } from './notes/registers.ts';
 
 /** The methods of the API, with the schemas of their parameters. Each area declares its methods and results in one file. */
 export const methods = {
@@ -45,4 +45,4 @@ export type Method = keyof typeof methods;
 
 export type Params<M extends Method> = z.input<(typeof methods)[M]>;
 
-export type { Change } from './notes.ts';
+export type { Change } from './notes/notes.ts';

@@ -1,6 +1,6 @@
 /** Informs the app's main process, which shows notifications, writes the log file and saves reports. */
 import type { MemberStatus } from '../api/contract.ts';
-import type { MemberSummary } from '../api/member-summary.ts';
+import type { MemberSummary } from '../api/shell/member-summary.ts';
 import type { Member } from './member.ts';
 import { Throttle } from './shared/emitter.ts';
 

@@ -1,7 +1,7 @@
 import { Raft, limits, recoverFromLostMajority } from '../../src/raft/raft.ts';
 import { Lab } from '../../src/simulation/lab/lab.ts';
 import { encodeMoment } from '../../src/simulation/lab/moment.ts';
-import { slowMotion } from '../../src/simulation/lab/view.ts';
+import { slowMotion } from '../../src/simulation/lab/view/view.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import { quantile, rounded } from './figures.ts';
 import type { Report } from './types.ts';

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { attachmentMarkdown, attachmentsIn } from '../../src/api/attachments.ts';
+import { attachmentMarkdown, attachmentsIn } from '../../src/api/attachments/attachments.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 import { png } from '../member/support/images.ts';
 import { latitude, withExif } from '../member/support/photos.ts';

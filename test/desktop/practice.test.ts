@@ -4,7 +4,7 @@ import { labBugIds } from '../../src/simulation/lab/bugs.ts';
 import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
-import type { LabEvent } from '../../src/simulation/lab/view.ts';
+import type { LabEvent } from '../../src/simulation/lab/view/view.ts';
 
 /** Five laptops. Ana (member 0) has just been elected. */
 const anaLeads = '5;2;200;time-out,0@0';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { attachmentMarkdown } from '../../src/api/attachments.ts';
+import { attachmentMarkdown } from '../../src/api/attachments/attachments.ts';
 import { everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
 import { png } from '../member/support/images.ts';
 import { checkScreen } from './support/appearance.ts';

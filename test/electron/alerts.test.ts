@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Alerts, joinPauseMs, longWaitMs } from '../../electron/background/alerts.ts';
 import { messagesFor } from '../../electron/messages.ts';
-import type { MemberSummary } from '../../src/api/member-summary.ts';
+import type { MemberSummary } from '../../src/api/shell/member-summary.ts';
 
 let titles: string[];
 let alerts: Alerts;

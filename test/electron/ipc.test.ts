@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { answerCall, InvalidCallError, UnknownCallError, type ShellHandlers } from '../../electron/ipc.ts';
-import { defaultSettings, type ShellSettings } from '../../src/api/shell.ts';
+import { defaultSettings, type ShellSettings } from '../../src/api/shell/shell.ts';
 
 const settings: ShellSettings = { ...defaultSettings, resolvedLanguage: 'en' };
 

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, expect, test } from 'vitest';
-import type { NetworkReport } from '../../src/api/network.ts';
+import type { NetworkReport } from '../../src/api/cluster/network.ts';
 import { Lan, type Laptop } from './support/lan.ts';
 import type { Machine } from './support/virtual-network.ts';
 

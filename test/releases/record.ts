@@ -10,7 +10,7 @@ import { runScript, ScriptError } from '../../build/project.ts';
 import type * as SettingsModule from '../../electron/settings.ts';
 import type * as RecordingFileModule from '../../renderer/screens/live/replay/recording-file.ts';
 import type * as RecordingModule from '../../renderer/screens/live/replay/recording.ts';
-import type { TraceLine } from '../../src/api/trace.ts';
+import type { TraceLine } from '../../src/api/cluster/trace.ts';
 import type * as MemberFileModule from '../../src/storage/identity/member-file.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { writeNote } from '../member/support/notes.ts';

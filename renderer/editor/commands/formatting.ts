@@ -12,7 +12,7 @@ import {
   type LineMarks,
 } from '../marks/line-marks.ts';
 import { outsideOfPairs, pairsAround } from '../marks/pairs.ts';
-import { editorKeys } from './editor-keys.ts';
+import { editorKeys } from '../marks/editor-keys.ts';
 import { bold, italic } from './styles.ts';
 
 /**

@@ -5,7 +5,7 @@ import type { SyntaxNode } from '@lezer/common';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { escapeAddress, isAddress } from '../syntax/addresses.ts';
 import { pairsAt } from '../marks/pairs.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from './inline-text.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';
 
 /** The address of the selected link, or a selected address. */
 export function addressToEdit(state: EditorState): string {

@@ -6,7 +6,7 @@ import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { frameAt } from '../marks/frames.ts';
 import { isBlank, itemAround, lineMarksAt, linesBetween, neighbourOf } from '../marks/line-marks.ts';
 import { isInCode, nodeAround } from '../marks/nodes.ts';
-import { editorKeys } from './editor-keys.ts';
+import { editorKeys } from '../marks/editor-keys.ts';
 
 /** The new place of a list item. */
 interface Move {

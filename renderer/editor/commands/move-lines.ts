@@ -8,7 +8,7 @@ import { endsWithHardBreak } from '../marks/hard-breaks.ts';
 import { asIndentation, blankLineOf, isBlank, itemAround, lineMarksAt, neighbourOf } from '../marks/line-marks.ts';
 import { contains, nodeAround } from '../marks/nodes.ts';
 import { pairsAround } from '../marks/pairs.ts';
-import { editorKeys } from './editor-keys.ts';
+import { editorKeys } from '../marks/editor-keys.ts';
 
 type Direction = 1 | -1;
 

@@ -7,7 +7,7 @@ import { contains, isInCode, without } from '../marks/nodes.ts';
 import { chainAt, marksOf, outsideOfPairs, pairsAround, pairsAt, styleOf, textOf } from '../marks/pairs.ts';
 import { Rewrite } from '../marks/rewrite.ts';
 import { setStyles, typingState } from '../marks/typing-state.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from './inline-text.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';
 
 /** Texts in which nothing was typed after the last mark. The same key then takes the mark back. */
 const justMarked = new WeakSet<Text>();

@@ -6,7 +6,7 @@ import { criticMarksBetween } from '../../../src/notes/markdown/note-comments.ts
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { marksOfPlace, type ThreadPlace } from '../../../src/notes/text/comment-threads.ts';
 import { withoutCriticMarks, type CriticMark } from '../../../src/notes/text/critic-marks.ts';
-import { inlineTexts } from '../commands/inline-text.ts';
+import { inlineTexts } from '../marks/inline-text.ts';
 import { isInCode, without } from '../marks/nodes.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { isBareCopy } from './bare-copy.ts';

@@ -3,7 +3,7 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType, type ViewUpdate } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { inlineTexts } from '../commands/inline-text.ts';
+import { inlineTexts } from '../marks/inline-text.ts';
 import { frameAt } from '../marks/frames.ts';
 import { within } from '../marks/nodes.ts';
 import { activeField, cardsOf, draftsField, threadsField } from './threads.ts';

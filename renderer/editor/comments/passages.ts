@@ -2,7 +2,7 @@
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
-import { inlineTexts, withWholeUnits } from '../commands/inline-text.ts';
+import { inlineTexts, withWholeUnits } from '../marks/inline-text.ts';
 import { nodeAround, without } from '../marks/nodes.ts';
 import { addressOf, outsideOfPairs, pairsAround } from '../marks/pairs.ts';
 import { outsideOfMarks } from './runs.ts';

@@ -4,7 +4,7 @@ import type { Extension, Line } from '@codemirror/state';
 import { Direction } from '@codemirror/view';
 import type { Command, KeyBinding } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { cellsOf } from '../tables/table-cells.ts';
+import { cellsOf } from './table-cells.ts';
 import { frameAt, textsOfLine } from './frames.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { clamp } from './nodes.ts';

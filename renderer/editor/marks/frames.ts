@@ -3,7 +3,7 @@ import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
-import { cellsOf } from '../tables/table-cells.ts';
+import { cellsOf } from './table-cells.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
 import { closest, contains, nodeAround, within } from './nodes.ts';
 import { isCommentBlock } from './pairs.ts';

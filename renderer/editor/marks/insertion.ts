@@ -1,7 +1,7 @@
 /** Fits typed or pasted text into the line where it arrives. */
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { cellsOf } from '../tables/table-cells.ts';
+import { cellsOf } from './table-cells.ts';
 import { contentOf, frameAt, textsOfLine, type Frame } from './frames.ts';
 import { asIndentation, continuationOf, isBlank, itemStart, lineMarksAt, type LineMarks } from './line-marks.ts';
 import { clamp, nodeAround } from './nodes.ts';

@@ -9,7 +9,7 @@ import { ChangeSet, EditorState, Transaction } from '@codemirror/state';
 import type { Extension, TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { ParsedNote, type SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { cellAt } from '../tables/table-cells.ts';
+import { cellAt } from './table-cells.ts';
 import { frameAt } from './frames.ts';
 import { insertionOf, type Insertion } from './insertion.ts';
 import { itemAround, lineMarksAt } from './line-marks.ts';

@@ -8,12 +8,12 @@ import {
   attachmentTypes,
   fileMarkdown,
   isImageName,
-} from '../../../src/api/attachments.ts';
+} from '../../../src/api/attachments/attachments.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode } from '../../client/rpc.ts';
 import { isAddress } from '../syntax/addresses.ts';
 import { attachmentHost, leaveLabel } from '../preview/attachments.ts';
-import { cellAt } from '../tables/table-cells.ts';
+import { cellAt } from '../marks/table-cells.ts';
 import { insertText, replacingSelection } from './insertion.ts';
 import { problems, setProblems } from './problems.ts';
 
@@ -116,7 +116,7 @@ async function convert(file: File, insertsText: boolean, state: EditorState, wor
   if (buffer === null) return problem(words.unreadable(file.name));
   const content = new Uint8Array(buffer);
   const mayBeText = insertsText && textEnding.test(file.name) && file.size <= largestTextBytes;
-  const text = mayBeText ? (await import('../../../src/api/text-encoding.ts')).decodeText(content) : null;
+  const text = mayBeText ? (await import('../../../src/api/files/text-encoding.ts')).decodeText(content) : null;
   if (text !== null) return { type: 'text', text };
   try {
     // The member recognises images by their content.

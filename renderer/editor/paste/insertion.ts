@@ -2,7 +2,7 @@
 import type { EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { itemStart, lineMarksAt } from '../marks/line-marks.ts';
-import { cellAt } from '../tables/table-cells.ts';
+import { cellAt } from '../marks/table-cells.ts';
 import type { Pasted } from './html-to-markdown.ts';
 import { pasteCells } from './pasted-cells.ts';
 

@@ -3,7 +3,7 @@ import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state
 import type { EditorView } from '@codemirror/view';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { continuationOf, lineMarksAt, linesBetween } from '../marks/line-marks.ts';
-import { cellAt, cellsOf, type Place } from '../tables/table-cells.ts';
+import { cellAt, cellsOf, type Place } from '../marks/table-cells.ts';
 
 type Cells = readonly (readonly string[])[];
 

@@ -2,7 +2,7 @@ import { syntaxTree } from '@codemirror/language';
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { attachmentAddress } from '../../../src/api/attachments.ts';
+import { attachmentAddress } from '../../../src/api/attachments/attachments.ts';
 import { linkTo } from '../commands/link-commands.ts';
 import { attachmentHost } from '../preview/attachments.ts';
 import { completeAddress, isAddress } from '../syntax/addresses.ts';

@@ -3,7 +3,7 @@ import { EditorSelection, StateEffect } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { EditorView, layer, RectangleMarker, ViewPlugin } from '@codemirror/view';
 import type { LayerMarker, ViewUpdate } from '@codemirror/view';
-import { initialOf } from '../../ui/initials.ts';
+import { initialOf } from '../../ui/people/initials.ts';
 import { flagsOf, nameHeight, nameWidth, shortWidth, type Flag } from './flags.ts';
 import { people, peopleOf, type ShownCursor } from './people.ts';
 

@@ -9,7 +9,7 @@ import type { EditorState, Extension } from '@codemirror/state';
 import { keymap, WidgetType } from '@codemirror/view';
 import type { Command, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { attachmentAt, isImageName } from '../../../src/api/attachments.ts';
+import { attachmentAt, isImageName } from '../../../src/api/attachments/attachments.ts';
 import { linkTextOf, type ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 

@@ -10,7 +10,7 @@ import { decorateLink } from './links.ts';
 import type { Nesting } from './nesting.ts';
 import { decorateFootnote, decorateNoteLink, decorateTag } from './note-links.ts';
 import type { Preview } from './preview.ts';
-import { decorateTable } from '../tables/tables.ts';
+import { decorateTable } from './tables.ts';
 
 const line = (name: string): Decoration => Decoration.line({ class: name });
 const mark = (name: string): Decoration => Decoration.mark({ class: name });

@@ -5,7 +5,7 @@ import { completeAddress, isOpenable } from '../syntax/addresses.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { decorateFile } from './file-chips.ts';
 import type { Preview } from './preview.ts';
-import { editorKeys } from '../commands/editor-keys.ts';
+import { editorKeys } from '../marks/editor-keys.ts';
 
 /** Shows the text of a link without its address. A remote image appears as a link too: loading it would reveal the reader. */
 export function decorateLink(node: SyntaxNode, preview: Preview): undefined {

@@ -8,7 +8,7 @@ import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { nodesAt } from './links.ts';
 import type { Preview } from './preview.ts';
-import { editorKeys } from '../commands/editor-keys.ts';
+import { editorKeys } from '../marks/editor-keys.ts';
 
 /** The notes and tags of the group. */
 export interface LinkTargets {

@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { cellAt, tableOf } from './table-cells.ts';
+import { cellAt, tableOf } from '../marks/table-cells.ts';
 import { moveTo, writeBelow } from './table-edges.ts';
 
 /** A click beside the text of a cell goes to the nearest end of that text. CodeMirror could choose another cell. */

@@ -3,7 +3,7 @@ import type { ChangeSpec, EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { insertBlock } from '../commands/formatting.ts';
 import { continuationOf, lineMarksAt, linesBetween } from '../marks/line-marks.ts';
-import { cellAt, cellsOf, tableOf, type Place } from './table-cells.ts';
+import { cellAt, cellsOf, tableOf, type Place } from '../marks/table-cells.ts';
 
 export const insertTable = insertBlock('|  |  |\n| --- | --- |\n|  |  |', 2);
 

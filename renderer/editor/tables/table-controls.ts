@@ -3,7 +3,7 @@ import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView, showTooltip } from '@codemirror/view';
 import type { Rect, TooltipView } from '@codemirror/view';
 import { toolbarButton } from '../commands/toolbar-button.ts';
-import { tableOf } from './table-cells.ts';
+import { tableOf } from '../marks/table-cells.ts';
 import { runTableCommand, tableCommandsAt, type TableCommand } from './table-commands.ts';
 
 /** The context menu has more. */

@@ -6,7 +6,7 @@ import type { ChangeSpec, Extension } from '@codemirror/state';
 import type { Command, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { blankLineOf, isBlank, lineMarksAt } from '../marks/line-marks.ts';
-import { cellAt, tableOf } from './table-cells.ts';
+import { cellAt, tableOf } from '../marks/table-cells.ts';
 
 export function moveTo(view: EditorView, position: number): boolean {
   // In `|a|b|`, the end of a cell is also the start of the next one.

@@ -62,7 +62,7 @@ export const frameEn = {
     },
   },
 
-  /** The names of the commands are in `src/api/app-commands.ts`. */
+  /** The names of the commands are in `src/api/shell/app-commands.ts`. */
   search: {
     title: 'Search',
     placeholder: 'Search notes, or type what to do',

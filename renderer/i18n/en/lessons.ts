@@ -1,4 +1,4 @@
-import type { NamedLesson } from '../../../src/simulation/lab/lessons.ts';
+import type { NamedLesson } from '../../../src/simulation/lab/lessons/lessons.ts';
 
 interface LessonWords<Tasks = Readonly<Record<string, TaskWords>>> {
   readonly title: string;

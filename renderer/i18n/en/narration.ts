@@ -1,4 +1,4 @@
-import type { Harm, MessageOutcome, StepDownReason } from '../../../src/simulation/lab/view.ts';
+import type { Harm, MessageOutcome, StepDownReason } from '../../../src/simulation/lab/view/view.ts';
 import { count, fullList, list, number } from './grammar.ts';
 
 const quoted = (texts: readonly string[]): string => fullList(texts.map((text) => `“${text}”`));

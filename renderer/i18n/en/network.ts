@@ -4,7 +4,7 @@ import type {
   NetworkFinding,
   PeerTestVerdict,
   ReachOutcome,
-} from '../../../src/api/network.ts';
+} from '../../../src/api/cluster/network.ts';
 import { count, fullList, list, number, verb } from './grammar.ts';
 
 const milliseconds = (ms: number): string => (ms < 10 ? `${ms.toFixed(1)} ms` : `${number(Math.round(ms))} ms`);

@@ -1,5 +1,5 @@
 /** The messages that contain other words if the window shows the terms of Raft. */
-import type { Language } from '../../../src/api/languages.ts';
+import type { Language } from '../../../src/api/shell/languages.ts';
 import type { Messages } from '../en/index.ts';
 import type { Terms } from '../vocabulary.ts';
 import { termsEn } from './en.ts';

@@ -1,6 +1,6 @@
 <!-- The state of a member or the fields of a message, in the inspector. -->
 <script lang="ts">
-  import type { MemberView } from '../../../src/simulation/lab/view.ts';
+  import type { MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { Fact } from './facts.ts';
   import { nameOf, type Words } from '../sentence.ts';

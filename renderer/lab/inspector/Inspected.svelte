@@ -1,6 +1,6 @@
 <!-- The inspector of the selected object, with the facts that the view has about it. -->
 <script lang="ts">
-  import type { LabView, PastMessage } from '../../../src/simulation/lab/view.ts';
+  import type { LabView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { memberFacts, messageFacts } from './facts.ts';
   import Facts from './Facts.svelte';

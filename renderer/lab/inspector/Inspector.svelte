@@ -3,7 +3,7 @@
   import { tick, type Snippet } from 'svelte';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { menuItems, moveInMenu, placeMenu } from '../../ui/menu-keys.ts';
+  import { menuItems, moveInMenu, placeMenu } from '../../ui/menus/menu-keys.ts';
   import type { FaultItem, FaultPage, FaultTarget } from './fault-items.ts';
 
   interface Props {

@@ -1,6 +1,6 @@
 <!-- The rule by which a member accepted or refused a message. -->
 <script lang="ts">
-  import { isRefusal, type MessageOutcome } from '../../../src/simulation/lab/view.ts';
+  import { isRefusal, type MessageOutcome } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 
   let { caption, outcome }: { caption: string; outcome: MessageOutcome } = $props();

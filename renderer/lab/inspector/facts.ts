@@ -1,5 +1,5 @@
 /** The contents of the inspector. The names are those of figure 2 in the Raft paper, in each language. */
-import type { EntryView, GroupView, MemberView, MessageView, RpcField } from '../../../src/simulation/lab/view.ts';
+import type { EntryView, GroupView, MemberView, MessageView, RpcField } from '../../../src/simulation/lab/view/view.ts';
 import type { Messages } from '../../i18n/en/index.ts';
 import { nameOf, type Words } from '../sentence.ts';
 

@@ -1,7 +1,6 @@
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
-import { leaderIn, votersIn, type LabView } from '../../../src/simulation/lab/view.ts';
+import { leaderIn, votersIn, type LabView } from '../../../src/simulation/lab/view/view.ts';
 import type { Messages } from '../../i18n/en/index.ts';
-import type { PracticeState } from '../practice/practice-state.svelte.ts';
 import { nameOf } from '../sentence.ts';
 
 /** The object of a menu. `lines` and `more` are the second pages of a member. */
@@ -49,8 +48,15 @@ export interface FaultPage {
   readonly items: readonly FaultItem[];
 }
 
+/** The practice lab, as far as the menus need it. */
+export interface FaultReceiver {
+  readonly view: LabView | null;
+  act(...actions: readonly LabAction[]): void;
+  write(member: number): void;
+}
+
 /** Returns everything that a person can do with an object now. Null: the object is gone. */
-export function faultPage(target: FaultTarget, practice: PracticeState, t: Messages['lab']): FaultPage | null {
+export function faultPage(target: FaultTarget, practice: FaultReceiver, t: Messages['lab']): FaultPage | null {
   const { view } = practice;
   if (view === null) return null;
   const act = (id: keyof typeof t.menu, icon: LabIcon, ...actions: readonly LabAction[]): FaultItem => {

@@ -1,4 +1,4 @@
-import type { MemberView } from '../../../src/simulation/lab/view.ts';
+import type { MemberView } from '../../../src/simulation/lab/view/view.ts';
 import type { FaultTarget } from './fault-items.ts';
 import { shownRole, type Words } from '../sentence.ts';
 

@@ -1,6 +1,6 @@
 <!-- One entry of a log, in the colour of its term. The origin is its upper left corner. -->
 <script lang="ts">
-  import type { EntryView } from '../../../src/simulation/lab/view.ts';
+  import type { EntryView } from '../../../src/simulation/lab/view/view.ts';
   import { fitted, sizeToFit } from '../names.ts';
   import { termColor } from '../terms.ts';
 

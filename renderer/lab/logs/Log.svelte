@@ -1,6 +1,6 @@
 <!-- The visible part of one log, with its commit index and the marks of the leader. Entry `origin` is at the left. -->
 <script lang="ts">
-  import type { EntryView, GroupView, MemberView } from '../../../src/simulation/lab/view.ts';
+  import type { EntryView, GroupView, MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Entry from './Entry.svelte';
   import { groupInWords } from '../inspector/facts.ts';

@@ -1,7 +1,7 @@
 <!-- The logs of all members below a ruler of indexes, and beside each log the value of its state machine. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { leaderIn, type MemberView } from '../../../src/simulation/lab/view.ts';
+  import { leaderIn, type MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Log from './Log.svelte';
   import { cellWidthFor, contradictions, logRows, type LogRow } from './log-rows.ts';

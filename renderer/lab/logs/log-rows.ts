@@ -1,4 +1,4 @@
-import { leaderIn, type EntryView, type MemberView } from '../../../src/simulation/lab/view.ts';
+import { leaderIn, type EntryView, type MemberView } from '../../../src/simulation/lab/view/view.ts';
 import { largestSmallGroup } from '../ring-layout.ts';
 
 /** One row of the logs. It shows the log of its first member. */

@@ -1,6 +1,6 @@
 <!-- The lessons, the bugs and the free practice. The current one is a card. -->
 <script lang="ts">
-  import { lessons } from '../../../src/simulation/lab/lessons.ts';
+  import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import BugSwitch from './BugSwitch.svelte';

@@ -1,8 +1,8 @@
 <!-- Opens a moment that another person copied. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import Dialog from '../../ui/Dialog.svelte';
-  import { closeDialog } from '../../ui/close-dialog.ts';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
   import type { PracticeState } from './practice-state.svelte.ts';
 
   let { practice, onclose }: { practice: PracticeState; onclose: () => void } = $props();

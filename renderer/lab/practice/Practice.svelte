@@ -1,16 +1,17 @@
 <!-- The practice lab: a simulated cluster that people watch, break and rewind, with lessons. Needs no member. -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { lessons } from '../../../src/simulation/lab/lessons.ts';
-  import { slowMotion } from '../../../src/simulation/lab/view.ts';
+  import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
+  import { slowMotion } from '../../../src/simulation/lab/view/view.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import type { ToastState } from '../../ui/toast-state.svelte.ts';
+  import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
   import Controls from '../time/Controls.svelte';
   import Course from './Course.svelte';
   import { faultPage, type FaultTarget } from '../inspector/fault-items.ts';
-  import Keys from '../Keys.svelte';
-  import { labCommands, runKey } from '../lab-commands.ts';
+  import Keys from '../keys/Keys.svelte';
+  import { runKey } from '../keys/commands.ts';
+  import { labCommands } from './lab-commands.ts';
   import OpenMoment from './OpenMoment.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
   import Safety from './Safety.svelte';

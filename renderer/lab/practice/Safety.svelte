@@ -1,6 +1,6 @@
 <!-- The live status of Raft's guarantees. The simulation checks them after each step. -->
 <script lang="ts">
-  import { brokenGuarantees, safetyProperties, type LabView } from '../../../src/simulation/lab/view.ts';
+  import { brokenGuarantees, safetyProperties, type LabView } from '../../../src/simulation/lab/view/view.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { harmSentence } from '../sentence.ts';

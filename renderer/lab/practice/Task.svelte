@@ -1,6 +1,6 @@
 <!-- The current task of a lesson. It may ask for a prediction first, and ticks off each statement as soon as it is true. -->
 <script lang="ts">
-  import { lessons } from '../../../src/simulation/lab/lessons.ts';
+  import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
   import { extensionIds } from '../../../src/simulation/lab/moment.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';

@@ -1,4 +1,4 @@
-import { leaderIn, type LabView } from '../../../src/simulation/lab/view.ts';
+import { leaderIn, type LabView } from '../../../src/simulation/lab/view/view.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 
 /** Lets everything work again: laptops and links. */

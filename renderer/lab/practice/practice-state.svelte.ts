@@ -1,6 +1,6 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import { labBugs, type LabBugId } from '../../../src/simulation/lab/bugs.ts';
-import { lessons } from '../../../src/simulation/lab/lessons.ts';
+import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { decodeLink, encodeLink, type LinkedTask } from '../../../src/simulation/lab/link.ts';
 import {
   allExtensions,
@@ -15,7 +15,7 @@ import {
   type LabTimeline,
   type LabView,
   type PastMessage,
-} from '../../../src/simulation/lab/view.ts';
+} from '../../../src/simulation/lab/view/view.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { remember, remembered } from '../../ui/window-memory.ts';
 import { repairs, restartOfLeader } from './composed-actions.ts';

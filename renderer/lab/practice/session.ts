@@ -1,13 +1,13 @@
 import { Lab } from '../../../src/simulation/lab/lab.ts';
-import { hasSameFaults, labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lesson.ts';
-import { lessons } from '../../../src/simulation/lab/lessons.ts';
+import { hasSameFaults, labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lessons/lesson.ts';
+import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { encodeMoment } from '../../../src/simulation/lab/moment.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import type { LabCores } from '../../../src/simulation/lab/bugs.ts';
-import type { Lesson } from '../../../src/simulation/lab/lesson.ts';
+import type { Lesson } from '../../../src/simulation/lab/lessons/lesson.ts';
 import type { LinkedTask } from '../../../src/simulation/lab/link.ts';
 import type { LabMoment, LabSetUp } from '../../../src/simulation/lab/moment.ts';
-import type { LabTimeline, LabView, MemberView, PastMessage } from '../../../src/simulation/lab/view.ts';
+import type { LabTimeline, LabView, MemberView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
 
 /** Each request gets one `LabFrame`, in the same order. */
 export type LabRequest = Readonly<

@@ -1,6 +1,6 @@
 <!-- One member of the ring. The arc around it is the time until its election timeout. -->
 <script lang="ts">
-  import type { ClientRequest, MemberView } from '../../../src/simulation/lab/view.ts';
+  import type { ClientRequest, MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { fitted, initialOf } from '../names.ts';
   import type { Seat } from '../ring-layout.ts';

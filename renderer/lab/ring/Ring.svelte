@@ -1,6 +1,6 @@
 <!-- The members in a ring, with the links and the messages between them. -->
 <script lang="ts">
-  import { leaderIn, type LabView, type MemberView, type MessageView } from '../../../src/simulation/lab/view.ts';
+  import { leaderIn, type LabView, type MemberView, type MessageView } from '../../../src/simulation/lab/view/view.ts';
   import Dial from './Dial.svelte';
   import Member from './Member.svelte';
   import { joined, lookOf, shapeOf } from '../message-looks.ts';

@@ -1,4 +1,4 @@
-import { leaderIn, type GroupView, type MemberView } from '../../../src/simulation/lab/view.ts';
+import { leaderIn, type GroupView, type MemberView } from '../../../src/simulation/lab/view/view.ts';
 
 /** The voters that count, of all voters of one configuration. */
 export interface Share {

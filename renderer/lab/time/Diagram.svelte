@@ -1,6 +1,6 @@
 <!-- The time-space diagram: time runs to the right, each member is a line, and each message an arrow. -->
 <script lang="ts">
-  import type { LabView, PastMessage, RolePeriod } from '../../../src/simulation/lab/view.ts';
+  import type { LabView, PastMessage, RolePeriod } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { arrowOf, distanceTo, headOf, lanesOf, lineOf, type Arrow } from './diagram-layout.ts';
   import { namedMembers } from './lanes.ts';

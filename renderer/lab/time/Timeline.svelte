@@ -1,6 +1,6 @@
 <!-- The roles of all members over time. The slider shows any recorded moment. -->
 <script lang="ts">
-  import type { LabTimeline } from '../../../src/simulation/lab/view.ts';
+  import type { LabTimeline } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { namedMembers } from './lanes.ts';
   import { columnWidth, shortened } from '../names.ts';

@@ -1,5 +1,5 @@
 /** Positions in the time-space diagram, in pixels. */
-import type { PastMessage } from '../../../src/simulation/lab/view.ts';
+import type { PastMessage } from '../../../src/simulation/lab/view/view.ts';
 import { answers, short } from '../message-looks.ts';
 import type { Point } from '../ring-layout.ts';
 

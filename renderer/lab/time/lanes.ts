@@ -1,4 +1,4 @@
-import type { RolePeriod } from '../../../src/simulation/lab/view.ts';
+import type { RolePeriod } from '../../../src/simulation/lab/view/view.ts';
 import { largestSmallGroup } from '../ring-layout.ts';
 
 const mostNamedInCrowd = 5;

@@ -2,9 +2,9 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { MirrorLine } from '../../../src/api/contract.ts';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { Action } from '../../ui/action.svelte.ts';
-  import { command } from '../frame/commands/commands.ts';
+  import { command } from '../commands/commands.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { Steady } from '../../ui/steady.svelte.ts';

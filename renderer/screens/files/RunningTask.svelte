@@ -2,10 +2,10 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import ExportDialog from './ExportDialog.svelte';
-  import { printNotes } from './exporting.ts';
-  import type { FileTask } from '../../state/files-state.svelte.ts';
-  import FolderImport from './FolderImport.svelte';
+  import ExportDialog from './export/ExportDialog.svelte';
+  import { printNotes } from './export/exporting.ts';
+  import type { FileTask } from '../../state/files/files-state.svelte.ts';
+  import FolderImport from './import/FolderImport.svelte';
 
   let props: { task: FileTask } = $props();
   const app = useApp();

@@ -3,7 +3,7 @@
   import type { ClusterStatus } from '../../../src/api/contract.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import CopyButton from './CopyButton.svelte';
+  import CopyButton from '../shared/CopyButton.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { sentences } from './notice-sentences.ts';
 

@@ -1,10 +1,10 @@
 <!-- This Raftpad is too old for the notes on this laptop, or for the group. -->
 <script lang="ts">
-  import type { NewerVersion } from '../../../src/api/newer-version.ts';
+  import type { NewerVersion } from '../../../src/api/shell/newer-version.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Details from '../../ui/Details.svelte';
-  import SoloScreen from './SoloScreen.svelte';
+  import SoloScreen from '../shared/SoloScreen.svelte';
 
   let { newer }: { newer: NewerVersion } = $props();
   const app = useApp();

@@ -3,7 +3,7 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { Steady } from '../../ui/steady.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
   import ReportButton from './ReportButton.svelte';
 
   const app = useApp();

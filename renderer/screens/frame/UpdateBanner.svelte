@@ -2,7 +2,7 @@
 <script lang="ts">
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import Banner from '../../ui/Banner.svelte';
+  import Banner from '../../ui/feedback/Banner.svelte';
 
   const { settings, shell } = useApp();
   const t = $derived(i18n.messages);

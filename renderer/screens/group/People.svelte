@@ -3,10 +3,10 @@
   import type { ClusterStatus, MemberStatus } from '../../../src/api/contract.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import Face from '../../ui/Face.svelte';
+  import Face from '../../ui/people/Face.svelte';
   import Icon from '../../ui/Icon.svelte';
-  import { isLargeGroup, type Person } from '../../ui/person.ts';
-  import InviteDialog from './InviteDialog.svelte';
+  import { isLargeGroup, type Person } from '../../ui/people/person.ts';
+  import InviteDialog from './invites/InviteDialog.svelte';
 
   let { status, cluster }: { status: MemberStatus; cluster: ClusterStatus } = $props();
   const app = useApp();

@@ -1,7 +1,7 @@
 <!-- The latest entries of this laptop in words, the newest first. -->
 <script lang="ts">
   import type { LogLine } from '../../../src/api/contract.ts';
-  import type { EntryView, MemberView } from '../../../src/simulation/lab/view.ts';
+  import type { EntryView, MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { logTooltip } from '../group/log-sentence.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 

@@ -1,7 +1,7 @@
 <!-- The bar above both views of the laptops: the real ones, and the practice. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Settings } from '../../../src/api/shell.ts';
+  import type { Settings } from '../../../src/api/shell/shell.ts';
   import Icon from '../../ui/Icon.svelte';
   import Segments from '../../ui/Segments.svelte';
   import { useApp, type Screen } from '../../state/app-state.svelte.ts';

@@ -2,16 +2,16 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { ClusterStatus, MemberLine, MemberStatus } from '../../../src/api/contract.ts';
-  import InviteDialog from '../group/InviteDialog.svelte';
-  import LeaveDialog from '../group/LeaveDialog.svelte';
-  import Members from '../group/Members.svelte';
+  import InviteDialog from '../group/invites/InviteDialog.svelte';
+  import LeaveDialog from '../group/members/LeaveDialog.svelte';
+  import Members from '../group/members/Members.svelte';
   import { mayLead } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import type { FaultItem } from '../../lab/inspector/fault-items.ts';
   import LabBar from './LabBar.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { backupName } from '../files/backup-name.ts';
+  import { backupName } from '../files/backups/backup-name.ts';
   import { failureCode } from '../../client/failure.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { Steady } from '../../ui/steady.svelte.ts';

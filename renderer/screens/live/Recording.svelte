@@ -1,9 +1,9 @@
 <!-- A saved recording of any cluster. Works without a group. -->
 <script lang="ts">
-  import type { RecordingFile } from '../../../src/api/shell.ts';
-  import Spinner from '../../ui/Spinner.svelte';
+  import type { RecordingFile } from '../../../src/api/shell/shell.ts';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import LabBar from './LabBar.svelte';
-  import { command } from '../frame/commands/commands.ts';
+  import { command } from '../commands/commands.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Page from './Page.svelte';

@@ -2,17 +2,17 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import type { LogLine } from '../../../src/api/contract.ts';
-  import { traceDelayMs } from '../../../src/api/trace.ts';
-  import type { LabView } from '../../../src/simulation/lab/view.ts';
+  import { traceDelayMs } from '../../../src/api/cluster/trace.ts';
+  import type { LabView } from '../../../src/simulation/lab/view/view.ts';
   import { logSentence } from '../group/log-sentence.ts';
   import Icon from '../../ui/Icon.svelte';
   import Controls from '../../lab/time/Controls.svelte';
   import type { FaultItem, FaultPage, FaultTarget } from '../../lab/inspector/fault-items.ts';
-  import Keys from '../../lab/Keys.svelte';
-  import { playerCommands, runKey } from '../../lab/lab-commands.ts';
+  import Keys from '../../lab/keys/Keys.svelte';
+  import { playerCommands, runKey } from '../../lab/keys/commands.ts';
   import Stage from '../../lab/Stage.svelte';
   import Timeline from '../../lab/time/Timeline.svelte';
-  import { command } from '../frame/commands/commands.ts';
+  import { command } from '../commands/commands.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Entries from './Entries.svelte';

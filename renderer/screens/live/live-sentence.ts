@@ -1,4 +1,4 @@
-import { leaderIn, type LabView, type MemberView } from '../../../src/simulation/lab/view.ts';
+import { leaderIn, type LabView, type MemberView } from '../../../src/simulation/lab/view/view.ts';
 import { rolesOf, type Role } from '../../lab/inspector/selection.ts';
 import { eventSentence } from '../../lab/sentence.ts';
 import type { Messages } from '../../i18n/en/index.ts';

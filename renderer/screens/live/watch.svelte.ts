@@ -1,6 +1,6 @@
 import type { LogLine, MemberLine } from '../../../src/api/contract.ts';
-import { traceDelayMs, type TraceBatch } from '../../../src/api/trace.ts';
-import type { MemberState } from '../../state/member-state.svelte.ts';
+import { traceDelayMs, type TraceBatch } from '../../../src/api/cluster/trace.ts';
+import type { MemberState } from '../../state/group/member-state.svelte.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { Playback } from './playback.svelte.ts';
 import { memberIn } from './replay/cluster-state.ts';

@@ -1,9 +1,9 @@
 <!-- The deleted notes, which everyone in the group can restore. -->
 <script lang="ts">
   import type { BinLine } from '../../../src/api/contract.ts';
-  import ConfirmDialog from '../../ui/ConfirmDialog.svelte';
-  import Face from '../../ui/Face.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Face from '../../ui/people/Face.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';

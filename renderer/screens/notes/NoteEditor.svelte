@@ -3,8 +3,8 @@
   import { EditorView } from '@codemirror/view';
   import { onMount, untrack } from 'svelte';
   import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
-  import Menu from '../../ui/Menu.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Menu from '../../ui/menus/Menu.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { failureCode } from '../../client/failure.ts';
@@ -17,15 +17,15 @@
   import { foldControls } from '../../editor/outline/fold-controls.ts';
   import { folding } from '../../editor/outline/folding.ts';
   import { twoVersions } from '../../editor/preview/two-versions.ts';
-  import CommandButton from '../frame/commands/CommandButton.svelte';
-  import CommandItem from '../frame/commands/CommandItem.svelte';
-  import { command } from '../frame/commands/commands.ts';
-  import { seenComments } from '../../state/seen-comments.svelte.ts';
+  import CommandButton from '../commands/CommandButton.svelte';
+  import CommandItem from '../commands/CommandItem.svelte';
+  import { command } from '../commands/commands.ts';
+  import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
   import Comments from './comments/Comments.svelte';
   import { noteImages } from './images/note-images.ts';
   import Backlinks from './organizing/Backlinks.svelte';
   import { linkTargets } from './organizing/link-targets.ts';
-  import { authorsSwitch } from './presence/authors-switch.svelte.ts';
+  import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
   import Following from './presence/Following.svelte';
   import LineAuthors from './presence/LineAuthors.svelte';
   import { notePresence } from './presence/note-presence.ts';
@@ -101,7 +101,7 @@
             synchronization,
             noteImages(app),
             findBar,
-            formattedCopy(async () => (await import('../files/clipboard-html.ts')).clipboardHtml),
+            formattedCopy(async () => (await import('../files/export/clipboard-html.ts')).clipboardHtml),
             folding,
             foldControls(() => i18n.messages.outline),
             // Keeps some lines below the cursor in sight.

@@ -1,9 +1,9 @@
 <!-- The open note, or the first steps of a new group. -->
 <script lang="ts">
-  import Spinner from '../../ui/Spinner.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { command } from '../frame/commands/commands.ts';
+  import { command } from '../commands/commands.ts';
   import FirstSteps from '../group/welcome/FirstSteps.svelte';
   import NoteEditor from './NoteEditor.svelte';
   import SavedState from './SavedState.svelte';

@@ -7,8 +7,8 @@
   import { describePlace, positionOf, readingPlaceOf, type Place } from '../../editor/reading-place.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import Menu from '../../ui/Menu.svelte';
-  import { command } from '../frame/commands/commands.ts';
+  import Menu from '../../ui/menus/Menu.svelte';
+  import { command } from '../commands/commands.ts';
 
   let { view }: { view: EditorView } = $props();
   const app = useApp();

@@ -4,7 +4,7 @@
   import { loneVoter } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { countHolders, DraftDelivery } from '../../state/delivery.ts';
+  import { countHolders, DraftDelivery } from '../../state/group/delivery.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 
   /** Null: the note is deleted, or none is open. */

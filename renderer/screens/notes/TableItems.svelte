@@ -7,7 +7,7 @@
   import { mainTableCommands } from '../../editor/tables/table-controls.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { command } from '../frame/commands/commands.ts';
+  import { command } from '../commands/commands.ts';
 
   let { view, isOpen }: { view: EditorView; isOpen: boolean } = $props();
   const app = useApp();

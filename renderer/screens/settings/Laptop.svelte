@@ -1,7 +1,7 @@
 <!-- The name of this laptop, and its connection to the others. -->
 <script lang="ts">
   import type { MemberStatus } from '../../../src/api/contract.ts';
-  import Face from '../../ui/Face.svelte';
+  import Face from '../../ui/people/Face.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte';
-  import Spinner from '../../ui/Spinner.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import Dialog from '../../ui/Dialog.svelte';
-  import { closeDialog } from '../../ui/close-dialog.ts';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
 
   let { onclose }: { onclose: () => void } = $props();
   const licences = useApp().shell.licences();

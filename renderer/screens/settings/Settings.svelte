@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { MemberStatus } from '../../../src/api/contract.ts';
-  import BackupActions from '../files/BackupActions.svelte';
+  import BackupActions from '../files/backups/BackupActions.svelte';
   import Details from '../../ui/Details.svelte';
   import KeptCopies from '../group/copies/KeptCopies.svelte';
   import FileSettings from '../files/FileSettings.svelte';

@@ -1,7 +1,7 @@
 <!-- Facts about this laptop that only experts need. -->
 <script lang="ts">
   import type { DiskStatus, MemberStatus } from '../../../src/api/contract.ts';
-  import CopyButton from '../frame/CopyButton.svelte';
+  import CopyButton from '../shared/CopyButton.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 

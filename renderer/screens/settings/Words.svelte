@@ -1,6 +1,6 @@
 <!-- Plain words, or the terms of Raft. -->
 <script lang="ts">
-  import type { Settings } from '../../../src/api/shell.ts';
+  import type { Settings } from '../../../src/api/shell/shell.ts';
   import Choices from '../../ui/Choices.svelte';
   import { Action } from '../../ui/action.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';

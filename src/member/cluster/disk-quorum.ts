@@ -2,7 +2,7 @@ import type { DiskState } from '../../network/types.ts';
 import { isVoter, quorumOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { ApiError } from '../errors.ts';
-import type { ConnectedPeers } from './membership/connected-peers.ts';
+import type { ConnectedPeers } from './membership/peers/connected-peers.ts';
 import type { Consensus } from '../raft/consensus.ts';
 import { otherDisksFullError, ownDiskFullError, type Disk } from '../disk/disk.ts';
 

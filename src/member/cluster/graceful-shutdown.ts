@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { quorumOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { ConnectedPeers } from './membership/connected-peers.ts';
+import type { ConnectedPeers } from './membership/peers/connected-peers.ts';
 import type { Consensus } from '../raft/consensus.ts';
 
 /**

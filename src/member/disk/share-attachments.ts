@@ -1,6 +1,6 @@
 import { copyFile, link } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isAttachmentName } from '../../api/attachments.ts';
+import { isAttachmentName } from '../../api/attachments/attachments.ts';
 import { listIfPresent } from '../../storage/archive.ts';
 import { errorCode } from '../../storage/errors.ts';
 import { makeDirectoryDurably } from '../../storage/files/durable-file.ts';

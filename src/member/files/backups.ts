@@ -6,11 +6,11 @@ import { collectReferences, referencesInTexts } from '../cluster/images/referenc
 import { attachmentsOf, notesIn, openBackup, saveBackup } from '../lifecycle/save-backup.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { ApiError } from '../errors.ts';
-import { requireOutside } from './user-files.ts';
+import { requireOutside } from './shared/user-files.ts';
 import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
-import type { FileWork } from './file-work.ts';
-import { notesSource, type NotesSources } from './notes-source.ts';
-import { importNotes, type Imported } from './note-import.ts';
+import type { FileWork } from './shared/file-work.ts';
+import { notesSource, type NotesSources } from './shared/notes-source.ts';
+import { importNotes, type Imported } from './import/note-import.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
 

@@ -3,11 +3,11 @@ import type { DataDirectory } from '../../storage/data-directory.ts';
 import { temporaryIn } from '../../storage/files/temporary-names.ts';
 import { noEffectError } from '../raft/proposals.ts';
 import { fileError } from '../shared/file-errors.ts';
-import type { FileWork } from './file-work.ts';
-import { exportNotes } from './note-export.ts';
-import { importFolder, previewFolder, type FolderImportOptions } from './note-import.ts';
-import { notesSource, type NotesSources } from './notes-source.ts';
-import { requireOutside } from './user-files.ts';
+import type { FileWork } from './shared/file-work.ts';
+import { exportNotes } from './export/note-export.ts';
+import { importFolder, previewFolder, type FolderImportOptions } from './import/note-import.ts';
+import { notesSource, type NotesSources } from './shared/notes-source.ts';
+import { requireOutside } from './shared/user-files.ts';
 
 export interface MarkdownFoldersOptions extends NotesSources {
   readonly directory: DataDirectory;

@@ -8,7 +8,7 @@ import { noClusterError } from '../errors.ts';
 import type { Removal } from '../cluster/membership/admissions.ts';
 import { archiveOfRejoin, withArchived, type SelfRepair } from './repair/self-repair.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
-import { saveUnmergedTexts } from './copies/unmerged-texts.ts';
+import { saveUnmergedTexts } from './found/save-found-texts.ts';
 
 /** The streams stay open for this long, so that the last messages about the removal still arrive. */
 const lingerMs = 400;

@@ -10,10 +10,10 @@ import { bootstrapFromBackup, type ReadOnlyNotes } from './repair/read-only-note
 import { SelfRepair } from './repair/self-repair.ts';
 import { requireName } from '../shared/names.ts';
 import { createEmptyLog, emptyBootstrap, type ClusterBootstrap } from './cluster-bootstrap.ts';
-import { OpenOrRepair } from './repair/open-or-repair.ts';
+import { OpenOrRepair } from './open-or-repair.ts';
 import { CurrentCluster, type ClusterPolicies, type MemberParts } from './current-cluster.ts';
 import { Leaving } from './leaving.ts';
-import { RecoverAlone } from './repair/recover-alone.ts';
+import { RecoverAlone } from './recover-alone.ts';
 
 /** The way of this laptop into a cluster, and out of it. Creates clusters, and enters them after an approval. */
 export class Lifecycle implements ClusterEntry {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isImageName, typeOfAttachment } from '../../api/attachments.ts';
+import { isImageName, typeOfAttachment } from '../../api/attachments/attachments.ts';
 import type { BackupLine, Results } from '../../api/contract.ts';
 import type { StateCapture } from '../../notes/state/state-capture.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { MetricsReport } from '../../api/metrics.ts';
+import type { MetricsReport } from '../../api/cluster/metrics.ts';
 import { messageOf } from '../errors.ts';
 import { prometheusText } from '../monitoring/metrics/prometheus.ts';
 

@@ -1,4 +1,4 @@
-import type { NewerVersion } from '../../api/newer-version.ts';
+import type { NewerVersion } from '../../api/shell/newer-version.ts';
 import { SnapshotError } from '../../notes/encoding/snapshot-error.ts';
 import { NewerFormatError } from '../../storage/errors.ts';
 import { ApiError } from '../errors.ts';

@@ -1,5 +1,5 @@
 import type { CoreModule } from '../shared/core-module.ts';
-import type { Harm } from './view.ts';
+import type { Harm } from './view/view.ts';
 
 /** A deliberate bug, and an example in which it does its harm. */
 export interface LabBug {

@@ -4,8 +4,8 @@ import { encodeText } from '../shared/bytes.ts';
 import type { Effect } from '../../raft/types.ts';
 import type { SimulatedCluster } from '../members/cluster.ts';
 import type { SimulatedMember } from '../members/member.ts';
-import type { Recording } from './recording.ts';
-import type { ClientRequest } from './view.ts';
+import type { Recording } from './view/recording.ts';
+import type { ClientRequest } from './view/view.ts';
 
 /** All texts are written to this register of the simulated notes. */
 const register = 'text';

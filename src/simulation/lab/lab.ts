@@ -7,23 +7,23 @@ import { maxTextLength } from './actions.ts';
 import { labBugs } from './bugs.ts';
 import { Clients } from './clients.ts';
 import { figures, figureWriter } from './figures.ts';
-import { happeningsOf } from './happenings.ts';
-import { Harms } from './harms.ts';
-import { viewMember } from './member-view.ts';
+import { happeningsOf } from './view/happenings.ts';
+import { Harms } from './view/harms.ts';
+import { viewMember } from './view/member-view.ts';
 import { maxLabMs } from './moment.ts';
-import { after, Narrator } from './narrator.ts';
+import { after, Narrator } from './view/narrator.ts';
 import { actOnMember, actOnTimers } from './perform.ts';
-import { Recording } from './recording.ts';
-import { StateMachines } from './state-machines.ts';
-import { Traffic } from './traffic.ts';
+import { Recording } from './view/recording.ts';
+import { StateMachines } from './view/state-machines.ts';
+import { Traffic } from './view/traffic.ts';
 import type { Effect, Input } from '../../raft/types.ts';
 import type { Raft } from '../../raft/raft.ts';
 import type { CoreModule } from '../shared/core-module.ts';
 import type { WorldSettings } from '../shared/settings.ts';
 import type { LabAction, TimedLabAction } from './actions.ts';
 import type { LabMoment, LabSetUp } from './moment.ts';
-import type { NarratedMember } from './narrator.ts';
-import type { BrokenRule, LabEvent, LabTimeline, LabView, PastMessage } from './view.ts';
+import type { NarratedMember } from './view/narrator.ts';
+import type { BrokenRule, LabEvent, LabTimeline, LabView, PastMessage } from './view/view.ts';
 
 /**
  * An election timeout is twelve times as long as a message takes, so that a person can watch both. With slower messages, most

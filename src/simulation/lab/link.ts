@@ -1,7 +1,7 @@
 import { labBugIds, type LabBugId } from './bugs.ts';
-import { lessons } from './lessons.ts';
+import { lessons } from './lessons/lessons.ts';
 import { decodeMoment, encodeMoment, type LabMoment } from './moment.ts';
-import type { TaskStart } from './lesson.ts';
+import type { TaskStart } from './lessons/lesson.ts';
 
 /** A moment, and the part of the course to which it belongs. */
 export interface LabLink {

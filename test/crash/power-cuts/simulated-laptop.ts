@@ -7,7 +7,7 @@ import { Lifecycle } from '../../../src/member/lifecycle/lifecycle.ts';
 import { MemberMetrics } from '../../../src/member/monitoring/metrics/member-metrics.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 import type { DataDirectory } from '../../../src/storage/data-directory.ts';
-import { UnmergedTextStore } from '../../../src/storage/unmerged-text-store.ts';
+import { UnmergedTextStore } from '../../../src/storage/found-text-store.ts';
 import { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
 import type { InMemoryNetwork } from './in-memory-network.ts';
 import { seededRandom } from '../../seeded-random.ts';

@@ -1,6 +1,6 @@
 import axe, { type AxeResults } from 'axe-core';
 import { expect } from 'vitest';
-import type { Language } from '../../../src/api/languages.ts';
+import type { Language } from '../../../src/api/shell/languages.ts';
 import type { DesktopApp } from './desktop.ts';
 
 /** Checks every combination of size, language and colour scheme. Too slow for each change. */

@@ -12,7 +12,7 @@ import { appVersion, outputDirectory } from '../../../build/project.ts';
 import { answerRequest } from '../../../electron/window/app-files.ts';
 import { answerCall, type ShellHandlers } from '../../../electron/ipc.ts';
 import { SettingsStore } from '../../../electron/settings.ts';
-import { memberPortMessage, shellMethods } from '../../../src/api/shell.ts';
+import { memberPortMessage, shellMethods } from '../../../src/api/shell/shell.ts';
 import { controlSocketPath } from '../../../src/member/server/control-socket.ts';
 import { MemberProcess } from '../../member/support/harness.ts';
 

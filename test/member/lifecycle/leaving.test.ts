@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
-import { ArchivedClusters } from '../../../src/member/lifecycle/copies/archived-clusters.ts';
+import { ArchivedClusters } from '../../../src/member/lifecycle/copies/kept-copies.ts';
 import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
 import { CurrentCluster } from '../../../src/member/lifecycle/current-cluster.ts';
 import { Leaving } from '../../../src/member/lifecycle/leaving.ts';

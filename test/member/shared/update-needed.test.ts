@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { newerVersionSchema } from '../../../src/api/newer-version.ts';
+import { newerVersionSchema } from '../../../src/api/shell/newer-version.ts';
 import { newerCluster, newerFile } from '../../../src/member/shared/update-needed.ts';
 import { SnapshotError } from '../../../src/notes/encoding/snapshot-error.ts';
 import { NewerFormatError } from '../../../src/storage/errors.ts';

@@ -1,6 +1,6 @@
 import { identifyFile } from '../../../src/member/cluster/images/identify-image.ts';
-import { FolderNotes } from '../../../src/member/files/folder-notes.ts';
-import { openSource } from '../../../src/member/files/sources/open-source.ts';
+import { FolderNotes } from '../../../src/member/files/import/folder-notes.ts';
+import { openSource } from '../../../src/member/files/import/sources/open-source.ts';
 
 /** Returns the texts by title that an import makes of a folder or a ZIP file, and its remarks as sorted lines. */
 export async function convertedNotes(path: string, addFile = identifyFile) {

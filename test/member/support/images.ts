@@ -3,8 +3,8 @@ import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32, deflateSync } from 'node:zlib';
 import { expect } from 'vitest';
-import { attachmentMarkdown, isAttachmentName } from '../../../src/api/attachments.ts';
-import type { ImageLine } from '../../../src/api/images.ts';
+import { attachmentMarkdown, isAttachmentName } from '../../../src/api/attachments/attachments.ts';
+import type { ImageLine } from '../../../src/api/attachments/images.ts';
 import type { MemberProcess } from './harness.ts';
 
 export interface TestImage {

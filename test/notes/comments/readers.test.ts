@@ -1,8 +1,8 @@
 import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { NotePage } from '../../../renderer/screens/files/note-page.ts';
+import { NotePage } from '../../../renderer/screens/files/export/note-page.ts';
 import { plainPreview } from '../../../renderer/screens/notes/plain-preview.ts';
-import { commentHashes } from '../../../src/member/cluster/editing/comment-hashes.ts';
+import { commentHashes } from '../../../src/member/cluster/catalog/comment-hashes.ts';
 import { withSpelledOutComments } from '../../../src/notes/markdown/note-comments.ts';
 import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { markdownToHtml } from '../../../renderer/screens/files/note-markdown.ts';
+import { markdownToHtml } from '../../../renderer/screens/files/export/note-markdown.ts';
 import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { findPlace, placesOf } from '../../../src/notes/markdown/places.ts';

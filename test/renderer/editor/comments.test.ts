@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
-import { markdownToHtml } from '../../../renderer/screens/files/note-markdown.ts';
+import { markdownToHtml } from '../../../renderer/screens/files/export/note-markdown.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { randomNote } from '../../notes/markdown/support/random-notes.ts';
 import { editorText } from '../../notes/markdown/support/seen-text.ts';

@@ -1,6 +1,6 @@
 import { StateEffect } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { editorKeys } from '../../../renderer/editor/commands/editor-keys.ts';
+import { editorKeys } from '../../../renderer/editor/marks/editor-keys.ts';
 import { insertBlock, quote } from '../../../renderer/editor/commands/formatting.ts';
 import { linkTo } from '../../../renderer/editor/commands/link-commands.ts';
 import { roomForComposition } from '../../../renderer/editor/marks/keep-marks.ts';

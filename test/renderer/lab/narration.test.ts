@@ -5,12 +5,12 @@ import { withTerms } from '../../../renderer/i18n/vocabulary.ts';
 import { eventSentence, sentenceFor, shownRole } from '../../../renderer/lab/sentence.ts';
 import { Lab } from '../../../src/simulation/lab/lab.ts';
 import { allExtensions, noExtensions } from '../../../src/simulation/lab/moment.ts';
-import { isRefusal } from '../../../src/simulation/lab/view.ts';
+import { isRefusal } from '../../../src/simulation/lab/view/view.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { correctCore } from '../../simulation/lab/cores.ts';
 import { drawAction } from '../../simulation/lab/random-actions.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
-import type { LabEvent, LabView, MemberView, PastMessage } from '../../../src/simulation/lab/view.ts';
+import type { LabEvent, LabView, MemberView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
 
 const words = withTerms(en, raftTerms.en).lab;
 const runs = Number(process.env.NARRATED_RUNS ?? 1_000);

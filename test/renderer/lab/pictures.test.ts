@@ -7,7 +7,7 @@ import { namedMembers } from '../../../renderer/lab/time/lanes.ts';
 import { cellWidthFor, contradictions, logRows } from '../../../renderer/lab/logs/log-rows.ts';
 import { centreOf, labelHeight, ringOf } from '../../../renderer/lab/ring-layout.ts';
 import { tallyOf } from '../../../renderer/lab/ring/tally.ts';
-import type { MemberView, PastMessage } from '../../../src/simulation/lab/view.ts';
+import type { MemberView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
 
 const range = (length: number): number[] => Array.from({ length }, (_, number) => number);
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clipboardHtml } from '../../../renderer/screens/files/clipboard-html.ts';
+import { clipboardHtml } from '../../../renderer/screens/files/export/clipboard-html.ts';
 
 describe('the formatted text on the clipboard', () => {
   it('is no paragraph for a few words, and keeps HTML as text', () => {

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { flagsOf, shortWidth } from '../../../renderer/editor/people/flags.ts';
 import * as en from '../../../renderer/i18n/en/grammar.ts';
 import * as zhCN from '../../../renderer/i18n/zh-CN/grammar.ts';
-import { distinctInitials } from '../../../renderer/ui/initials.ts';
-import { inOrder, nextColor } from '../../../renderer/ui/person.ts';
+import { distinctInitials } from '../../../renderer/ui/people/initials.ts';
+import { inOrder, nextColor } from '../../../renderer/ui/people/person.ts';
 
 const person = (name: string, color: number, number: number) => ({
   member: `member ${number}`,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { NotePage } from '../../../renderer/screens/files/note-page.ts';
+import { NotePage } from '../../../renderer/screens/files/export/note-page.ts';
 import { hostileSamples } from '../../hostile-markdown.ts';
 
 function htmlOf(text: string, title = 'Plan'): string {

@@ -4,7 +4,7 @@ import { Lab } from '../../../src/simulation/lab/lab.ts';
 import { decodeMoment, encodeMoment } from '../../../src/simulation/lab/moment.ts';
 import { coreWithBug, correctCore } from './cores.ts';
 import type { LabBugId } from '../../../src/simulation/lab/bugs.ts';
-import type { MemberView } from '../../../src/simulation/lab/view.ts';
+import type { MemberView } from '../../../src/simulation/lab/view/view.ts';
 
 /** The role, the terms of the log with a bar after the commit index, and the state machine. */
 function picture({ role, term, log, commitIndex, applied }: MemberView): string {

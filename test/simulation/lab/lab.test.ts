@@ -3,10 +3,10 @@ import { Raft, limits, recoverFromLostMajority } from '../../../src/raft/raft.ts
 import { globalActions, linkActions, memberActions, messageActions } from '../../../src/simulation/lab/actions.ts';
 import { Lab } from '../../../src/simulation/lab/lab.ts';
 import { allExtensions, decodeMoment, encodeMoment, noExtensions } from '../../../src/simulation/lab/moment.ts';
-import { leaderIn } from '../../../src/simulation/lab/view.ts';
+import { leaderIn } from '../../../src/simulation/lab/view/view.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { drawAction } from './random-actions.ts';
-import type { LabEvent } from '../../../src/simulation/lab/view.ts';
+import type { LabEvent } from '../../../src/simulation/lab/view/view.ts';
 
 const core = { Raft, limits, recoverFromLostMajority };
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lesson.ts';
-import { lessons } from '../../../src/simulation/lab/lessons.ts';
+import { labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lessons/lesson.ts';
+import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { lessonCores } from './cores.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
-import type { LabView } from '../../../src/simulation/lab/view.ts';
+import type { LabView } from '../../../src/simulation/lab/view/view.ts';
 
 const cores = await lessonCores();
 const tasks = lessons.flatMap((lesson) => lesson.tasks.map((task, position) => ({ lesson, task, position })));

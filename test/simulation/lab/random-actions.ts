@@ -1,6 +1,6 @@
 import { globalActions, linkActions, memberActions, messageActions } from '../../../src/simulation/lab/actions.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
-import type { LabView } from '../../../src/simulation/lab/view.ts';
+import type { LabView } from '../../../src/simulation/lab/view/view.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 
 /** Draws any action, possible or not. */

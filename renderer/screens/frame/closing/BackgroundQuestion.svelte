@@ -3,8 +3,8 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Dialog from '../../../ui/Dialog.svelte';
-  import { closeDialog } from '../../../ui/close-dialog.ts';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);

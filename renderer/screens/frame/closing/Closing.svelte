@@ -1,9 +1,9 @@
 <!-- Covers the window while it closes, so that nobody can type. Shows the reason if this takes more than a second. -->
 <script lang="ts">
-  import Spinner from '../../../ui/Spinner.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Dialog from '../../../ui/Dialog.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
 
   let { isSlow }: { isSlow: boolean } = $props();
   const app = useApp();

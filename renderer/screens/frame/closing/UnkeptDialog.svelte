@@ -1,7 +1,7 @@
 <!-- Asks before the window closes with changes that are not saved. -->
 <script lang="ts">
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import CopyButton from '../CopyButton.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import CopyButton from '../../shared/CopyButton.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { ClosingStep } from '../../../state/closing-state.svelte.ts';

@@ -3,7 +3,7 @@
   import english from '../../../../docs/guide.md?raw';
   import chinese from '../../../../docs/guide.zh-CN.md?raw';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { markdownToHtml } from '../../files/note-markdown.ts';
+  import { markdownToHtml } from '../../files/export/note-markdown.ts';
   import Shortcuts from './Shortcuts.svelte';
 
   const html = $derived.by(() => {

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { useApp, type HelpPage } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { closeDialog } from '../../../ui/close-dialog.ts';
-  import Dialog from '../../../ui/Dialog.svelte';
+  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Segments from '../../../ui/Segments.svelte';
-  import { command } from '../commands/commands.ts';
+  import { command } from '../../commands/commands.ts';
   import Shortcuts from './Shortcuts.svelte';
 
   const app = useApp();

@@ -1,10 +1,10 @@
 <!-- The keys of the commands and of the editor, as this system names them. -->
 <script lang="ts">
-  import { appCommandIds, appCommands } from '../../../../src/api/app-commands.ts';
-  import { editorKeys } from '../../../editor/commands/editor-keys.ts';
+  import { appCommandIds, appCommands } from '../../../../src/api/shell/app-commands.ts';
+  import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { shortcutName } from '../../../ui/shortcuts.ts';
-  import { keysOf } from '../commands/commands.ts';
+  import { shortcutName } from '../../../ui/input/shortcuts.ts';
+  import { keysOf } from '../../commands/commands.ts';
 
   const t = $derived(i18n.messages);
   const editorNames = $derived({ ...t.editor.toolbar, ...t.editor.insertMenu, ...t.help.keys });

@@ -1,11 +1,11 @@
 <!-- Finds notes and commands from every screen. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import Dialog from '../../../ui/Dialog.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { commandOfKey } from '../commands/commands.ts';
+  import { commandOfKey } from '../../commands/commands.ts';
   import { isName } from './command-words.ts';
   import { commandsFor } from './palette-commands.ts';
   import { plainPreview } from '../../notes/plain-preview.ts';

@@ -1,8 +1,8 @@
 import fuzzysort from 'fuzzysort';
-import { appCommandIds, appCommands } from '../../../../src/api/app-commands.ts';
+import { appCommandIds, appCommands } from '../../../../src/api/shell/app-commands.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
-import { applies, command, type ShownCommand } from '../commands/commands.ts';
+import { applies, command, type ShownCommand } from '../../commands/commands.ts';
 import { beginsWords, isName } from './command-words.ts';
 
 /** Returns the commands for a query: those that it names, then a new note with this title, then similar ones. */

@@ -1,12 +1,12 @@
 <!-- The pinned notes, and then the others by day. The arrow keys open the note above or below. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { isShortcut } from '../../../ui/shortcuts.ts';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import { isShortcut } from '../../../ui/input/shortcuts.ts';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { groupNotes, type NoteGroup } from '../../../state/note-list.ts';
-  import { seenComments } from '../../../state/seen-comments.svelte.ts';
+  import { groupNotes, type NoteGroup } from '../../../state/notes/note-list.ts';
+  import { seenComments } from '../../../state/notes/seen-comments.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { plainPreview } from '../../notes/plain-preview.ts';
   import TagBar from '../../notes/organizing/TagBar.svelte';

@@ -2,8 +2,8 @@
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import ContextMenu from '../../../ui/ContextMenu.svelte';
-  import CommandItem from '../commands/CommandItem.svelte';
+  import ContextMenu from '../../../ui/menus/ContextMenu.svelte';
+  import CommandItem from '../../commands/CommandItem.svelte';
 
   let { note, ...place }: { note: string; x: number; y: number; owner: HTMLElement; onclose: () => void } = $props();
   const app = useApp();

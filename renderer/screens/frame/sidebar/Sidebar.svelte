@@ -1,12 +1,12 @@
 <!-- The group and its people, search, the notes, and the way to all other screens. -->
 <script lang="ts">
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
-  import Faces from '../../../ui/Faces.svelte';
+  import Faces from '../../../ui/people/Faces.svelte';
   import Icon from '../../../ui/Icon.svelte';
-  import CommandButton from '../commands/CommandButton.svelte';
+  import CommandButton from '../../commands/CommandButton.svelte';
   import { useApp, type Screen } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { command } from '../commands/commands.ts';
+  import { command } from '../../commands/commands.ts';
   import GroupState from './GroupState.svelte';
   import NoteList from './NoteList.svelte';
 

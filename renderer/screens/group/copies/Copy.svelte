@@ -1,11 +1,11 @@
 <!-- The notes that this laptop kept from a group that it is no longer in. -->
 <script lang="ts">
-  import type { CopyLine, CopyState } from '../../../../src/api/copies.ts';
+  import type { CopyLine, CopyState } from '../../../../src/api/notes/copies.ts';
   import { onMount } from 'svelte';
-  import BackupActions from '../../files/BackupActions.svelte';
+  import BackupActions from '../../files/backups/BackupActions.svelte';
   import Details from '../../../ui/Details.svelte';
-  import SoloScreen from '../../frame/SoloScreen.svelte';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import SoloScreen from '../../shared/SoloScreen.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

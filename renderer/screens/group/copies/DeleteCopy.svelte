@@ -1,8 +1,8 @@
 <!-- Deletes kept notes after a question that says what is lost. -->
 <script lang="ts">
-  import type { CopyLine, CopyState } from '../../../../src/api/copies.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import type { CopyLine, CopyState } from '../../../../src/api/notes/copies.ts';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

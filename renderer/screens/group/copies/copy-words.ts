@@ -1,4 +1,4 @@
-import type { CopyLine } from '../../../../src/api/copies.ts';
+import type { CopyLine } from '../../../../src/api/notes/copies.ts';
 import type { Messages } from '../../../i18n/en/index.ts';
 
 /** States how and when this laptop left the group. */

@@ -1,7 +1,7 @@
 <!-- A command that allows Raftpad in a firewall. -->
 <script lang="ts">
-  import type { FirewallLine } from '../../../../src/api/network.ts';
-  import CopyButton from '../../frame/CopyButton.svelte';
+  import type { FirewallLine } from '../../../../src/api/cluster/network.ts';
+  import CopyButton from '../../shared/CopyButton.svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
   let { line }: { line: FirewallLine } = $props();

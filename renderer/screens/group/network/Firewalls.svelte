@@ -1,6 +1,6 @@
 <!-- The ports of this laptop, the last attempts to reach them, and commands that allow Raftpad in a firewall. -->
 <script lang="ts">
-  import type { NetworkReport, PeerLine } from '../../../../src/api/network.ts';
+  import type { NetworkReport, PeerLine } from '../../../../src/api/cluster/network.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import CommandLine from './CommandLine.svelte';
 

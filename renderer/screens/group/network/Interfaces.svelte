@@ -1,6 +1,6 @@
 <!-- The network interfaces with their addresses, and the result of the multicast test. -->
 <script lang="ts">
-  import type { InterfaceLine, MulticastLine, NetworkReport } from '../../../../src/api/network.ts';
+  import type { InterfaceLine, MulticastLine, NetworkReport } from '../../../../src/api/cluster/network.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
   let { report }: { report: NetworkReport } = $props();

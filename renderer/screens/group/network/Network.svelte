@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { MemberStatus } from '../../../../src/api/contract.ts';
   import Details from '../../../ui/Details.svelte';
-  import SoloScreen from '../../frame/SoloScreen.svelte';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import SoloScreen from '../../shared/SoloScreen.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Firewalls from './Firewalls.svelte';

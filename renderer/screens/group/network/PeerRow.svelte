@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { PeerLine, PeerTestLine } from '../../../../src/api/network.ts';
+  import type { PeerLine, PeerTestLine } from '../../../../src/api/cluster/network.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { FailureCode } from '../../../client/rpc.ts';
   import TestSteps from './TestSteps.svelte';

@@ -1,8 +1,8 @@
 <!-- The other laptops, and tests of the connections to them. -->
 <script lang="ts">
-  import type { NetworkReport, PeerLine } from '../../../../src/api/network.ts';
+  import type { NetworkReport, PeerLine } from '../../../../src/api/cluster/network.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { byName, isLargeGroup } from '../../../ui/person.ts';
+  import { byName, isLargeGroup } from '../../../ui/people/person.ts';
   import type { NetworkState } from './network-state.svelte.ts';
   import PeerRow from './PeerRow.svelte';
   import TestSteps from './TestSteps.svelte';

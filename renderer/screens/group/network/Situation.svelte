@@ -1,6 +1,6 @@
 <!-- The main reason why the others are not here, and one thing to do about it. -->
 <script lang="ts">
-  import type { NetworkReport } from '../../../../src/api/network.ts';
+  import type { NetworkReport } from '../../../../src/api/cluster/network.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import JoinByAddress from '../welcome/JoinByAddress.svelte';
   import CommandLine from './CommandLine.svelte';

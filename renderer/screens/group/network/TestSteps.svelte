@@ -1,6 +1,6 @@
 <!-- The steps of a connection test, and its result. -->
 <script lang="ts">
-  import type { PeerTestLine, PeerTestStepLine } from '../../../../src/api/network.ts';
+  import type { PeerTestLine, PeerTestStepLine } from '../../../../src/api/cluster/network.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 

@@ -1,5 +1,5 @@
 import { SvelteMap } from 'svelte/reactivity';
-import type { NetworkReport, PeerTestLine } from '../../../../src/api/network.ts';
+import type { NetworkReport, PeerTestLine } from '../../../../src/api/cluster/network.ts';
 import { failureCode } from '../../../client/failure.ts';
 import type { FailureCode, MemberConnection } from '../../../client/rpc.ts';
 import { Query } from '../../../state/query.svelte.ts';

@@ -1,4 +1,4 @@
-import type { FirewallLine, NetworkFinding, NetworkReport, Platform } from '../../../../src/api/network.ts';
+import type { FirewallLine, NetworkFinding, NetworkReport, Platform } from '../../../../src/api/cluster/network.ts';
 
 /** A section of the way from this laptop to the others. */
 export type Link = 'works' | 'broken' | 'searching' | 'unknown';

@@ -1,8 +1,8 @@
 <script lang="ts">
   import type { NoteLine } from '../../../../src/api/contract.ts';
-  import CopyButton from '../../frame/CopyButton.svelte';
+  import CopyButton from '../../shared/CopyButton.svelte';
   import Icon from '../../../ui/Icon.svelte';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { pieces, type ReadNote } from './read-note.ts';
 

@@ -1,11 +1,11 @@
 <!-- The files of the only laptop of a group are damaged: shows the readable notes, and starts a new group with them. -->
 <script lang="ts">
   import type { Phase } from '../../../../src/api/contract.ts';
-  import BackupActions from '../../files/BackupActions.svelte';
-  import BackupProgress from '../../files/BackupProgress.svelte';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import BackupActions from '../../files/backups/BackupActions.svelte';
+  import BackupProgress from '../../files/backups/BackupProgress.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Details from '../../../ui/Details.svelte';
-  import SoloScreen from '../../frame/SoloScreen.svelte';
+  import SoloScreen from '../../shared/SoloScreen.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

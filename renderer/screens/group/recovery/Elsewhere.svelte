@@ -1,7 +1,7 @@
 <!-- The group went on without this laptop, whose person decides about joining again. -->
 <script lang="ts">
   import type { ClusterStatus, RecoveredElsewhere } from '../../../../src/api/contract.ts';
-  import SoloScreen from '../../frame/SoloScreen.svelte';
+  import SoloScreen from '../../shared/SoloScreen.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { FoundTextLine } from '../../../../src/api/contract.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
-  import CopyButton from '../../frame/CopyButton.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import CopyButton from '../../shared/CopyButton.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

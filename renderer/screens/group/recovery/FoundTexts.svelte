@@ -1,8 +1,8 @@
 <!-- Texts that only this laptop has. The person adds, copies or deletes each of them. -->
 <script lang="ts">
   import type { MemberStatus } from '../../../../src/api/contract.ts';
-  import SoloScreen from '../../frame/SoloScreen.svelte';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import SoloScreen from '../../shared/SoloScreen.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { Query } from '../../../state/query.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

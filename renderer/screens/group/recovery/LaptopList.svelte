@@ -1,7 +1,7 @@
 <!-- Laptops that are not here, and what is known about each. -->
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { byName } from '../../../ui/person.ts';
+  import { byName } from '../../../ui/people/person.ts';
 
   interface Props {
     label: string;

@@ -1,8 +1,8 @@
 <!-- Too few laptops are here to agree on changes: wait for the others, or go on without them. -->
 <script lang="ts">
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
-  import Faces from '../../../ui/Faces.svelte';
-  import SoloScreen from '../../frame/SoloScreen.svelte';
+  import Faces from '../../../ui/people/Faces.svelte';
+  import SoloScreen from '../../shared/SoloScreen.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { waitsAfterUpdate } from './after-update.ts';

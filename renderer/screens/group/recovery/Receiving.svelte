@@ -1,7 +1,7 @@
 <!-- The progress of a laptop that gets its notes from the others again. -->
 <script lang="ts">
   import type { ClusterStatus, RepairStep } from '../../../../src/api/contract.ts';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import RecoveredElsewhere from './RecoveredElsewhere.svelte';
 

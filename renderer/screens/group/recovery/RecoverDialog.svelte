@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

@@ -1,6 +1,6 @@
 <!-- Leads to a decision about missing laptops, a recovered group or found texts. Shows only the most serious one. -->
 <script lang="ts">
-  import Banner from '../../../ui/Banner.svelte';
+  import Banner from '../../../ui/feedback/Banner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { Steady } from '../../../ui/steady.svelte.ts';

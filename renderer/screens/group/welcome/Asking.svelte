@@ -2,12 +2,12 @@
   import type { MemberStatus, Phase } from '../../../../src/api/contract.ts';
   import Digits from '../../../ui/Digits.svelte';
   import Emphasis from '../../../ui/Emphasis.svelte';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Meeting from './Meeting.svelte';
-  import { peopleOf } from '../../../ui/person.ts';
+  import { peopleOf } from '../../../ui/people/person.ts';
 
   let { phase, self }: { phase: Extract<Phase, { type: 'asking' }>; self: MemberStatus['self'] } = $props();
   const app = useApp();

@@ -1,14 +1,14 @@
 <!-- The main area of a group without notes: invite the others, and write the first note. -->
 <script lang="ts">
   import type { ClusterStatus, Results } from '../../../../src/api/contract.ts';
-  import QrCode from '../QrCode.svelte';
+  import QrCode from '../invites/QrCode.svelte';
   import Emphasis from '../../../ui/Emphasis.svelte';
-  import Face from '../../../ui/Face.svelte';
+  import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { nextColor } from '../../../ui/person.ts';
+  import { nextColor } from '../../../ui/people/person.ts';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();

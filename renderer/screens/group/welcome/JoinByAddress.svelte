@@ -3,7 +3,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { looksLikeInvite } from '../../../state/invitations-state.svelte.ts';
+  import { looksLikeInvite } from '../../../state/group/invitations-state.svelte.ts';
 
   let { laptopName }: { laptopName: string } = $props();
   const app = useApp();

@@ -1,9 +1,9 @@
 <!-- This laptop on its way to the people of a group. -->
 <script lang="ts">
-  import Face from '../../../ui/Face.svelte';
-  import Faces from '../../../ui/Faces.svelte';
-  import type { Person } from '../../../ui/person.ts';
-  import { nextColor } from '../../../ui/person.ts';
+  import Face from '../../../ui/people/Face.svelte';
+  import Faces from '../../../ui/people/Faces.svelte';
+  import type { Person } from '../../../ui/people/person.ts';
+  import { nextColor } from '../../../ui/people/person.ts';
 
   let { name, people, total }: { name: string; people: readonly Omit<Person, 'offline'>[]; total: number } = $props();
 </script>

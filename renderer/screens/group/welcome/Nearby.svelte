@@ -1,10 +1,10 @@
 <script lang="ts">
   import type { NearbyStatus } from '../../../../src/api/contract.ts';
-  import Faces from '../../../ui/Faces.svelte';
+  import Faces from '../../../ui/people/Faces.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { peopleOf } from '../../../ui/person.ts';
+  import { peopleOf } from '../../../ui/people/person.ts';
 
   type NearbyCluster = NearbyStatus['clusters'][number];
 

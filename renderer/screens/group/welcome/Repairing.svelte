@@ -1,7 +1,7 @@
 <!-- The notes on this laptop are damaged, and the others send them again. -->
 <script lang="ts">
   import type { ClusterStatus, Phase } from '../../../../src/api/contract.ts';
-  import ConfirmDialog from '../../../ui/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Details from '../../../ui/Details.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';

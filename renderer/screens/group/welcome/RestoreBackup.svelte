@@ -1,11 +1,11 @@
 <script lang="ts">
-  import BackupProgress from '../../files/BackupProgress.svelte';
+  import BackupProgress from '../../files/backups/BackupProgress.svelte';
   import Icon from '../../../ui/Icon.svelte';
-  import RestoreDialog from '../../files/RestoreDialog.svelte';
+  import RestoreDialog from '../../files/backups/RestoreDialog.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { ChosenBackup } from '../../../state/opened-files-state.svelte.ts';
+  import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
 
   let { laptopName }: { laptopName: string } = $props();
   const app = useApp();

@@ -1,16 +1,16 @@
 <!-- The first screen of a laptop without a group: groups nearby, and other ways to begin. -->
 <script lang="ts">
   import type { MemberStatus } from '../../../../src/api/contract.ts';
-  import Face from '../../../ui/Face.svelte';
+  import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';
-  import { command } from '../../frame/commands/commands.ts';
+  import { command } from '../../commands/commands.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Fold from './Fold.svelte';
   import FormerGroups from './FormerGroups.svelte';
   import JoinByAddress from './JoinByAddress.svelte';
   import Nearby from './Nearby.svelte';
-  import { nextColor } from '../../../ui/person.ts';
+  import { nextColor } from '../../../ui/people/person.ts';
   import RestoreBackup from './RestoreBackup.svelte';
   import StartCluster from './StartCluster.svelte';
 

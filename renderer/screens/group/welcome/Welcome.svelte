@@ -1,7 +1,7 @@
 <!-- The screens of a laptop without a group. -->
 <script lang="ts">
   import type { MemberStatus } from '../../../../src/api/contract.ts';
-  import SoloScreen from '../../frame/SoloScreen.svelte';
+  import SoloScreen from '../../shared/SoloScreen.svelte';
   import Rejoining from '../recovery/Rejoining.svelte';
   import Asking from './Asking.svelte';
   import Joining from './Joining.svelte';

@@ -4,7 +4,7 @@ import {
   type TracedGroup,
   type TracedState,
   type TraceLine,
-} from '../../../../src/api/trace.ts';
+} from '../../../../src/api/cluster/trace.ts';
 import { survivedLosses } from './survived-losses.ts';
 
 /** The window adds `unwatched` when it stops watching. Until the next `state`, only roles and votes are known. */

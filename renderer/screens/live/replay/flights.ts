@@ -1,4 +1,4 @@
-import type { MessageView, PastMessage } from '../../../../src/simulation/lab/view.ts';
+import type { MessageView, PastMessage } from '../../../../src/simulation/lab/view/view.ts';
 import { answers } from '../../../lab/message-looks.ts';
 import { largestSmallGroup } from '../../../lab/ring-layout.ts';
 import { isOutOfReach, type ClusterState, type RecordedLine } from './cluster-state.ts';

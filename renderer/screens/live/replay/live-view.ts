@@ -1,5 +1,5 @@
-import { tracedEntries, type TracedGroup } from '../../../../src/api/trace.ts';
-import type { EntryView, GroupView, LabView, MemberView } from '../../../../src/simulation/lab/view.ts';
+import { tracedEntries, type TracedGroup } from '../../../../src/api/cluster/trace.ts';
+import type { EntryView, GroupView, LabView, MemberView } from '../../../../src/simulation/lab/view/view.ts';
 import { isOutOfReach, type ClusterState, type ReplayedMember } from './cluster-state.ts';
 
 /** The members of the group at one moment, for the components of the lab. `ids` are in the order of the ring. */

@@ -1,6 +1,6 @@
 /** A recording as a file: rows of JSON, compressed with gzip. The first row is the header, and each other one a `TraceLine`. */
 import * as z from 'zod/mini';
-import { tracedEntries, tracedMessageKinds } from '../../../../src/api/trace.ts';
+import { tracedEntries, tracedMessageKinds } from '../../../../src/api/cluster/trace.ts';
 import type { RecordedLine } from './cluster-state.ts';
 import { maxLaptops, maxLines, Recording } from './recording.ts';
 

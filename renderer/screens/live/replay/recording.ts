@@ -1,4 +1,4 @@
-import type { TraceLine } from '../../../../src/api/trace.ts';
+import type { TraceLine } from '../../../../src/api/cluster/trace.ts';
 import { memberIn, type RecordedLine } from './cluster-state.ts';
 import { countUntil } from './search.ts';
 import { Replay } from './replay.ts';

@@ -1,4 +1,4 @@
-import type { LabTimeline } from '../../../../src/simulation/lab/view.ts';
+import type { LabTimeline } from '../../../../src/simulation/lab/view/view.ts';
 import { initialState, stateAfter, type ClusterState, type RecordedLine } from './cluster-state.ts';
 import { countUntil } from './search.ts';
 import { Flights } from './flights.ts';

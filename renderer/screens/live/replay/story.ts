@@ -1,5 +1,5 @@
-import { Narrator, type Happening, type NarratedMember } from '../../../../src/simulation/lab/narrator.ts';
-import type { LabEvent, RolePeriod } from '../../../../src/simulation/lab/view.ts';
+import { Narrator, type Happening, type NarratedMember } from '../../../../src/simulation/lab/view/narrator.ts';
+import type { LabEvent, RolePeriod } from '../../../../src/simulation/lab/view/view.ts';
 import { isOutOfReach, type ClusterState, type RecordedLine, type ReplayedMember } from './cluster-state.ts';
 import { countUntil, findLast } from './search.ts';
 import { groupView } from './live-view.ts';

@@ -1,4 +1,4 @@
-import type { TraceLine } from '../../../../src/api/trace.ts';
+import type { TraceLine } from '../../../../src/api/cluster/trace.ts';
 
 type Line = Omit<TraceLine, 'event'> & { readonly event: { readonly type: string; readonly term?: number } };
 

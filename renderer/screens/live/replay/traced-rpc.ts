@@ -1,4 +1,4 @@
-import type { MessageView, RpcField } from '../../../../src/simulation/lab/view.ts';
+import type { MessageView, RpcField } from '../../../../src/simulation/lab/view/view.ts';
 
 type Described = Pick<MessageView, 'kind' | 'from' | 'term' | 'index'>;
 

@@ -7,7 +7,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
-  import { command } from '../../frame/commands/commands.ts';
+  import { command } from '../../commands/commands.ts';
   import { topsBelowPassages, topsInMargin } from './card-layout.ts';
   import Thread from './Thread.svelte';
 

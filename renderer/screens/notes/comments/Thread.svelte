@@ -2,14 +2,14 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
-  import { editorKeys } from '../../../editor/commands/editor-keys.ts';
+  import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { editDraft, resolveThread, sendDraft } from '../../../editor/comments/commands.ts';
   import { activate, dropDraft, type CommentCard } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import Face from '../../../ui/Face.svelte';
+  import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';
-  import { shortcutName } from '../../../ui/shortcuts.ts';
+  import { shortcutName } from '../../../ui/input/shortcuts.ts';
 
   interface Props {
     view: EditorView;

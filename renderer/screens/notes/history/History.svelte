@@ -2,12 +2,12 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import Icon from '../../../ui/Icon.svelte';
-  import Spinner from '../../../ui/Spinner.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { isFreeEscape } from '../../../ui/free-escape.ts';
-  import { isShortcut } from '../../../ui/shortcuts.ts';
+  import { isFreeEscape } from '../../../ui/input/free-escape.ts';
+  import { isShortcut } from '../../../ui/input/shortcuts.ts';
   import { Steady } from '../../../ui/steady.svelte.ts';
   import { HistoryState } from './history-state.svelte.ts';
   import { versionName } from './version-words.ts';

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { VersionLine } from '../../../../src/api/contract.ts';
-  import Face from '../../../ui/Face.svelte';
+  import Face from '../../../ui/people/Face.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { plainPreview } from '../plain-preview.ts';

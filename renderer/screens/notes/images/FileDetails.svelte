@@ -1,13 +1,13 @@
 <!-- The end of a file chip: the size, the laptops that have the file, and the buttons. -->
 <script lang="ts">
-  import { savedFileName } from '../../../../src/api/attachments.ts';
-  import { editorKeys } from '../../../editor/commands/editor-keys.ts';
+  import { savedFileName } from '../../../../src/api/attachments/attachments.ts';
+  import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import type { FileAction } from '../../../editor/preview/attachments.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { AppState } from '../../../state/app-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import type { IconName } from '../../../ui/icons.ts';
-  import { shortcutName } from '../../../ui/shortcuts.ts';
+  import { shortcutName } from '../../../ui/input/shortcuts.ts';
   import { actOnFile } from './file-actions.ts';
   import PictureState from './PictureState.svelte';
 

@@ -1,6 +1,6 @@
 <!-- An image in a note. The frame has its final size before the file has arrived. -->
 <script lang="ts">
-  import { attachmentAddress } from '../../../../src/api/attachments.ts';
+  import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
   import type { AppState } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 

@@ -2,10 +2,10 @@
 <script lang="ts">
   import type { Results } from '../../../../src/api/contract.ts';
   import Icon from '../../../ui/Icon.svelte';
-  import Menu from '../../../ui/Menu.svelte';
+  import Menu from '../../../ui/menus/Menu.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { NoteQuery } from '../../../state/note-query.svelte.ts';
+  import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);

@@ -15,8 +15,8 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { DocumentSession } from '../../../state/sync/document-session.ts';
-  import Face from '../../../ui/Face.svelte';
-  import { authorsSwitch } from './authors-switch.svelte.ts';
+  import Face from '../../../ui/people/Face.svelte';
+  import { authorsSwitch } from '../../../state/notes/authors-switch.svelte.ts';
 
   let { note, view, session }: { note: string; view: EditorView; session: DocumentSession } = $props();
 

@@ -1,7 +1,7 @@
 <!-- A dot for each person who looks at a note now. -->
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { Person } from '../../../ui/person.ts';
+  import type { Person } from '../../../ui/people/person.ts';
 
   let { people }: { people: readonly Person[] } = $props();
   const names = $derived(i18n.messages.presence.inNote(people.map(({ name }) => name)));

@@ -1,7 +1,7 @@
 <!-- The other people who look at a note. A click follows one of them. -->
 <script lang="ts">
-  import Face from '../../../ui/Face.svelte';
-  import Menu from '../../../ui/Menu.svelte';
+  import Face from '../../../ui/people/Face.svelte';
+  import Menu from '../../../ui/menus/Menu.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 

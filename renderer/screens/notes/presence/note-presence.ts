@@ -1,6 +1,6 @@
 import { EditorView, ViewPlugin } from '@codemirror/view';
 import type { Extension } from '@codemirror/state';
-import type { Shell } from '../../../../src/api/shell.ts';
+import type { Shell } from '../../../../src/api/shell/shell.ts';
 import type { NoteSelection } from '../../../../src/api/contract.ts';
 import { newText, showNewText } from '../../../editor/people/new-text.ts';
 import { otherPeople } from '../../../editor/people/people-layer.ts';
@@ -9,7 +9,7 @@ import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { Member } from '../../../client/rpc.ts';
 import type { DocumentSession } from '../../../state/sync/document-session.ts';
 import { LastVisits } from './last-visits.ts';
-import type { PresenceState } from '../../../state/presence-state.svelte.ts';
+import type { PresenceState } from '../../../state/notes/presence-state.svelte.ts';
 
 export interface NotePresenceOptions {
   readonly note: string;

@@ -4,7 +4,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { isMember, membersOf } from '../../../raft/configuration.ts';
 import type { Configuration, MemberId } from '../../../raft/types.ts';
 import { ApiError } from '../../errors.ts';
-import type { MemberDirectory } from '../membership/member-directory.ts';
+import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { DigestCommand } from '../../raft/command-codec.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';

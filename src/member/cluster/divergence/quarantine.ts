@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Network } from '../../../network/network.ts';
 import { asLogIndex, numberLimit, type MemberId } from '../../../raft/types.ts';
 import type { StoredSnapshot } from '../../../storage/types.ts';
-import type { ConnectedPeers } from '../membership/connected-peers.ts';
+import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { Snapshots } from '../../disk/snapshots.ts';

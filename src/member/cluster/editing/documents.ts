@@ -10,7 +10,7 @@ import { ApiError, timeoutError } from '../../errors.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import type { Emitter } from '../../shared/emitter.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
-import type { MajorityRecovery } from '../membership/majority-recovery.ts';
+import type { MajorityRecovery } from '../membership/recovery/majority-recovery.ts';
 import { NotesDriver, type NotesDriverOptions } from './notes-driver.ts';
 
 export type LocalNote = Pick<

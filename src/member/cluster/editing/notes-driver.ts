@@ -8,7 +8,7 @@ import { asMemberId } from '../../../raft/types.ts';
 import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
-import type { MemberDirectory } from '../membership/member-directory.ts';
+import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { Newcomers } from '../membership/newcomers.ts';
 import { LocalReports, type LocalReportsOptions } from './local-reports.ts';
 import { WriteLoop, type WriteLoopOptions } from './write-loop.ts';

@@ -8,7 +8,7 @@ import { insertedRanges } from '../../../notes/text/inserted-ranges.ts';
 import { mapSelection, type TextSelection } from '../../../notes/text/selections.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { ApiError } from '../../errors.ts';
-import type { ConnectedPeers } from '../membership/connected-peers.ts';
+import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import { Throttle } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { Documents, LocalNote } from './documents.ts';

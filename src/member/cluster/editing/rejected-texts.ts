@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { attachmentsIn } from '../../../api/attachments.ts';
+import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { errorCode } from '../../../storage/errors.ts';
-import type { UnmergedText, UnmergedTextStore } from '../../../storage/unmerged-text-store.ts';
+import type { UnmergedText, UnmergedTextStore } from '../../../storage/found-text-store.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
-import type { MemberDirectory } from '../membership/member-directory.ts';
+import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 
 /** The folder `found/`, and the data directory around it. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { attachmentLimits, isAttachmentName, typeOfAttachment } from '../../../api/attachments.ts';
+import { attachmentLimits, isAttachmentName, typeOfAttachment } from '../../../api/attachments/attachments.ts';
 import { listIfPresent } from '../../../storage/archive.ts';
 import { errorCode, isDiskFull } from '../../../storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../../storage/files/durable-file.ts';

@@ -4,7 +4,7 @@ import type { MemberId } from '../../../raft/types.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Attachment } from './identify-image.ts';
 import { messageOf } from '../../errors.ts';
-import type { ConnectedPeers } from '../membership/connected-peers.ts';
+import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import type { Disk } from '../../disk/disk.ts';
 import type { ImageHolders } from './image-holders.ts';

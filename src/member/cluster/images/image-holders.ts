@@ -1,4 +1,4 @@
-import { attachmentLimits, isAttachmentName } from '../../../api/attachments.ts';
+import { attachmentLimits, isAttachmentName } from '../../../api/attachments/attachments.ts';
 import type { Network } from '../../../network/network.ts';
 import { networkLimits, type PeerFrame } from '../../../network/types.ts';
 import type { MemberId } from '../../../raft/types.ts';

@@ -1,5 +1,5 @@
 /** Both sides of `/raftpad/image/1`. A request names a range of a file, and the answer consists of these bytes. */
-import { typeOfAttachment } from '../../../api/attachments.ts';
+import { typeOfAttachment } from '../../../api/attachments/attachments.ts';
 import { ProtocolError, UnreachableError } from '../../../network/errors.ts';
 import { networkLimits, type RequestResponder, type RequestStream } from '../../../network/types.ts';
 import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';

@@ -1,8 +1,8 @@
-import { attachmentsIn } from '../../../api/attachments.ts';
+import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { EditOutbox } from '../../../storage/types.ts';
 import { collectReferences, referencesIn, referencesInHistory, type ReferenceScan } from './references.ts';
-import { localTexts, type TextSources } from '../editing/local-texts.ts';
+import { localTexts, type TextSources } from '../catalog/local-texts.ts';
 
 export interface ImageUsageOptions {
   readonly notes: NotesState;

@@ -1,6 +1,6 @@
 import { readFile, stat } from 'node:fs/promises';
-import { attachmentLimits, isImageName } from '../../../api/attachments.ts';
-import type { FileLine, ImageLine } from '../../../api/images.ts';
+import { attachmentLimits, isImageName } from '../../../api/attachments/attachments.ts';
+import type { FileLine, ImageLine } from '../../../api/attachments/images.ts';
 import type { Network } from '../../../network/network.ts';
 import { emptyConfiguration, membersOf, quorumOf } from '../../../raft/configuration.ts';
 import type { Configuration, MemberId } from '../../../raft/types.ts';
@@ -13,7 +13,7 @@ import {
   type Attachment,
 } from './identify-image.ts';
 import type { NoteListChanges } from '../editing/note-list-changes.ts';
-import type { ConnectedPeers } from '../membership/connected-peers.ts';
+import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import { ApiError } from '../../errors.ts';
 import { Emitter, Throttle } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';

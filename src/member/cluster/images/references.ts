@@ -1,6 +1,6 @@
 /** Finds the attachments that notes refer to. Results are cached with the immutable objects that they came from. */
 import type { Text } from '@codemirror/state';
-import { attachmentsIn, maxAddressLength } from '../../../api/attachments.ts';
+import { attachmentsIn, maxAddressLength } from '../../../api/attachments/attachments.ts';
 import { earlierPassages, type NotePast } from '../../../notes/revisions/versions.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';

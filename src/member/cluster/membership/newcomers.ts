@@ -5,7 +5,7 @@ import { fitName } from '../../../notes/text/names.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import { fingerprint } from '../../shared/names.ts';
-import { mostIntroduced, type TrustedPeers } from './trusted-peers.ts';
+import { mostIntroduced, type TrustedPeers } from './peers/trusted-peers.ts';
 
 export type Newcomer = Pick<KnownMember, 'member' | 'name'>;
 

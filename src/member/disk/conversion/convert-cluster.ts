@@ -8,7 +8,7 @@ import { openOutbox } from '../../../storage/edit-outbox.ts';
 import { makeDirectoryDurably } from '../../../storage/files/durable-file.ts';
 import { openLogStore } from '../../../storage/log/log-store.ts';
 import { openSnapshotStore } from '../../../storage/snapshot/snapshot-store.ts';
-import { UnmergedTextStore } from '../../../storage/unmerged-text-store.ts';
+import { UnmergedTextStore } from '../../../storage/found-text-store.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
 import { readEarlierCluster, type EarlierCluster } from './earlier-cluster.ts';
 import { convertEdits } from './earlier-outbox.ts';

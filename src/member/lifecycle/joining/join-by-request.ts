@@ -4,7 +4,7 @@ import type { Network } from '../../../network/network.ts';
 import type { JoinAnswer, NearbyPeer } from '../../../network/types.ts';
 import { fitName } from '../../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
-import { mostMembers } from '../../cluster/membership/member-limit.ts';
+import { mostMembers } from '../../cluster/membership/joining/member-limit.ts';
 import { ApiError } from '../../errors.ts';
 import { fingerprint } from '../../shared/names.ts';
 

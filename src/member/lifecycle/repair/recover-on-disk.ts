@@ -5,7 +5,7 @@ import type { DataDirectory } from '../../../storage/data-directory.ts';
 import type { Fork, RecoveryFacts } from '../../../storage/types.ts';
 import { openCluster } from '../../disk/open-cluster.ts';
 import type { MemberRecord } from '../../shared/member-record.ts';
-import type { RecoveryPlan } from '../../cluster/membership/recovery-facts.ts';
+import type { RecoveryPlan } from '../../cluster/membership/recovery/recovery-facts.ts';
 
 const mostFormer = 64;
 const mostForks = 8;

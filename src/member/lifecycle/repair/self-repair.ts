@@ -8,7 +8,7 @@ import type { ArchivedClusterRecord, MemberAddress, MemberFile, RepairRecord } f
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import { ApiError } from '../../errors.ts';
 import type { Approval } from '../joining/join-by-request.ts';
-import { recoveredElsewhere } from '../../cluster/membership/majority-recovery.ts';
+import { recoveredElsewhere } from '../../cluster/membership/recovery/majority-recovery.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { MemberRecord } from '../../shared/member-record.ts';
 import { createEmptyLog } from '../cluster-bootstrap.ts';

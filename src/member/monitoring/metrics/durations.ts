@@ -1,4 +1,4 @@
-import type { DurationMetrics } from '../../../api/metrics.ts';
+import type { DurationMetrics } from '../../../api/cluster/metrics.ts';
 
 /** From a fast disk or a wired network to a leader that lost its majority. */
 const upperBoundsMs = [0.25, 0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000];

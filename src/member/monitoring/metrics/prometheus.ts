@@ -1,4 +1,4 @@
-import type { DurationMetrics, MetricsReport } from '../../../api/metrics.ts';
+import type { DurationMetrics, MetricsReport } from '../../../api/cluster/metrics.ts';
 
 type Sample = readonly [labels: string, value: number];
 

@@ -1,4 +1,4 @@
-import type { FirewallLine, Platform } from '../../../api/network.ts';
+import type { FirewallLine, Platform } from '../../../api/cluster/network.ts';
 
 const mdnsPort = 5353;
 

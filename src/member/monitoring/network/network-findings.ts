@@ -6,7 +6,7 @@ import type {
   PeerLine,
   PeerTestStepLine,
   PeerTestVerdict,
-} from '../../../api/network.ts';
+} from '../../../api/cluster/network.ts';
 
 /** The part of a report from which the findings follow. */
 export type ReportFacts = Omit<NetworkReport, 'findings' | 'firewalls'>;

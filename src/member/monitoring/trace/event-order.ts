@@ -1,4 +1,4 @@
-import type { TraceLine } from '../../../api/trace.ts';
+import type { TraceLine } from '../../../api/cluster/trace.ts';
 
 /** Events wait this long for earlier ones of other members. Members send theirs every 75 ms. */
 const waitMs = 150;

@@ -1,4 +1,4 @@
-import type { TraceLine } from '../../../api/trace.ts';
+import type { TraceLine } from '../../../api/cluster/trace.ts';
 import type { Network } from '../../../network/network.ts';
 import { UnreachableError } from '../../../network/errors.ts';
 import type { RequestStream } from '../../../network/types.ts';

@@ -1,4 +1,4 @@
-import type { TracedEvent } from '../../../api/trace.ts';
+import type { TracedEvent } from '../../../api/cluster/trace.ts';
 
 /** An event of one member. `atMs`: milliseconds since 1970 on the clock of that member, with fractions. */
 export interface RecordedEvent {

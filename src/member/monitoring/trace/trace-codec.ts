@@ -6,8 +6,8 @@ import type {
   TracedGroup,
   TracedMessageKind,
   TracedRole,
-} from '../../../api/trace.ts';
-import { tracedEntries } from '../../../api/trace.ts';
+} from '../../../api/cluster/trace.ts';
+import { tracedEntries } from '../../../api/cluster/trace.ts';
 import { inverse, maxMembers, memberId } from '../../../network/codec/entry-codec.ts';
 import { DecodeError, decoding, known, required, wholeNumber } from '../../../wire/checks.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';

@@ -1,5 +1,5 @@
-import { traceDelayMs, tracedEntries } from '../../../api/trace.ts';
-import type { TracedEntries, TracedEvent, TracedGroup } from '../../../api/trace.ts';
+import { traceDelayMs, tracedEntries } from '../../../api/cluster/trace.ts';
+import type { TracedEntries, TracedEvent, TracedGroup } from '../../../api/cluster/trace.ts';
 import type { Raft } from '../../../raft/raft.ts';
 import { asLogIndex } from '../../../raft/types.ts';
 import type { Configuration, Effect, Input, LogEntry, MemberId, Message, TraceEvent } from '../../../raft/types.ts';

@@ -1,5 +1,5 @@
 import type { Events } from '../../../api/contract.ts';
-import { traceDelayMs, type TraceLine } from '../../../api/trace.ts';
+import { traceDelayMs, type TraceLine } from '../../../api/cluster/trace.ts';
 import type { Network } from '../../../network/network.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { EventOrder } from './event-order.ts';

@@ -1,4 +1,4 @@
-import type { TracedMessageKind } from '../../../api/trace.ts';
+import type { TracedMessageKind } from '../../../api/cluster/trace.ts';
 import type { MemberId, Message } from '../../../raft/types.ts';
 
 /** Describes a message without its content. `index`: the last entry or snapshot that it carries or confirms; 0: none. */

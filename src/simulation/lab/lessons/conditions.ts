@@ -1,6 +1,6 @@
-import { leaderIn } from '../view.ts';
-import type { TaskHistory } from '../lesson.ts';
-import type { LabEvent, LabView, MemberView, MessageOutcome } from '../view.ts';
+import { leaderIn } from '../view/view.ts';
+import type { TaskHistory } from './lesson.ts';
+import type { LabEvent, LabView, MemberView, MessageOutcome } from '../view/view.ts';
 
 type EventOf<Type> = Extract<LabEvent, { type: Type }>;
 

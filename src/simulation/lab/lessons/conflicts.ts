@@ -1,4 +1,4 @@
-import { leaderIn } from '../view.ts';
+import { leaderIn } from '../view/view.ts';
 import {
   allHaveLeadersLog,
   eventsOf,
@@ -12,7 +12,7 @@ import {
 } from './conditions.ts';
 import { ana, anaLeads, bo, chen, cuts, dee, eli, fay, gus, moment } from './set-ups.ts';
 import { doAt, healLinks } from './solutions.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson } from './lesson.ts';
 import type { LabMoment } from '../moment.ts';
 
 export const partition = {

@@ -1,4 +1,4 @@
-import { leaderIn } from '../view.ts';
+import { leaderIn } from '../view/view.ts';
 import {
   allFollowLeader,
   asksForVotes,
@@ -11,7 +11,7 @@ import {
 } from './conditions.ts';
 import { ana, anaLeads, bo, moment } from './set-ups.ts';
 import { doAt } from './solutions.ts';
-import type { Lesson, TaskHistory } from '../lesson.ts';
+import type { Lesson, TaskHistory } from './lesson.ts';
 
 export const firstElection = {
   id: 'first-election',

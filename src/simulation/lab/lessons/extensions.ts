@@ -1,4 +1,4 @@
-import { leaderIn } from '../view.ts';
+import { leaderIn } from '../view/view.ts';
 import {
   allFollowLeader,
   asksForVotes,
@@ -13,8 +13,8 @@ import {
 import { ana, anaLeads, bo, eli } from './set-ups.ts';
 import { cutOff, healLinks } from './solutions.ts';
 import type { LabAction } from '../actions.ts';
-import type { Lesson, TaskHistory } from '../lesson.ts';
-import type { LabView } from '../view.ts';
+import type { Lesson, TaskHistory } from './lesson.ts';
+import type { LabView } from '../view/view.ts';
 
 // Each lesson has the same run twice: as in the paper, and with one extension.
 

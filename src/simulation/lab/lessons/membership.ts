@@ -1,9 +1,9 @@
-import { leaderIn } from '../view.ts';
+import { leaderIn } from '../view/view.ts';
 import { eventsOf, has, hasLeadersLog, leaderState, leads } from './conditions.ts';
 import { ana, anaLeads, bo, fay, moment } from './set-ups.ts';
 import { doAt } from './solutions.ts';
-import type { Lesson, TaskHistory } from '../lesson.ts';
-import type { GroupView, LabView } from '../view.ts';
+import type { Lesson, TaskHistory } from './lesson.ts';
+import type { GroupView, LabView } from '../view/view.ts';
 
 export const newMembers = {
   id: 'new-members',

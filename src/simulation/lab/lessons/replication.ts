@@ -1,8 +1,8 @@
-import { leaderIn } from '../view.ts';
+import { leaderIn } from '../view/view.ts';
 import { eventsOf, has, hasApplied, hasLeadersLog, hasRequest, isOff, leads } from './conditions.ts';
 import { ana, anaLeads, bo, cuts, dee, eli } from './set-ups.ts';
 import { doAt } from './solutions.ts';
-import type { Lesson, TaskHistory } from '../lesson.ts';
+import type { Lesson, TaskHistory } from './lesson.ts';
 import type { LabMoment } from '../moment.ts';
 
 export const replication = {

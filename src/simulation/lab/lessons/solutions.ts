@@ -1,5 +1,5 @@
 import type { LabAction, memberActions } from '../actions.ts';
-import type { LabView } from '../view.ts';
+import type { LabView } from '../view/view.ts';
 
 type Solution = (view: LabView) => readonly LabAction[];
 

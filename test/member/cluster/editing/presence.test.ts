@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { DocumentState, Events, PersonLine } from '../../../../src/api/contract.ts';
 import type { LocalNote } from '../../../../src/member/cluster/editing/documents.ts';
 import { Presence } from '../../../../src/member/cluster/editing/presence.ts';
-import { ConnectedPeers } from '../../../../src/member/cluster/membership/connected-peers.ts';
+import { ConnectedPeers } from '../../../../src/member/cluster/membership/peers/connected-peers.ts';
 import { MemberEvents } from '../../../../src/member/shared/member-events.ts';
 import type { NotePlace, PeerFrame } from '../../../../src/network/types.ts';
 import { NoteSession } from '../../../../src/notes/local/note-session.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { attachmentAt, attachmentLimits, attachmentMarkdown } from '../../../../src/api/attachments.ts';
+import { attachmentAt, attachmentLimits, attachmentMarkdown } from '../../../../src/api/attachments/attachments.ts';
 import { writeIndex } from '../../../../src/member/cluster/images/attachment-index.ts';
 import { AttachmentStore } from '../../../../src/member/cluster/images/attachment-store.ts';
 import { identifyFile, identifyImage } from '../../../../src/member/cluster/images/identify-image.ts';

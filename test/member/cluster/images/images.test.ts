@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { attachmentsIn, fileMarkdown } from '../../../../src/api/attachments.ts';
+import { attachmentsIn, fileMarkdown } from '../../../../src/api/attachments/attachments.ts';
 import { joinAt, Laptops, type MemberProcess } from '../../support/harness.ts';
 import { addImage, imageFiles, namesOf, png, untilImage } from '../../support/images.ts';
 import { writeNote } from '../../support/notes.ts';

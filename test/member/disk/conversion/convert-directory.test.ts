@@ -17,7 +17,7 @@ import { makeDirectoryDurably, writeFileDurably } from '../../../../src/storage/
 import { readMemberFile, writeMemberFile } from '../../../../src/storage/identity/member-file.ts';
 import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-store.ts';
 import type { MemberFile } from '../../../../src/storage/types.ts';
-import { UnmergedTextStore } from '../../../../src/storage/unmerged-text-store.ts';
+import { UnmergedTextStore } from '../../../../src/storage/found-text-store.ts';
 import { short } from '../../../releases/support/content.ts';
 import { expectedOf, fixturePath, type DirectoryName } from '../../../releases/support/fixtures.ts';
 import { seededRandom } from '../../../seeded-random.ts';

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openOrDiagnose } from '../../../../src/member/disk/open-cluster.ts';
 import { openMember } from '../../../../src/member/lifecycle/open-member.ts';
 import { commonWith, recoverOnDisk } from '../../../../src/member/lifecycle/repair/recover-on-disk.ts';
-import { decodeFacts, encodeFacts } from '../../../../src/member/cluster/membership/recovery-facts.ts';
+import { decodeFacts, encodeFacts } from '../../../../src/member/cluster/membership/recovery/recovery-facts.ts';
 import { asLogIndex, asMemberId, asTerm, type LogEntry } from '../../../../src/raft/types.ts';
 import type { Fork, RecoveryFacts } from '../../../../src/storage/types.ts';
 import { memoryFolder } from '../../../memory-folder.ts';

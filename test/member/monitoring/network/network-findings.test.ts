@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { InterfaceLine, MulticastLine, PeerLine, PeerTestStepLine } from '../../../../src/api/network.ts';
+import type { InterfaceLine, MulticastLine, PeerLine, PeerTestStepLine } from '../../../../src/api/cluster/network.ts';
 import { firewallCommands } from '../../../../src/member/monitoring/network/firewall-commands.ts';
 import {
   networkFindings,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TracedEvent, TraceLine } from '../../../../src/api/trace.ts';
+import type { TracedEvent, TraceLine } from '../../../../src/api/cluster/trace.ts';
 import { EventOrder } from '../../../../src/member/monitoring/trace/event-order.ts';
 
 const nowMs = 1_000_000;

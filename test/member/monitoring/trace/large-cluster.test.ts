@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { TracedEvent } from '../../../../src/api/trace.ts';
+import type { TracedEvent } from '../../../../src/api/cluster/trace.ts';
 import { decodeTraceAnswer, encodeTraceAsk } from '../../../../src/member/monitoring/trace/trace-codec.ts';
 import { TraceRecorder } from '../../../../src/member/monitoring/trace/trace-recorder.ts';
 import { TraceSender } from '../../../../src/member/monitoring/trace/trace-sender.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { TracedState } from '../../../../src/api/trace.ts';
+import type { TracedState } from '../../../../src/api/cluster/trace.ts';
 import type { RecordedEvent } from '../../../../src/member/monitoring/trace/recorded-event.ts';
 import { decodeTraceAnswer, encodeTraceAnswer } from '../../../../src/member/monitoring/trace/trace-codec.ts';
 import { DecodeError } from '../../../../src/wire/checks.ts';

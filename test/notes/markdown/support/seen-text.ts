@@ -4,7 +4,7 @@ import { EditorState } from '@codemirror/state';
 import type { DecorationSet } from '@codemirror/view';
 import { decodeHTML } from 'entities/decode';
 import { noteLanguage } from '../../../../renderer/editor/syntax/markdown-language.ts';
-import { markdownToHtml } from '../../../../renderer/screens/files/note-markdown.ts';
+import { markdownToHtml } from '../../../../renderer/screens/files/export/note-markdown.ts';
 
 // The tests are checked without the types of a browser, which this module needs. So the compiler must not follow the import.
 const livePreview: string = '../../../../renderer/editor/preview/live-preview.ts';

@@ -4,10 +4,10 @@ import { EditorSelection, EditorState, findClusterBreak, Transaction } from '@co
 import type { ChangeSet, Extension, SelectionRange, TransactionSpec } from '@codemirror/state';
 import { Direction, EditorView, runScopeHandlers } from '@codemirror/view';
 import { afterAll, beforeAll, vi } from 'vitest';
-import { editing } from '../../../../renderer/editor/commands/editing.ts';
+import { editing } from '../../../../renderer/editor/editing.ts';
 import { comments } from '../../../../renderer/editor/comments/comments.ts';
 import { noteLanguage } from '../../../../renderer/editor/syntax/markdown-language.ts';
-import { isMac } from '../../../../renderer/ui/shortcuts.ts';
+import { isMac } from '../../../../renderer/ui/input/shortcuts.ts';
 
 const extensions: Extension = [history(), editing, comments, noteLanguage()];
 

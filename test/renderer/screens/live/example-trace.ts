@@ -1,4 +1,4 @@
-import type { TracedEvent, TraceLine } from '../../../../src/api/trace.ts';
+import type { TracedEvent, TraceLine } from '../../../../src/api/cluster/trace.ts';
 
 export const startMs = Date.UTC(2026, 10, 22, 14);
 const allNames = [

@@ -4,7 +4,7 @@ import { initialState, stateAfter } from '../../../../renderer/screens/live/repl
 import { liveMembers } from '../../../../renderer/screens/live/replay/live-view.ts';
 import { decodeRecording, encodeRecording } from '../../../../renderer/screens/live/replay/recording-file.ts';
 import { maxLaptops, maxLines, Recording } from '../../../../renderer/screens/live/replay/recording.ts';
-import type { TraceLine } from '../../../../src/api/trace.ts';
+import type { TraceLine } from '../../../../src/api/cluster/trace.ts';
 import { exampleTrace, idOf, laptops, line, role, startMs, states } from './example-trace.ts';
 
 const shownAt = ({ replay }: Recording, ms: number) => liveMembers(replay.stateAt(startMs + ms));

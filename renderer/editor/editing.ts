@@ -1,0 +1,79 @@
+/** The keys that write and move in the text, and the rules that keep its marks whole. */
+import {
+  deleteCharBackward,
+  deleteCharForward,
+  deleteGroupBackward,
+  deleteGroupForward,
+  deleteLineBoundaryBackward,
+  deleteLineBoundaryForward,
+  deleteToLineEnd,
+  redo,
+  simplifySelection,
+  splitLine,
+  standardKeymap,
+  transposeChars,
+  undo,
+} from '@codemirror/commands';
+import type { Extension } from '@codemirror/state';
+import { keymap } from '@codemirror/view';
+import type { Command, KeyBinding } from '@codemirror/view';
+import { wholeMarksOnClipboard } from './marks/clipboard.ts';
+import { cursorInText, edgeKeys } from './marks/cursor.ts';
+import { dropHardBreaks } from './marks/hard-breaks.ts';
+import { keepKinds } from './marks/keep-kinds.ts';
+import { keepMarks } from './marks/keep-marks.ts';
+import { backToTable, separateText } from './tables/table-edges.ts';
+import { tableKeys } from './tables/table-keys.ts';
+import { formattingKeys } from './commands/formatting.ts';
+import { deleteFrame, deleteLineMark, enterKeys, enterPairs } from './commands/line-keys.ts';
+import { listKeys } from './commands/list-keys.ts';
+import { moveKeys } from './commands/move-lines.ts';
+
+const backward = [backToTable, deleteLineMark, deleteFrame(-1), enterPairs(-1)];
+const forward = [deleteFrame(1), enterPairs(1)];
+
+/** The commands that look at the marks before a command of CodeMirror deletes. */
+const beforeDeleting = new Map<Command, readonly Command[]>([
+  [deleteCharBackward, backward],
+  [deleteGroupBackward, backward],
+  [deleteLineBoundaryBackward, backward],
+  [deleteCharForward, forward],
+  [deleteGroupForward, forward],
+  [deleteLineBoundaryForward, forward],
+  [deleteToLineEnd, forward],
+]);
+
+function adapted(command: Command): Command {
+  // Ctrl+T and Ctrl+O of macOS would exchange and split marks.
+  if (command === transposeChars || command === splitLine) return () => true;
+  const commands = [...(beforeDeleting.get(command) ?? []), command];
+  return (view) => commands.some((each) => each(view));
+}
+
+/**
+ * The keys of every text field on this system. CodeMirror's `defaultKeymap` and `historyKeymap` are made for code: they copy lines,
+ * add cursors, undo text at Ctrl+U, and take keys that type letters on some keyboards.
+ */
+const textFieldKeys: readonly KeyBinding[] = [
+  ...standardKeymap.map(({ run, shift, ...binding }) => ({
+    ...binding,
+    ...(run && { run: adapted(run) }),
+    ...(shift && { shift: adapted(shift) }),
+  })),
+  { key: 'Escape', run: simplifySelection },
+  { key: 'Mod-z', run: undo, shift: redo, preventDefault: true },
+  { win: 'Ctrl-y', linux: 'Ctrl-y', run: redo, preventDefault: true },
+  // Markdown has no underline, but Chromium would draw one.
+  { key: 'Mod-u', run: () => true },
+];
+
+/** Filters run from the last to the first. */
+export const editing: Extension = [
+  dropHardBreaks,
+  keepKinds,
+  separateText,
+  keepMarks,
+  cursorInText,
+  wholeMarksOnClipboard,
+  keymap.of([...tableKeys, ...enterKeys, ...listKeys, ...edgeKeys, ...moveKeys, ...formattingKeys, ...textFieldKeys]),
+];

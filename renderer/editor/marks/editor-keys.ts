@@ -1,0 +1,24 @@
+import { isMac } from '../../ui/input/shortcuts.ts';
+
+/** The keys of the editor that its tooltips and the sheet of shortcuts show. */
+export const editorKeys = {
+  bold: 'Mod-b',
+  italic: 'Mod-i',
+  link: 'Mod-Shift-k',
+  heading: 'Mod-Alt-2',
+  numberedList: 'Mod-Shift-7',
+  list: 'Mod-Shift-8',
+  task: 'Mod-Shift-9',
+  tick: 'Mod-Enter',
+  openLink: 'Alt-Enter',
+  showFile: 'Shift-Alt-Enter',
+  moveUp: 'Alt-ArrowUp',
+  moveDown: 'Alt-ArrowDown',
+  lineBreak: 'Shift-Enter',
+  // CodeMirror, the lists and the application menu bind the rest themselves.
+  indent: 'Tab',
+  outdent: 'Shift-Tab',
+  undo: 'Mod-z',
+  redo: isMac ? 'Mod-Shift-z' : 'Mod-y',
+  pasteText: 'Mod-Shift-v',
+} as const;

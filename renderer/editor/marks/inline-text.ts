@@ -1,0 +1,45 @@
+import type { EditorState } from '@codemirror/state';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { frameAt, textsOfLine } from './frames.ts';
+import { lineMarksAt, linesBetween } from './line-marks.ts';
+import { contains, isInCode, within, without } from './nodes.ts';
+import { marksOf, textOf, type Pair } from './pairs.ts';
+
+/**
+ * Splits a selection into the texts of its lines and cells. Marks around a bullet, a box or a bar would destroy the list or the
+ * table, and a selection includes such hidden text easily.
+ */
+export function inlineTexts(state: EditorState, range: SourceRange): SourceRange[] {
+  const texts = linesBetween(state, range.from, range.to).flatMap((line) => {
+    const frame = frameAt(state, line.from);
+    if (frame?.name === 'Table' || frame?.name === 'Comment') return textsOfLine(state, frame, line);
+    const isText = frame === null && !isInCode(state, line.to);
+    return isText ? { from: lineMarksAt(state, line.from).textFrom, to: line.to } : [];
+  });
+  return within(range, texts).filter(({ from, to }) => state.sliceDoc(from, to).trim() !== '');
+}
+
+/** Splits a text so that marks around each part do not cross those of other pairs. */
+export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
+  const { from, to } = range;
+  for (const pair of pairs) {
+    const text = textOf(pair);
+    const [hasStart, hasEnd] = [pair.from < from && from < pair.to, pair.from < to && to < pair.to];
+    if (hasStart && hasEnd) {
+      if (!contains(text, range)) return within(range, [text]).flatMap((part) => nestedParts(part, pairs));
+    } else if (hasStart || hasEnd) {
+      const parts = contains(range, text)
+        ? [{ from: Math.min(from, pair.from), to: Math.max(to, pair.to) }]
+        : without(range, marksOf(pair));
+      return parts.flatMap((part) => nestedParts(part, pairs));
+    }
+  }
+  return [range];
+}
+
+/** Code and formulas can only be marked as a whole. */
+export function withWholeUnits(range: SourceRange, pairs: readonly Pair[]): SourceRange {
+  const cutAt = (at: number): Pair | undefined =>
+    pairs.find(({ kind, from, to }) => kind !== 'style' && kind !== 'wrapper' && from < at && at < to);
+  return { from: cutAt(range.from)?.from ?? range.from, to: cutAt(range.to)?.to ?? range.to };
+}

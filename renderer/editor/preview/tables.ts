@@ -1,0 +1,81 @@
+/**
+ * Tables stay lines of text: a wrapper is the table, its lines are the rows, and marks are the cells. So arrow keys, undo, input
+ * methods and other people's changes work in cells as everywhere else.
+ */
+import { BlockWrapper, Decoration, EditorView } from '@codemirror/view';
+import type { SyntaxNode } from '@lezer/common';
+import { columnsOf, type Alignment } from '../../../src/notes/markdown/table-columns.ts';
+import type { Preview } from './preview.ts';
+
+const wrapper = BlockWrapper.create({ tagName: 'div', attributes: { class: 'cm-table', role: 'table' } });
+const alignmentRow = Decoration.line({ class: 'cm-row-alignment', attributes: { 'aria-hidden': 'true' } });
+
+/** In em, with the space to the next column. */
+const cellPadding = 1.5;
+
+export function decorateTable(table: SyntaxNode, preview: Preview): undefined {
+  const columns = columnsOf(table, preview.note);
+  // The rows state the widths: a change of the wrapper would rebuild the table, and end the word of an input method.
+  const widths = columns.map(({ least, share }) => `minmax(${least + cellPadding}em, ${share}fr)`);
+  const attributes = { role: 'row', style: `--columns: ${widths.join(' ')}` };
+  const row = Decoration.line({ class: 'cm-row', attributes });
+  const headRow = Decoration.line({ class: 'cm-row cm-row-head', attributes });
+  preview.wrap(wrapper, preview.doc.lineAt(table.from).from, table.to);
+  preview.eachLine(table.from, table.to, (line) => {
+    const part = table.childBefore(line.to);
+    if (part === null || part.name === 'TableDelimiter') {
+      preview.add(alignmentRow, line.from);
+      preview.hide(line.from, line.to);
+      preview.skip(line.from - 1, line.to);
+      return;
+    }
+    preview.add(part.name === 'TableHeader' ? headRow : row, line.from);
+    decorateCells(part, line.from, (column) => columns[column]?.alignment ?? 'start', preview);
+  });
+}
+
+/** A cell contains the bar before it, so that no text is left between two cells. */
+function decorateCells(
+  row: SyntaxNode,
+  lineStart: number,
+  alignmentOf: (column: number) => Alignment,
+  preview: Preview,
+): void {
+  const contents = row.getChildren('TableCell');
+  for (const [column, content] of contents.entries()) {
+    const [before, after] = [content.prevSibling, content.nextSibling];
+    const from = column === 0 ? lineStart : (before?.from ?? lineStart);
+    const to = column === contents.length - 1 ? row.to : (after?.from ?? row.to);
+    const kind = row.name !== 'TableHeader' ? 'cell' : content.from === content.to ? 'empty head' : 'head';
+    if (from < to) preview.add(cell(column, alignmentOf(column), kind), from, to);
+    // Further spaces appear at the cursor, because a person may just have typed them.
+    const isEdited = preview.isTouched(from + 1, to);
+    preview.hide(from, isEdited && before !== null ? Math.min(content.from, before.to + 1) : content.from);
+    preview.hide(isEdited ? Math.max(content.to, (after?.from ?? to + 1) - 1) : content.to, to);
+  }
+}
+
+const cells = new Map<string, Decoration>();
+
+function cell(column: number, alignment: Alignment, kind: 'cell' | 'head' | 'empty head'): Decoration {
+  const key = `${column} ${alignment} ${kind}`;
+  const known =
+    cells.get(key) ??
+    Decoration.mark({
+      // The hidden bars must be inside the cell. Otherwise, a cursor beside them appears at the start of the row.
+      inclusive: true,
+      class: kind === 'empty head' ? 'cm-cell cm-cell-empty' : 'cm-cell',
+      attributes: {
+        role: kind === 'cell' ? 'cell' : 'columnheader',
+        style: `grid-column: ${column + 1}; text-align: ${alignment}`,
+      },
+    });
+  cells.set(key, known);
+  return known;
+}
+
+export const tableStyle = EditorView.theme({
+  '.cm-cell': { paddingInlineEnd: '20px' },
+  // Shows the columns of a new table.
+  '.cm-cell-empty': { background: 'var(--paper-3) content-box' },
+});

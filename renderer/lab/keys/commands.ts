@@ -1,0 +1,50 @@
+import type { Messages } from '../../i18n/en/index.ts';
+import type { LabIcon } from '../inspector/fault-items.ts';
+import type { Player } from '../time/player.ts';
+
+export interface LabCommand {
+  readonly id: string;
+  readonly icon: LabIcon;
+  readonly label: string;
+  /** Values of `KeyboardEvent.key` in lower case. They are those of RaftScope. */
+  readonly keys: readonly string[];
+  /** False if the interface has a button for the command. */
+  readonly isInMenu: boolean;
+  readonly run: () => void;
+}
+
+export function playerCommands(player: Player, t: Messages['lab']): readonly LabCommand[] {
+  return [
+    command('play', 'play', t.keys.playPause, [' ', '.'], () => player.toggle()),
+    command('step-back', 'previous', t.stepBack, ['arrowleft'], () => player.step(true)),
+    command('step', 'next', t.step, ['arrowright'], () => player.step()),
+  ];
+}
+
+/** Runs the command of a key, unless the key belongs to a dialog, a menu or the focused element. */
+export function runKey(event: KeyboardEvent, commands: readonly LabCommand[], showKeys: () => void): void {
+  const { target, key } = event;
+  const isElsewhere = document.querySelector('dialog[open], :popover-open') !== null;
+  const isForField =
+    target instanceof HTMLInputElement
+      ? target.type !== 'range' || key.startsWith('Arrow')
+      : target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement;
+  if (isElsewhere || isForField || event.ctrlKey || event.metaKey || event.altKey) return;
+  // Space clicks the focused button.
+  if (key === ' ' && target instanceof HTMLButtonElement) return;
+  const run = key === '?' ? showKeys : commands.find(({ keys }) => keys.includes(key.toLowerCase()))?.run;
+  if (run === undefined) return;
+  event.preventDefault();
+  run();
+}
+
+export function command(
+  id: string,
+  icon: LabIcon,
+  label: string,
+  keys: readonly string[],
+  run: () => void,
+  isInMenu = false,
+): LabCommand {
+  return { id, icon, label, keys, isInMenu, run };
+}

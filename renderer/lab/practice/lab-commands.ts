@@ -1,0 +1,19 @@
+import type { Messages } from '../../i18n/en/index.ts';
+import { command, playerCommands, type LabCommand } from '../keys/commands.ts';
+import type { PracticeState } from './practice-state.svelte.ts';
+
+/** Everything that concerns the whole lab. */
+export function labCommands(practice: PracticeState, t: Messages['lab']): readonly LabCommand[] {
+  const inMenu = true;
+  const { menu } = t;
+  return [
+    ...playerCommands(practice, t),
+    command('continue', 'turn', t.continue, ['f'], () => practice.continueFromHere()),
+    command('write', 'pen', menu.writeAnywhere, ['c'], () => practice.write(), inMenu),
+    command('restart', 'power', menu.restartLeader, ['r'], () => practice.restartLeader(), inMenu),
+    command('align', 'wait', menu['align-timers'], ['a'], () => practice.act({ type: 'align-timers' }), inMenu),
+    command('spread', 'wait', menu['spread-timers'], ['t'], () => practice.act({ type: 'spread-timers' }), inMenu),
+    command('repair', 'link', menu.repairAll, ['b'], () => practice.repairAll(), inMenu),
+    command('add', 'plus', menu.newLaptop, [], () => practice.addLaptop(), inMenu),
+  ];
+}

@@ -1,0 +1,186 @@
+/** Carries out the commands that `src/api/shell/app-commands.ts` declares. */
+import { openSearchPanel } from '@codemirror/search';
+import type { EditorView } from '@codemirror/view';
+import { tick } from 'svelte';
+import { MediaQuery } from 'svelte/reactivity';
+import { appCommandIds, appCommands, type AppCommandId, type MenuCommand } from '../../../src/api/shell/app-commands.ts';
+import { beginTag } from '../../editor/commands/note-completion.ts';
+import { beginComment, nextComment } from '../../editor/comments/commands.ts';
+import { undoAtFocus } from '../../editor/menu-undo.ts';
+import { toggleAllFolds, toggleFold } from '../../editor/outline/folding.ts';
+import { chooseFiles, chooseImages } from '../../editor/paste/dropped-files.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { isFreeEscape } from '../../ui/input/free-escape.ts';
+import type { IconName } from '../../ui/icons.ts';
+import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';
+import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
+
+/** `note`: the note that a menu belongs to, or else the edited one. */
+interface CommandAction {
+  readonly icon: IconName;
+  readonly isOn?: (app: AppState, note: string | undefined) => boolean;
+  readonly run: (app: AppState, note: string | undefined) => unknown;
+}
+
+const isDark = new MediaQuery('(prefers-color-scheme: dark)');
+const isPinned = ({ notes }: AppState, note = ''): boolean => notes.find(note)?.pinned === true;
+const onNote =
+  (run: (note: string, app: AppState) => unknown): CommandAction['run'] =>
+  (app, note) =>
+    note === undefined || run(note, app);
+const inText =
+  (run: (view: EditorView) => unknown): CommandAction['run'] =>
+  ({ edited }) =>
+    edited?.view && run(edited.view);
+
+const actions: Readonly<Record<AppCommandId, CommandAction>> = {
+  'new-note': { icon: 'plus', run: (app) => app.newNote() },
+  search: { icon: 'search', run: (app) => app.search.open() },
+  back: { icon: 'back', run: (app) => app.go('back') },
+  forward: { icon: 'forward', run: (app) => app.go('forward') },
+  people: { icon: 'invite', run: (app) => app.show('people') },
+  laptops: { icon: 'cluster', run: (app) => app.show('cluster') },
+  bin: { icon: 'trash', run: (app) => app.show('bin') },
+  settings: { icon: 'settings', run: (app) => app.show('settings') },
+  history: {
+    icon: 'history',
+    run(app) {
+      app.notes.toggleHistory(app.screen !== 'notes' || !app.notes.showsHistory);
+      app.show('notes');
+    },
+  },
+  network: { icon: 'network', run: (app) => app.show('network') },
+  practice: { icon: 'flask', run: (app) => app.show('practice') },
+  recording: { icon: 'play', run: (app) => app.openedFiles.chooseRecording() },
+  scheme: {
+    get icon() {
+      return isDark.current ? 'sun' : 'moon';
+    },
+    isOn: () => isDark.current,
+    run: (app) => app.settings.change({ colorScheme: isDark.current ? 'light' : 'dark' }),
+  },
+  words: {
+    icon: 'info',
+    isOn: () => i18n.isTechnical,
+    run: (app) => app.settings.change({ words: i18n.isTechnical ? 'plain' : 'raft' }),
+  },
+  language: { icon: 'pen', run: (app) => app.settings.change({ language: i18n.language === 'en' ? 'zh-CN' : 'en' }) },
+  find: { icon: 'search', run: inText(openSearchPanel) },
+  outline: { icon: 'list', run: (app) => app.edited?.toggleOutline() },
+  fold: { icon: 'down', run: inText(toggleFold) },
+  'fold-all': { icon: 'down', run: inText(toggleAllFolds) },
+  comment: {
+    icon: 'comment',
+    run: ({ edited, toast }) =>
+      edited?.view && (beginComment(edited.view) || toast.show(i18n.messages.comments.needsText)),
+  },
+  'next-comment': { icon: 'comment', run: inText(nextComment) },
+  rename: { icon: 'pen', run: onNote((note, app) => app.editTitle(note)) },
+  image: { icon: 'image', run: inText(chooseImages) },
+  file: { icon: 'attachment', run: inText(chooseFiles) },
+  pin: { icon: 'pin', isOn: isPinned, run: onNote((note, app) => app.notes.pin(note, !isPinned(app, note))) },
+  tag: { icon: 'tag', run: inText(beginTag) },
+  authors: { icon: 'follow', isOn: () => authorsSwitch.isOn, run: () => (authorsSwitch.isOn = !authorsSwitch.isOn) },
+  copy: {
+    icon: 'copy',
+    run: onNote(async (note, app) => {
+      const typed = app.openNotes.sessionOf(note)?.text;
+      await app.shell.copyText(typed ?? (await app.connection.call('notes.read', { note, local: true })).text);
+      app.toast.show(i18n.messages.app.copied);
+    }),
+  },
+  export: { icon: 'export', run: onNote((note, { files }) => files.export(note)) },
+  print: { icon: 'print', run: onNote((note, { files }) => files.task?.type === 'print' || files.print(note)) },
+  delete: { icon: 'trash', run: onNote((note, app) => app.deleteNote(note, app.notes.find(note)?.title ?? '')) },
+  'export-all': { icon: 'export', run: (app) => app.files.export(null) },
+  import: { icon: 'import', run: (app) => app.files.import('folder') },
+  'import-archive': { icon: 'import', run: (app) => app.files.import('archive') },
+  mirror: {
+    icon: 'copy',
+    async run(app) {
+      app.show('settings');
+      await tick();
+      const button = document.getElementById('mirror-switch');
+      button?.scrollIntoView({ block: 'center' });
+      button?.focus();
+    },
+  },
+  guide: { icon: 'info', run: (app) => (app.help = 'guide') },
+  shortcuts: { icon: 'laptop', run: (app) => (app.help = 'shortcuts') },
+};
+
+/** A command as the window shows it now. */
+export interface ShownCommand {
+  readonly id: AppCommandId;
+  readonly icon: IconName;
+  readonly label: string;
+  /** The name of the first key on this system. */
+  readonly shortcut: string | null;
+  /** Shows a failure as a short message. */
+  readonly run: () => void;
+}
+
+export function command(app: AppState, id: AppCommandId, note = app.edited?.note): ShownCommand {
+  const { icon, isOn, run } = actions[id];
+  const { name, nameWhenOn = name } = appCommands[id];
+  const [key] = keysOf(id);
+  return {
+    id,
+    icon,
+    label: (isOn?.(app, note) === true ? nameWhenOn : name)[i18n.language],
+    shortcut: key === undefined ? null : shortcutName(key),
+    run: () => void app.toasting(() => run(app, note)),
+  };
+}
+
+/** The keys of a command on this system. */
+export function keysOf(id: AppCommandId): readonly string[] {
+  const { keys = [], macKeys = keys } = appCommands[id];
+  return isMac ? macKeys : keys;
+}
+
+export function applies(app: AppState, id: AppCommandId): boolean {
+  const { needs } = appCommands[id];
+  if (needs === undefined) return true;
+  const hasGroup = app.member.cluster !== null;
+  const holds = { group: true, 'selected-note': app.notes.selected !== null, 'edited-note': app.edited !== null };
+  return hasGroup && holds[needs];
+}
+
+export function commandOfKey(event: KeyboardEvent): AppCommandId | undefined {
+  return appCommandIds.find((id) => keysOf(id).some((key) => isShortcut(event, key)));
+}
+
+export function runKeyCommand(app: AppState, event: KeyboardEvent): void {
+  if (isFreeEscape(event) && !event.repeat && app.back()) return event.preventDefault();
+  const id = commandOfKey(event);
+  // The editor comes first: on a German keyboard, its Ctrl+Shift+7 is also Ctrl+/.
+  if (id === undefined || event.defaultPrevented) return;
+  // Otherwise the application menu would run the command again.
+  event.preventDefault();
+  if (applies(app, id)) void runOverDialogs(app, id);
+}
+
+/** The side buttons of a mouse go back and forward. */
+export function runMouseCommand(app: AppState, event: MouseEvent): void {
+  if (event.button !== 3 && event.button !== 4) return;
+  event.preventDefault();
+  void runOverDialogs(app, event.button === 3 ? 'back' : 'forward');
+}
+
+export function runMenuCommand(app: AppState, id: MenuCommand): void {
+  if (id === 'undo' || id === 'redo') undoAtFocus(id);
+  else if (applies(app, id)) void runOverDialogs(app, id);
+  else app.toast.show(i18n.messages.help.needsGroup);
+}
+
+/** The palette and the help give way to a command. Any other dialog waits for a decision, and only the help may cover it. */
+async function runOverDialogs(app: AppState, id: AppCommandId): Promise<void> {
+  const isHelp = appCommands[id].menu === 'help';
+  if (id === 'search' && app.search.isOpen) return;
+  app.search.close();
+  if (!isHelp) app.help = null;
+  await tick();
+  if (isHelp || document.querySelector('dialog[open]') === null) command(app, id).run();
+}

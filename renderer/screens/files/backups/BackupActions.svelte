@@ -1,0 +1,120 @@
+<!-- Saves a backup, imports from one, and exports text files. -->
+<script lang="ts">
+  import type { Results } from '../../../../src/api/contract.ts';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { backupName } from './backup-name.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
+  import BackupProgress from './BackupProgress.svelte';
+  import ImportDialog from './ImportDialog.svelte';
+
+  type Done =
+    | { readonly type: 'saved'; readonly name: string; readonly result: Results['backup.save'] }
+    | { readonly type: 'imported'; readonly text: string }
+    | { readonly type: 'exported'; readonly result: Results['notes.export'] };
+
+  interface Props {
+    clusterName: string;
+    /** False for notes that cannot be changed. They get an export here, because their screens have no other. */
+    canImport: boolean;
+    /** The ID of kept notes from an earlier group. Without it, the notes of the present group are saved. */
+    copy?: string;
+  }
+  let { clusterName, canImport, copy }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const of = $derived(copy === undefined ? {} : { copy });
+  const work = new Action();
+  let done = $state.raw<Done | null>(null);
+  /** The backup from which the person wants to import. */
+  let chosen = $state.raw<ChosenBackup | null>(null);
+
+  /** Asks for a file or folder, and passes it on. */
+  function withFile(
+    purpose: 'save-backup' | 'open-backup' | 'export-notes',
+    then: (ticket: string, name: string) => Promise<void>,
+  ): void {
+    done = null;
+    void work.run(async () => {
+      const file = await app.shell.chooseFile({ purpose, name: backupName(clusterName, new Date()) });
+      if (file !== null) await then(file.ticket, file.name);
+    });
+  }
+
+  const save = (): void =>
+    withFile('save-backup', async (path, name) => {
+      done = { type: 'saved', name, result: await app.connection.call('backup.save', { path, ...of }) };
+    });
+  const exportNotes = (): void =>
+    withFile('export-notes', async (path) => {
+      const params = { path, untitled: t.notes.untitled, ...of };
+      done = { type: 'exported', result: await app.connection.call('notes.export', params) };
+    });
+  const choose = (): void =>
+    withFile('open-backup', async (ticket) => {
+      const backup = await app.connection.call('backup.inspect', { path: ticket });
+      chosen = { ticket, backup };
+    });
+
+  function words(what: Done): string {
+    switch (what.type) {
+      case 'saved': {
+        const { notes, waiting, missingImages } = what.result;
+        const missing = missingImages > 0 ? ` ${t.images.notInBackup(missingImages)}` : '';
+        const saved = t.backup.saved(what.name, notes) + missing;
+        if (waiting === 0) return saved;
+        return `${saved} ${copy === undefined ? t.backup.savedWaiting : t.copies.savedWaiting(waiting)}`;
+      }
+      case 'imported':
+        return what.text;
+      case 'exported': {
+        const { notes, folder, missingImages } = what.result;
+        return t.backup.exported(notes, folder) + (missingImages > 0 ? ` ${t.files.missingImages(missingImages)}` : '');
+      }
+    }
+  }
+</script>
+
+<div class="actions">
+  <button type="button" class="button" disabled={work.busy} data-testid="save-backup" onclick={save}
+    >{t.backup.save}</button
+  >
+  {#if canImport}
+    <button type="button" class="button" disabled={work.busy} data-testid="import-backup" onclick={choose}
+      >{t.backup.import}</button
+    >
+  {:else}
+    <button type="button" class="button" disabled={work.busy} data-testid="export-notes" onclick={exportNotes}
+      >{t.backup.export}</button
+    >
+  {/if}
+</div>
+{#if chosen === null}<BackupProgress />{/if}
+<div class="outcome" role="status" data-testid="backup-outcome">
+  {#if work.failure !== null}<span class="error">{t.failures[work.failure]}</span>
+  {:else if done !== null}{words(done)}{/if}
+</div>
+
+{#if chosen !== null}
+  <ImportDialog
+    file={chosen}
+    {clusterName}
+    ondone={(text: string) => (done = { type: 'imported', text })}
+    onclose={() => (chosen = null)}
+  />
+{/if}
+
+<style>
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .outcome {
+    overflow-wrap: anywhere;
+  }
+  .outcome:empty {
+    display: none;
+  }
+</style>

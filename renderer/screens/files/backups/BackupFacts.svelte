@@ -1,0 +1,38 @@
+<!-- The facts by which a person recognises a backup. -->
+<script lang="ts">
+  import type { BackupLine } from '../../../../src/api/contract.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+
+  let { backup }: { backup: BackupLine } = $props();
+  const t = $derived(i18n.messages);
+</script>
+
+<dl class="facts" data-testid="backup-facts">
+  <dt>{t.backup.cluster}</dt>
+  <dd>{backup.clusterName}</dd>
+  <dt>{t.backup.savedAt}</dt>
+  <dd>{t.backup.savedBy(i18n.time(backup.savedAtMs), backup.savedBy)}</dd>
+  <dt>{t.backup.contents}</dt>
+  <dd>
+    {i18n.fullList([
+      t.backup.notes(backup.notes),
+      ...(backup.images > 0 ? [t.images.count(backup.images)] : []),
+      ...(backup.files > 0 ? [t.chips.count(backup.files)] : []),
+    ])}
+  </dd>
+  <dt>{t.backup.members}</dt>
+  <dd>{i18n.list(backup.members)}</dd>
+</dl>
+{#if backup.missing !== null}<p>{t.backup.missing}</p>{/if}
+
+<style>
+  dl {
+    padding: 12px 14px;
+    border-radius: var(--radius-small);
+    background: var(--hover);
+    color: var(--ink);
+  }
+  p {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,80 @@
+<script lang="ts">
+  import Choices from '../../../ui/Choices.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { exportNotes, exportTitle, type ExportFormat } from './exporting.ts';
+
+  /** `note` null: all notes. */
+  let { note, onclose }: { note: string | null; onclose: () => void } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages.files);
+  const exporting = new Action();
+  const closed = new AbortController();
+  let format = $state<ExportFormat>('markdown');
+  let hasComments = $state(false);
+
+  async function save(): Promise<void> {
+    const outcome = await exportNotes(app, note, { format, hasComments }, closed.signal);
+    if (outcome === null) return;
+    app.toast.show(outcome);
+    onclose();
+  }
+</script>
+
+<ConfirmDialog
+  title={note === null ? t.exportAllTitle : t.exportNoteTitle(exportTitle(app, note))}
+  confirmLabel={t.export}
+  action={exporting}
+  danger={false}
+  onconfirm={() => void exporting.run(save)}
+  onclose={() => {
+    closed.abort();
+    onclose();
+  }}
+>
+  <div class="formats">
+    <Choices
+      label={t.format}
+      choices={[
+        { value: 'markdown', name: 'Markdown', description: t.formats.markdown },
+        { value: 'html', name: 'HTML', description: t.formats.html },
+        { value: 'pdf', name: 'PDF', description: t.formats.pdf },
+      ]}
+      current={format}
+      columns={1}
+      testId="format"
+      onchoose={(chosen: ExportFormat) => (format = chosen)}
+    />
+    {#if format !== 'markdown'}
+      <label
+        ><input type="checkbox" bind:checked={hasComments} data-testid="export-comments" />{i18n.messages.comments
+          .inExport}</label
+      >
+    {/if}
+  </div>
+  {#if exporting.busy}<Spinner label={t.preparing} />{/if}
+</ConfirmDialog>
+
+<style>
+  .formats {
+    margin-block: 8px 4px;
+    color: var(--ink);
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: 32px;
+    margin-top: 8px;
+    cursor: pointer;
+  }
+  input {
+    width: 16px;
+    height: 16px;
+    margin: 0;
+    accent-color: var(--accent);
+  }
+</style>

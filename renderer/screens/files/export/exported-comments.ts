@@ -1,0 +1,43 @@
+import { escapeHtml } from '../../../../src/notes/markdown/html.ts';
+import { criticMarksOf, passageText } from '../../../../src/notes/markdown/note-comments.ts';
+import type { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
+import { threadsOf } from '../../../../src/notes/text/comment-threads.ts';
+import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
+
+export interface CommentWords {
+  readonly heading: string;
+  time(atMs: number): string;
+}
+
+export interface ExportedComments {
+  /** Returns the number of the thread whose comments begin at a position of the note, as HTML. */
+  readonly comment: (position: number) => string;
+  readonly list: string;
+}
+
+/** Paper has no room for cards. So a number follows each passage, and the threads follow the note. */
+export function exportedComments(note: ParsedNote, words: CommentWords): ExportedComments {
+  const { threads } = threadsOf(criticMarksOf(note));
+  if (threads.length === 0) return { comment: () => '', list: '' };
+  const shown = new ShownText(note);
+  const numbers = new Map<number | undefined, string>();
+  const items = threads.map(({ comments, places }, index) => {
+    for (const { tail } of places)
+      numbers.set(tail.find(({ type }) => type === 'comment')?.from, `<sup><mark>[${index + 1}]</mark></sup>`);
+    const passage = escapeHtml(passageText(shown, places[0]));
+    const paragraphs = comments.map((comment) => paragraphOf(comment, words));
+    return `<li>${passage === '' ? '' : `<mark>${passage}</mark>`}${paragraphs.join('')}</li>\n`;
+  });
+  return {
+    comment: (position) => numbers.get(position) ?? '',
+    list: `<section>\n<hr>\n<h2>${escapeHtml(words.heading)}</h2>\n<ol>\n${items.join('')}</ol></section>\n`,
+  };
+}
+
+function paragraphOf({ signature, text }: NoteComment, words: CommentWords): string {
+  const atMs = Date.parse(signature?.time ?? '');
+  const time = atMs > 0 ? ` <small>${escapeHtml(words.time(atMs))}</small>` : '';
+  const head = signature === null ? '' : `<strong>${escapeHtml(signature.name)}</strong>${time}<br>`;
+  return `<p>${head}${escapeHtml(text).replaceAll('\n', '<br>')}</p>`;
+}

@@ -1,0 +1,36 @@
+/** Gives the formulas of an exported page the fonts of the editor. Load this file only for notes that may have formulas. */
+import katex from 'katex';
+import 'katex/dist/katex.css';
+import rules from 'katex/dist/katex.min.css?raw';
+import { formulaLimits } from '../../../editor/syntax/formula-limits.ts';
+
+const folder = '../../../../node_modules/katex/dist/';
+const fonts = import.meta.glob<string>('../../../../node_modules/katex/dist/fonts/*.woff2', {
+  query: '?inline',
+  import: 'default',
+  eager: true,
+});
+
+/** The style sheet of KaTeX with its fonts in it, 370 kB. */
+export const formulaStyle = rules.replace(
+  /src:url\((fonts\/[\w-]+\.woff2)\)[^;}]*/g,
+  (_sources, file: string) => `src:url(${fonts[folder + file] ?? ''})`,
+);
+
+/** Must resolve before `formulaWidth` is called. */
+export async function loadFormulaFonts(): Promise<void> {
+  const faces = [...document.fonts].filter(({ family }) => family.includes('KaTeX'));
+  await Promise.allSettled(faces.map((face) => face.load()));
+}
+
+/** Measures the widest part of a formula that cannot break, in em of the text around it. */
+export function formulaWidth(tex: string): number {
+  const fontSize = 10;
+  const probe = document.createElement('div');
+  Object.assign(probe.style, { position: 'fixed', visibility: 'hidden', fontSize: `${fontSize}px` });
+  katex.render(tex, probe, { ...formulaLimits, displayMode: true });
+  document.body.append(probe);
+  const widths = Array.from(probe.querySelectorAll('.katex-html > *'), (part) => part.getBoundingClientRect().width);
+  probe.remove();
+  return Math.max(0, ...widths) / fontSize;
+}

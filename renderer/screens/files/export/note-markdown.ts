@@ -1,0 +1,19 @@
+import { imageAt } from '../../../../src/api/attachments/attachments.ts';
+import { escapeHtml, noteHtml, type HtmlTarget } from '../../../../src/notes/markdown/html.ts';
+import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { completeAddress, isOpenable } from '../../../editor/syntax/addresses.ts';
+
+/** The rules for HTML that stands alone. Formulas stay TeX, and links to notes become text. */
+export const standAlone: HtmlTarget = {
+  linkTo: (written) => [completeAddress(written)].find(isOpenable) ?? null,
+  linkToNote: () => null,
+  // Loading a remote image would reveal the reader.
+  showsImage: (address) => imageAt(address) !== null,
+  formula: (tex) => `<code>${escapeHtml(tex)}</code>`,
+  idPrefix: '',
+};
+
+/** Converts Markdown into HTML that needs no styles or fonts, for example for the clipboard. */
+export function markdownToHtml(text: string): string {
+  return noteHtml(ParsedNote.of(text), standAlone, []);
+}

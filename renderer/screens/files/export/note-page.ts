@@ -1,0 +1,130 @@
+import { decodeHTML } from 'entities/decode';
+import katex from 'katex';
+import { attachmentAt, savedFileName } from '../../../../src/api/attachments/attachments.ts';
+import { escapeHtml, noteHtml } from '../../../../src/notes/markdown/html.ts';
+import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { findPlace, placesOf, type LinkPlace } from '../../../../src/notes/markdown/places.ts';
+import { titleKey } from '../../../../src/notes/text/tags-and-links.ts';
+import { formulaLimits, isDrawable } from '../../../editor/syntax/formula-limits.ts';
+import { exportedComments, type CommentWords } from './exported-comments.ts';
+import { standAlone } from './note-markdown.ts';
+
+interface TitledNote {
+  readonly note: string;
+  readonly title: string;
+}
+
+/** A link to a later note gets its target when all notes are known. No note can contain this character: see `add`. */
+const pending = '\0';
+
+/** An HTML page with one note, or with several notes and a table of contents. */
+export class NotePage {
+  readonly #notesByTitle = new Map<string, string>();
+  readonly #places = new Map<string, readonly LinkPlace[]>();
+  readonly #links: { readonly note: string; readonly heading: string }[] = [];
+  readonly #isSingle: boolean;
+  readonly #formulaWidth: (tex: string) => number;
+  readonly #contents: string[] = [];
+  #articles = '';
+  #hasFormulas = false;
+
+  /**
+   * `notes`: the targets of `[[links]]`, the last changed one first.
+   * `formulaWidth`: measures the widest part of a formula that cannot break, in em.
+   */
+  constructor(notes: readonly TitledNote[], formulaWidth: (tex: string) => number = () => 0) {
+    for (const { note, title } of [...notes].reverse()) this.#notesByTitle.set(titleKey(title), note);
+    this.#isSingle = notes.length === 1;
+    this.#formulaWidth = formulaWidth;
+  }
+
+  /** The number of characters so far. */
+  get length(): number {
+    return this.#articles.length;
+  }
+
+  /** True if the page needs the styles and fonts of KaTeX. */
+  get hasFormulas(): boolean {
+    return this.#hasFormulas;
+  }
+
+  /** Without `commentWords`, the comments are left out. */
+  add({ note, title }: TitledNote, text: string, commentWords: CommentWords | null = null): void {
+    const heading = escapeHtml(title.replaceAll(pending, ' '));
+    const parsed = ParsedNote.of(text.replaceAll(pending, '\ufffd'));
+    const places = placesOf(parsed);
+    this.#places.set(note, places);
+    const comments = commentWords && exportedComments(parsed, commentWords);
+    const body = noteHtml(
+      parsed,
+      {
+        ...standAlone,
+        linkTo: (address) => (attachmentAt(address) === null ? standAlone.linkTo(address) : address),
+        linkToNote: (link) =>
+          this.#linkTo(titleKey(link.title) === '' ? note : this.#notesByTitle.get(titleKey(link.title)), link.heading),
+        formula: (tex, isBlock) => this.#formula(tex, isBlock),
+        ...(comments && { comment: comments.comment }),
+        idPrefix: this.#idPrefix(note),
+      },
+      places,
+    );
+    this.#contents.push(`<li><a href="#${note}">${heading}</a></li>`);
+    this.#articles += `<article id="${note}">\n<h1 class="title">${heading}</h1>\n${withChips(body)}${comments?.list ?? ''}</article>\n`;
+  }
+
+  /** The shell adds the document type and the content security policy. */
+  html({ title, language, style }: Readonly<Record<'title' | 'language' | 'style', string>>): string {
+    const heading = escapeHtml(title);
+    const contents = `<nav><h1 class="title">${heading}</h1><ul>${this.#contents.join('\n')}</ul></nav>`;
+    const parts = this.#articles.split(pending);
+    return [
+      '<meta name="viewport" content="width=device-width">',
+      `<title>${heading}</title>`,
+      `<style>${style}</style>`,
+      `<main lang="${language}">`,
+      this.#contents.length > 1 ? contents : '',
+      parts.map((part, index) => (index % 2 === 0 ? part : escapeHtml(this.#idOf(Number(part))))).join(''),
+      '</main>\n',
+    ].join('\n');
+  }
+
+  #idPrefix(note: string): string {
+    return this.#isSingle ? '' : `${note}-`;
+  }
+
+  #linkTo(note: string | undefined, heading: string | null): string | null {
+    if (note === undefined) return null;
+    return heading === null ? `#${note}` : `#${pending}${this.#links.push({ note, heading }) - 1}${pending}`;
+  }
+
+  /** A link to a heading that is gone leads to its note. */
+  #idOf(link: number): string {
+    const { note = '', heading = '' } = this.#links[link] ?? {};
+    const place = findPlace(this.#places.get(note) ?? [], heading);
+    return place === undefined ? note : this.#idPrefix(note) + place.anchor;
+  }
+
+  #formula(tex: string, displayMode: boolean): string {
+    try {
+      if (!isDrawable(tex)) return standAlone.formula(tex, displayMode);
+      const html = katex.renderToString(tex, { ...formulaLimits, displayMode });
+      this.#hasFormulas = true;
+      // Short formulas always fit.
+      const width = tex.length > 50 ? this.#formulaWidth(tex) : 0;
+      return width > 0 ? `<span class="formula" style="--width: ${Math.ceil(width)}">${html}</span>` : html;
+    } catch {
+      return standAlone.formula(tex, displayMode); // deep nesting without braces overflows the stack
+    }
+  }
+}
+
+/** Makes each link to an attachment save the file. The text of a note is escaped, so every tag here is one of the renderer. */
+function withChips(html: string): string {
+  return html.replace(
+    /(?<=<a href="attachments\/([\w.]+)")[^>]*>(.*?)<\/a>/gs,
+    (_link, name: string, label: string) => {
+      const file = savedFileName(name, decodeHTML(label.replace(/<[^>]*>/g, '')));
+      return ` class="file" download="${escapeHtml(file)}">${label}</a>`;
+    },
+  );
+}

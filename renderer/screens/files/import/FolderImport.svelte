@@ -1,0 +1,159 @@
+<!-- Imports a folder or a ZIP file: the preview, the progress beside the notes, and then the report. -->
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import type { ImportReport } from '../../../../src/api/contract.ts';
+  import type { ChosenFile } from '../../../../src/api/shell/shell.ts';
+  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import type { ImportKind } from '../../../state/files/files-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import ImportLists from './ImportLists.svelte';
+  import ImportPreview from './ImportPreview.svelte';
+
+  let { source, kind, onclose }: { source: ChosenFile; kind: ImportKind; onclose: () => void } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const importing = new Action();
+  const stopping = new Action();
+  const work = $derived(app.member.status?.backup?.type === 'importing' ? app.member.status.backup : null);
+  let step = $state<'preview' | 'progress' | 'report'>('preview');
+  let report = $state.raw<ImportReport | null>(null);
+  const isComplete = $derived(importing.failure === null && report?.cancelled !== true);
+  let folderTags = false;
+  /** The report must not take the keyboard from a person who has gone on working. */
+  let isWorking = false;
+  let isReplaced = false;
+
+  async function run(): Promise<void> {
+    const params = { path: source.ticket, mark: t.backup.mark, folderTags };
+    const earlier = report?.imported ?? [];
+    step = 'progress';
+    isWorking = false;
+    await importing.run(async () => {
+      const next = await app.connection.call('notes.import', params);
+      const skipped = Math.max(0, next.skipped - earlier.length);
+      // The texts of the earlier notes were read again, so the new report has their files and remarks.
+      report = { ...next, imported: [...earlier, ...next.imported].sort(), skipped };
+    });
+    finish();
+  }
+
+  function finish(): void {
+    if (isReplaced) app.toast.show(heading());
+    else if (!isWorking) step = 'report';
+  }
+
+  function stop(): void {
+    isWorking = false;
+    void stopping.run(() => app.connection.call('notes.cancelImport', {}));
+  }
+
+  function heading(): string {
+    const { files } = i18n.messages;
+    if (importing.busy) return files.importing(source.name);
+    return report === null || importing.failure !== null
+      ? files.importStopped
+      : files.imported(report.imported.length, report.images, report.files);
+  }
+
+  onDestroy(() => (isReplaced = true));
+</script>
+
+<svelte:window onkeydowncapture={() => (isWorking = true)} onpointerdowncapture={() => (isWorking = true)} />
+
+{#if step === 'preview'}
+  <ImportPreview
+    {source}
+    {kind}
+    {onclose}
+    onconfirm={(isChosen: boolean) => {
+      folderTags = isChosen;
+      void run();
+    }}
+  />
+{:else if step === 'progress'}
+  <section data-testid="import-progress" aria-label={t.files.title}>
+    <div>
+      <b role="status">{heading()}</b>
+      {#if importing.busy}
+        <progress aria-label={heading()} max={Math.max(1, work?.total ?? 0)} value={work?.done ?? 0}></progress>
+        <span class="hint"
+          >{work === null || work.total === 0 ? t.app.loadingShort : t.backup.importing(work.done, work.total)}</span
+        >
+      {/if}
+    </div>
+    <button type="button" class="button" onclick={() => (importing.busy ? stop() : (step = 'report'))}>
+      {importing.busy ? t.files.stop : t.files.showReport}
+    </button>
+  </section>
+{:else}
+  <Dialog title={heading()} class="import-dialog" data-testid="import-report" {onclose}>
+    <div class="words">
+      {#if importing.failure !== null}
+        <p class="error" role="alert">{t.failures[importing.failure]}</p>
+        <p>{t.files.importAgain}</p>
+      {:else if report !== null}
+        {#if report.cancelled}<p>{t.files.importCancelled}</p>{/if}
+        {#if report.skipped > 0}<p>{t.backup.skipped(report.skipped)}</p>{/if}
+        <ImportLists label={t.files.newNotes} titles={report.imported} remarks={report.remarks} />
+        {#if report.omittedRemarks > 0}<p class="hint">{t.files.omitted(report.omittedRemarks)}</p>{/if}
+      {/if}
+    </div>
+    <div class="actions">
+      <button type="button" class="button" class:primary={isComplete} onclick={closeDialog}>{t.app.close}</button>
+      {#if !isComplete}
+        <button type="button" class="button primary" onclick={() => void run()}>
+          {importing.failure === null ? t.files.continue : t.app.tryAgain}
+        </button>
+      {/if}
+    </div>
+  </Dialog>
+{/if}
+
+<style>
+  :global(.import-dialog) {
+    width: min(540px, 100vw - 48px);
+  }
+  section {
+    position: fixed;
+    z-index: 20;
+    right: 24px;
+    bottom: 24px;
+    display: flex;
+    align-items: center;
+    gap: 16px;
+    width: 380px;
+    padding: 12px 16px;
+    border-radius: 14px;
+    background: var(--paper);
+    box-shadow: var(--float);
+    /* A change of the progress must not lay out the window. */
+    contain: layout;
+  }
+  section > div {
+    display: grid;
+    flex: 1;
+    gap: 4px;
+    min-width: 0;
+  }
+  b {
+    font-weight: 600;
+    overflow-wrap: anywhere;
+  }
+  progress {
+    appearance: none;
+    width: 100%;
+    height: 4px;
+    border-radius: 2px;
+    background: var(--line);
+    overflow: hidden;
+  }
+  progress::-webkit-progress-bar {
+    background: none;
+  }
+  progress::-webkit-progress-value {
+    background: var(--accent);
+  }
+</style>

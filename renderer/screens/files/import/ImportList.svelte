@@ -1,0 +1,30 @@
+<!-- A folded list of titles or files. Thousands of items are drawn only when someone opens it. -->
+<script lang="ts">
+  import Icon from '../../../ui/Icon.svelte';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import FileList from '../FileList.svelte';
+
+  let { icon, label, items }: { icon: 'check' | 'info'; label: string; items: readonly string[] } = $props();
+  let open = $state(false);
+</script>
+
+{#if items.length > 0}
+  <details class="fold" bind:open>
+    <summary>
+      <Icon name={icon} /><span>{label}</span>{i18n.number(items.length)}<Icon name="turn" size={16} />
+    </summary>
+    <div class="inside">
+      {#if open}<FileList {label} {items} />{/if}
+    </div>
+  </details>
+{/if}
+
+<style>
+  .fold > summary {
+    min-height: 36px;
+    font-size: var(--text-ui);
+  }
+  summary > span {
+    flex: 1;
+  }
+</style>

@@ -1,0 +1,106 @@
+<!-- Shows what an import would add, because the whole group receives the notes. -->
+<script lang="ts">
+  import { onMount, tick } from 'svelte';
+  import type { ChosenFile } from '../../../../src/api/shell/shell.ts';
+  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import type { ImportKind } from '../../../state/files/files-state.svelte.ts';
+  import { Query } from '../../../state/query.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import ImportLists from './ImportLists.svelte';
+
+  interface Props {
+    source: ChosenFile;
+    kind: ImportKind;
+    onconfirm: (folderTags: boolean) => void;
+    onclose: () => void;
+  }
+  let { source, kind, onconfirm, onclose }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const query = new Query(() => app.connection.call('notes.previewImport', { path: source.ticket }));
+  const preview = $derived(query.answer);
+  const hasNotes = $derived((preview?.titles.length ?? 0) > 0);
+  const shownTags = 3;
+  let folderTags = $state(true);
+  let confirmButton = $state<HTMLButtonElement | null>(null);
+
+  const title = $derived.by(() => {
+    if (preview !== null && hasNotes) return t.files.previewTitle(preview.titles.length, source.name);
+    return preview === null && query.failure === null ? t.files.reading(source.name) : t.files.imported(0, 0, 0);
+  });
+  const problem = $derived.by(() => {
+    if (kind === 'archive' && query.failure === 'file-unreadable') return t.files.badArchive;
+    if (kind === 'archive' && query.failure === 'too-many-files') return t.files.largeArchive;
+    return query.failure === null ? null : t.failures[query.failure];
+  });
+
+  function examplesOf(tags: readonly string[]): string {
+    return [...tags.slice(0, shownTags).map((tag) => `#${tag}`), ...(tags.length > shownTags ? ['…'] : [])].join(' ');
+  }
+
+  onMount(async () => {
+    await query.load();
+    await tick();
+    confirmButton?.focus();
+  });
+</script>
+
+<Dialog {title} class="import-dialog" data-testid="import-preview" {onclose}>
+  <div class="words">
+    {#if problem !== null}
+      <p class="error" role="alert">{problem}</p>
+    {:else if preview === null}
+      <Spinner label={t.app.loadingShort} />
+    {:else}
+      <p>{hasNotes ? t.backup.importText(app.member.cluster?.name ?? '') : t.files.noMarkdown}</p>
+      {#if hasNotes && preview.otherFiles > 0}<p>{t.files.previewFiles(preview.otherFiles)}</p>{/if}
+      <ImportLists label={t.files.previewNotes} titles={preview.titles} remarks={preview.remarks} />
+      {#if preview.folderTags.length > 0}
+        <label>
+          <input type="checkbox" bind:checked={folderTags} data-testid="import-folder-tags" />
+          <b>{t.files.folderTags}</b>
+          <span class="hint">{t.files.folderTagsHint(examplesOf(preview.folderTags))}</span>
+        </label>
+      {/if}
+    {/if}
+  </div>
+  <div class="actions">
+    <button type="button" class="button" onclick={closeDialog}>{t.app.cancel}</button>
+    {#if hasNotes}
+      <button
+        type="button"
+        class="button primary"
+        data-testid="confirm-button"
+        bind:this={confirmButton}
+        onclick={() => onconfirm(folderTags)}>{t.backup.importAction}</button
+      >
+    {/if}
+  </div>
+</Dialog>
+
+<style>
+  label {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    align-items: center;
+    gap: 0 10px;
+    cursor: pointer;
+  }
+  input {
+    width: 16px;
+    height: 16px;
+    margin: 0;
+    accent-color: var(--accent);
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  span {
+    grid-column: 2;
+    overflow-wrap: anywhere;
+  }
+</style>

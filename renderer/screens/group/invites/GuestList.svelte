@@ -1,0 +1,46 @@
+<!-- The laptops that came in with invites for a room. -->
+<script lang="ts">
+  import type { InviteLine } from '../../../../src/api/contract.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { guestsOf } from '../../../state/group/guests.ts';
+  import Face from '../../../ui/people/Face.svelte';
+
+  let { invites }: { invites: readonly InviteLine[] } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const people = $derived(new Map(app.member.people.map((person) => [person.member, person])));
+  /** The latest first, so that the host sees each arrival without scrolling. */
+  const guests = $derived([...guestsOf(invites)].reverse());
+</script>
+
+<!-- The list scrolls, which needs the focus. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<ul tabindex="0" aria-label={t.guests.list} data-testid="guest-list">
+  {#each guests as { member, name, fingerprint } (member)}
+    {@const { color = 0, offline = false, initials } = people.get(member) ?? {}}
+    <li title={i18n.isTechnical ? `${name} · ${fingerprint}` : name}>
+      <Face {name} {color} {initials} {offline} size={22} />
+      <span class="one-line" dir="auto">{name}</span>
+      {#if offline}<span class="visually-hidden">{t.people.away}</span>{/if}
+    </li>
+  {/each}
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(150px, 1fr));
+    gap: 4px 12px;
+    /* `--around`: the height of the rest of the dialog. */
+    max-height: max(92px, 100vh - var(--around, 508px));
+    overflow-y: auto;
+  }
+  li {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    color: var(--ink);
+  }
+</style>

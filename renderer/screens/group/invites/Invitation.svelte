@@ -1,0 +1,115 @@
+<!-- An opened invite. This laptop joins only after its person confirms. -->
+<script lang="ts">
+  import type { MemberStatus } from '../../../../src/api/contract.ts';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import type { Opened } from '../../../state/group/invitations-state.svelte.ts';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Face from '../../../ui/people/Face.svelte';
+
+  let { opened, status }: { opened: Opened; status: MemberStatus } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const joining = new Action();
+  // Typed text replaces the present name of this laptop.
+  let typedName = $state<string | null>(null);
+  const laptopName = $derived.by(() => {
+    if (typedName !== null) return typedName;
+    if (opened.type === 'invitation' && opened.laptopName !== '') return opened.laptopName;
+    return status.self.name === '' ? (app.settings.info?.defaultName ?? '') : status.self.name;
+  });
+
+  const words = $derived.by((): { readonly title: string; readonly text: string; readonly canJoin: boolean } => {
+    if (opened.type === 'unreadable') {
+      return { title: t.invite.unreadableTitle, text: t.failures[opened.why], canJoin: false };
+    }
+    const { clusterName, inviter, standing } = opened.says;
+    if (standing === 'same') {
+      return { title: t.invite.sameTitle(clusterName), text: t.invite.sameText, canJoin: false };
+    }
+    if (standing === 'other') {
+      return {
+        title: t.invite.invited(clusterName),
+        text: t.invite.otherText(status.cluster?.name ?? ''),
+        canJoin: false,
+      };
+    }
+    return { title: t.invite.invited(clusterName), text: t.invite.invitedText(inviter), canJoin: true };
+  });
+
+  async function join(): Promise<void> {
+    if (opened.type !== 'invitation') return;
+    const { link } = opened;
+    let stop = (): void => undefined;
+    // The first screen shows the progress.
+    const underWay = new Promise<void>((resolve) => {
+      stop = app.connection.on('status', ({ phase }) => {
+        if (phase.type === 'joining' || phase.type === 'invite-failed') resolve();
+      });
+    });
+    const joined = app.connection.call('joinByInvite', { link, name: laptopName.trim() });
+    joined.catch(() => undefined);
+    if (await joining.run(() => Promise.race([joined, underWay]))) app.invitations.close();
+    stop();
+  }
+</script>
+
+<ConfirmDialog
+  title={words.title}
+  confirmLabel={words.canJoin ? t.invite.join : t.app.close}
+  cancelLabel={words.canJoin ? t.invite.notNow : null}
+  action={joining}
+  danger={false}
+  disabled={words.canJoin && laptopName.trim() === ''}
+  onconfirm={() => {
+    if (words.canJoin) void join();
+    else app.invitations.close();
+  }}
+  onclose={() => app.invitations.close()}
+>
+  <div data-testid="invitation">
+    <p>{words.text}</p>
+    {#if words.canJoin && opened.type === 'invitation'}
+      {#if i18n.isTechnical}
+        <p class="hint">
+          {t.invite.fingerprint(opened.says.inviter)}
+          <code class="fingerprint">{opened.says.inviterFingerprint}</code>
+        </p>
+      {/if}
+      <label>
+        <Face name={laptopName} color={1} size={34} />
+        {t.welcome.seenAs}
+        <input
+          class="input"
+          maxlength="80"
+          autocomplete="off"
+          spellcheck="false"
+          data-testid="invited-laptop-name"
+          value={laptopName}
+          oninput={(event) => (typedName = event.currentTarget.value)}
+        />
+      </label>
+    {/if}
+  </div>
+</ConfirmDialog>
+
+<style>
+  div {
+    display: grid;
+    gap: 8px;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    margin-top: 8px;
+    white-space: nowrap;
+  }
+  .input {
+    flex: 1;
+    min-width: 0;
+    color: var(--ink);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,316 @@
+<!-- Creates an invite, and lists the other ones. -->
+<script lang="ts" module>
+  import type { ClusterStatus, InviteLine, Results } from '../../../../src/api/contract.ts';
+
+  /** The latest invite for a room. The host shows it again to latecomers, as long as the window is open. */
+  let latestRoom: Results['createInvite'] | null = null;
+</script>
+
+<script lang="ts">
+  import CopyButton from '../../shared/CopyButton.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { guestsOf, invitesWithGuests } from '../../../state/group/guests.ts';
+  import Choices from '../../../ui/Choices.svelte';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
+  import GuestList from './GuestList.svelte';
+  import QrCode from './QrCode.svelte';
+  import RemoveGuests from './RemoveGuests.svelte';
+
+  interface Props {
+    cluster: ClusterStatus;
+    invites: readonly InviteLine[];
+    onclose: () => void;
+  }
+  let { cluster, invites, onclose }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const id = $props.id();
+  const making = new Action();
+  const revoking = new Action();
+  let period = $state<keyof typeof periods>('day');
+  let kind = $state<(typeof kinds)[number]>('one');
+  const isOpen = ({ state }: InviteLine): boolean => state === 'open' || state === 'claimed';
+  // svelte-ignore state_referenced_locally
+  const isRoomOpen = invites.some((each) => each.invite === latestRoom?.invite && isOpen(each));
+  /** The member does not return the link again. */
+  let made = $state.raw<Results['createInvite'] | null>(isRoomOpen ? latestRoom : null);
+  /** The invite whose guests the person is asked about. */
+  let asked = $state<string | null>(null);
+
+  const minuteMs = 60_000;
+  const periods = {
+    tenMinutes: 10 * minuteMs,
+    hour: 60 * minuteMs,
+    day: 24 * 60 * minuteMs,
+    week: 7 * 24 * 60 * minuteMs,
+  };
+  const names = ['tenMinutes', 'hour', 'day', 'week'] as const;
+  const kinds = ['one', 'room'] as const;
+  const mostEnded = 5;
+
+  const ownMade = $derived(invites.find(({ invite }) => invite === made?.invite));
+  const hasEnded = $derived(ownMade !== undefined && !isOpen(ownMade));
+  const room = $derived(ownMade?.guests === null ? undefined : ownMade);
+  const open = $derived(invites.filter((each) => isOpen(each) && each !== room));
+  const ended = $derived(invites.filter((each) => !isOpen(each)).slice(0, mostEnded));
+  const withGuests = $derived(app.member.status === null ? [] : invitesWithGuests(app.member.status));
+  const hasGuests = (id: string): boolean => withGuests.some(({ invite }) => invite === id);
+  const isRoomUnsupported = $derived(kind === 'room' && cluster.featureLevel.current < 2);
+
+  function choose(chosen: typeof kind): void {
+    kind = chosen;
+    // A link that a whole room has seen should not outlast the meeting.
+    period = chosen === 'room' ? 'hour' : 'day';
+  }
+
+  function make(): void {
+    void making.run(async () => {
+      made = await app.connection.call('createInvite', { expiresInMs: periods[period], room: kind === 'room' });
+      if (kind === 'room') latestRoom = made;
+    });
+  }
+
+  function revoke({ invite }: InviteLine): void {
+    void revoking.run(async () => {
+      await app.connection.call('revokeInvite', { invite });
+      if (hasGuests(invite)) asked = invite;
+    });
+  }
+
+  const endOf = ({ expiresAtMs }: InviteLine): string => (expiresAtMs === null ? '' : i18n.time(expiresAtMs));
+
+  function fate({ state, by, guests }: InviteLine): string {
+    const name = by?.name ?? '';
+    switch (state) {
+      case 'used':
+        return t.invite.usedBy(name);
+      case 'revoked':
+        return guests === null ? t.invite.revoked(name) : t.invite.room.ended(name);
+      case 'expired':
+      case 'open':
+      case 'claimed':
+        return t.invite.expired;
+    }
+  }
+</script>
+
+<Dialog
+  title={(kind === 'room' || room ? t.invite.room : t.invite).title(cluster.name)}
+  class="invite-dialog"
+  data-testid="invite-dialog"
+  {onclose}
+>
+  {#if made === null}
+    <div class="kinds">
+      <Choices
+        label={t.invite.kind}
+        choices={kinds.map((value) => ({ value, ...t.invite.kinds[value] }))}
+        current={kind}
+        columns={2}
+        testId="invite-for"
+        onchoose={choose}
+      />
+    </div>
+    {#if isRoomUnsupported}
+      <p role="status">{t.invite.room.unsupported(cluster.featureLevel.heldBackBy.map(({ name }) => name))}</p>
+    {:else}
+      <p>{kind === 'room' ? t.invite.room.text : t.invite.text}</p>
+    {/if}
+    <div class="make">
+      <label for="{id}-period">{t.invite.goodFor}</label>
+      <!-- Most invites are for one laptop, so the focus begins after that choice. -->
+      <!-- svelte-ignore a11y_autofocus -->
+      <select id="{id}-period" autofocus class="input" bind:value={period} data-testid="invite-period">
+        {#each names as name (name)}<option value={name}>{t.invite.periods[name]}</option>{/each}
+      </select>
+      <button
+        type="button"
+        class="button primary large"
+        disabled={making.busy || isRoomUnsupported}
+        data-testid="make-invite"
+        onclick={make}
+      >
+        {making.busy ? t.invite.making : t.invite.make}
+      </button>
+    </div>
+    {#if making.failure !== null}<p class="error" role="alert">{t.failures[making.failure]}</p>{/if}
+  {:else if hasEnded && ownMade !== undefined}
+    <div class="make" role="status" data-testid="invite-taken">
+      <p>{fate(ownMade)}</p>
+      <button type="button" class="button" onclick={() => (made = null)}>{t.invite.another}</button>
+      {#if hasGuests(ownMade.invite)}
+        <button type="button" class="button" onclick={() => (asked = ownMade.invite)}>{t.guests.ask}</button>
+      {/if}
+    </div>
+  {:else}
+    <div class="made">
+      <QrCode text={made.link} label={t.invite.qr} />
+      <div class="beside">
+        <p>{t.invite.qrHint}</p>
+        <input
+          class="input"
+          readonly
+          aria-label={t.invite.link}
+          data-testid="invite-link"
+          value={made.link}
+          onfocus={(event) => event.currentTarget.select()}
+        />
+        <div><CopyButton text={made.link} label={t.invite.copy} isPrimary /></div>
+        <p class="hint">{(room ? t.invite.room : t.invite).until(i18n.time(made.expiresAtMs))}</p>
+        {#if room}
+          <div class="steps">
+            <button
+              type="button"
+              class="button"
+              disabled={revoking.busy}
+              data-testid="end-invite"
+              onclick={() => revoke(room)}
+            >
+              {t.invite.room.end}
+            </button>
+            <button type="button" class="button quiet" onclick={() => (made = null)}>{t.invite.another}</button>
+          </div>
+        {/if}
+      </div>
+    </div>
+  {/if}
+
+  {#if room && (!hasEnded || guestsOf([room]).length > 0)}
+    <h3 class="caption arrived" aria-live="polite" data-testid="guest-count">
+      {t.guests.arrived(guestsOf([room]).length)}
+    </h3>
+    {#if guestsOf([room]).length > 0}<GuestList invites={[room]} />{/if}
+  {/if}
+
+  {#if open.length > 0}
+    <h3 class="caption">{t.invite.list}</h3>
+    <ul data-testid="open-invites">
+      {#each open as each (each.invite)}
+        <li>
+          <span>
+            {each.state === 'claimed'
+              ? t.invite.claimed(each.by?.name ?? '')
+              : t.invite.by(each.inviterName, endOf(each))}
+            {#if each.guests !== null}· {t.invite.room.line(each.guests.length)}{/if}
+          </span>
+          <button
+            type="button"
+            class="button quiet"
+            aria-label={t.invite.revokeNamed(each.inviterName, endOf(each))}
+            disabled={revoking.busy}
+            data-testid="revoke-invite"
+            onclick={() => revoke(each)}>{t.invite.revoke}</button
+          >
+        </li>
+      {/each}
+    </ul>
+  {/if}
+  {#if revoking.failure !== null}<p class="error" role="alert">{t.failures[revoking.failure]}</p>{/if}
+  {#if ended.length > 0}
+    <details data-testid="ended-invites">
+      <summary class="caption">{t.invite.ended}</summary>
+      <ul>
+        {#each ended as each (each.invite)}
+          <li>
+            <span>
+              {fate(each)}
+              {#if i18n.isTechnical && each.state === 'used' && each.by !== null}
+                <code class="fingerprint">{each.by.fingerprint}</code>
+              {/if}
+            </span>
+          </li>
+        {/each}
+      </ul>
+    </details>
+  {/if}
+  <div class="actions">
+    <button type="button" class="button" data-testid="close-button" onclick={closeDialog}>{t.app.close}</button>
+  </div>
+</Dialog>
+
+{#if asked !== null}
+  <RemoveGuests invites={withGuests.filter(({ invite }) => invite === asked)} onclose={() => (asked = null)} />
+{/if}
+
+<style>
+  :global(.invite-dialog) {
+    width: min(600px, calc(100vw - 48px));
+    max-height: calc(100vh - 48px);
+    overflow-y: auto;
+  }
+  :global(.invite-dialog > h2) {
+    margin-bottom: 4px;
+  }
+  p:not(.error, .hint) {
+    color: var(--ink-2);
+  }
+  .kinds {
+    margin: 12px 0 14px;
+  }
+  .steps {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  .make {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 10px;
+    margin-top: 16px;
+  }
+  .make select {
+    width: auto;
+  }
+  .make .primary {
+    margin-inline-start: auto;
+  }
+  .made {
+    display: grid;
+    grid-template-columns: 250px minmax(0, 1fr);
+    align-items: center;
+    gap: 20px;
+    margin-top: 12px;
+  }
+  .beside {
+    display: grid;
+    gap: 10px;
+  }
+  input {
+    font: 12px var(--mono);
+    text-overflow: ellipsis;
+  }
+  .caption {
+    margin-top: 20px;
+  }
+  .arrived {
+    margin: 14px 0 8px;
+  }
+  summary {
+    width: fit-content;
+    cursor: pointer;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 10px;
+    min-height: 36px;
+    color: var(--ink-2);
+    overflow-wrap: anywhere;
+  }
+  li + li {
+    border-top: 1px solid var(--hair);
+  }
+  li .button {
+    margin-inline-end: -13px;
+  }
+  .actions {
+    display: flex;
+    justify-content: flex-end;
+    margin-top: 16px;
+  }
+</style>

@@ -1,0 +1,272 @@
+<!-- Laptops that ask to join. The card floats above each screen, and takes no focus because someone may be typing. -->
+<script lang="ts">
+  import { SvelteMap, SvelteSet } from 'svelte/reactivity';
+  import type { JoinRequestLine } from '../../../../src/api/contract.ts';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { nextColor } from '../../../ui/people/person.ts';
+  import Digits from '../../../ui/Digits.svelte';
+  import Face from '../../../ui/people/Face.svelte';
+  import Icon from '../../../ui/Icon.svelte';
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const requests = $derived(app.member.status?.joinRequests ?? []);
+  const decisions = new SvelteMap<string, Decision>();
+  const together = new Action();
+  /** Requests whose digits a person has compared. A later request is never approved with them. */
+  const compared = new SvelteSet<string>();
+  const ticked = $derived(requests.filter((request) => compared.has(keyOf(request))));
+  /** Stays true until no request is left, so that no button moves under a click that was meant for another one. */
+  let several = $state(false);
+
+  interface Decision {
+    readonly verdict: 'approve' | 'refuse';
+    readonly action: Action;
+  }
+
+  $effect(() => {
+    if (requests.length !== 1) several = requests.length > 1;
+  });
+
+  // A tick counts for one request. The next request of the same laptop has other digits.
+  $effect(() => {
+    for (const key of compared) if (!requests.some((request) => keyOf(request) === key)) compared.delete(key);
+  });
+
+  const keyOf = ({ member, code }: JoinRequestLine): string => `${member} ${code}`;
+
+  async function decide(request: JoinRequestLine, verdict: Decision['verdict']): Promise<void> {
+    const { member } = request;
+    const action = new Action();
+    decisions.set(member, { verdict, action });
+    const done = await action.run(() =>
+      verdict === 'approve' ? approve([request]) : app.connection.call('refuse', { member }),
+    );
+    // The same laptop can ask again later.
+    if (done) decisions.delete(member);
+  }
+
+  /** Sends the digits that this screen showed, so that a request which replaced another one is not approved for it. */
+  function approve(chosen: readonly JoinRequestLine[]): Promise<unknown> {
+    const members = chosen.map(({ member }) => member);
+    const shown = chosen.map(({ member, code }) => [member, code] as const);
+    return app.connection.call('approve', { members, codes: Object.fromEntries(shown) });
+  }
+
+  /** The colour that the laptop gets if it joins now. */
+  const colorOf = (index: number): number => nextColor(app.member.people, index);
+
+  function tick(request: JoinRequestLine, isTicked: boolean): void {
+    if (isTicked) compared.add(keyOf(request));
+    else compared.delete(keyOf(request));
+  }
+</script>
+
+{#snippet failureOf(request: JoinRequestLine)}
+  {@const failure = decisions.get(request.member)?.action.failure ?? null}
+  {#if failure !== null}<p class="error" role="alert">{t.failures[failure]}</p>{/if}
+{/snippet}
+
+{#snippet fingerprintOf(request: JoinRequestLine)}
+  {#if i18n.isTechnical}
+    <p class="hint">{t.join.fingerprint} <code class="fingerprint">{request.fingerprint}</code></p>
+  {/if}
+{/snippet}
+
+<div class="requests" role="region" aria-label={t.join.region} aria-live="polite">
+  {#if several}
+    <details class="request" open data-testid="join-requests">
+      <summary>{t.join.several(requests.length)}<Icon name="turn" size={16} /></summary>
+      <p>{t.join.compareSeveral}</p>
+      <ul>
+        {#each requests as request, index (request.member)}
+          {@const busy =
+            decisions.get(request.member)?.action.busy === true || (together.busy && compared.has(keyOf(request)))}
+          <li data-testid="join-request">
+            <label>
+              <input
+                type="checkbox"
+                disabled={busy}
+                aria-label={t.join.compared(request.name)}
+                data-testid="compared"
+                checked={compared.has(keyOf(request))}
+                onchange={(event) => tick(request, event.currentTarget.checked)}
+              />
+              <Face name={request.name} color={colorOf(index)} size={28} />
+              <span class="who">
+                <span class="name">{request.name}</span>
+                <Digits code={request.code} size={20} />
+              </span>
+            </label>
+            <button
+              type="button"
+              class="button"
+              disabled={busy}
+              aria-label={t.join.refuseNamed(request.name)}
+              data-testid="refuse"
+              onclick={() => decide(request, 'refuse')}>{t.join.refuse}</button
+            >
+            {@render fingerprintOf(request)}
+            {@render failureOf(request)}
+          </li>
+        {/each}
+      </ul>
+      {#if together.failure !== null}<p class="error" role="alert">{t.failures[together.failure]}</p>{/if}
+      <div class="actions">
+        <button
+          type="button"
+          class="button primary"
+          disabled={together.busy || ticked.length === 0}
+          data-testid="approve-ticked"
+          onclick={() => void together.run(() => approve(ticked))}
+          >{together.busy ? t.join.approving : t.join.approveTicked(ticked.length)}</button
+        >
+      </div>
+    </details>
+  {:else}
+    {#each requests as request (request.member)}
+      {@const decision = decisions.get(request.member)}
+      {@const busy = decision?.action.busy === true}
+      <details class="request" open data-testid="join-request">
+        <summary>
+          <Face name={request.name} color={colorOf(0)} size={34} />
+          <span class="name">{t.join.asks(request.name)}</span>
+          <Icon name="turn" size={16} />
+        </summary>
+        <div class="digits"><Digits code={request.code} size={36} /></div>
+        <p>{t.join.compare}</p>
+        {@render fingerprintOf(request)}
+        {@render failureOf(request)}
+        <div class="actions">
+          <button
+            type="button"
+            class="button primary"
+            disabled={busy}
+            data-testid="approve"
+            onclick={() => decide(request, 'approve')}
+            >{busy && decision.verdict === 'approve' ? t.join.approving : t.join.approve}</button
+          >
+          <button
+            type="button"
+            class="button"
+            disabled={busy}
+            data-testid="refuse"
+            onclick={() => decide(request, 'refuse')}>{t.join.refuse}</button
+          >
+        </div>
+      </details>
+    {/each}
+  {/if}
+</div>
+
+<style>
+  .requests {
+    position: fixed;
+    z-index: 14;
+    bottom: 62px;
+    left: 12px;
+    width: 300px;
+  }
+  .request {
+    display: grid;
+    max-height: calc(100vh - 124px);
+    overflow-y: auto;
+    padding: 0 16px;
+    border-radius: var(--radius);
+    background: var(--raised);
+    box-shadow: var(--float);
+    animation: rise 0.2s ease-out;
+  }
+  @keyframes rise {
+    from {
+      opacity: 0;
+      translate: 0 10px;
+    }
+  }
+  summary {
+    position: sticky;
+    top: 0;
+    background: var(--raised);
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: 52px;
+    padding-top: 2px;
+    font-size: 15px;
+    font-weight: 650;
+    list-style: none;
+    cursor: pointer;
+  }
+  summary > :global(svg) {
+    margin-inline-start: auto;
+    color: var(--ink-3);
+    rotate: -90deg;
+    transition: rotate 0.15s;
+  }
+  [open] > summary > :global(svg) {
+    rotate: 90deg;
+  }
+  .name {
+    min-width: 0;
+    overflow-wrap: anywhere;
+    line-height: 1.3;
+  }
+  .digits {
+    margin: 4px 0 2px;
+  }
+  p {
+    color: var(--ink-2);
+  }
+  li {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 0 8px;
+    padding: 10px 0;
+  }
+  li + li {
+    border-top: 1px solid var(--hair);
+  }
+  li > p {
+    grid-column: 1 / -1;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: 40px;
+    cursor: pointer;
+  }
+  label .name {
+    display: block;
+    font-weight: 600;
+  }
+  .who {
+    min-width: 0;
+  }
+  input {
+    flex: none;
+    width: 18px;
+    height: 18px;
+    margin: 0;
+    accent-color: var(--accent);
+  }
+  .error {
+    padding-top: 8px;
+    color: var(--danger);
+  }
+  /* The buttons stay visible if a long list scrolls. */
+  .actions {
+    position: sticky;
+    bottom: 0;
+    display: flex;
+    gap: 8px;
+    padding: 14px 0 16px;
+    background: var(--raised);
+  }
+  .primary {
+    flex: 1;
+  }
+</style>

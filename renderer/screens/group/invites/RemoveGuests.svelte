@@ -1,0 +1,79 @@
+<!-- Offers to remove the guests of invites in one step, and says what happens to their notes. -->
+<script lang="ts">
+  import type { InviteLine } from '../../../../src/api/contract.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { guestsOf, removeGuests } from '../../../state/group/guests.ts';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import GuestList from './GuestList.svelte';
+
+  interface Props {
+    invites: readonly InviteLine[];
+    /** Set while the window closes: continues the closing, with or without the guests. */
+    onproceed?: () => void;
+    onclose: () => void;
+  }
+  let { invites, onproceed, onclose }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const removal = new Action();
+  /** The invites at the click. The list would otherwise empty itself during the removal. */
+  let confirmed = $state.raw<readonly InviteLine[] | null>(null);
+  let staying = $state(0);
+  const shown = $derived(confirmed ?? invites);
+
+  async function remove(): Promise<void> {
+    confirmed = shown;
+    const isDone = await removal.run(async () => (staying = await removeGuests(app.connection, shown)));
+    if (isDone && staying === 0) (onproceed ?? onclose)();
+  }
+</script>
+
+{#if staying > 0}
+  <Dialog title={t.guests.staying(staying)} data-testid="guests-staying" onclose={onproceed ?? onclose}>
+    <div class="words"><p>{t.guests.stayingText}</p></div>
+    <div class="actions"><button type="button" class="button" onclick={closeDialog}>{t.app.close}</button></div>
+  </Dialog>
+{:else}
+  <Dialog title={t.guests.title(guestsOf(shown).length)} class="guests-dialog" data-testid="guests-dialog" {onclose}>
+    <div class="words">
+      <p>{t.guests.reason}</p>
+      <GuestList invites={shown} />
+      <p>{t.guests.notes}</p>
+      {#if removal.failure !== null}<p class="error" role="alert">{t.failures[removal.failure]}</p>{/if}
+    </div>
+    <div class="actions">
+      {#if onproceed === undefined}
+        <button type="button" class="button" data-testid="keep-guests" onclick={closeDialog}>{t.guests.keep}</button>
+      {:else}
+        <button type="button" class="button quiet" data-testid="cancel-button" onclick={closeDialog}>
+          {t.app.cancel}
+        </button>
+        <button type="button" class="button" disabled={removal.busy} data-testid="keep-guests" onclick={onproceed}>
+          {t.guests.keepAndClose}
+        </button>
+      {/if}
+      <button
+        type="button"
+        class="button danger"
+        disabled={removal.busy}
+        data-testid="confirm-button"
+        onclick={() => void remove()}
+      >
+        {#if removal.busy}{t.guests.removing}{:else}{onproceed ? t.guests.removeAndClose : t.guests.remove}{/if}
+      </button>
+    </div>
+  </Dialog>
+{/if}
+
+<style>
+  :global(.guests-dialog) {
+    width: min(600px, calc(100vw - 48px));
+  }
+  .words {
+    --around: 352px;
+    row-gap: 12px;
+  }
+</style>

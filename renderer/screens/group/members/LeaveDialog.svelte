@@ -1,0 +1,55 @@
+<script lang="ts">
+  import type { ClusterStatus, MemberStatus } from '../../../../src/api/contract.ts';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+
+  let { status, cluster, onclose }: { status: MemberStatus; cluster: ClusterStatus; onclose: () => void } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const leaving = new Action();
+  /** Once the others could not be told, leaving takes a second, different yes. */
+  const isUnheard = $derived(leaving.failure === 'no-majority' || leaving.failure === 'timeout');
+  const force = $derived(isUnheard || leaving.failure === 'images-unsent');
+
+  async function leave(): Promise<void> {
+    // Without a majority, it is useless to wait for the removal.
+    const timeoutMs = cluster.lostMajority === null ? 10_000 : 500;
+    const params = force ? { force, timeoutMs } : { timeoutMs };
+    await leaving.run(async () => {
+      const { keptIn } = await app.connection.call('leave', params);
+      app.notices.add({ type: 'left', keptIn });
+      app.notes.select(null);
+      app.show('notes');
+      onclose();
+    });
+  }
+</script>
+
+<ConfirmDialog
+  title={t.cluster.leaveTitle(cluster.name)}
+  confirmLabel={force ? t.cluster.leaveForce : t.cluster.leaveAction}
+  action={leaving}
+  onconfirm={() => void leave()}
+  {onclose}
+>
+  {#if isUnheard}
+    <p>{t.cluster.leaveForceText}</p>
+  {:else}
+    {#if cluster.members.length === 1}
+      <p>{t.cluster.leaveLast}</p>
+    {:else}
+      <p>{t.cluster.leaveText}</p>
+      {#if cluster.role === 'leader'}<p>{t.cluster.leaveLeader}</p>{/if}
+    {/if}
+  {/if}
+  <p>{status.self.name} <code class="fingerprint">{status.self.fingerprint}</code></p>
+  {#if status.waitingEdits > 0}<p class="waiting">{t.cluster.leaveWaiting}</p>{/if}
+</ConfirmDialog>
+
+<style>
+  .waiting {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,175 @@
+<!-- One member: who it is, its part, how far its log is, and what can be done with it. -->
+<script lang="ts">
+  import type { ClusterStatus, MemberLine } from '../../../../src/api/contract.ts';
+  import Face from '../../../ui/people/Face.svelte';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { mayLead } from '../../../client/quorum.ts';
+
+  interface Props {
+    cluster: ClusterStatus;
+    member: MemberLine;
+    /** Leadership is being handed over: one at a time. */
+    handingOver: boolean;
+    onhandover: () => void;
+    onremove: () => void;
+  }
+  let { cluster, member, handingOver, onhandover, onremove }: Props = $props();
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const name = $derived(app.member.nameOf(member.member));
+  const ownVersion = $derived(app.member.status?.self.appVersion ?? '');
+  const vote = $derived.by(() => {
+    const { demotedFor, connected } = member;
+    if (member.vote) return connected ? t.cluster.vote : t.attendance.stillCounts;
+    if (demotedFor === 'resting') return connected ? t.attendance.closing : t.attendance.closed;
+    if (demotedFor === 'silent') return connected ? t.attendance.returning : t.attendance.unheard;
+    return connected ? t.cluster.noVote : `${t.cluster.noVote}, ${t.cluster.notConnected}`;
+  });
+  const since = $derived(member.awaySinceMs === null ? null : i18n.time(member.awaySinceMs));
+  const match = $derived.by(() => {
+    if (member.self) return cluster.lastIndex;
+    // A new leader begins with 0 for every member, and learns more only from those that answer.
+    return member.matchIndex === 0 && !member.connected ? null : member.matchIndex;
+  });
+  const transfer = $derived(
+    cluster.snapshotTransfers.find(({ direction, member: peer }) =>
+      member.self ? direction === 'receiving' : direction === 'sending' && peer === member.member,
+    ),
+  );
+  const percent = $derived(
+    transfer === undefined ? 0 : Math.floor((100 * transfer.writtenBytes) / Math.max(1, transfer.totalBytes)),
+  );
+  const share = $derived.by(() => {
+    if (transfer !== undefined) return percent / 100;
+    return match === null || cluster.lastIndex === 0 ? 0 : Math.min(1, match / cluster.lastIndex);
+  });
+  const progress = $derived.by(() => {
+    if (transfer?.direction === 'sending') return t.cluster.sendingSnapshot(percent);
+    if (transfer?.direction === 'receiving') return t.cluster.receivingSnapshot(percent);
+    return match === null ? t.cluster.matchUnknown : t.cluster.match(match, cluster.lastIndex);
+  });
+</script>
+
+<li data-testid="member-card" data-member={member.member} data-role={member.role} data-self={member.self}>
+  <Face
+    {name}
+    color={member.color ?? 0}
+    initials={app.member.initialsOf(member.member)}
+    size={30}
+    offline={!member.self && !member.connected}
+  />
+  <div class="who">
+    <b>{name}</b>
+    {#if member.self}<small>{t.cluster.self}</small>{/if}
+    <p>
+      {#if i18n.isTechnical}<code class="fingerprint">{member.fingerprint}</code>{/if}
+      {#if member.role === 'leader'}<span class="leader">{t.lab.role.leader}</span>{/if}
+      <span data-testid="member-vote">{vote}</span>
+      {#if since !== null}<span data-testid="member-since">{t.attendance.since(since)}</span>{/if}
+      {#if member.foreign !== null}
+        <span class="warn" data-testid="member-foreign">{t.network.peers.foreign[member.foreign]}</span>
+      {:else if cluster.featureLevel.heldBackBy.some((each) => each.member === member.member)}
+        <span data-testid="member-outdated">{t.history.needsUpdate}</span>
+      {:else if member.appVersion !== null && member.appVersion !== ownVersion}
+        <span class="warn" data-testid="member-version"
+          >{t.network.peers.versionDiffers(member.appVersion, ownVersion)}</span
+        >
+      {/if}
+      {#if member.differs}<span class="warn" data-testid="member-differs">{t.cluster.differs}</span>{/if}
+      {#if member.disk === 'full'}<span class="warn" data-testid="member-disk">{t.cluster.diskFull}</span>
+      {:else if member.disk === 'low'}<span data-testid="member-disk">{t.cluster.diskLow}</span>{/if}
+    </p>
+  </div>
+  <div class="progress">
+    <div
+      class="track"
+      role="progressbar"
+      aria-label={transfer === undefined ? t.cluster.matchOf(name) : t.cluster.snapshotOf(name)}
+      aria-valuemin="0"
+      aria-valuemax={transfer === undefined ? cluster.lastIndex : 100}
+      aria-valuenow={transfer === undefined ? (match ?? 0) : percent}
+    >
+      <div class="bar" style:width={`${share * 100}%`}></div>
+    </div>
+    {progress}
+  </div>
+  <div class="actions">
+    {#if mayLead(member, cluster)}
+      <button
+        type="button"
+        class="button quiet"
+        aria-label={member.self ? t.cluster.takeOver : t.cluster.handOverNamed(name)}
+        title={t.cluster.handOverHint}
+        disabled={handingOver}
+        data-testid="hand-over"
+        onclick={onhandover}
+      >
+        {member.self ? t.cluster.takeOver : t.cluster.handOver}
+      </button>
+    {/if}
+    {#if !member.self}
+      <button
+        type="button"
+        class="button quiet"
+        aria-label={t.cluster.removeNamed(name)}
+        data-testid="remove-member"
+        onclick={onremove}
+      >
+        {t.cluster.remove}
+      </button>
+    {/if}
+  </div>
+</li>
+
+<style>
+  li {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) 160px 244px;
+    align-items: center;
+    gap: 12px;
+    padding: 9px 0;
+    border-top: 1px solid var(--hair);
+  }
+  .who {
+    overflow-wrap: anywhere;
+  }
+  b {
+    font-weight: 600;
+  }
+  small,
+  p,
+  .progress {
+    color: var(--ink-3);
+    font-size: 12px;
+    font-variant-numeric: tabular-nums;
+  }
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 10px;
+  }
+  .leader {
+    color: var(--leader);
+  }
+  .warn {
+    color: var(--warn);
+    font-weight: 500;
+  }
+  .actions {
+    display: flex;
+    justify-content: flex-end;
+  }
+  .track {
+    height: 4px;
+    margin: 5px 0 4px;
+    border-radius: 2px;
+    background: var(--paper-3);
+    overflow: hidden;
+  }
+  .bar {
+    height: 100%;
+    background: var(--accent);
+  }
+</style>

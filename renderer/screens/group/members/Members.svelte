@@ -1,0 +1,116 @@
+<!-- The laptops of the group as they are now, and the changes that a person can make to the group. -->
+<script lang="ts">
+  import type { ClusterStatus, MemberLine } from '../../../../src/api/contract.ts';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import GuestsOffer from '../invites/GuestsOffer.svelte';
+  import MemberRow from './MemberRow.svelte';
+  import Standing from './Standing.svelte';
+  import UnseenLaptops from './UnseenLaptops.svelte';
+
+  let { cluster, onleave }: { cluster: ClusterStatus; onleave: () => void } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const removal = new Action();
+  let removing = $state.raw<MemberLine | null>(null);
+  const handOver = new Action();
+  /** The target of the latest transfer of leadership. */
+  let successor = $state<string | null>(null);
+  const hasTakenOver = $derived(successor !== null && successor === cluster.leader);
+
+  export function askToRemove(member: MemberLine): void {
+    removal.clear();
+    removing = member;
+  }
+
+  async function remove({ member }: MemberLine): Promise<void> {
+    if (await removal.run(() => app.connection.call('remove', { members: [member], timeoutMs: 10_000 })))
+      removing = null;
+  }
+
+  export async function handOverTo(member: string): Promise<void> {
+    if (handOver.busy) return;
+    successor = member;
+    await handOver.run(() => app.connection.call('handOver', { to: member, timeoutMs: handOverTimeoutMs }));
+  }
+
+  const handOverTimeoutMs = 5_000;
+</script>
+
+<section class="pane">
+  <header>
+    <div>
+      <h2>{t.cluster.members}</h2>
+      <Standing {cluster} />
+    </div>
+    <button type="button" class="button" data-testid="leave-button" onclick={onleave}>{t.cluster.leave}</button>
+  </header>
+  <GuestsOffer />
+  <UnseenLaptops {cluster} />
+  <ul>
+    {#each cluster.members as member (member.member)}
+      <MemberRow
+        {cluster}
+        {member}
+        handingOver={handOver.busy}
+        onhandover={() => void handOverTo(member.member)}
+        onremove={() => askToRemove(member)}
+      />
+    {/each}
+  </ul>
+  <div class="hand-over" aria-live="polite" data-testid="hand-over-outcome">
+    {#if successor === null}
+      <!-- nobody asked yet -->
+    {:else if handOver.busy}
+      <Spinner label={t.cluster.handingOver(app.member.nameOf(successor))} />
+    {:else if handOver.failure !== null}
+      <p class="error" role="alert" {@attach (alert: Element) => void alert.scrollIntoView({ block: 'nearest' })}>
+        {t.failures[handOver.failure]}
+      </p>
+    {:else if hasTakenOver}
+      <p>{t.cluster.handedOver(app.member.nameOf(successor))}</p>
+    {/if}
+  </div>
+</section>
+
+{#if removing !== null}
+  {@const member = removing}
+  <ConfirmDialog
+    title={t.cluster.removeTitle(app.member.nameOf(member.member))}
+    confirmLabel={t.cluster.removeAction}
+    action={removal}
+    onconfirm={() => void remove(member)}
+    onclose={() => (removing = null)}
+  >
+    <p>{t.cluster.removeText}</p>
+    {#if member.member === cluster.leader}<p>{t.cluster.removeLeader}</p>{/if}
+    <p><code class="fingerprint">{member.fingerprint}</code></p>
+  </ConfirmDialog>
+{/if}
+
+<style>
+  section {
+    padding: 0 16px 2px;
+  }
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 16px;
+    padding: 11px 0;
+  }
+  h2 {
+    font-size: 13.5px;
+    font-weight: 650;
+  }
+  .hand-over > :global(*) {
+    padding: 8px 0;
+    border-top: 1px solid var(--line);
+  }
+  p:not(.error) {
+    color: var(--ink-2);
+  }
+</style>

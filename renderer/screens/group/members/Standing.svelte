@@ -1,0 +1,57 @@
+<!-- The number of laptops that may fail, and those that are away. -->
+<script lang="ts">
+  import type { ClusterStatus } from '../../../../src/api/contract.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { absent } from './absent.ts';
+  import { hindranceOf, loneVoter, spareVoters } from '../../../client/quorum.ts';
+
+  let { cluster }: { cluster: ClusterStatus } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const voters = $derived(cluster.members.filter((each) => each.vote).length);
+  // One voter can still give up its vote with notice if their number is even.
+  const keepsVotes = $derived(cluster.votes === 'keep' && voters % 2 === 1);
+  const lone = $derived(loneVoter(cluster.members));
+  const away = $derived(absent(cluster.members, (member) => app.member.nameOf(member)));
+  const hindrance = $derived(hindranceOf(cluster));
+  const outdated = $derived(cluster.featureLevel.heldBackBy.map(({ member }) => app.member.nameOf(member)));
+</script>
+
+<p data-testid="cluster-standing">
+  {#if lone === null}
+    {t.cluster.standing(voters, cluster.members.length - voters, spareVoters(cluster.members), keepsVotes)}
+    <span class:warn={hindrance !== null}
+      >{hindrance === null ? t.cluster.writable : t.cluster.notWritable[hindrance]}</span
+    >
+  {:else if lone.self}
+    <span class="warn">{t.attendance.decidesHere}</span>
+  {:else}
+    <span class="warn"
+      >{lone.connected
+        ? t.attendance.decidesThere(app.member.nameOf(lone.member))
+        : t.attendance.waitsFor(app.member.nameOf(lone.member))}</span
+    >
+  {/if}
+</p>
+{#if away.resting.length + away.silent.length + away.missing.length > 0}
+  <p data-testid="cluster-attendance">
+    {#if away.resting.length > 0}<span>{t.attendance.resting(away.resting)}</span>{/if}
+    {#if away.silent.length > 0}<span>{t.attendance.silent(away.silent)}</span>{/if}
+    {#if away.missing.length > 0}<span>{t.attendance.missing(away.missing)}</span>{/if}
+  </p>
+{/if}
+{#if outdated.length > 0}
+  <p data-testid="awaits-update">{t.history.awaitsUpdate(i18n.list(outdated))}</p>
+{/if}
+
+<style>
+  p {
+    color: var(--ink-2);
+    font-size: 12.5px;
+  }
+  .warn {
+    color: var(--warn);
+    font-weight: 500;
+  }
+</style>

@@ -1,0 +1,51 @@
+<!-- Offers to remove the laptops that were not seen for two weeks, because they raise the number that a majority needs. -->
+<script lang="ts">
+  import type { ClusterStatus } from '../../../../src/api/contract.ts';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import Offer from '../Offer.svelte';
+
+  let { cluster }: { cluster: ClusterStatus } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages.cluster);
+  const members = $derived((app.member.status?.unseen ?? []).map(({ member }) => member));
+  const names = $derived(members.map((member) => app.member.nameOf(member)));
+  const removal = new Action();
+  let isAsked = $state(false);
+
+  function ask(): void {
+    removal.clear();
+    isAsked = true;
+  }
+
+  async function remove(): Promise<void> {
+    if (await removal.run(() => app.connection.call('remove', { members }))) isAsked = false;
+  }
+</script>
+
+<!-- Without a leader, this laptop may only have missed what the others did. -->
+{#if members.length > 0 && cluster.writable}
+  <Offer
+    title={t.unseen(names)}
+    text={t.unseenText}
+    label={t.removeUnseen(members.length)}
+    testId="unseen-laptops"
+    actionTestId="remove-unseen"
+    onclick={ask}
+  />
+{/if}
+
+{#if isAsked && members.length > 0}
+  <ConfirmDialog
+    title={t.removeTitle(i18n.list(names))}
+    confirmLabel={t.removeAction}
+    action={removal}
+    onconfirm={() => void remove()}
+    onclose={() => (isAsked = false)}
+  >
+    {#if i18n.list(names) !== i18n.fullList(names)}<p>{i18n.fullList(names)}</p>{/if}
+    <p>{t.removeUnseenText}</p>
+  </ConfirmDialog>
+{/if}

@@ -1,0 +1,41 @@
+import type { ChosenFile, Shell } from '../../../src/api/shell/shell.ts';
+
+export type ImportKind = 'folder' | 'archive';
+
+/** `note` null: all notes. */
+export type FileTask =
+  | { readonly type: 'import'; readonly source: ChosenFile; readonly kind: ImportKind }
+  | { readonly type: 'export' | 'print'; readonly note: string | null };
+
+/** The import, export or print that the person has started. `RunningTask.svelte` carries it out. */
+export class FilesState {
+  #task = $state.raw<FileTask | null>(null);
+  readonly #shell: Shell;
+
+  constructor(shell: Shell) {
+    this.#shell = shell;
+  }
+
+  get task(): FileTask | null {
+    return this.#task;
+  }
+
+  async import(kind: ImportKind): Promise<void> {
+    const purpose = kind === 'folder' ? 'import-notes' : 'import-archive';
+    const source = await this.#shell.chooseFile({ purpose, name: '' });
+    if (source !== null) this.#task = { type: 'import', source, kind };
+  }
+
+  export(note: string | null): void {
+    this.#task = { type: 'export', note };
+  }
+
+  print(note: string | null): void {
+    this.#task = { type: 'print', note };
+  }
+
+  /** A task may finish after the person has started the next one. */
+  end(task: FileTask): void {
+    if (this.#task === task) this.#task = null;
+  }
+}

@@ -1,0 +1,68 @@
+import { SvelteMap } from 'svelte/reactivity';
+import { isImageName } from '../../../src/api/attachments/attachments.ts';
+import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+
+/** All images and files of the group. The sizes are known before a note opens, so that its text does not jump. */
+export class ImagesState {
+  readonly #connection: MemberConnection;
+  readonly #lines = new SvelteMap<string, FileLine | ImageLine>();
+
+  constructor(connection: MemberConnection) {
+    this.#connection = connection;
+    connection.onConnected(() => this.#load());
+    connection.on('notes', ({ type }) => {
+      if (type === 'replaced') this.#load();
+    });
+    connection.on('images', ({ images, deleted }) => this.#change(images, deleted));
+    connection.on('files', ({ files, deleted }) => this.#change(files, deleted));
+  }
+
+  /** Null: no laptop is known to have the image. */
+  find(name: string): ImageLine | null {
+    const line = this.stateOf(name);
+    return line !== null && 'width' in line ? line : null;
+  }
+
+  /** Like `find`, for any attachment. */
+  stateOf(name: string): FileLine | ImageLine | null {
+    return this.#lines.get(name) ?? null;
+  }
+
+  /** Stores a file, or without `fileName` an image, and returns its name. A photo loses its location. Throws MemberError. */
+  async add(original: Uint8Array<ArrayBuffer>, fileName?: string): Promise<string> {
+    const content = (await import('../../../src/api/files/photo-location.ts')).withoutLocation(original);
+    const line = await (fileName === undefined
+      ? this.#connection.call('images.add', { content })
+      : this.#connection.call('files.add', { content, fileName }));
+    this.#change([line], []);
+    return line.name;
+  }
+
+  /** Makes the member fetch the image again if its file is damaged. */
+  check(name: string): void {
+    this.#connection.call('images.check', { name }).catch(() => undefined); // the note already shows the failure
+  }
+
+  #change(lines: readonly FileLine[], deleted: readonly string[]): void {
+    for (const line of lines) this.#lines.set(line.name, line);
+    for (const name of deleted) this.#lines.delete(name);
+  }
+
+  /** Each list is used as it arrives, because later events change it. A laptop without a group has no attachments. */
+  #load(): void {
+    const replace = (lines: readonly FileLine[], isImage: boolean): void => {
+      const earlier = [...this.#lines.keys()].filter((name) => isImageName(name) === isImage);
+      this.#change([], earlier);
+      this.#change(lines, []);
+    };
+    this.#connection.call('images.list', {}).then(
+      ({ images }) => replace(images, true),
+      () => replace([], true),
+    );
+    this.#connection.call('files.list', {}).then(
+      ({ files }) => replace(files, false),
+      () => replace([], false),
+    );
+  }
+}

@@ -1,0 +1,68 @@
+import type { BackupLine } from '../../../src/api/contract.ts';
+import type { RecordingFile, Shell } from '../../../src/api/shell/shell.ts';
+import { failureCode } from '../../client/failure.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
+
+export interface ChosenBackup {
+  /** The `path` parameter for calls of the member. */
+  readonly ticket: string;
+  readonly backup: BackupLine;
+}
+
+/** The backup or recording that a person opened. The app asks before it uses a backup. */
+export class OpenedFilesState {
+  readonly #connection: MemberConnection;
+  readonly #shell: Shell;
+  readonly #toast: ToastState;
+  #backup = $state.raw<ChosenBackup | null>(null);
+  recording = $state.raw<RecordingFile | null>(null);
+
+  constructor(connection: MemberConnection, shell: Shell, toast: ToastState) {
+    this.#connection = connection;
+    this.#shell = shell;
+    this.#toast = toast;
+    shell.onOpenedBackup(() => void this.#take());
+    // The file with which the app was started waits for the member.
+    connection.onConnected(() => void this.#take());
+    shell.onOpenedRecording(() => void this.#takeRecording());
+    void this.#takeRecording();
+  }
+
+  get backup(): ChosenBackup | null {
+    return this.#backup;
+  }
+
+  close(): void {
+    this.#backup = null;
+  }
+
+  chooseRecording(): void {
+    void this.#shell.chooseRecording();
+  }
+
+  async saveRecording(name: string, bytes: ArrayBuffer): Promise<void> {
+    const t = i18n.messages.live.file;
+    try {
+      if (await this.#shell.saveRecording({ name, bytes })) this.#toast.show(t.saved);
+    } catch {
+      this.#toast.show(t.notSaved);
+    }
+  }
+
+  async #takeRecording(): Promise<void> {
+    this.recording = (await this.#shell.takeOpenedRecording()) ?? this.recording;
+  }
+
+  async #take(): Promise<void> {
+    try {
+      const file = await this.#shell.takeOpenedBackup();
+      if (file === null) return;
+      const backup = await this.#connection.call('backup.inspect', { path: file.ticket });
+      this.#backup = { ticket: file.ticket, backup };
+    } catch (error) {
+      this.#toast.show(i18n.messages.failures[failureCode(error)]);
+    }
+  }
+}

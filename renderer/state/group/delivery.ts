@@ -1,0 +1,138 @@
+/**
+ * Counts the laptops that have a note. A keystroke reaches them within milliseconds, and saying so each time would flicker. So
+ * a laptop that keeps up counts while a change is on its way. Every other laptop counts only for text that it has.
+ */
+import type { ClusterStatus, MemberLine, NoteLine } from '../../../src/api/contract.ts';
+
+/** A change may be on its way for this long. */
+export const deliveryMs = 2_000;
+
+export interface Delivery {
+  /** The members that are reachable, and get each change within `deliveryMs`. */
+  readonly keepingUp: ReadonlySet<string>;
+  /** True if changes of this laptop wait for a majority, and are not merely on their way. */
+  readonly isHeldUp: boolean;
+}
+
+export const noDelivery: Delivery = { keepingUp: new Set(), isHeldUp: false };
+
+type Replica = Pick<MemberLine, 'member' | 'self' | 'connected' | 'matchIndex'>;
+
+export interface Replicas extends Pick<ClusterStatus, 'commitIndex' | 'lastIndex' | 'lostMajority'> {
+  readonly members: readonly Replica[];
+}
+
+/** Returns the number of laptops that have the last change of a note, including this one. */
+export function countHolders(
+  members: readonly Replica[],
+  { changedIndex, waiting }: Pick<NoteLine, 'changedIndex' | 'waiting'>,
+  { keepingUp }: Delivery,
+): number {
+  return members.filter(
+    ({ member, self, matchIndex }) => self || keepingUp.has(member) || (!waiting && (matchIndex ?? 0) >= changedIndex),
+  ).length;
+}
+
+/** Counts the laptops that have the draft of one note. A reachable laptop that had it still counts while a step is on its way. */
+export class DraftDelivery {
+  readonly #report: (holders: number) => void;
+  /** The time until which each member counts. */
+  readonly #dueMs = new Map<string, number>();
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(report: (holders: number) => void) {
+    this.#report = report;
+  }
+
+  update(members: readonly Pick<Replica, 'member' | 'connected'>[], holders: readonly string[]): void {
+    this.stop();
+    const nowMs = performance.now();
+    const dues = members.map(({ member, connected }) => {
+      const untilMs = connected ? Math.min(this.#dueMs.get(member) ?? 0, nowMs + deliveryMs) : 0;
+      const dueMs = holders.includes(member) ? Infinity : untilMs;
+      this.#dueMs.set(member, dueMs);
+      return dueMs;
+    });
+    const counted = dues.filter((dueMs) => dueMs > nowMs);
+    this.#report(counted.length);
+    const nextMs = Math.min(...counted);
+    if (nextMs < Infinity) this.#timer = setTimeout(() => this.update(members, holders), nextMs - nowMs);
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+  }
+}
+
+/** Derives the `Delivery` from the statuses of a cluster. */
+export class DeliveryWatch {
+  readonly #report: (delivery: Delivery) => void;
+  #paces = new Map<string, Pace>();
+  /** The commit index since which changes of this laptop wait. */
+  #waiting: Deadline | null = null;
+  #isHeldUp = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(report: (delivery: Delivery) => void) {
+    this.#report = report;
+  }
+
+  update(cluster: Replicas | null, waitingEdits: number): void {
+    clearTimeout(this.#timer);
+    const nowMs = performance.now();
+    this.#watchOwnChanges(waitingEdits > 0 ? cluster : null, nowMs);
+    const paces = new Map<string, Pace>();
+    if (cluster !== null && cluster.lostMajority === null && !this.#isHeldUp) {
+      for (const line of cluster.members)
+        paces.set(line.member, nextPace(this.#paces.get(line.member) ?? unknownPace, line, cluster, nowMs));
+    }
+    this.#paces = paces;
+    const keepingUp = new Set([...paces].filter(([, { keepsUp }]) => keepsUp).map(([member]) => member));
+    this.#report({ keepingUp, isHeldUp: this.#isHeldUp });
+
+    // A silent laptop causes no status.
+    const deadlines = [this.#waiting, ...[...paces.values()].map(({ owed }) => owed)];
+    const dueMs = Math.min(...deadlines.map((each) => (each !== null && each.dueMs > nowMs ? each.dueMs : Infinity)));
+    if (dueMs < Infinity) this.#timer = setTimeout(() => this.update(cluster, waitingEdits), dueMs - nowMs);
+  }
+
+  /** Some edit always waits while a person types, so edits are held up only if the commit index stands still. */
+  #watchOwnChanges(cluster: Replicas | null, nowMs: number): void {
+    if (cluster === null) {
+      this.#waiting = null;
+      this.#isHeldUp = false;
+      return;
+    }
+    const { commitIndex: index, lostMajority } = cluster;
+    if (this.#waiting?.index !== index) this.#waiting = { index, dueMs: nowMs + deliveryMs };
+    this.#isHeldUp ||= lostMajority !== null || nowMs >= this.#waiting.dueMs;
+  }
+}
+
+interface Deadline {
+  readonly index: number;
+  readonly dueMs: number;
+}
+
+interface Pace {
+  readonly keepsUp: boolean;
+  /** The committed entry that the member must get next. */
+  readonly owed: Deadline | null;
+  /** The end of the log when the connection ended. A member that gets later entries still reaches the leader. */
+  readonly leftAtIndex: number | null;
+}
+
+const unknownPace: Pace = { keepsUp: false, owed: null, leftAtIndex: null };
+
+function nextPace(pace: Pace, line: Replica, { commitIndex, lastIndex }: Replicas, nowMs: number): Pace {
+  const matchIndex = line.matchIndex ?? 0;
+  if (!line.connected && line.matchIndex === null) return unknownPace;
+  const leftAtIndex = line.connected ? null : (pace.leftAtIndex ?? Math.max(lastIndex, matchIndex));
+  if (leftAtIndex !== null && matchIndex <= leftAtIndex) return { ...unknownPace, leftAtIndex };
+  if (matchIndex >= commitIndex) return { keepsUp: true, owed: null, leftAtIndex };
+  const { owed } = pace;
+  const isInTime = owed === null || nowMs < owed.dueMs;
+  if (owed !== null && matchIndex < owed.index) return { keepsUp: pace.keepsUp && isInTime, owed, leftAtIndex };
+  const keepsUp = owed === null ? pace.keepsUp : isInTime;
+  return { keepsUp, owed: { index: commitIndex, dueMs: nowMs + deliveryMs }, leftAtIndex };
+}

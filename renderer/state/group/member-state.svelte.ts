@@ -1,0 +1,150 @@
+import type { ClusterStatus, MemberStatus, NearbyStatus, NewcomerLine } from '../../../src/api/contract.ts';
+import type { MemberProcessState, Shell } from '../../../src/api/shell/shell.ts';
+import { DeliveryWatch, noDelivery, type Delivery } from './delivery.ts';
+import { distinctInitials } from '../../ui/people/initials.ts';
+import { inOrder, type Person } from '../../ui/people/person.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+
+/** The latest state of this laptop's member and its cluster. */
+export class MemberState {
+  readonly #connection: MemberConnection;
+  readonly #shell: Shell;
+  #process = $state.raw<MemberProcessState>({ type: 'starting' });
+  #connected = $state(false);
+  #status = $state.raw<MemberStatus | null>(null);
+  #nearby = $state.raw<NearbyStatus | null>(null);
+  #initials = $state.raw<ReadonlyMap<string, string>>(distinctInitials([]));
+  /** The people for whom the initials were chosen. */
+  #initialsKey = '';
+  #delivery = $state.raw(noDelivery);
+  readonly #deliveryWatch = new DeliveryWatch((delivery) => (this.#delivery = delivery));
+
+  constructor(connection: MemberConnection, shell: Shell) {
+    this.#connection = connection;
+    this.#shell = shell;
+    connection.on('status', (status) => this.#takeStatus(status));
+    connection.on('nearby', (nearby) => (this.#nearby = nearby));
+    connection.onConnected(() => void this.#readAll());
+    connection.onDisconnected(() => {
+      this.#connected = false;
+      this.#deliveryWatch.update(null, 0);
+    });
+  }
+
+  /** The member's process, as the shell that supervises it says. */
+  get process(): MemberProcessState {
+    return this.#process;
+  }
+
+  /** True while the member answers. Otherwise, the window shows the last known state. */
+  get connected(): boolean {
+    return this.#connected;
+  }
+
+  /** Null until the member first answered. */
+  get status(): MemberStatus | null {
+    return this.#status;
+  }
+
+  /** The cluster that this laptop takes part in. While it is being repaired there is none to work with. */
+  get cluster(): ClusterStatus | null {
+    return this.#status === null ? null : takesPartIn(this.#status);
+  }
+
+  get delivery(): Delivery {
+    return this.#delivery;
+  }
+
+  get nearby(): NearbyStatus | null {
+    return this.#nearby;
+  }
+
+  /** The ID of this laptop. */
+  get self(): string | null {
+    return this.#status?.self.member ?? null;
+  }
+
+  /** All laptops of the group, including those that joined while this one was away. */
+  get laptops(): readonly NewcomerLine[] {
+    return laptopsOf(this.cluster);
+  }
+
+  /** The number of `laptops` that are reachable, including this one. */
+  get laptopsHere(): number {
+    return this.laptops.filter(({ connected }) => connected).length;
+  }
+
+  /** The members of the group, as circles show them. */
+  get people(): readonly Person[] {
+    return this.laptops.map(({ member, name, color, connected }) => ({
+      member,
+      name,
+      color: color ?? 0,
+      offline: member !== this.self && !connected,
+      initials: this.initialsOf(member),
+    }));
+  }
+
+  /** The name of a member for people; of one that is no longer in the cluster, its id shortened. */
+  nameOf(member: string): string {
+    const line = this.laptops.find((each) => each.member === member);
+    if (line !== undefined) return line.name === '' ? line.fingerprint : line.name;
+    return member.length > 40 ? `${member.slice(0, 4)}…${member.slice(-4)}` : member;
+  }
+
+  /** The colour of a member: 0 to 8 for `--p1` to `--p9`. */
+  colorOf(member: string): number {
+    return this.laptops.find((each) => each.member === member)?.color ?? 0;
+  }
+
+  /** Undefined: no other member has the same colour. */
+  initialsOf(member: string): string | undefined {
+    return this.#initials.get(member);
+  }
+
+  async start(): Promise<void> {
+    this.#shell.onMemberState((state) => this.#takeProcess(state));
+    await this.#shell.connectMember();
+    this.#takeProcess(await this.#shell.memberState());
+  }
+
+  restart(): Promise<void> {
+    return this.#shell.restartMember();
+  }
+
+  async #readAll(): Promise<void> {
+    try {
+      this.#takeStatus(await this.#connection.call('status', {}));
+      this.#nearby = await this.#connection.call('nearby', {});
+    } catch {
+      // The connection broke at once; the next one reads again.
+    }
+  }
+
+  #takeStatus(status: MemberStatus): void {
+    this.#connected = true;
+    const { cluster } = status;
+    const members = inOrder(cluster?.members ?? []);
+    this.#status = { ...status, cluster: cluster && { ...cluster, members } };
+    const laptops = laptopsOf(this.#status.cluster);
+    const key = JSON.stringify(laptops.map(({ member, name, color }) => [member, name, color]));
+    if (key !== this.#initialsKey) this.#initials = distinctInitials(laptops);
+    this.#initialsKey = key;
+    this.#connection.hasLostMajority = (this.cluster?.lostMajority ?? null) !== null;
+    this.#deliveryWatch.update(takesPartIn(status), status.waitingEdits);
+  }
+
+  #takeProcess(state: MemberProcessState): void {
+    this.#process = state;
+    // A port whose other end has died says nothing by itself: the shell's word is what ends it.
+    if (state.type !== 'starting' && state.type !== 'running') this.#connection.disconnect();
+  }
+}
+
+function laptopsOf(cluster: ClusterStatus | null): readonly NewcomerLine[] {
+  return cluster === null ? [] : [...cluster.members, ...cluster.newcomers];
+}
+
+function takesPartIn({ phase, cluster }: MemberStatus): ClusterStatus | null {
+  return phase.type === 'repairing' || phase.type === 'rejoining' ? null : cluster;
+}

@@ -1,0 +1,40 @@
+import type { MemberConnection } from '../../client/rpc.ts';
+import type { MemberState } from '../group/member-state.svelte.ts';
+import type { NoteListState } from './note-list-state.svelte.ts';
+import type { PresenceState } from './presence-state.svelte.ts';
+import type { OpenNotes } from '../sync/open-notes.ts';
+
+export interface EmptyNoteSources {
+  readonly connection: Pick<MemberConnection, 'call'>;
+  readonly member: Pick<MemberState, 'self'>;
+  readonly notes: Pick<NoteListState, 'unnamed' | 'find' | 'delete'>;
+  readonly openNotes: Pick<OpenNotes, 'settled' | 'unsettled'>;
+  readonly presence: Pick<PresenceState, 'peopleIn'>;
+}
+
+const settleLimitMs = 1_000;
+
+/**
+ * Deletes the notes that this window created and that got neither a title nor text, unless the person still has them open. A note
+ * stays if someone else has it open or has changed it. If such a change is still on its way, it brings the note back.
+ */
+export async function removeEmptyNotes(sources: EmptyNoteSources, isOpen: (note: string) => boolean): Promise<void> {
+  const { connection, member, notes, openNotes, presence } = sources;
+  for (const [note, givenTitle] of [...notes.unnamed]) {
+    if (isOpen(note)) continue;
+    try {
+      await openNotes.settled(settleLimitMs);
+      const { title, text } = await connection.call('notes.read', { note, local: true });
+      // Meanwhile, the person may have returned or named the note.
+      if (isOpen(note) || !notes.unnamed.delete(note)) continue;
+      const line = notes.find(note);
+      const isEmpty =
+        title === givenTitle && text.trim() === '' && !openNotes.unsettled().some((each) => each.note === note);
+      const isOwn = line?.changedByMember === member.self && !line.pinned && presence.peopleIn(note).length === 0;
+      if (isEmpty && isOwn) await notes.delete(note);
+    } catch {
+      // The note is deleted already, or the member is away. An empty note that stays does no harm.
+      notes.unnamed.delete(note);
+    }
+  }
+}

@@ -1,0 +1,155 @@
+import type { NoteLine } from '../../../src/api/contract.ts';
+import { Action } from '../../ui/action.svelte.ts';
+import { failureCode } from '../../client/failure.ts';
+import { isBulk, updateNoteList, type ListChange } from './note-list.ts';
+import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
+import { remember, remembered } from '../../ui/window-memory.ts';
+
+/** The list of notes and which of them is open. */
+export class NoteListState {
+  readonly #connection: MemberConnection;
+  #notes = $state.raw<readonly NoteLine[] | null>(null);
+  #failure = $state.raw<FailureCode | null>(null);
+  #selected = $state<string | null>(null);
+  #showsHistory = $state(false);
+  #fresh = $state<string | null>(null);
+  /** The creation of a note without a title. */
+  readonly creating = new Action();
+  /** The notes that this window created and has not renamed, with the title that they were given. */
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- no screen shows it
+  readonly unnamed = new Map<string, string>();
+  #unkept = $state.raw<readonly string[]>([]);
+  /** Drawing a list of new rows four times a second would take as long as the import that brings them. */
+  #heldBack: ListChange[] = [];
+  #holding: ReturnType<typeof setTimeout> | null = null;
+
+  constructor(connection: MemberConnection) {
+    this.#connection = connection;
+    connection.on('notes', (event) => {
+      if (event.type === 'replaced') void this.load();
+      else this.#changed(event);
+    });
+    connection.onConnected(() => void this.load());
+  }
+
+  /** Newest change first. Null until they are read. */
+  get notes(): readonly NoteLine[] | null {
+    return this.#notes;
+  }
+
+  get failure(): FailureCode | null {
+    return this.#failure;
+  }
+
+  /** The id of the open note. It stays when someone deletes that note, so that its text can be saved. */
+  get selected(): string | null {
+    return this.#selected;
+  }
+
+  /** The ids of notes whose last changes are only in this window: they could not be kept on the disk. */
+  get unkept(): readonly string[] {
+    return this.#unkept;
+  }
+
+  takeUnkept(notes: ReadonlySet<string>): void {
+    this.#unkept = [...notes];
+  }
+
+  select(note: string | null): void {
+    this.#showHeldBack();
+    this.#showsHistory = false;
+    this.#selected = note;
+    this.#fresh = null;
+    if (note !== null) remember('note', note);
+  }
+
+  /** True if the history is open beside the selected note. */
+  get showsHistory(): boolean {
+    return this.#showsHistory;
+  }
+
+  toggleHistory(isShown = !this.#showsHistory): void {
+    this.#showsHistory = isShown;
+  }
+
+  /** A note that was just created without a title: the title comes first. */
+  get fresh(): string | null {
+    return this.#fresh;
+  }
+
+  find(note: string): NoteLine | null {
+    return this.#notes?.find((each) => each.note === note) ?? null;
+  }
+
+  async load(): Promise<void> {
+    try {
+      this.#take((await this.#connection.call('notes.list', {})).notes);
+    } catch (error) {
+      // A laptop without a cluster has no notes: the welcome screen speaks for that.
+      this.#notes = ['not-a-member', 'damaged'].includes(failureCode(error)) ? null : this.#notes;
+      this.#failure = failureCode(error);
+    }
+  }
+
+  /** Creates a note with this title and text, opens it and answers its id. */
+  async create(title: string, text = ''): Promise<string> {
+    const { note } = await this.#connection.call('notes.create', { title, timeoutMs: writeTimeoutMs });
+    if (text !== '') await this.#connection.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: text }] });
+    this.select(note);
+    return note;
+  }
+
+  /** Creates a note for which the person still has to type a title. */
+  async createFresh(title: string): Promise<void> {
+    await this.creating.run(async () => {
+      this.#fresh = await this.create(title);
+      this.unnamed.set(this.#fresh, title);
+    });
+  }
+
+  async rename(note: string, title: string): Promise<void> {
+    this.unnamed.delete(note);
+    await this.#connection.call('notes.rename', { note, title, timeoutMs: writeTimeoutMs });
+  }
+
+  async pin(note: string, pinned: boolean): Promise<void> {
+    await this.#connection.call('notes.pin', { note, pinned, timeoutMs: writeTimeoutMs });
+  }
+
+  async delete(note: string): Promise<void> {
+    await this.#connection.call('notes.delete', { note, timeoutMs: writeTimeoutMs });
+    if (this.#selected === note) this.#selected = null;
+  }
+
+  #changed(change: ListChange): void {
+    if (this.#notes === null) return;
+    this.#heldBack.push(change);
+    const isUrgent = !isBulk(change) || change.notes.some(({ note }) => note === this.#selected);
+    if (isUrgent || this.#holding === null) this.#showHeldBack();
+    if (!isBulk(change)) return;
+    this.#holding ??= setTimeout(() => this.#hold(), bulkIntervalMs);
+  }
+
+  #hold(): void {
+    this.#holding = this.#heldBack.length === 0 ? null : setTimeout(() => this.#hold(), bulkIntervalMs);
+    this.#showHeldBack();
+  }
+
+  #showHeldBack(): void {
+    if (this.#notes !== null && this.#heldBack.length > 0)
+      this.#take(this.#heldBack.reduce(updateNoteList, this.#notes));
+  }
+
+  #take(notes: readonly NoteLine[]): void {
+    this.#heldBack = [];
+    this.#notes = notes;
+    this.#failure = null;
+    // The note that was open before the last restart.
+    const last = remembered('note');
+    this.#selected ??= (notes.find(({ note }) => note === last) ?? notes[0])?.note ?? null;
+  }
+}
+
+/** After this a change is shown as waiting: it is on this disk, and no majority has it yet. */
+const writeTimeoutMs = 1_000;
+const bulkIntervalMs = 3_000;

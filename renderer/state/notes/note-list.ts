@@ -1,0 +1,46 @@
+import type { Events, NoteLine } from '../../../src/api/contract.ts';
+import { inListOrder } from '../../../src/api/notes/note-order.ts';
+
+export type ListChange = Extract<Events['notes'], { type: 'changed' }>;
+
+/** Returns true for a change that is too large for typing people. More such changes usually follow, as in an import. */
+export function isBulk(event: Events['notes']): boolean {
+  return event.type === 'changed' && event.notes.length >= 8;
+}
+
+/** Returns the list after a change, the last changed note first. */
+export function updateNoteList(lines: readonly NoteLine[], { notes, deleted }: ListChange): readonly NoteLine[] {
+  const gone = new Set([...deleted, ...notes.map(({ note }) => note)]);
+  const others = lines.filter(({ note }) => !gone.has(note));
+  return inListOrder([...notes, ...others].sort((a, b) => b.changedIndex - a.changedIndex));
+}
+
+export interface NoteGroup {
+  /** The start of the day in local time, in milliseconds since 1970. */
+  readonly day: number | 'pinned' | 'unknown';
+  readonly rows: { readonly line: NoteLine; readonly atMs: number }[];
+}
+
+/**
+ * Groups the first `count` notes: the pinned ones, and then the others by day. The log decides the order, and clocks may be
+ * wrong, so a note's time is never in the future and never before that of the note below. Imported notes keep their dates.
+ */
+export function groupNotes(lines: readonly NoteLine[], nowMs: number, count: number): NoteGroup[] {
+  let belowMs = 0;
+  const rows = [...lines].reverse().map((line) => {
+    if (line.dated === true) return { line, atMs: Math.min(line.changedAtMs, nowMs) };
+    const atMs = Math.max(belowMs, Math.min(line.changedAtMs, nowMs));
+    // A waiting change has no place in the log yet. Its note moves up alone.
+    if (!line.waiting) belowMs = atMs;
+    return { line, atMs };
+  });
+  rows.reverse().sort((a, b) => Number(b.line.pinned) - Number(a.line.pinned) || b.atMs - a.atMs);
+  const groups: NoteGroup[] = [];
+  for (const row of rows.slice(0, count)) {
+    const day = row.line.pinned ? 'pinned' : row.atMs === 0 ? 'unknown' : new Date(row.atMs).setHours(0, 0, 0, 0);
+    const last = groups.at(-1);
+    if (last?.day === day) last.rows.push(row);
+    else groups.push({ day, rows: [row] });
+  }
+  return groups;
+}

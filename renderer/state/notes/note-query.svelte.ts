@@ -1,0 +1,44 @@
+import type { Events } from '../../../src/api/contract.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+import { isBulk } from './note-list.ts';
+import { Query } from '../query.svelte.ts';
+
+/** The member reads every changed note again for an answer. */
+const intervalMs = 1_000;
+
+/** A question about all notes, whose answer stays up to date until `stop`. */
+export class NoteQuery<Answer> extends Query<Answer> {
+  readonly #listeners: readonly (() => void)[];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  /** @param ignored a note whose changes do not affect the answer */
+  constructor(connection: MemberConnection, ask: () => Promise<Answer>, ignored?: string) {
+    super(ask);
+    const matters = (event: Events['notes']): boolean =>
+      event.type === 'replaced' || event.deleted.length > 0 || event.notes.some(({ note }) => note !== ignored);
+    this.#listeners = [
+      connection.onConnected(() => void this.load()),
+      connection.on('notes', (event) => {
+        // The question waits until an import has ended.
+        if (isBulk(event)) this.#cancel();
+        if (matters(event)) this.#timer ??= setTimeout(() => void this.load(), intervalMs);
+      }),
+    ];
+    void this.load();
+  }
+
+  override load(): Promise<void> {
+    this.#cancel();
+    return super.load();
+  }
+
+  stop(): void {
+    this.#cancel();
+    for (const remove of this.#listeners) remove();
+  }
+
+  #cancel(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+}

@@ -1,0 +1,42 @@
+import type { ReadingPlace } from '../../editor/reading-place.ts';
+
+export interface TrailStop {
+  readonly note: string;
+  /** Null: the note was not on the screen. */
+  readonly place: ReadingPlace | null;
+}
+
+export type TrailDirection = 'back' | 'forward';
+
+const mostStops = 100;
+
+/** The places in notes that the person has left, for Back and Forward. */
+export class NoteTrail {
+  readonly #exists: (note: string) => boolean;
+  /** The nearest stop comes last. */
+  #stops = $state.raw<Readonly<Record<TrailDirection, readonly TrailStop[]>>>({ back: [], forward: [] });
+
+  constructor(exists: (note: string) => boolean) {
+    this.#exists = exists;
+  }
+
+  leads(direction: TrailDirection): boolean {
+    return this.#stops[direction].some(({ note }) => this.#exists(note));
+  }
+
+  /** The person goes somewhere new. */
+  leave(here: TrailStop): void {
+    this.#stops = { back: [...this.#stops.back.slice(1 - mostStops), here], forward: [] };
+  }
+
+  /** Returns the next stop whose note still exists. The opposite direction then leads to `here`. */
+  step(direction: TrailDirection, here: TrailStop | null): TrailStop | undefined {
+    const ahead = this.#stops[direction].filter(({ note }) => this.#exists(note));
+    const next = ahead.pop();
+    if (next === undefined) return undefined;
+    const opposite = direction === 'back' ? 'forward' : 'back';
+    const behind = here === null ? this.#stops[opposite] : [...this.#stops[opposite], here];
+    this.#stops = { ...this.#stops, [direction]: ahead, [opposite]: behind };
+    return next;
+  }
+}

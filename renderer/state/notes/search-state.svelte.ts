@@ -1,0 +1,98 @@
+import fuzzysort from 'fuzzysort';
+import type { MatchRange, NoteLine, SearchHit } from '../../../src/api/contract.ts';
+import { failureCode } from '../../client/failure.ts';
+import type { NoteListState } from './note-list-state.svelte.ts';
+import type { FailureCode, Member } from '../../client/rpc.ts';
+
+/** The answer to a query. It does not change while people edit notes, so that nothing jumps. */
+interface SearchAnswer {
+  readonly query: string;
+  readonly hits: readonly SearchHit[];
+  /** The reason why texts could not be searched. Then only titles were. */
+  readonly failure: FailureCode | null;
+}
+
+const recentNotes = 6;
+/** Titles that are only similar to the query. */
+const similarTitles = { limit: 3, threshold: 0.3 };
+/** Almost every title contains two given letters. */
+const shortestSimilar = 3;
+
+/** The palette with notes and commands. Open it with `open`. */
+export class SearchState {
+  readonly #member: Member;
+  readonly #notes: Pick<NoteListState, 'notes'>;
+  #isOpen = $state(false);
+  #answer = $state.raw<SearchAnswer>({ query: '', hits: [], failure: null });
+  #latest: Promise<void> = Promise.resolve();
+  #query = '';
+
+  constructor(member: Member, notes: Pick<NoteListState, 'notes'>) {
+    this.#member = member;
+    this.#notes = notes;
+  }
+
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  get answer(): SearchAnswer {
+    return this.#answer;
+  }
+
+  open(): void {
+    if (this.#isOpen) return;
+    this.find('');
+    this.#isOpen = true;
+  }
+
+  close(): void {
+    this.#isOpen = false;
+  }
+
+  find(query: string): void {
+    this.#query = query;
+    this.#latest = this.#find(query);
+  }
+
+  /** Resolves when `answer` belongs to the last query. */
+  async settled(): Promise<void> {
+    let latest;
+    do await (latest = this.#latest);
+    while (latest !== this.#latest);
+  }
+
+  async #find(query: string): Promise<void> {
+    // The member uses an empty query to prepare for the next ones.
+    const searching = this.#member.call('search', { text: query });
+    if (query.trim() === '') {
+      const recent = (this.#notes.notes ?? []).slice(0, recentNotes);
+      this.#answer = { query, hits: recent.map((line) => titleHit(line, [])), failure: null };
+      await searching.catch(() => undefined);
+      return;
+    }
+    try {
+      const { hits } = await searching;
+      if (query === this.#query && hits !== null) this.#take({ query, hits, failure: null });
+    } catch (error) {
+      if (query === this.#query) this.#take({ query, hits: [], failure: failureCode(error) });
+    }
+  }
+
+  #take(answer: SearchAnswer): void {
+    const others = (this.#notes.notes ?? []).filter(({ note }) => !answer.hits.some(({ line }) => line.note === note));
+    const isShort = answer.query.trim().length < shortestSimilar;
+    const similar = isShort ? [] : fuzzysort.go(answer.query, others, { key: ({ title }) => title, ...similarTitles });
+    const hits = similar.map(({ obj, indexes }) =>
+      titleHit(
+        obj,
+        indexes.map((index) => [index, index + 1] as const),
+      ),
+    );
+    this.#answer = { ...answer, hits: [...answer.hits, ...hits] };
+  }
+}
+
+function titleHit(line: NoteLine, titleMatches: readonly MatchRange[]): SearchHit {
+  return { line, titleMatches, match: null };
+}

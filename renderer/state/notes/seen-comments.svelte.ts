@@ -1,0 +1,33 @@
+import { SvelteMap } from 'svelte/reactivity';
+import type { NoteLine } from '../../../src/api/contract.ts';
+import { remember, remembered } from '../../ui/window-memory.ts';
+
+/** Remembers which comments of each note this laptop has shown. */
+class SeenComments {
+  /** The notes that were seen since the start. The storage has the others. */
+  readonly #recent = new SvelteMap<string, readonly number[]>();
+
+  hasUnseen({ note, comments = [] }: NoteLine): boolean {
+    const seen = comments.length === 0 ? [] : this.#of(note);
+    return comments.some((each) => !seen.includes(each));
+  }
+
+  /** Resolved comments stay known for a while, because undo brings them back. */
+  see(line: NoteLine): void {
+    if (!this.hasUnseen(line)) return;
+    const { note, comments = [] } = line;
+    const resolved = this.#of(note).filter((each) => !comments.includes(each));
+    const seen = [...resolved.slice(-mostResolved), ...comments];
+    remember(`comments.${note}`, seen);
+    this.#recent.set(note, seen);
+  }
+
+  #of(note: string): readonly number[] {
+    const known: unknown = this.#recent.get(note) ?? remembered(`comments.${note}`);
+    return Array.isArray(known) ? known.filter((each) => typeof each === 'number') : [];
+  }
+}
+
+const mostResolved = 100;
+
+export const seenComments = new SeenComments();

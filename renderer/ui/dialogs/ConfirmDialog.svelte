@@ -1,0 +1,65 @@
+<!-- Asks before an action that has no undo. Stays open while the action runs, and shows why it failed. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { Action } from '../action.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Dialog from './Dialog.svelte';
+  import { closeDialog } from './close-dialog.ts';
+
+  interface Props {
+    title: string;
+    confirmLabel: string;
+    /** Null: no second button. */
+    cancelLabel?: string | null;
+    action: Action;
+    /** True if the action deletes something. */
+    danger?: boolean;
+    /** True until the person has made all choices. */
+    disabled?: boolean;
+    onconfirm: () => void;
+    onclose: () => void;
+    children: Snippet;
+  }
+  let {
+    title,
+    confirmLabel,
+    cancelLabel,
+    action,
+    danger = true,
+    disabled = false,
+    onconfirm,
+    onclose,
+    children,
+  }: Props = $props();
+
+  const t = $derived(i18n.messages);
+</script>
+
+<Dialog {title} data-testid="confirm-dialog" {onclose}>
+  <div class="words">{@render children()}</div>
+  {#if action.failure !== null}<p class="error" role="alert">{t.failures[action.failure]}</p>{/if}
+  <div class="actions">
+    {#if cancelLabel !== null}
+      <button type="button" class="button" data-testid="cancel-button" onclick={closeDialog}
+        >{cancelLabel ?? t.app.cancel}</button
+      >
+    {/if}
+    <button
+      type="button"
+      class="button"
+      class:danger
+      class:primary={!danger}
+      disabled={disabled || action.busy}
+      data-testid="confirm-button"
+      onclick={onconfirm}
+    >
+      {confirmLabel}
+    </button>
+  </div>
+</Dialog>
+
+<style>
+  .error {
+    margin-bottom: 12px;
+  }
+</style>

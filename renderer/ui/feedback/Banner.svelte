@@ -1,0 +1,56 @@
+<!-- A line across the top of the window, for as long as something needs attention. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import Icon from '../Icon.svelte';
+
+  interface Props {
+    title: string;
+    text?: string;
+    isGrave?: boolean;
+    /** True if nothing is wrong. */
+    isNews?: boolean;
+    testId: string;
+    type?: string;
+    /** A button that leads on. */
+    children?: Snippet;
+  }
+  let { title, text = '', isGrave = false, isNews = false, testId, type, children }: Props = $props();
+</script>
+
+<div class="banner" class:grave={isGrave} class:news={isNews} data-testid={testId} data-type={type}>
+  <Icon name={isNews ? 'info' : 'warning'} />
+  <p><strong>{title}</strong> {text}</p>
+  {@render children?.()}
+</div>
+
+<style>
+  .banner {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    min-height: 44px;
+    padding: 5px 10px 5px 16px;
+    background: var(--warn-soft);
+    --tone: var(--warn);
+  }
+  .grave {
+    background: var(--danger-soft);
+    --tone: var(--danger);
+  }
+  .news {
+    background: var(--accent-soft);
+    --tone: var(--accent);
+  }
+  .banner > :global(svg) {
+    color: var(--tone);
+  }
+  p {
+    flex: 1;
+    min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  strong {
+    margin-inline-end: 8px;
+    font-weight: 650;
+  }
+</style>

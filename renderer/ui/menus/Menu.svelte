@@ -1,0 +1,87 @@
+<!-- A button that opens a menu below itself. The arrow keys move between its buttons, and Escape closes it. -->
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import Icon from '../Icon.svelte';
+  import type { IconName } from '../icons.ts';
+  import { menuItems, moveInMenu } from './menu-keys.ts';
+
+  interface Props {
+    label: string;
+    /** The name of a key that opens the menu. */
+    shortcut?: string | null;
+    /** Null: only the text. */
+    icon?: IconName | null;
+    /** Appears beside the icon. */
+    text?: string;
+    testId?: string;
+    /** Only for reading. */
+    isOpen?: boolean;
+    /** Buttons with `role="menuitem"`. */
+    children: Snippet;
+  }
+  let {
+    label,
+    shortcut = null,
+    icon = 'more',
+    text,
+    testId = 'menu-button',
+    isOpen = $bindable(false),
+    children,
+  }: Props = $props();
+  const id = $props.id();
+  let button: HTMLButtonElement;
+  let menu: HTMLDivElement;
+
+  export function toggle(): void {
+    menu.togglePopover();
+  }
+
+  async function toggled(event: ToggleEvent): Promise<void> {
+    isOpen = event.newState === 'open';
+    if (!isOpen) return;
+    const { right, bottom } = button.getBoundingClientRect();
+    menu.style.top = `${bottom + 6}px`;
+    menu.style.maxHeight = `calc(100vh - ${bottom + 18}px)`;
+    // The menu stays at its side of the window if the window changes its size.
+    const { clientWidth } = document.documentElement;
+    menu.style.right = right < clientWidth / 2 ? `calc(100% - ${right}px)` : `${clientWidth - right}px`;
+    await tick();
+    (menu.querySelector<HTMLElement>('[aria-current]') ?? menuItems(menu)[0])?.focus();
+  }
+</script>
+
+<button
+  bind:this={button}
+  type="button"
+  class="button quiet"
+  class:square={text === undefined}
+  aria-label={label}
+  title={shortcut === null ? label : `${label} (${shortcut})`}
+  aria-haspopup="menu"
+  aria-expanded={isOpen}
+  popovertarget={id}
+  data-testid={testId}
+>
+  {#if icon !== null}<Icon name={icon} />{/if}{text}
+</button>
+<!-- svelte-ignore a11y_interactive_supports_focus -->
+<div
+  bind:this={menu}
+  {id}
+  class="menu"
+  role="menu"
+  aria-label={label}
+  popover="auto"
+  ontoggle={(event) => void toggled(event)}
+  onkeydown={(event) => moveInMenu(event, menu)}
+  onclick={() => menu.hidePopover()}
+>
+  {@render children()}
+</div>
+
+<style>
+  .menu :global(small) {
+    color: var(--ink-3);
+    font-size: var(--text-hint);
+  }
+</style>

@@ -1,0 +1,37 @@
+import { z } from 'zod';
+import { copyId } from '../notes/copies.ts';
+import type { BackupLine } from '../cluster/member-status.ts';
+import { name, path, wait } from '../shared/parameters.ts';
+
+export const backupMethods = {
+  /**
+   * Writes the committed notes into one file. Replaces an existing file. Needs no majority. `copy`: as in `notes.export`.
+   */
+  'backup.save': z.object({ path, copy: copyId.optional() }).strict(),
+  /** Checks every byte of a backup and describes its contents. */
+  'backup.inspect': z.object({ path }).strict(),
+  /** Creates a cluster, as `create` does, with the notes and their history from a backup. */
+  'backup.restore': z.object({ path, clusterName: name.optional(), name: name.optional() }).strict(),
+  /**
+   * Adds the notes of a backup to this cluster, except for notes with the same text as an existing one. If another note has
+   * the same title, `mark` is appended to the new title. `timeoutMs` applies to each note.
+   */
+  'backup.import': z.object({ path, mark: z.string().max(40).optional(), ...wait }).strict(),
+  /**
+   * Creates a new cluster from the readable notes, in the phase `read-only`. Keeps the damaged files, and a backup of the
+   * readable notes next to them.
+   */
+  'backup.startAnew': z.object({ clusterName: name.optional() }).strict(),
+} as const;
+
+export interface BackupResults {
+  /**
+   * `index`: the last entry in the backup. `waiting`: the number of edits that no majority has, and
+   * that are not in the backup. `missingImages`: the number of images in the notes that this laptop does not have.
+   */
+  'backup.save': { path: string; bytes: number; notes: number; index: number; waiting: number; missingImages: number };
+  'backup.inspect': BackupLine;
+  'backup.restore': Record<string, never>;
+  'backup.import': { imported: number; skipped: number };
+  'backup.startAnew': { keptIn: string };
+}

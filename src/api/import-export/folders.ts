@@ -1,0 +1,112 @@
+import { z } from 'zod';
+import { copyId } from '../notes/copies.ts';
+import { none, noteId, path, wait } from '../shared/parameters.ts';
+
+/** The file name for notes without a title. */
+const untitled = z.string().max(40).optional();
+
+export const folderMethods = {
+  /**
+   * Creates a folder in `path` with a Markdown file for each note, and their attachments. `note`: exports only this note. `copy`:
+   * exports an archived copy (`copies.list`) instead of the current notes.
+   */
+  'notes.export': z.object({ path, untitled, note: noteId.optional(), copy: copyId.optional() }).strict(),
+  /** Tells what `notes.import` would read in `path`. Changes nothing, and needs no majority. */
+  'notes.previewImport': z.object({ path }).strict(),
+  /**
+   * Adds the Markdown files in the folder or ZIP file `path`, with their attachments. `folderTags`: gives each note its
+   * folder as a nested tag. Otherwise like `backup.import`.
+   */
+  'notes.import': z
+    .object({ path, mark: z.string().max(40).optional(), folderTags: z.boolean().optional(), ...wait })
+    .strict(),
+  /** Makes each `notes.import` resolve after the notes that it has begun. The same call continues the import. */
+  'notes.cancelImport': none,
+  /** Keeps the folder `path` up to date with all notes, also after a restart. Replaces an earlier mirror. */
+  'mirror.start': z.object({ path, untitled }).strict(),
+  /** Turns the mirror off. The files stay. */
+  'mirror.stop': none,
+  /** Compares every file of the mirror with its note, and resolves when the folder is up to date. */
+  'mirror.check': none,
+} as const;
+
+export interface FolderResults {
+  /** `missingImages`: the number of images and files that this laptop does not have. */
+  'notes.export': { folder: string; notes: number; missingImages: number };
+  'notes.previewImport': ImportPreview;
+  'notes.import': ImportReport;
+  'notes.cancelImport': Record<string, never>;
+  'mirror.start': Record<string, never>;
+  'mirror.stop': Record<string, never>;
+  /** Null: the mirror is off. */
+  'mirror.check': { mirror: MirrorLine | null };
+}
+
+export interface ImportPreview {
+  /** The titles of all notes in the folder, also of those that the group has already. */
+  readonly titles: readonly string[];
+  /** The number of other files. Only those that a note refers to are imported. */
+  readonly otherFiles: number;
+  /** The tags that `folderTags` would add, without `#`. */
+  readonly folderTags: readonly string[];
+  /** The remarks about the Markdown files themselves. Those about links come with the report. */
+  readonly remarks: readonly ImportRemark[];
+}
+
+/** The result of importing a folder of Markdown files. */
+export interface ImportReport {
+  /** The titles of the new notes. */
+  readonly imported: readonly string[];
+  /** The number of files that already existed as notes. */
+  readonly skipped: number;
+  /** The number of different images in these notes. */
+  readonly images: number;
+  /** The number of other attached files. */
+  readonly files: number;
+  /** Present if `notes.cancelImport` left notes out. */
+  readonly cancelled?: true;
+  /** At most 10,000 of each kind. */
+  readonly remarks: readonly ImportRemark[];
+  /** The number of further remarks. */
+  readonly omittedRemarks: number;
+}
+
+/** Describes something that was left out or changed. */
+export interface ImportRemark {
+  readonly kind: ImportRemarkKind;
+  /** Relative to the imported folder, with `/`. */
+  readonly file: string;
+  /** The address of a link, the new title, the encoding, the date, or the first damaged line. */
+  readonly detail?: string;
+}
+
+export type ImportRemarkKind =
+  | 'unreadable'
+  | 'not-text'
+  | 'too-long' // for a note
+  | 'symbolic-link'
+  | 'hidden' // the name begins with a dot, or the app keeps the file in its bin or as a backup
+  | 'unsafe-path' // in a ZIP file: outside the archive, too long, or used twice
+  | 'encrypted' // in a ZIP file
+  | 'other-file' // not Markdown, and no note refers to it
+  | 'image-rejected' // an image of more than 100 MB
+  | 'file-too-large' // any other file of more than 100 MB
+  | 'laptops-outdated' // the file needs feature level 2
+  | 'images-full' // the cluster has no space for this image or file
+  | 'missing-target' // a link or image refers to a file that is not in the folder
+  | 'other-encoding' // imported, but the encoding was guessed
+  | 'damaged-text' // imported, with U+FFFD for bytes that are no UTF-8
+  | 'bad-properties' // imported, but the front matter counts as text
+  | 'unclear-date' // imported with the time of the file, because the date in its properties has several meanings or none
+  | 'folder' // its notes were imported without a tag for this folder
+  | 'converted' // imported, but an export has other bytes than the file
+  | 'renamed'; // imported, but another note has its title
+
+/** A folder that this laptop keeps up to date with all notes. */
+export interface MirrorLine {
+  readonly folder: string;
+  /** The files that someone changed. The mirror leaves them alone. */
+  readonly changedFiles: readonly string[];
+  /** True if the folder or its disk is absent, or rejects writes. The mirror retries every 5 s. */
+  readonly isFailing: boolean;
+}

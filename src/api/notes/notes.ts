@@ -1,0 +1,196 @@
+import { z } from 'zod';
+import { linearizable, none, noteId, offset, title, wait } from '../shared/parameters.ts';
+
+/** Longer than the longest note, so that a note that is too long fails with `too-large` instead of `invalid-request`. */
+const inserted = z.string().max(10_000_000);
+
+/** The limit allows a change of every character of the longest note. */
+const change: z.ZodType<Change, Change> = z.array(z.union([offset, z.tuple([offset], inserted)])).max(2_000_001);
+
+const documentUpdate = z.object({
+  clientId: z.string().min(1).max(64),
+  changes: change,
+  /** True if each insertion continues the editor's previous insertion. Scripts may omit this, the app's editors may not. */
+  continues: z.boolean().default(false) as z.ZodType<boolean, boolean>,
+});
+
+export const noteMethods = {
+  'notes.list': z.object({ linearizable, ...wait }).strict(),
+  'notes.create': z.object({ title, note: noteId.optional(), ...wait }).strict(),
+  /** Also updates the links to the note, unless another note has the new title. */
+  'notes.rename': z.object({ note: noteId, title, ...wait }).strict(),
+  /** Pins or unpins a note for the whole group. The time and author of its last change stay. */
+  'notes.pin': z.object({ note: noteId, pinned: z.boolean(), ...wait }).strict(),
+  'notes.delete': z.object({ note: noteId, ...wait }).strict(),
+  /** Returns the other notes with a `[[link]]` that opens this note, last changed first. */
+  'notes.backlinks': z.object({ note: noteId }).strict(),
+  /** Returns the note that a `[[link]]` opens: for `title`, or without it for all present and former titles. */
+  'links.targets': z.object({ title: z.string().max(600).optional() }).strict(),
+  /** Returns up to 1,000 tags, the most used first. */
+  'tags.list': none,
+  /** Returns the notes with a tag, last changed first. `tag` has no `#`. */
+  'tags.notes': z.object({ tag: z.string().max(400) }).strict(),
+  /** Returns the committed text. `local`: with the draft and the waiting edits of this laptop. */
+  'notes.read': z.object({ note: noteId, linearizable, local: z.boolean().optional(), ...wait }).strict(),
+  /**
+   * Changes the local text (`notes.read` with `local`). The splices are in ascending order and do not overlap. All offsets
+   * refer to the text before the call. Resolves when the edit is on this disk, or with `committed` on those of a majority.
+   */
+  'notes.edit': z
+    .object({
+      note: noteId,
+      splices: z
+        .array(z.object({ from: offset, to: offset, insert: inserted }).strict())
+        .min(1)
+        .max(1_000_000),
+      committed: z.boolean().optional(),
+      ...wait,
+    })
+    .strict(),
+  /** Opens the local text for live editing. The client receives `document` events until `notes.close`. */
+  'notes.open': z.object({ note: noteId }).strict(),
+  /** Sends live edits of `version` of the local text. Resolves when they are on this disk. */
+  'notes.push': z
+    .object({
+      note: noteId,
+      epoch: z.string().max(64),
+      version: z.number().int().min(0),
+      updates: z.array(documentUpdate).min(1).max(5000),
+    })
+    .strict(),
+  'notes.close': z.object({ note: noteId }).strict(),
+  /** Lists the deleted notes, last deleted first. */
+  'bin.list': none,
+  /** Brings a note back with its text, for everyone. */
+  'bin.restore': z.object({ note: noteId, ...wait }).strict(),
+  /** Deletes the notes of the bin for ever, except those that were deleted after this laptop last heard of the others. */
+  'bin.empty': z.object(wait).strict(),
+  /**
+   * Searches the titles and texts of all notes, with drafts and waiting edits. Ignores case, accents, character width
+   * and Unicode composition. All words must occur. A new search cancels the previous one of the same client.
+   *
+   * An empty text finds nothing, but makes the next search faster.
+   */
+  search: z.object({ text: z.string().max(200), limit: z.number().int().min(1).max(100).optional() }).strict(),
+} as const;
+
+export interface NoteResults {
+  'notes.list': { notes: NoteLine[] };
+  /** `index`, here and below: the log entry of the change. Null: the change is on this disk and waits for a majority. */
+  'notes.create': { note: string; index: number | null };
+  'notes.rename': { index: number | null };
+  'notes.pin': { index: number | null };
+  'notes.delete': { index: number | null };
+  'notes.backlinks': { links: readonly Backlink[] };
+  /** `title`: in lower case and normalised. */
+  'links.targets': { targets: readonly { title: string; note: string }[] };
+  'tags.list': { tags: readonly TagCount[] };
+  'tags.notes': { notes: readonly string[] };
+  'notes.read': { note: string; title: string; version: number; text: string };
+  'notes.edit': { index: number | null };
+  'notes.open': DocumentState;
+  /** `refused`: the note became too long, so the member reverted some of the updates. */
+  'notes.push': { refused: 'too-large' | null };
+  'notes.close': Record<string, never>;
+  'bin.list': { notes: BinLine[] };
+  'bin.restore': { index: number | null };
+  'bin.empty': { index: number };
+  /** The best hit comes first. Null: a new search of the same client has cancelled this one. */
+  search: { hits: readonly SearchHit[] | null };
+}
+
+/** A note in the list of notes. */
+export interface NoteLine {
+  readonly note: string;
+  readonly title: string;
+  /** Pins are the same for the whole group. */
+  readonly pinned: boolean;
+  readonly version: number;
+  /** The first characters of the text. */
+  readonly preview: string;
+  /** The log entry of the last change. Sort by it to show the last changed note first. */
+  readonly changedIndex: number;
+  /** The name of the member that made the last change. */
+  readonly changedBy: string;
+  readonly changedByMember: string;
+  /** The time of the last change on the clock of that member, and at most the present time here. 0: not known. */
+  readonly changedAtMs: number;
+  /** Present if `changedAtMs` is the date of an imported text. The time then decides the place in the list. */
+  readonly dated?: true;
+  /** A hash of each comment of other people. Absent if there is none. */
+  readonly comments?: readonly number[];
+  /** True if edits of this laptop, or a draft, have not reached a majority yet. */
+  readonly waiting: boolean;
+  /** The members that are known to have the present draft of the note on disk, this one first. Null: there is no draft. */
+  readonly draftHolders: readonly string[] | null;
+}
+
+/** A deleted note. */
+export interface BinLine {
+  readonly note: string;
+  readonly title: string;
+  /** The first characters of the text. */
+  readonly preview: string;
+  /** The name of the member that deleted the note. */
+  readonly deletedBy: string;
+  readonly deletedByMember: string;
+  /** The time of the deletion, see `NoteLine.changedAtMs`. */
+  readonly deletedAtMs: number;
+  /** The space that the note takes in the bin, which holds 32 MiB. */
+  readonly bytes: number;
+}
+
+/** The local text of an open note: the committed text or a draft, and on top of it the pending edits of this laptop. */
+export interface DocumentState {
+  readonly note: string;
+  readonly title: string;
+  /** Changes when the local text is loaded again. Do not compare versions of different epochs. */
+  readonly epoch: string;
+  /** The number of updates to the local text in this epoch. */
+  readonly version: number;
+  readonly text: string;
+  /** The ranges of the text that no majority has yet, as `[from, to]`. */
+  readonly pending: readonly (readonly [number, number])[];
+  /** The newest version of the note that a majority has. */
+  readonly confirmedVersion: number;
+  /**
+   * The number of updates from each editor that the text contains, and the `end` of the editor's last insertion. Survives
+   * a restart, so that an editor can send exactly its missing updates.
+   */
+  readonly received: readonly { readonly clientId: string; readonly count: number; readonly end: number }[];
+}
+
+/** CodeMirror's `ChangeSet.toJSON()`. */
+export type Change = (number | [number, ...string[]])[];
+
+/** A note that a search found. All ranges are in UTF-16 units. */
+export interface SearchHit {
+  readonly line: NoteLine;
+  /** The ranges of the title that match. */
+  readonly titleMatches: readonly MatchRange[];
+  /** The first match in the text. Null: all words are in the title. */
+  readonly match: {
+    /** The place in the local text, as `notes.open` returns it. */
+    readonly place: MatchRange;
+    /** The part of the line around the place, with “…” if the beginning of the line is missing. */
+    readonly context: string;
+    readonly contextMatches: readonly MatchRange[];
+  } | null;
+}
+
+export type MatchRange = readonly [from: number, to: number];
+
+export interface TagCount {
+  /** In lower case, without `#`. */
+  readonly tag: string;
+  /** The number of notes with the tag. */
+  readonly notes: number;
+}
+
+/** A note that links to another one. */
+export interface Backlink {
+  readonly note: string;
+  readonly title: string;
+  /** The first such link in the local text. */
+  readonly place: MatchRange;
+}

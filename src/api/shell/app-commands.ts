@@ -1,0 +1,179 @@
+/**
+ * The commands of the app, in the order of the palette. The menus, the tooltips, the key handler and the sheet of shortcuts
+ * read this list too. `renderer/screens/commands/commands.ts` carries the commands out.
+ */
+import type { Language } from './languages.ts';
+
+type CommandName = Readonly<Record<Language, string>>;
+
+export interface AppCommand {
+  readonly name: CommandName;
+  /** The name of a switch while the switch is on. */
+  readonly nameWhenOn?: CommandName;
+  /** Other words with which people look for the command, in all languages. */
+  readonly keywords?: string;
+  /** In the notation of CodeMirror: `Mod` is Ctrl, or Cmd on macOS. Menus and tooltips show the first one. */
+  readonly keys?: readonly string[];
+  /** Replaces `keys` on macOS. */
+  readonly macKeys?: readonly string[];
+  /** A selected note may be behind another screen. An edited note is on the screen. */
+  readonly needs?: 'group' | 'selected-note' | 'edited-note';
+  /** The place in the application menu. */
+  readonly menu?: 'file' | 'view' | 'help';
+  readonly inPalette?: false;
+}
+
+const declared = {
+  'new-note': { name: { en: 'New note', 'zh-CN': '新笔记' }, keys: ['Mod-n'], needs: 'group', menu: 'file' },
+  search: { name: { en: 'Search notes', 'zh-CN': '搜索笔记' }, keys: ['Mod-k'], menu: 'view', inPalette: false },
+  people: {
+    name: { en: 'People and invites', 'zh-CN': '成员和邀请' },
+    keywords: 'group members invite 小组 加入',
+    needs: 'group',
+    menu: 'view',
+  },
+  laptops: {
+    name: { en: 'Laptops', 'zh-CN': '电脑' },
+    keywords: 'group cluster members remove leave Raft 小组 集群 成员 移除 退出',
+    needs: 'group',
+    menu: 'view',
+  },
+  bin: {
+    name: { en: 'Bin', 'zh-CN': '回收站' },
+    keywords: 'deleted trash restore 已删除 恢复 垃圾箱',
+    needs: 'group',
+    menu: 'view',
+  },
+  settings: {
+    name: { en: 'Settings', 'zh-CN': '设置' },
+    keywords: 'options preferences backup name 选项 偏好 备份 名称',
+    keys: ['Mod-,'],
+    needs: 'group',
+    menu: 'view',
+  },
+  history: {
+    name: { en: 'History', 'zh-CN': '历史' },
+    keywords: 'versions revisions restore compare earlier 版本 修订 恢复 比较',
+    keys: ['Mod-Shift-h'],
+    needs: 'selected-note',
+  },
+  network: {
+    name: { en: 'Network problems', 'zh-CN': '网络问题' },
+    keywords: 'connection firewall find laptop Wi-Fi 连接 防火墙 找不到 电脑',
+  },
+  practice: {
+    name: { en: 'Practice', 'zh-CN': '练习' },
+    keywords: 'lab lessons learn simulation Raft election 实验 课程 学习 模拟 选举',
+  },
+  recording: { name: { en: 'Open a recording…', 'zh-CN': '打开记录…' } },
+  scheme: {
+    name: { en: 'Dark colours', 'zh-CN': '深色' },
+    nameWhenOn: { en: 'Light colours', 'zh-CN': '浅色' },
+    keywords: 'theme mode colors 主题 模式 颜色',
+  },
+  words: {
+    name: { en: 'Show the terms of Raft', 'zh-CN': '显示 Raft 术语' },
+    nameWhenOn: { en: 'Show plain words', 'zh-CN': '使用日常用语' },
+    keywords: 'technical vocabulary consensus 术语 词汇 共识',
+  },
+  language: { name: { en: '简体中文', 'zh-CN': 'English' }, keywords: 'language 语言' },
+  back: {
+    name: { en: 'Back', 'zh-CN': '后退' },
+    keywords: 'previous return 返回 上一篇',
+    keys: ['Alt-ArrowLeft'],
+    macKeys: ['Mod-Alt-ArrowLeft'],
+  },
+  forward: { name: { en: 'Forward', 'zh-CN': '前进' }, keys: ['Alt-ArrowRight'], macKeys: ['Mod-Alt-ArrowRight'] },
+  find: { name: { en: 'Find and replace', 'zh-CN': '查找和替换' }, keys: ['Mod-f'], needs: 'edited-note' },
+  outline: {
+    name: { en: 'Outline', 'zh-CN': '大纲' },
+    keywords: 'headings contents 标题 目录',
+    keys: ['Mod-Shift-o'],
+    needs: 'edited-note',
+  },
+  fold: {
+    name: { en: 'Fold or unfold', 'zh-CN': '折叠或展开' },
+    keywords: 'collapse expand section 收起',
+    keys: ['Mod-j'],
+    needs: 'edited-note',
+  },
+  'fold-all': {
+    name: { en: 'Fold or unfold all', 'zh-CN': '全部折叠或展开' },
+    keywords: 'collapse expand sections 收起',
+    keys: ['Mod-Shift-j'],
+    needs: 'edited-note',
+  },
+  comment: {
+    name: { en: 'Add a comment', 'zh-CN': '添加评论' },
+    keywords: 'reply remark annotate 回复 批注',
+    keys: ['Mod-Shift-m'],
+    needs: 'edited-note',
+  },
+  'next-comment': { name: { en: 'Next comment', 'zh-CN': '下一条评论' }, keys: ['F8'], needs: 'edited-note' },
+  rename: { name: { en: 'Rename', 'zh-CN': '重命名' }, keys: ['F2'], needs: 'edited-note' },
+  image: { name: { en: 'Insert an image…', 'zh-CN': '插入图片…' }, needs: 'edited-note' },
+  file: {
+    name: { en: 'Attach a file…', 'zh-CN': '添加附件…' },
+    keywords: 'pdf document attachment 文件',
+    needs: 'edited-note',
+  },
+  pin: {
+    name: { en: 'Pin for everyone', 'zh-CN': '为所有人置顶' },
+    nameWhenOn: { en: 'Unpin', 'zh-CN': '取消置顶' },
+    needs: 'edited-note',
+    inPalette: false,
+  },
+  tag: { name: { en: 'Add tag', 'zh-CN': '添加标签' }, needs: 'edited-note', inPalette: false },
+  authors: {
+    name: { en: 'Who wrote this?', 'zh-CN': '谁写的？' },
+    nameWhenOn: { en: 'Hide who wrote this', 'zh-CN': '隐藏作者' },
+    keywords: 'authors blame colours margin 作者 颜色',
+    needs: 'edited-note',
+  },
+  copy: { name: { en: 'Copy as Markdown', 'zh-CN': '复制为 Markdown' }, needs: 'edited-note' },
+  export: {
+    name: { en: 'Export this note…', 'zh-CN': '导出这篇笔记…' },
+    keywords: 'save Markdown HTML PDF 另存',
+    needs: 'edited-note',
+  },
+  print: { name: { en: 'Print this note…', 'zh-CN': '打印这篇笔记…' }, keys: ['Mod-p'], needs: 'edited-note' },
+  // A person who searches for this word must not change the note for everyone. The same holds for pins and tags.
+  delete: { name: { en: 'Delete', 'zh-CN': '删除' }, needs: 'edited-note', inPalette: false },
+  'export-all': {
+    name: { en: 'Export all notes…', 'zh-CN': '导出全部笔记…' },
+    keywords: 'save Markdown HTML PDF 另存',
+    needs: 'group',
+    menu: 'file',
+  },
+  import: {
+    name: { en: 'Import a Markdown folder…', 'zh-CN': '导入 Markdown 文件夹…' },
+    keywords: 'Obsidian Joplin Notion Logseq Bear vault 仓库',
+    needs: 'group',
+    menu: 'file',
+  },
+  'import-archive': {
+    name: { en: 'Import a ZIP file…', 'zh-CN': '导入 ZIP 文件…' },
+    keywords: 'Notion Bear archive 压缩包',
+    needs: 'group',
+    menu: 'file',
+  },
+  mirror: {
+    name: { en: 'Mirror the notes to a folder…', 'zh-CN': '把笔记镜像到文件夹…' },
+    keywords: 'sync git grep Markdown 同步',
+    needs: 'group',
+  },
+  guide: { name: { en: 'Guide', 'zh-CN': '使用指南' }, keywords: 'help manual 帮助 手册', menu: 'help' },
+  shortcuts: {
+    name: { en: 'Keyboard shortcuts', 'zh-CN': '快捷键' },
+    keywords: 'help keys 帮助 键盘',
+    keys: ['F1', 'Mod-/'],
+    menu: 'help',
+  },
+} satisfies Record<string, AppCommand>;
+
+export type AppCommandId = keyof typeof declared;
+export const appCommands: Readonly<Record<AppCommandId, AppCommand>> = declared;
+export const appCommandIds = Object.keys(declared) as readonly AppCommandId[];
+
+/** The application menu sends these to the page. Electron's roles for Undo and Redo do not reach the history of the editor. */
+export type MenuCommand = AppCommandId | 'undo' | 'redo';

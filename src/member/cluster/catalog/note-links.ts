@@ -1,0 +1,189 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Backlink } from '../../../api/notes/notes.ts';
+import { tagsAndLinksInSteps, tagsAndLinksOf } from '../../../notes/markdown/note-contents.ts';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { Applied } from '../../../notes/state/applied.ts';
+import type { LinksCommand } from '../../../notes/state/link-update.ts';
+import type { NoteDocument } from '../../../notes/state/notebook.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { linkOwners, outdatedTitles, type NoteTitles } from '../../../notes/text/link-owners.ts';
+import { titleInLink, titleKey, type NoteLink } from '../../../notes/text/tags-and-links.ts';
+import { limits, type Command, type NoteId } from '../../../notes/types.ts';
+import { ApiError } from '../../errors.ts';
+import type { Consensus } from '../../raft/consensus.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import type { Documents } from '../editing/documents.ts';
+import { localTexts, sliceMs } from './local-texts.ts';
+import type { NoteIndex } from './note-index.ts';
+
+export interface NoteLinksOptions {
+  readonly notes: Pick<NotesState, 'texts' | 'document' | 'deletedNotes' | 'titlesOf' | 'rules'>;
+  readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'rename' | 'edit'>;
+  readonly noteIndex: Pick<NoteIndex, 'linksTo'>;
+  readonly consensus: Pick<Consensus, 'run'>;
+}
+
+type NewTitle = Pick<LinksCommand, 'target' | 'newTitle' | 'titledIndex'>;
+type LinkingNote = NoteDocument & { readonly note: NoteId };
+
+/** The link updates of so many notes share one write to the disk. */
+const notesPerWrite = 16;
+const updateTimeoutMs = 10_000;
+
+/** Decides which note a link opens, and writes new titles into links. A link that misses its update opens its note by a former title. */
+export class NoteLinks {
+  readonly #options: NoteLinksOptions;
+  readonly #updates = new SerialQueue();
+
+  constructor(options: NoteLinksOptions) {
+    this.#options = options;
+  }
+
+  /** `title` undefined: returns the targets of all titles. */
+  targets(title?: string): { title: string; note: NoteId }[] {
+    const all = Array.from(this.#owners(), ([key, note]) => ({ title: key, note }));
+    const wanted = title === undefined ? null : titleKey(title);
+    return wanted === null ? all : all.filter((target) => target.title === wanted);
+  }
+
+  /** Returns the links in other notes that open `target`. */
+  async backlinks(target: NoteId): Promise<Backlink[]> {
+    const texts = localTexts(this.#options);
+    let owners: ReadonlyMap<string, NoteId> | undefined;
+    // The owners depend on the titles of all notes, and only matter if a link names one of this note's titles.
+    const local = texts.find(({ note }) => note === target);
+    const own = new Set((local === undefined ? [] : this.#titlesOf(local).titles).map(({ title }) => titleKey(title)));
+    const opensTarget = (key: string): boolean => own.has(key) && (owners ??= this.#owners(texts)).get(key) === target;
+    return (await this.#options.noteIndex.linksTo({ has: opensTarget }, texts)).filter(({ note }) => note !== target);
+  }
+
+  /** Like `Documents.rename`. If a majority has the title in time, also waits for the links. */
+  async rename(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
+    const { notes, documents } = this.#options;
+    if (!notes.rules.hasStamps) return this.#renameWithEdits(note, title, timeoutMs);
+    const endMs = performance.now() + timeoutMs;
+    const index = await documents.rename(note, title, timeoutMs);
+    if (index !== null)
+      await Promise.race([this.#updates.idle(), delay(Math.max(0, endMs - performance.now()), null, { ref: false })]);
+    return index;
+  }
+
+  /** Call this for each command of this member, directly after it was applied. The next command may give an old title to another note. */
+  applied(command: Command, { events }: Applied): void {
+    const { notes } = this.#options;
+    if (!notes.rules.hasStamps || (command.type !== 'rename-note' && command.type !== 'merge-note')) return;
+    if (events.some(({ type }) => type === 'note-renamed'))
+      this.#update(
+        command.note,
+        notes.texts().map(({ note }) => note),
+      );
+    // A draft can contain titles that were replaced while its authors were away.
+    const text = events.some(({ type }) => type === 'note-edited') ? notes.document(command.note)?.text : undefined;
+    if (text?.toString().includes('[[') === true) this.#update(null, [command.note]);
+  }
+
+  #owners(texts = localTexts(this.#options)): Map<string, NoteId> {
+    return linkOwners([...texts.map((each) => this.#titlesOf(each)), ...this.#binTitles()]);
+  }
+
+  /** Includes a title that waits on this laptop. At feature level 1, all titles are equally old. */
+  #titlesOf({ note, title }: SearchableNote): NoteTitles {
+    const titles = this.#options.notes.titlesOf(note);
+    const isWaiting = titles.at(-1)?.title !== title;
+    return { note, titles: isWaiting ? [...titles, { title, index: Number.MAX_SAFE_INTEGER }] : titles };
+  }
+
+  #binTitles(): NoteTitles[] {
+    const { notes } = this.#options;
+    return notes.deletedNotes().map(({ note }) => ({ note, titles: notes.titlesOf(note), isDeleted: true }));
+  }
+
+  /** Reads titles and texts at once, and searches them later. */
+  #update(renamed: NoteId | null, linking: readonly NoteId[]): void {
+    const { notes } = this.#options;
+    const titled = notes.texts().map(({ note }) => ({ note, titles: notes.titlesOf(note) }));
+    const newTitles = new Map<string, NewTitle>();
+    for (const [key, target] of outdatedTitles([...titled, ...this.#binTitles()], renamed)) {
+      const held = notes.titlesOf(target).at(-1);
+      if (held !== undefined)
+        newTitles.set(key, { target, newTitle: titleInLink(held.title), titledIndex: held.index });
+    }
+    if (newTitles.size === 0) return;
+    const documents = linking.flatMap((note) => {
+      const document = notes.document(note);
+      return document === null ? [] : { note, ...document };
+    });
+    this.#updates
+      .run(() => this.#propose(documents, newTitles))
+      .catch((error: unknown) => {
+        // Without a majority, the remaining links keep the former title.
+        if (!(error instanceof ApiError)) console.error('raftpad: links were not updated:', error);
+      });
+  }
+
+  async #propose(documents: readonly LinkingNote[], newTitles: ReadonlyMap<string, NewTitle>): Promise<void> {
+    const { noteIndex, consensus } = this.#options;
+    const linking = new Set((await noteIndex.linksTo(newTitles, documents)).map(({ note }) => note));
+    const commands: LinksCommand[] = [];
+    for (const { note, text, version: base } of documents.filter((each) => linking.has(each.note))) {
+      const contents = await runInSlices(tagsAndLinksInSteps(text.toString()), sliceMs, {});
+      for (const spelling of spellingsOf(contents?.links ?? [])) {
+        const newTitle = newTitles.get(titleKey(spelling.oldTitle));
+        if (newTitle !== undefined)
+          commands.push({ type: 'update-links', note, sequence: 0, base, ...spelling, ...newTitle });
+      }
+    }
+    while (commands.length > 0) {
+      const batch = commands.splice(0, notesPerWrite);
+      await Promise.all(batch.map((command) => consensus.run(command, 'The update of links', updateTimeoutMs)));
+    }
+  }
+
+  /** Feature level 1 remembers no titles, so its links are updated at once, with ordinary edits. */
+  async #renameWithEdits(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
+    const keys = new Map(localTexts(this.#options).map((each) => [each.note, titleKey(each.title)]));
+    const key = keys.get(note) ?? '';
+    keys.delete(note);
+    const taken = new Set(['', ...keys.values()]);
+    const renamed = this.#options.documents.rename(note, title, timeoutMs);
+    if (taken.has(key) || taken.add(key).has(titleKey(title))) return renamed;
+    const edited = this.#updates.run(async () => {
+      // The oldest note comes first, so that the edited notes keep their order in the list.
+      const found = (await this.#options.noteIndex.linksTo(new Set([key]))).reverse();
+      while (found.length > 0)
+        await Promise.all(found.splice(0, notesPerWrite).map((each) => this.#editLinks(each.note, key, title)));
+    });
+    return (await Promise.all([renamed, edited]))[0];
+  }
+
+  async #editLinks(note: NoteId, key: string, title: string): Promise<void> {
+    const { notes, documents } = this.#options;
+    const text = (documents.local(note) ?? notes.document(note))?.text.toString() ?? '';
+    const splices = tagsAndLinksOf(text)
+      .links.filter((link) => titleKey(link.title) === key)
+      .map(({ from, title: old }) => ({ from: from + 2, to: from + 2 + old.length, insert: titleInLink(title) }));
+    try {
+      await documents.edit(note, splices, null);
+    } catch (error) {
+      // A note that is deleted, full or not up to date keeps its links, and must not hold up the others.
+      if (!(error instanceof ApiError && ['unknown-note', 'too-large', 'no-majority'].includes(error.code)))
+        throw error;
+    }
+  }
+}
+
+/** Groups the places of links by their written title, with as many places in a group as one command takes. */
+function spellingsOf(links: readonly NoteLink[]): { readonly oldTitle: string; readonly places: number[] }[] {
+  const groups: ReturnType<typeof spellingsOf> = [];
+  const open = new Map<string, number[]>();
+  for (const { title, from } of links) {
+    let places = open.get(title);
+    if (places === undefined || places.length === limits.updatedLinks) {
+      open.set(title, (places = []));
+      groups.push({ oldTitle: title, places });
+    }
+    places.push(from + 2);
+  }
+  return groups;
+}

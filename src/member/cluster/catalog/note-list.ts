@@ -1,0 +1,95 @@
+import type { Text } from '@codemirror/state';
+import type { NoteLine } from '../../../api/contract.ts';
+import { inListOrder } from '../../../api/notes/note-order.ts';
+import { previewOf } from '../../../notes/state/note.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { NoteId, NoteSummary } from '../../../notes/types.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import type { MemberDirectory } from '../membership/peers/member-directory.ts';
+import type { Consensus } from '../../raft/consensus.ts';
+import { commentHashes } from './comment-hashes.ts';
+import type { Documents } from '../editing/documents.ts';
+
+export interface NoteListOptions {
+  readonly self: MemberId;
+  readonly notes: NotesState;
+  readonly documents: Documents;
+  readonly consensus: Pick<Consensus, 'status'>;
+  readonly directory: Pick<MemberDirectory, 'nameOf' | 'colorOf'>;
+}
+
+/** The list of notes, including drafts and the waiting changes of this laptop. */
+export class NoteList {
+  readonly #options: NoteListOptions;
+
+  constructor(options: NoteListOptions) {
+    this.#options = options;
+  }
+
+  /** The last changed note comes first. */
+  lines(): NoteLine[] {
+    const { notes, documents } = this.#options;
+    const arriving = documents.arrivingNotes().map((note) => this.line(note));
+    const others = notes.notes().map((summary) => this.line(summary.note, summary));
+    return inListOrder([...arriving.reverse(), ...others].filter((line) => line !== null));
+  }
+
+  /** Null: the note does not exist. */
+  line(note: NoteId, summary = this.#options.notes.summary(note)): NoteLine | null {
+    const { self, notes, documents, directory } = this.#options;
+    const local = documents.local(note);
+    const known = summary ?? (local !== null && documents.isArriving(note) ? this.#newSummary(note, local.text) : null);
+    if (known === null || local?.isDeleted === true) return null;
+    const changedAtMs = local?.changedAtMs ?? null;
+    const last = changedAtMs === null ? {} : { changedAtMs, changedBy: local?.changedBy ?? self };
+    const shown = { ...known, ...last, title: local?.title ?? known.title, pinned: local?.pinned ?? known.pinned };
+    const text = (local ?? notes.document(note))?.text;
+    const comments = text === undefined ? [] : commentHashes(text, () => directory.nameOf(self));
+    const line = {
+      ...noteLine(shown, (member) => directory.nameOf(member), documents.isWaiting(note)),
+      ...(comments.length > 0 && { comments }),
+    };
+    if (local?.hasDraft !== true) return line;
+    return { ...line, preview: previewOf(local.text), draftHolders: [self, ...local.holders] };
+  }
+
+  /** Returns the text that this laptop shows. A note that was deleted a moment ago still has its text. */
+  textOf(note: NoteId): string {
+    const { documents, notes } = this.#options;
+    return (documents.local(note) ?? notes.document(note) ?? notes.deletedDocument(note))?.text.toString() ?? '';
+  }
+
+  /** Describes a new or restored note that waits for a majority. The next log entry would put it at this place. */
+  #newSummary(note: NoteId, text: Text): NoteSummary {
+    const { self, notes, consensus } = this.#options;
+    const changedIndex = consensus.status().appliedIndex + 1;
+    const { title, version } = notes.deletedDocument(note) ?? { title: '', version: 0 };
+    return {
+      note,
+      title,
+      pinned: false,
+      version,
+      changedIndex,
+      changedBy: self,
+      changedAtMs: 0,
+      preview: previewOf(text),
+    };
+  }
+}
+
+export function noteLine(summary: NoteSummary, nameOf: (member: string) => string, waiting: boolean): NoteLine {
+  const { changedBy, changedAtMs } = summary;
+  return {
+    ...summary,
+    changedBy: nameOf(changedBy),
+    changedByMember: changedBy,
+    changedAtMs: pastTime(changedAtMs),
+    waiting,
+    draftHolders: null,
+  };
+}
+
+/** Returns a time of another laptop, whose clock may be ahead, without showing a future time. */
+export function pastTime(atMs: number): number {
+  return Math.min(atMs, Date.now());
+}

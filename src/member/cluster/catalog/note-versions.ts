@@ -1,0 +1,115 @@
+import { presentableDiff } from '@codemirror/merge';
+import type { VersionLine } from '../../../api/contract.ts';
+import type { LineAuthors } from '../../../api/notes/history.ts';
+import { describeRevision } from '../../../notes/revisions/describe-revision.ts';
+import { canKeep } from '../../../notes/revisions/revisions.ts';
+import { stepsBack, type NotePast, type RevisionStep } from '../../../notes/revisions/versions.ts';
+import { lineAuthors } from '../../../notes/stamps/line-authors.ts';
+import { newNote } from '../../../notes/stamps/stamped-note.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { ApiError } from '../../errors.ts';
+import { noEffectError } from '../../raft/proposals.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import type { NoteListOptions } from './note-list.ts';
+
+/** A note can have thousands of revisions. Heartbeats and keystrokes wait for at most this long. */
+const sliceMs = 5;
+/** After this time, the comparison replaces larger parts than necessary. */
+const diffMs = 50;
+
+/** Lists, reads and restores the versions of notes. See `src/api/notes/history.ts`. */
+export class NoteVersions {
+  readonly #options: NoteListOptions;
+
+  constructor(options: NoteListOptions) {
+    this.#options = options;
+  }
+
+  async list(note: NoteId): Promise<VersionLine[]> {
+    if (this.#options.documents.local(note)?.isNew === true) return [];
+    const past = this.#pastOf(note);
+    const nowMs = Date.now();
+    const lines: VersionLine[] = [];
+    let oldestText = past.text;
+    const each = (step: RevisionStep): void => {
+      const { index, authors, atMs, kind } = step.revision;
+      lines.push({
+        index,
+        authors: authors
+          .flatMap(({ editor }) => past.editors[editor] ?? [])
+          .map((member) => ({ member, name: this.#options.directory.nameOf(member) })),
+        // A future time is wrong. The revision happened before the next one.
+        atMs: atMs <= nowMs ? atMs : (lines.at(-1)?.atMs ?? nowMs),
+        what: kind === 'restore' ? { type: 'restored' } : { type: 'changed', ...describeRevision(step) },
+      });
+      oldestText = step.before;
+    };
+    await runInSlices(stepsBack(past), sliceMs, { each });
+    const first = lines.pop();
+    if (first === undefined) return [];
+    if (oldestText.length === 0) return [...lines, { ...first, what: { type: 'began' } }];
+    return [...lines, first, { index: first.index - 1, authors: [], atMs: 0, what: { type: 'oldest' } }];
+  }
+
+  /** Throws `unknown-version`. */
+  async read(note: NoteId, index: number): Promise<string> {
+    let text: string | undefined;
+    await runInSlices(stepsBack(this.#pastOf(note)), sliceMs, {
+      each: ({ revision, after, before }) => {
+        if (index === revision.index) text = after.toString();
+        if (index === revision.index - 1) text = before.toString();
+      },
+      until: () => text !== undefined,
+    });
+    if (text !== undefined) return text;
+    throw new ApiError('unknown-version', 'This version is not in the history any more. Choose a later one.');
+  }
+
+  /** Changes only the words that differ, so that the simultaneous edits and the cursors of others keep their places. */
+  async restore(note: NoteId, index: number, timeoutMs: number): Promise<number | null> {
+    const { documents, notes } = this.#options;
+    const wanted = await this.read(note, index);
+    // Waiting edits may still be joined, so their text would never become a version.
+    if (!(await documents.flush(note, timeoutMs))) {
+      throw new ApiError(
+        'no-majority',
+        'The last changes of this note are not in its history yet. Nothing was changed. Try again when more laptops are here.',
+      );
+    }
+    const present = (documents.local(note) ?? this.#pastOf(note)).text.toString();
+    const splices = presentableDiff(present, wanted, { timeout: diffMs }).map(({ fromA, toA, fromB, toB }) => ({
+      from: fromA,
+      to: toA,
+      insert: wanted.slice(fromB, toB),
+    }));
+    if (splices.length === 0) return null;
+    const textBytes = splices.reduce((sum, { from, to }) => sum + Buffer.byteLength(present.slice(from, to)), 0);
+    if (!canKeep({ splices, textBytes }, notes.rules)) {
+      throw new ApiError(
+        'too-large',
+        'The history has no space for the text that this version would replace. Nothing was changed. Update Raftpad on all laptops, or copy the version into a new note.',
+      );
+    }
+    return documents.revise(note, splices, timeoutMs);
+  }
+
+  authors(note: NoteId, from: number, to: number): LineAuthors {
+    const { self, notes, documents, directory } = this.#options;
+    const session = documents.local(note);
+    const { text } = session ?? this.#pastOf(note);
+    const position = session?.position() ?? { epoch: '', version: 0 };
+    if (!notes.rules.hasStamps) return { ...position, isRecorded: false, ranges: [] };
+    const version = session?.draft?.version ?? notes.stamped(note) ?? newNote('', null);
+    const ranges = lineAuthors({ version, text, editor: self }, from, to).map(({ by, ...range }) => ({
+      ...range,
+      by: by === null ? null : { member: by, name: directory.nameOf(by), color: directory.colorOf(by) },
+    }));
+    return { ...position, isRecorded: true, ranges };
+  }
+
+  #pastOf(note: NoteId): NotePast {
+    const past = this.#options.notes.past(note);
+    if (past === null) throw noEffectError('unknown-note');
+    return past;
+  }
+}

@@ -1,0 +1,96 @@
+import { memberId } from '../../../../network/codec/entry-codec.ts';
+import { decodeAdmissions, encodeAdmissions } from '../../../../network/codec/frame-codec.ts';
+import type { SignedAdmission } from '../../../../network/types.ts';
+import { ownRegisters } from '../../../../notes/state/registers.ts';
+import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import type { MemberId } from '../../../../raft/types.ts';
+import { required } from '../../../../wire/checks.ts';
+import { raftpad } from '../../../../wire/generated/raftpad.js';
+import type { Consensus } from '../../../raft/consensus.ts';
+import { SerialQueue } from '../../../shared/serial-queue.ts';
+
+/** Both lists have the latest entry of each laptop, oldest first. */
+export interface RecordedAdmissions {
+  /** See signed-admissions.ts. */
+  readonly signed: readonly SignedAdmission[];
+  /** See guests.ts. */
+  readonly guests: readonly Guest[];
+}
+
+export interface Guest {
+  readonly member: MemberId;
+  readonly invite: string;
+  /** False: the admission is in progress, or was interrupted. */
+  readonly hasJoined: boolean;
+}
+
+type RecordEdit = (before: RecordedAdmissions) => RecordedAdmissions;
+
+const name = ownRegisters.admissions;
+const empty: RecordedAdmissions = { signed: [], guests: [] };
+const writeTimeoutMs = 15_000;
+
+/** The register in which the log records how each laptop was admitted. */
+export class AdmissionRecord {
+  readonly #notes: Pick<NotesState, 'register'>;
+  readonly #consensus: Pick<Consensus, 'run'>;
+  readonly #writes = new SerialQueue();
+  readonly #waiting: RecordEdit[] = [];
+  #nextWrite: Promise<void> | null = null;
+  #decoded: { readonly bytes: Uint8Array | null; readonly record: RecordedAdmissions } = { bytes: null, record: empty };
+
+  constructor(notes: Pick<NotesState, 'register'>, consensus: Pick<Consensus, 'run'>) {
+    this.#notes = notes;
+    this.#consensus = consensus;
+  }
+
+  read(): RecordedAdmissions {
+    const bytes = this.#notes.register(name);
+    if (bytes !== this.#decoded.bytes) this.#decoded = { bytes, record: bytes === null ? empty : decode(bytes) };
+    return this.#decoded.record;
+  }
+
+  /**
+   * Resolves when the edit is committed. Edits that arrive during a write share the next one, because each write contains the
+   * whole record.
+   *
+   * @throws ApiError
+   */
+  change(edit: RecordEdit): Promise<void> {
+    this.#waiting.push(edit);
+    this.#nextWrite ??= this.#writes.run(() => {
+      this.#nextWrite = null;
+      return this.#write(this.#waiting.splice(0));
+    });
+    return this.#nextWrite;
+  }
+
+  async #write(edits: readonly RecordEdit[]): Promise<void> {
+    // Another member may write at the same time.
+    for (let isDone = false; !isDone;) {
+      const value = encode(edits.reduce((record, edit) => edit(record), this.read()));
+      const command = { type: 'compare-and-set-register', name, expected: this.#notes.register(name), value } as const;
+      const { outcome } = await this.#consensus.run(command, 'The admission', writeTimeoutMs);
+      isDone = outcome.type !== 'no-effect' || outcome.reason !== 'not-equal';
+    }
+  }
+}
+
+function encode({ signed, guests }: RecordedAdmissions): Uint8Array {
+  const wire = guests.map((guest) => ({ ...guest, invite: Buffer.from(guest.invite, 'hex') }));
+  // Two messages in a row are one message with the fields of both.
+  return Buffer.concat([encodeAdmissions(signed), raftpad.SignedAdmissions.encode({ admissions: [], guests: wire })]);
+}
+
+function decode(bytes: Uint8Array): RecordedAdmissions {
+  try {
+    const guests = raftpad.SignedAdmissions.decode(bytes).guests.map(({ member, invite, hasJoined }) => ({
+      member: memberId(member, 'guest.member'),
+      invite: Buffer.from(required(invite, 'guest.invite')).toString('hex'),
+      hasJoined: hasJoined === true,
+    }));
+    return { signed: decodeAdmissions(bytes), guests };
+  } catch {
+    return empty; // any member can write to a register
+  }
+}

@@ -1,0 +1,89 @@
+import type { Results } from '../../../../api/contract.ts';
+import { isMember, membersOf } from '../../../../raft/configuration.ts';
+import type { MemberId } from '../../../../raft/types.ts';
+import { ApiError } from '../../../errors.ts';
+import type { Consensus } from '../../../raft/consensus.ts';
+import type { AdmissionRecord, Guest } from './admission-record.ts';
+import type { ConnectedPeers } from '../peers/connected-peers.ts';
+
+/** The number of former guests that the log remembers. The oldest go first. */
+const mostFormer = 100;
+const transferTimeoutMs = 1_500;
+
+export interface GuestsOptions {
+  readonly self: MemberId;
+  readonly record: AdmissionRecord;
+  readonly consensus: Pick<Consensus, 'status' | 'change' | 'transferLeadership'>;
+  readonly connected: Pick<ConnectedPeers, 'has'>;
+}
+
+/** The members that joined with an invite for a room. They have the rights of all members, and can be removed together. */
+export class Guests {
+  readonly #options: GuestsOptions;
+
+  constructor(options: GuestsOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the guests of an invite that are members now, in the order of their arrival. */
+  of(invite: string): readonly MemberId[] {
+    const { configuration } = this.#options.consensus.status();
+    const listed = this.#options.record.read().guests.filter((guest) => guest.invite === invite);
+    return listed.map(({ member }) => member).filter((member) => isMember(configuration, member));
+  }
+
+  /** Returns the entry of a present or former guest. */
+  find(member: MemberId): Guest | undefined {
+    return this.#options.record.read().guests.find((guest) => guest.member === member);
+  }
+
+  /**
+   * Records how laptops join. Call this before their admission, so that a crash leaves no unknown guest.
+   *
+   * @param invite an invite for a room. Null: the laptops join in another way, and are no guests any more
+   * @throws ApiError
+   */
+  async expect(newcomers: readonly MemberId[], invite: string | null): Promise<void> {
+    if (invite === null && newcomers.every((member) => this.find(member) === undefined)) return;
+    const added = invite === null ? [] : newcomers.map((member) => ({ member, invite, hasJoined: false }));
+    await this.#options.record.change((record) => {
+      const members = new Set(membersOf(this.#options.consensus.status().configuration));
+      const guests = [...record.guests.filter(({ member }) => !newcomers.includes(member)), ...added];
+      const forgotten = guests.filter(({ member }) => !members.has(member)).slice(0, -mostFormer);
+      return { ...record, guests: guests.filter((guest) => !forgotten.includes(guest)) };
+    });
+  }
+
+  /** Removes the guests of an invite in one change of membership. Throws ApiError. */
+  async remove(invite: string, timeoutMs: number): Promise<Results['removeGuests']> {
+    const { self, consensus } = this.#options;
+    const deadlineMs = performance.now() + timeoutMs;
+    const guests = this.of(invite);
+    const staying = this.#neededForMajority(guests);
+    const removed = guests.filter((guest) => !staying.includes(guest));
+    const { leader } = consensus.status();
+    if (leader !== null && removed.includes(leader)) {
+      // Left to itself, the leader would probably choose another guest. After a failure, it steps down after its removal.
+      await consensus.transferLeadership(self, Math.min(timeoutMs, transferTimeoutMs)).catch((error: unknown) => {
+        if (!(error instanceof ApiError)) throw error;
+      });
+    }
+    const changes = removed.map((member) => ({ type: 'remove', member }) as const);
+    if (changes.length > 0) await consensus.change(changes, Math.max(1, deadlineMs - performance.now()));
+    return { removed, staying };
+  }
+
+  /**
+   * Returns the fewest guests that give the remaining voters a present majority. Without one, the removal could not be committed,
+   * and its joint configuration would need the guests forever. These guests are fewer than the other voters, which can therefore
+   * remove them later on their own.
+   */
+  #neededForMajority(guests: readonly MemberId[]): MemberId[] {
+    const { self, consensus, connected } = this.#options;
+    const { voters } = consensus.status().configuration;
+    const isHere = (voter: MemberId): boolean => voter === self || connected.has(voter);
+    const others = voters.filter((voter) => !guests.includes(voter));
+    const missing = others.length + 1 - 2 * others.filter(isHere).length;
+    return voters.filter((voter) => guests.includes(voter) && isHere(voter)).slice(0, Math.max(0, missing));
+  }
+}

@@ -1,0 +1,305 @@
+import { randomBytes } from 'node:crypto';
+import os from 'node:os';
+import type { InviteLine, Results } from '../../../../api/contract.ts';
+import { encodeInviteLink } from '../../../../network/invite/invite-link.ts';
+import { inviteBytes, inviteIdOf, inviteKey } from '../../../../network/invite/invite-proof.ts';
+import type { Network } from '../../../../network/network.ts';
+import type { InvitedNewcomer, InviteRegistry, InviteRefusal, JoinAnswer } from '../../../../network/types.ts';
+import { isOpen, type Invite } from '../../../../notes/state/invite-table.ts';
+import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import { limits as notesLimits } from '../../../../notes/types.ts';
+import type { MemberId } from '../../../../raft/types.ts';
+import { ApiError } from '../../../errors.ts';
+import { fingerprint } from '../../../shared/names.ts';
+import { Arrivals } from './arrivals.ts';
+import type { ConnectedPeers } from '../peers/connected-peers.ts';
+import type { MemberDirectory } from '../peers/member-directory.ts';
+import type { Consensus } from '../../../raft/consensus.ts';
+import type { Guests } from './guests.ts';
+import type { JoinApprovals } from './join-approvals.ts';
+
+export interface InvitationsOptions {
+  readonly clusterId: string;
+  readonly network: Pick<Network, 'self'>;
+  readonly notes: NotesState;
+  readonly consensus: Pick<Consensus, 'status' | 'run' | 'read' | 'change'>;
+  readonly directory: Pick<MemberDirectory, 'clusterName' | 'members' | 'nameOf'>;
+  readonly connected: Pick<ConnectedPeers, 'has'>;
+  readonly approvals: Pick<JoinApprovals, 'admitInvited' | 'hasRoomFor'>;
+  readonly guests: Pick<Guests, 'of' | 'find' | 'remove'>;
+}
+
+type Approval = Extract<JoinAnswer, { type: 'approved' }>;
+type Refusal = { readonly type: 'refused'; readonly reason: InviteRefusal };
+
+const what = 'The invite';
+/** For each step of an admission. */
+const stepTimeoutMs = 6_000;
+/** For the change of membership, which may wait for the changes of a whole room. */
+const admissionTimeoutMs = 12_000;
+const retryMs = 60_000;
+/** A member of an earlier level would let the first guest use up the invite. */
+const roomFeatureLevel = 2;
+
+/** When this member applied an invite. */
+interface Received {
+  readonly awakeMs: number;
+  readonly uptimeMs: number;
+  /** On this laptop's clock, for people only. */
+  readonly atMs: number;
+}
+
+/**
+ * The invites of the cluster. They are in its log, so every member accepts them, even while the inviter is away. An invite
+ * lasts for a duration, which each member measures itself. So a wrong clock on another laptop cannot end an invite early.
+ */
+export class Invitations implements InviteRegistry {
+  readonly #options: InvitationsOptions;
+  readonly #received = new Map<string, Received>();
+  readonly #arrivals = new Arrivals();
+  #timer: NodeJS.Timeout | null = null;
+
+  constructor(options: InvitationsOptions) {
+    this.#options = options;
+  }
+
+  /** To be called when the invites in the log have changed. After a restart, their durations begin anew. */
+  changed(): void {
+    const open = this.#options.notes.invites().filter(isOpen);
+    for (const id of this.#received.keys()) if (this.#options.notes.invite(id) === null) this.#received.delete(id);
+    for (const { id } of open) {
+      if (this.#received.has(id)) continue;
+      this.#received.set(id, { awakeMs: performance.now(), uptimeMs: uptimeMs(), atMs: Date.now() });
+    }
+    this.#expireLater(open);
+  }
+
+  stop(): void {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = null;
+  }
+
+  /** All invites, newest first. */
+  lines(): readonly InviteLine[] {
+    const { directory, notes, guests } = this.#options;
+    const laptop = (member: string): NonNullable<InviteLine['by']> => ({
+      member,
+      name: directory.nameOf(member),
+      fingerprint: fingerprint(member),
+    });
+    return notes
+      .invites()
+      .map((invite): InviteLine => {
+        const { state } = invite;
+        const wasEnded = state.type === 'expired' || state.type === 'revoked';
+        const createdAtMs = this.#received.get(invite.id)?.atMs ?? null;
+        return {
+          invite: invite.id,
+          inviter: invite.inviter,
+          inviterName: directory.nameOf(invite.inviter),
+          createdAtMs,
+          expiresAtMs: createdAtMs === null || wasEnded ? null : createdAtMs + invite.durationMs,
+          state: isOpen(invite) && this.#leftMs(invite) <= 0 ? 'expired' : state.type,
+          by: state.type === 'open' ? null : laptop(state.member),
+          guests: isForRoom(invite) ? guests.of(invite.id).map(laptop) : null,
+        };
+      })
+      .reverse();
+  }
+
+  /** Creates an invite. The result contains the only copy of its link, because the log does not have the secret. Throws ApiError. */
+  async create(
+    expiresInMs: number,
+    timeoutMs: number,
+    room = false,
+  ): Promise<{ readonly link: string; readonly invite: string; readonly expiresAtMs: number }> {
+    const { clusterId, network, notes, consensus, directory, connected } = this.#options;
+    if (room) await this.#requireRoomLevel(timeoutMs);
+    const secret = new Uint8Array(randomBytes(inviteBytes.secret));
+    const { publicKey } = await inviteKey(secret, clusterId, network.self);
+    const invite = Buffer.from(inviteIdOf(publicKey.raw, room)).toString('hex');
+    const command = { type: 'create-invite', invite, publicKey: publicKey.raw, durationMs: expiresInMs } as const;
+    const { outcome } = await consensus.run(command, what, timeoutMs);
+    if (outcome.type === 'no-effect') {
+      const most = notesLimits.openInvites;
+      throw new ApiError('refused', `${most} invites are open already. Revoke one that you no longer need.`);
+    }
+    const [inviter, ...others] = directory.members();
+    if (inviter === undefined) throw new Error('the directory has no entry for this laptop');
+    const reachableFirst = [...others].sort(
+      (a, b) => Number(connected.has(b.member)) - Number(connected.has(a.member)),
+    );
+    const invitation = { clusterId, clusterName: directory.clusterName, secret, inviter, others: reachableFirst };
+    return {
+      link: encodeInviteLink(room ? { ...invitation, isForRoom: true } : invitation, notes.featureLevel),
+      invite,
+      expiresAtMs: Date.now() + expiresInMs,
+    };
+  }
+
+  async #requireRoomLevel(timeoutMs: number): Promise<void> {
+    const { notes, consensus, directory } = this.#options;
+    if (notes.featureLevel >= roomFeatureLevel) return;
+    // A cluster that was created or updated a moment ago may not have risen yet.
+    await consensus.run({ type: 'raise-feature-level', level: roomFeatureLevel }, what, timeoutMs);
+    if (notes.featureLevel >= roomFeatureLevel) return;
+    const names = notes.membersBelow(roomFeatureLevel).map((member) => directory.nameOf(member));
+    throw new ApiError(
+      'refused',
+      `An invite for a room needs a newer Raftpad on ${names.join(', ')}. Update it first.`,
+    );
+  }
+
+  /** Resolves when the invite cannot be used any more. Throws ApiError `unknown-invite` or `invite-used`. */
+  async revoke(invite: string, timeoutMs: number): Promise<void> {
+    const { outcome } = await this.#options.consensus.run(
+      { type: 'end-invite', invite, how: 'revoked' },
+      what,
+      timeoutMs,
+    );
+    if (outcome.type !== 'no-effect') return;
+    if (outcome.reason !== 'invite-used') throw new ApiError('unknown-invite', 'This invite does not exist any more.');
+    throw new ApiError(
+      'invite-used',
+      'This invite has already been used. Remove the laptop if it should not be in the cluster.',
+    );
+  }
+
+  /** Ends an invite for a room, and removes its guests. Throws ApiError. */
+  async removeGuests(id: string, timeoutMs: number): Promise<Results['removeGuests']> {
+    const { network, notes, consensus, guests } = this.#options;
+    const deadlineMs = performance.now() + timeoutMs;
+    const leftMs = (): number => Math.max(1, deadlineMs - performance.now());
+    await consensus.read(timeoutMs);
+    const invite = notes.invite(id);
+    if (invite === null || !isForRoom(invite)) throw new ApiError('unknown-invite', 'This is no invite for a room.');
+    if (guests.of(id).includes(network.self)) {
+      throw new ApiError('refused', 'This laptop is one of the guests. Leave the cluster instead.');
+    }
+    if (isOpen(invite)) await this.revoke(id, leftMs());
+    return await guests.remove(id, leftMs());
+  }
+
+  // Calls of the network, for laptops with an invite
+
+  find(inviteId: Uint8Array): { readonly clusterId: string; readonly publicKey: Uint8Array } | null {
+    const invite = this.#options.notes.invite(Buffer.from(inviteId).toString('hex'));
+    return invite === null ? null : { clusterId: this.#options.clusterId, publicKey: invite.publicKey };
+  }
+
+  async admit(inviteId: Uint8Array, newcomer: InvitedNewcomer): Promise<Approval | Refusal> {
+    const { notes, consensus } = this.#options;
+    try {
+      await consensus.read(stepTimeoutMs);
+      const invite = notes.invite(Buffer.from(inviteId).toString('hex'));
+      // The level has risen since the link was made. The newcomer asks for a new link, which tells it to update.
+      if (invite === null || newcomer.featureLevel < notes.featureLevel) return refused('expired');
+      if (isForRoom(invite)) return await this.#admitGuest(invite, newcomer);
+      const refusal = await this.#claim(invite, newcomer.peer);
+      return refusal === null ? await this.#add(newcomer, null) : refused(refusal);
+    } catch (error) {
+      // The claim remains. The newcomer asks again, here or at another member, and the admission continues.
+      if (error instanceof ApiError) return refused(reasonOf(error));
+      console.error('raftpad: a fault prevented an admission by invite:', error);
+      return refused('busy');
+    }
+  }
+
+  async #add({ peer, name, addresses }: InvitedNewcomer, room: string | null): Promise<Approval | Refusal> {
+    const request = { peer, name, addresses, isRepair: false, code: null };
+    const answer = await this.#options.approvals.admitInvited(request, room, admissionTimeoutMs);
+    return answer.type === 'approved' ? answer : refused('busy');
+  }
+
+  async #admitGuest({ id }: Invite, newcomer: InvitedNewcomer): Promise<Approval | Refusal> {
+    const { consensus, guests } = this.#options;
+    const { peer } = newcomer;
+    await this.#arrivals.gather();
+    const end = this.#endOf(id);
+    if (end !== null) return refused(end);
+    // A guest that missed its answer may ask again. A guest that was removed or has left cannot return with the same link.
+    const earlier = guests.find(peer);
+    if (earlier?.invite === id && earlier.hasJoined && !guests.of(id).includes(peer)) return refused('used');
+    const answer = await this.#add(newcomer, id);
+    // If the invite has ended meanwhile, its guests may have been removed without this one.
+    const lateEnd = this.#endOf(id);
+    if (lateEnd === null) return answer;
+    await consensus.change([{ type: 'remove', member: peer }], stepTimeoutMs);
+    return refused(lateEnd);
+  }
+
+  /** Returns how an invite for a room has ended, or null. */
+  #endOf(id: string): 'revoked' | 'expired' | null {
+    const invite = this.#options.notes.invite(id);
+    if (invite?.state.type === 'revoked') return 'revoked';
+    return invite === null || !isOpen(invite) || this.#leftMs(invite) <= 0 ? 'expired' : null;
+  }
+
+  /** Reserves an invite for one laptop for this newcomer. Returns why that is not possible, or null. */
+  async #claim(invite: Invite, newcomer: MemberId): Promise<InviteRefusal | null> {
+    const { configuration } = this.#options.consensus.status();
+    // The newcomer may not have received its answer, so a learner may ask again. A laptop that was removed, or that already
+    // had a vote, cannot return with its old invite.
+    const { state } = invite;
+    if (state.type === 'used' && state.member === newcomer && configuration.learners.includes(newcomer)) return null;
+    if (isOpen(invite) && this.#leftMs(invite) <= 0) return 'expired';
+    if (state.type === 'open' && !this.#options.approvals.hasRoomFor([newcomer])) return 'cluster-full';
+    const { outcome } = await this.#options.consensus.run(
+      { type: 'claim-invite', invite: invite.id, newcomer },
+      what,
+      stepTimeoutMs,
+    );
+    if (outcome.type !== 'no-effect') return null;
+    if (outcome.reason === 'invite-used') return 'used';
+    return outcome.reason === 'invite-revoked' ? 'revoked' : 'expired';
+  }
+
+  // Expiry
+
+  #leftMs({ id, durationMs }: Invite): number {
+    const received = this.#received.get(id);
+    if (received === undefined) return durationMs;
+    const awakeMs = performance.now() - received.awakeMs;
+    // The uptime includes sleep, but some systems round it to seconds.
+    const upMs = uptimeMs() - received.uptimeMs - 1_000;
+    return durationMs - Math.max(awakeMs, upMs);
+  }
+
+  /** Every member ends expired invites in the log. Otherwise a restart of one member would prolong them there. */
+  #expireLater(open: readonly Invite[], soonestMs = 0): void {
+    this.stop();
+    if (open.length === 0) return;
+    const nextMs = Math.min(...open.map((invite) => this.#leftMs(invite)));
+    this.#timer = setTimeout(() => this.#expire(), Math.max(soonestMs, nextMs)).unref();
+  }
+
+  #expire(): void {
+    const open = this.#options.notes.invites().filter(isOpen);
+    for (const { id: invite } of open.filter((each) => this.#leftMs(each) <= 0)) {
+      // This fails without a majority, and is retried. No member accepts the invite meanwhile.
+      this.#options.consensus
+        .run({ type: 'end-invite', invite, how: 'expired' }, what, stepTimeoutMs)
+        .catch(() => undefined);
+    }
+    this.#expireLater(open, retryMs);
+  }
+}
+
+/** Each status lists all invites, and a hash of each would take too long. */
+const kinds = new WeakMap<Invite, boolean>();
+
+/** An invite for a room is never claimed, so it stays open. Only its ID tells it from an invite for one laptop. */
+function isForRoom(invite: Invite): boolean {
+  const isRoom = kinds.get(invite) ?? Buffer.from(inviteIdOf(invite.publicKey, true)).toString('hex') === invite.id;
+  kinds.set(invite, isRoom);
+  return isRoom;
+}
+
+const refused = (reason: InviteRefusal): Refusal => ({ type: 'refused', reason });
+
+const uptimeMs = (): number => os.uptime() * 1_000;
+
+function reasonOf(error: ApiError): InviteRefusal {
+  if (error.code === 'cluster-full') return 'cluster-full';
+  return error.code === 'busy' || error.code === 'too-many-waiting' ? 'busy' : 'no-majority';
+}

@@ -1,0 +1,208 @@
+import type { JoinAnswer, JoinRequest } from '../../../../network/types.ts';
+import { ownRegisters } from '../../../../notes/state/registers.ts';
+import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import { fitName } from '../../../../notes/text/names.ts';
+import { membersOf } from '../../../../raft/configuration.ts';
+import { asMemberId, type ConfigurationChange, type MemberId } from '../../../../raft/types.ts';
+import { ApiError } from '../../../errors.ts';
+import type { ConnectedPeers } from '../peers/connected-peers.ts';
+import type { MemberDirectory } from '../peers/member-directory.ts';
+import type { TrustedPeers } from '../peers/trusted-peers.ts';
+import type { Consensus } from '../../../raft/consensus.ts';
+import type { ClusterEvents } from '../../../shared/cluster-events.ts';
+import { Emitter } from '../../../shared/emitter.ts';
+import { fingerprint } from '../../../shared/names.ts';
+import type { Guests } from './guests.ts';
+import { JoinRequests } from './join-requests.ts';
+import { mostMembers } from './member-limit.ts';
+
+export interface JoinApprovalsOptions {
+  readonly self: MemberId;
+  readonly notes: Pick<NotesState, 'register' | 'featureLevel'>;
+  readonly consensus: Consensus;
+  readonly trusted: TrustedPeers;
+  readonly directory: MemberDirectory;
+  readonly connected: ConnectedPeers;
+  readonly guests: Pick<Guests, 'expect'>;
+  readonly events: ClusterEvents;
+}
+
+/** Also the answer of a full cluster, because release f61add3 knows no better one. The asker then counts the members. */
+const busy: JoinAnswer = { type: 'unavailable', reason: 'busy' };
+
+/** Lets people at any member decide about the laptops that ask to join. */
+export class JoinApprovals {
+  readonly requests: JoinRequests;
+  readonly #options: JoinApprovalsOptions;
+  /** A committed refusal ended the request of this laptop. */
+  readonly #refused = new Emitter<MemberId>();
+  /** The admissions that are in progress at this member. */
+  readonly #admitting = new Set<readonly MemberId[]>();
+
+  constructor(options: JoinApprovalsOptions) {
+    this.#options = options;
+    this.requests = new JoinRequests(options.self, options.events);
+  }
+
+  /** A laptop asks this member. Resolves with the decision of a person. */
+  requested(request: JoinRequest, signal: AbortSignal): Promise<JoinAnswer> {
+    const { connected } = this.#options;
+    const answer = this.hasRoomFor([request.peer]) ? this.requests.add(request, Date.now()) : null;
+    if (answer === null) return Promise.resolve(busy);
+    connected.broadcast({ type: 'join-asked', request });
+    signal.addEventListener('abort', () => this.#withdraw(request.peer, null), { once: true });
+    return answer;
+  }
+
+  /** True if the cluster can have these laptops as members, besides those that this member is admitting. */
+  hasRoomFor(peers: readonly MemberId[]): boolean {
+    const { notes, consensus } = this.#options;
+    const all = [...membersOf(consensus.status().configuration), ...[...this.#admitting].flat(), ...peers];
+    return new Set(all).size <= mostMembers(notes.featureLevel);
+  }
+
+  /** A laptop asks another member. */
+  requestedElsewhere(request: JoinRequest): void {
+    this.requests.addCopy(withValidName(request), Date.now());
+  }
+
+  /**
+   * Admits laptops that asked. They start as learners, and get a vote when their logs have caught up.
+   *
+   * @param codes the digits that a person saw on the screens of the laptops, by member ID. Missing ones are not checked.
+   * @returns the admitted laptops, without those that have withdrawn their requests
+   * @throws ApiError `unknown-member` if none of them asks, `wrong-code` if digits differ, `refused` if another person
+   * refused all of them at the same time, `cluster-full` if not all of them fit
+   */
+  async approve(
+    peers: readonly MemberId[],
+    timeoutMs: number,
+    codes: Readonly<Record<string, string>> = {},
+  ): Promise<readonly MemberId[]> {
+    const requests = [...new Set(peers)].flatMap((peer) => this.requests.get(peer)?.request ?? []);
+    if (requests.length === 0) throw noRequestError();
+    for (const request of requests) requireCode(request, codes[request.peer]);
+    const refused = await this.#refusedDuring(() => this.#admit(requests, null, timeoutMs));
+    // The refusal is earlier in the log, and the laptop got it as its answer.
+    const removals = requests.filter(({ peer }) => refused.has(peer)).map(({ peer }) => removalOf(peer));
+    if (removals.length > 0) await this.#options.consensus.change(removals, timeoutMs);
+    if (removals.length === requests.length)
+      throw new ApiError('refused', 'Another person refused this request first.');
+    return requests.map(({ peer }) => peer).filter((peer) => !refused.has(peer));
+  }
+
+  /**
+   * Refuses a request. Resolves when the refusal is committed.
+   *
+   * @throws ApiError `unknown-member` if the request is gone, `refused` if it was approved first
+   */
+  async refuse(peer: MemberId, timeoutMs: number): Promise<void> {
+    const { consensus, trusted } = this.#options;
+    if (this.requests.get(peer) === undefined) throw noRequestError();
+    const command = { type: 'set-register', name: ownRegisters.refusal, value: Buffer.from(peer, 'utf8') } as const;
+    const refused = await this.#refusedDuring(() => consensus.run(command, 'The refusal', timeoutMs));
+    if (refused.has(peer)) return;
+    throw trusted.isIn(peer)
+      ? new ApiError('refused', 'Another person approved this request first.')
+      : noRequestError();
+  }
+
+  /**
+   * Admits a laptop with a valid invite, which replaces the approval. Resolves with the answer for that laptop.
+   *
+   * @param room the invite, if it is one for a room
+   * @throws ApiError
+   */
+  async admitInvited(newcomer: Omit<JoinRequest, 'via'>, room: string | null, timeoutMs: number): Promise<JoinAnswer> {
+    const { self, consensus, trusted, directory } = this.#options;
+    const deadlineMs = performance.now() + timeoutMs;
+    await this.#admit([withValidName({ ...newcomer, via: self })], room, timeoutMs);
+    await consensus.read(Math.max(1, deadlineMs - performance.now()));
+    const isAdmitted = trusted.isConfigured(newcomer.peer);
+    return isAdmitted ? directory.approvalFor(newcomer.peer) : busy;
+  }
+
+  /** A refusal is committed. It has no effect if the laptop was admitted before or has withdrawn its request. */
+  refusalCommitted(by: MemberId): void {
+    const { self, notes, directory, events } = this.#options;
+    const peer = asMemberId(Buffer.from(notes.register(ownRegisters.refusal) ?? []).toString('utf8'));
+    const pending = this.requests.get(peer);
+    if (pending === undefined) return;
+    const byName = directory.nameOf(by);
+    this.requests.settle(peer, { type: 'refused', by: byName });
+    this.#refused.emit(peer);
+    if (by === self) return;
+    events.notice({ type: 'join-decided', memberName: pending.request.name, outcome: 'refused', by: byName });
+  }
+
+  /** An admission is committed. */
+  admissionCommitted(member: MemberId, by: MemberId): void {
+    const { self, directory, events } = this.#options;
+    for (const { peer } of this.requests.own()) if (!this.hasRoomFor([peer])) this.#withdraw(peer, busy);
+    const pending = this.requests.get(member);
+    if (pending === undefined) return;
+    this.requests.settle(member, directory.approvalFor(member));
+    if (by === self) return;
+    const { name: memberName } = pending.request;
+    events.notice({ type: 'join-decided', memberName, outcome: 'approved', by: directory.nameOf(by) });
+  }
+
+  #withdraw(peer: MemberId, answer: JoinAnswer | null): void {
+    if (this.requests.settle(peer, answer)) this.#options.connected.broadcast({ type: 'join-withdrawn', peer });
+  }
+
+  async #admit(requests: readonly JoinRequest[], room: string | null, timeoutMs: number): Promise<void> {
+    const { notes, consensus, trusted, directory, guests } = this.#options;
+    const deadlineMs = performance.now() + timeoutMs;
+    const leftMs = (): number => Math.max(1, deadlineMs - performance.now());
+    const peers = requests.map(({ peer }) => peer);
+    // The leader would refuse a whole change for one laptop too many.
+    if (!this.hasRoomFor(peers)) throw fullError(notes.featureLevel);
+    this.#admitting.add(peers);
+    try {
+      await guests.expect(peers, room);
+      // A member that asks to join has lost its log, its votes and the entries that it acknowledged. It must not count as the
+      // old one, so it is removed first and starts again as a learner.
+      const returning = peers.filter((peer) => trusted.isIn(peer)).map(removalOf);
+      if (returning.length > 0) await consensus.change(returning, leftMs());
+      await consensus.change(peers.map(additionOf), leftMs());
+    } finally {
+      this.#admitting.delete(peers);
+    }
+    for (const { peer, name, addresses } of requests) directory.introduce(peer, name, addresses);
+  }
+
+  async #refusedDuring(run: () => Promise<unknown>): Promise<ReadonlySet<MemberId>> {
+    const refused = new Set<MemberId>();
+    const stopListening = this.#refused.listen((peer) => refused.add(peer));
+    await run().finally(stopListening);
+    return refused;
+  }
+}
+
+const additionOf = (member: MemberId): ConfigurationChange => ({ type: 'add-learner', member });
+const removalOf = (member: MemberId): ConfigurationChange => ({ type: 'remove', member });
+
+const noRequestError = (): ApiError =>
+  new ApiError('unknown-member', 'That laptop no longer asks to join. It may have withdrawn its request.');
+
+function fullError(featureLevel: number): ApiError {
+  const until = featureLevel < 2 ? ' until Raftpad is updated on all of them' : '';
+  return new ApiError(
+    'cluster-full',
+    `A cluster has at most ${mostMembers(featureLevel)} laptops${until}. Nothing was changed: remove one first.`,
+  );
+}
+
+function requireCode({ name, code }: JoinRequest, seen: string | undefined): void {
+  if (seen === undefined || seen.replace(' ', '') === code) return;
+  throw new ApiError(
+    'wrong-code',
+    `These are not the digits of the request of “${name}”. It may have asked again, so compare once more. If they still differ, another device is intercepting the connection: refuse the request.`,
+  );
+}
+
+/** A stranger chose the name in a request. It must be valid before it is shown. */
+export function withValidName(request: JoinRequest): JoinRequest {
+  return { ...request, name: fitName(request.name, fingerprint(request.peer)) };
+}

@@ -1,0 +1,84 @@
+import { createPublicKey, verify } from 'node:crypto';
+import { peerIdFromString } from '@libp2p/peer-id';
+import { fieldLimits } from '../../../../network/codec/frame-codec.ts';
+import type { SignedAdmission } from '../../../../network/types.ts';
+import type { MemberId } from '../../../../raft/types.ts';
+import type { RecordedAdmissions } from './admission-record.ts';
+import type { TrustedPeers } from '../peers/trusted-peers.ts';
+
+/** The log keeps this many admissions, the latest of each member. The oldest go first. */
+const mostKept = 100;
+
+/** The approver signs this with its identity key once the admission is committed, at `index`. */
+export type AdmissionStatement = Omit<SignedAdmission, 'signature'>;
+
+export function statementBytes(clusterId: string, { member, approver, index }: AdmissionStatement): Uint8Array {
+  const parts = ['raftpad admission', clusterId, member, approver, String(index)].map((part) =>
+    Buffer.from(part, 'utf8'),
+  );
+  return Buffer.concat(parts.flatMap((part) => [lengthOf(part), part]));
+}
+
+/** Adds the signatures of committed admissions to the record. */
+export function withAdmissions(record: RecordedAdmissions, signed: readonly SignedAdmission[]): RecordedAdmissions {
+  const admitted = new Set(signed.map(({ member }) => member));
+  return {
+    signed: [...record.signed.filter(({ member }) => !admitted.has(member)), ...signed].slice(-mostKept),
+    guests: record.guests.map((guest) => (admitted.has(guest.member) ? { ...guest, hasJoined: true } : guest)),
+  };
+}
+
+/** The admission of `member`, then that of its approver, and so on, as the log has them. */
+export function lineageOf(member: MemberId, { signed }: RecordedAdmissions): readonly SignedAdmission[] {
+  const lineage: SignedAdmission[] = [];
+  const admissions = new Map(signed.map((admission) => [admission.member, admission]));
+  let next = admissions.get(member);
+  while (next !== undefined && lineage.length < fieldLimits.admissions) {
+    lineage.push(next);
+    next = admissions.get(next.approver);
+  }
+  return lineage;
+}
+
+/**
+ * True if `lineage` proves to a laptop whose log is behind that `peer` is a member: it leads to a member that this log names.
+ * An admission that is not ahead of this log proves nothing, because the log has everything that happened to that member since.
+ */
+export function leadsToMember(
+  peer: MemberId,
+  lineage: readonly SignedAdmission[],
+  clusterId: string,
+  log: Pick<TrustedPeers, 'isNamed' | 'isAhead'>,
+): boolean {
+  let at = peer;
+  for (const admission of lineage) {
+    if (log.isNamed(at)) return true;
+    if (admission.member !== at || !log.isAhead(admission.index) || !isGenuine(clusterId, admission)) return false;
+    at = admission.approver;
+  }
+  return log.isNamed(at);
+}
+
+/** True if the approver signed this admission, for this cluster. */
+function isGenuine(clusterId: string, { signature, ...statement }: SignedAdmission): boolean {
+  const key = publicKeyOf(statement.approver);
+  return key !== null && verify(null, statementBytes(clusterId, statement), key, signature);
+}
+
+function lengthOf(part: Uint8Array): Uint8Array {
+  const length = new Uint8Array(4);
+  new DataView(length.buffer).setUint32(0, part.byteLength);
+  return length;
+}
+
+/** The key that a PeerId is made of; null: it is none, or of another kind. */
+function publicKeyOf(member: MemberId): ReturnType<typeof createPublicKey> | null {
+  try {
+    const { publicKey } = peerIdFromString(member);
+    if (publicKey?.type !== 'Ed25519') return null;
+    const x = Buffer.from(publicKey.raw).toString('base64url');
+    return createPublicKey({ key: { kty: 'OKP', crv: 'Ed25519', x }, format: 'jwk' });
+  } catch {
+    return null;
+  }
+}

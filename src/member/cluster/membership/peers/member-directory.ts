@@ -1,0 +1,152 @@
+import type { Network } from '../../../../network/network.ts';
+import type { JoinAnswer, KnownMember, PeerFrame } from '../../../../network/types.ts';
+import { supportedFeatureLevel } from '../../../../notes/feature-levels.ts';
+import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import { limits } from '../../../../notes/types.ts';
+import { membersOf } from '../../../../raft/configuration.ts';
+import { asLogIndex, asMemberId, type MemberId } from '../../../../raft/types.ts';
+import { ApiError } from '../../../errors.ts';
+import type { Consensus } from '../../../raft/consensus.ts';
+import { fingerprint } from '../../../shared/names.ts';
+import type { Newcomers } from '../newcomers.ts';
+import type { Introduction, TrustedPeers } from './trusted-peers.ts';
+
+/** The cluster as `member.json` describes it. */
+export interface ClusterIdentity {
+  /** 32 hexadecimal digits. */
+  readonly id: string;
+  /** The name when this laptop joined. The log has the present one. */
+  readonly name: string;
+  /** Null: this laptop created the cluster. */
+  readonly introduction: Introduction | null;
+}
+
+export interface MemberDirectoryOptions {
+  readonly identity: ClusterIdentity;
+  /** The present name of this laptop. */
+  readonly ownName: () => string;
+  readonly network: Pick<Network, 'self' | 'addresses'>;
+  readonly notes: NotesState;
+  readonly consensus: Pick<Consensus, 'status' | 'propose'>;
+  readonly trusted: TrustedPeers;
+  readonly newcomers: Newcomers;
+}
+
+/** Names and addresses of the members. Each member writes its own into the log. */
+export class MemberDirectory {
+  readonly #options: MemberDirectoryOptions;
+  #hasIntroducedSelf = false;
+
+  constructor(options: MemberDirectoryOptions) {
+    this.#options = options;
+  }
+
+  get clusterName(): string {
+    return this.#options.notes.clusterName() || this.#options.identity.name;
+  }
+
+  nameOf(member: string): string {
+    const { network, ownName, trusted } = this.#options;
+    if (member === network.self) return ownName();
+    return this.authorName(member) ?? trusted.introducedName(member) ?? fingerprint(member);
+  }
+
+  /** Returns the name of a laptop that may appear in a draft: a member, a former one or a newcomer. Null: a stranger. */
+  authorName(member: string): string | null {
+    const { notes, trusted, newcomers } = this.#options;
+    const name = notes.member(member)?.name ?? newcomers.nameOf(member);
+    // The log gets the name of a member shortly after its admission.
+    return name ?? (trusted.isNamed(asMemberId(member)) ? fingerprint(member) : null);
+  }
+
+  colorOf(member: string): number | null {
+    const { notes, newcomers } = this.#options;
+    return notes.colorOf(member) ?? newcomers.colorOf(member);
+  }
+
+  /** The addresses in the log. */
+  addressesOf(member: MemberId): readonly string[] {
+    return this.#options.notes.member(member)?.addresses ?? [];
+  }
+
+  /** The peers that this laptop keeps streams with, and all their known addresses. */
+  peers(): Map<MemberId, readonly string[]> {
+    const peers = this.#options.trusted.peers();
+    for (const [peer, introduced] of peers) peers.set(peer, [...new Set([...this.addressesOf(peer), ...introduced])]);
+    return peers;
+  }
+
+  /** All members. This laptop is the first. */
+  members(): readonly KnownMember[] {
+    const { network } = this.#options;
+    const others = [...this.peers()].map(([member, addresses]) => ({ member, name: this.nameOf(member), addresses }));
+    return [{ member: network.self, name: this.nameOf(network.self), addresses: network.addresses() }, ...others];
+  }
+
+  /** Writes the name and the addresses of this laptop into the log, if they have changed. */
+  introduceSelf(): void {
+    const { network, ownName, notes, trusted } = this.#options;
+    if (!trusted.isConfigured(network.self)) return;
+    const name = ownName();
+    const addresses = network.addresses().slice(0, limits.addresses);
+    const present = notes.member(network.self);
+    const isCurrent =
+      present?.name === name &&
+      present.addresses.join() === addresses.join() &&
+      present.featureLevel === supportedFeatureLevel;
+    if (!isCurrent) this.introduce(network.self, name, addresses);
+  }
+
+  /**
+   * Introduces this laptop once, if the log lacks its feature level or has the name of an earlier membership. Only a member
+   * itself can change these, and a newcomer cannot do so before it has received its admission.
+   */
+  completeIntroduction(): void {
+    if (this.#hasIntroducedSelf) return;
+    const { network, ownName, notes } = this.#options;
+    const present = notes.member(network.self);
+    if (present?.featureLevel !== supportedFeatureLevel || present.name !== ownName()) this.introduceSelf();
+  }
+
+  /** Writes the name and the addresses of a member into the log. */
+  introduce(member: MemberId, name: string, addresses: readonly string[]): void {
+    try {
+      const command = { type: 'introduce-member', member, name, addresses } as const;
+      this.#options.consensus.propose({ ...command, featureLevel: supportedFeatureLevel });
+      this.#hasIntroducedSelf ||= member === this.#options.network.self;
+    } catch (error) {
+      // Too many commands wait. The member introduces itself again later.
+      if (!(error instanceof ApiError)) throw error;
+    }
+  }
+
+  /** The answer for a laptop that was admitted: everything that it needs to take part. */
+  approvalFor(peer: MemberId): JoinAnswer {
+    const { identity, consensus, trusted } = this.#options;
+    const { members } = this.membershipFrame();
+    const { configurationIndex, term, epoch } = consensus.status();
+    return {
+      type: 'approved',
+      clusterId: identity.id,
+      clusterName: this.clusterName,
+      // The newcomer ignores a removal before this index. A later one concerns it.
+      configurationIndex: trusted.admittedAt(peer) ?? configurationIndex,
+      term,
+      epoch,
+      members,
+    };
+  }
+
+  membershipFrame(): Extract<PeerFrame, { type: 'membership' }> {
+    const { network, consensus, newcomers } = this.#options;
+    const { configuration, configurationIndex, commitIndex, leader } = consensus.status();
+    const members = membersOf(configuration).map((member): KnownMember => ({
+      member,
+      name: this.nameOf(member),
+      addresses: member === network.self ? network.addresses() : this.addressesOf(member),
+    }));
+    // Without a leader, the last entries may never be committed. Their index must not outrank a removal that was.
+    const index = leader === null ? asLogIndex(Math.min(configurationIndex, commitIndex)) : configurationIndex;
+    return { type: 'membership', configurationIndex: index, members, newcomers: newcomers.all() };
+  }
+}

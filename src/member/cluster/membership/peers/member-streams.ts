@@ -1,0 +1,76 @@
+import type { Network } from '../../../../network/network.ts';
+import type { MemberId } from '../../../../raft/types.ts';
+import type { Consensus } from '../../../raft/consensus.ts';
+import type { ClusterEvents } from '../../../shared/cluster-events.ts';
+import { Emitter } from '../../../shared/emitter.ts';
+import type { ConnectedPeers } from './connected-peers.ts';
+import type { MemberDirectory } from './member-directory.ts';
+import type { ReplicationProgress } from './replication-progress.ts';
+
+/** A leader keeps the stream of a removed member open this long, so that the member receives the entry that removed it. */
+const lastEntriesMs = 1_000;
+/** The time in which the leader of a large cluster has usually reported who has a new configuration. */
+const introductionDelayMs = 2_000;
+
+export interface MemberStreamsOptions {
+  readonly network: Pick<Network, 'self' | 'setMembers' | 'announce'>;
+  readonly consensus: Pick<Consensus, 'status'>;
+  readonly directory: Pick<MemberDirectory, 'peers' | 'membershipFrame'>;
+  readonly connected: Pick<ConnectedPeers, 'areMany' | 'broadcast'>;
+  readonly progress: Pick<ReplicationProgress, 'matchIndexOf'>;
+  readonly events: Pick<ClusterEvents, 'updateStatus'>;
+}
+
+/** Keeps a stream with each member, and closes the streams of removed members. */
+export class MemberStreams {
+  /** The members or their addresses may have changed. */
+  readonly changed = new Emitter<void>();
+  readonly #options: MemberStreamsOptions;
+  readonly #closing = new Map<MemberId, NodeJS.Timeout>();
+  #introduction: NodeJS.Timeout | undefined;
+
+  constructor(options: MemberStreamsOptions) {
+    this.#options = options;
+  }
+
+  /** To be called when members, their addresses or the trust in them have changed. */
+  update(): void {
+    const { directory, network, events } = this.#options;
+    const peers = directory.peers();
+    for (const member of this.#closing.keys()) if (!peers.has(member)) peers.set(member, []);
+    network.setMembers(peers);
+    this.changed.emit();
+    events.updateStatus();
+  }
+
+  /** Names the members to the others, whose logs may be behind. In a large cluster, only those get the list that still lack it. */
+  introduceMembers(): void {
+    const { consensus, directory, connected, progress } = this.#options;
+    if (!connected.areMany) return connected.broadcast(directory.membershipFrame());
+    clearTimeout(this.#introduction);
+    this.#introduction = setTimeout(() => {
+      const raft = consensus.status();
+      const isBehind = (peer: MemberId): boolean => (progress.matchIndexOf(peer, raft) ?? 0) < raft.configurationIndex;
+      connected.broadcast(directory.membershipFrame(), isBehind);
+    }, introductionDelayMs);
+  }
+
+  /** Closes the stream of a removed member. */
+  close(member: MemberId): void {
+    const { network, consensus } = this.#options;
+    clearTimeout(this.#closing.get(member));
+    const close = (): void => {
+      this.#closing.delete(member);
+      this.update();
+    };
+    if (consensus.status().leader !== network.self) return close();
+    this.#closing.set(member, setTimeout(close, lastEntriesMs));
+    this.update();
+    network.announce();
+  }
+
+  stop(): void {
+    clearTimeout(this.#introduction);
+    for (const timer of this.#closing.values()) clearTimeout(timer);
+  }
+}

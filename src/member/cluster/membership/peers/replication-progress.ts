@@ -1,0 +1,79 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { PeerFrame } from '../../../../network/types.ts';
+import { membersOf } from '../../../../raft/configuration.ts';
+import { asLogIndex, type MemberId, type RaftStatus } from '../../../../raft/types.ts';
+import type { Consensus } from '../../../raft/consensus.ts';
+import type { ClusterEvents } from '../../../shared/cluster-events.ts';
+import { Throttle } from '../../../shared/emitter.ts';
+import type { ConnectedPeers } from './connected-peers.ts';
+
+type ProgressFrame = Extract<PeerFrame, { type: 'progress' }>;
+
+const intervalMs = 200;
+
+/** The match index of every member, for the status. Only the leader knows it, and tells the others. */
+export class ReplicationProgress {
+  readonly #consensus: Pick<Consensus, 'status'>;
+  readonly #peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'stretch'>;
+  readonly #events: Pick<ClusterEvents, 'updateCounters'>;
+  readonly #throttle = new Throttle(
+    () => this.#peers.stretch(intervalMs),
+    () => this.#broadcast(),
+  );
+  /** The last message of a leader, with the term and the commit index of this member at that time. */
+  #told = { matches: [] as ProgressFrame['matches'], term: 0, commitIndex: 0 };
+  #mustTell = false;
+
+  constructor(
+    consensus: Pick<Consensus, 'status'>,
+    peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'stretch'>,
+    events: Pick<ClusterEvents, 'updateCounters'>,
+  ) {
+    this.#consensus = consensus;
+    this.#peers = peers;
+    this.#events = events;
+  }
+
+  /** Returns the last entry that another member is known to have. A member that is away keeps what it had. Null: not known. */
+  matchIndexOf(member: MemberId, { peers, term }: RaftStatus): number | null {
+    const led = peers.find((peer) => peer.member === member)?.matchIndex ?? null;
+    const told = this.#told.matches.find((match) => match.member === member)?.matchIndex;
+    if (told === undefined || (led !== null && this.#peers.has(member))) return led;
+    // A later leader may replace uncommitted entries with others of the same index.
+    return term === this.#told.term ? told : Math.min(told, this.#told.commitIndex);
+  }
+
+  /** To be called when the log has grown or a member has connected. */
+  changed(): void {
+    this.#mustTell = true;
+    this.#throttle.ask();
+  }
+
+  received({ matches }: ProgressFrame): void {
+    const { term, commitIndex } = this.#consensus.status();
+    this.#told = { matches, term, commitIndex };
+  }
+
+  stop(): void {
+    this.#throttle.stop();
+  }
+
+  #broadcast(): void {
+    const raft = this.#consensus.status();
+    if (raft.role !== 'leader') return;
+    const matches = membersOf(raft.configuration).map((member) => ({
+      member,
+      matchIndex: asLogIndex(member === raft.self ? raft.durableIndex : (this.matchIndexOf(member, raft) ?? 0)),
+    }));
+    // No event reports the acknowledgement of an entry that is committed already.
+    const isBehind = ({ member, matchIndex }: (typeof matches)[number]): boolean =>
+      matchIndex < raft.lastIndex && (member === raft.self || this.#peers.has(member));
+    if (matches.some(isBehind)) this.#throttle.ask();
+    if (!this.#mustTell && isDeepStrictEqual(matches, this.#told.matches)) return;
+    this.#mustTell = false;
+    const frame: ProgressFrame = { type: 'progress', matches };
+    this.#peers.broadcast(frame);
+    this.received(frame);
+    this.#events.updateCounters();
+  }
+}

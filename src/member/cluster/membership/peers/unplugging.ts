@@ -1,0 +1,41 @@
+import type { Network } from '../../../../network/network.ts';
+import type { MemberEvents } from '../../../shared/member-events.ts';
+
+const unpluggedMs = 20_000;
+
+/** Disconnects this laptop from all others for 20 s, so that people can watch what the cluster does. */
+export class Unplugging {
+  readonly #network: Pick<Network, 'setUnplugged'>;
+  readonly #events: Pick<MemberEvents, 'updateStatus'>;
+  #current: { readonly untilMs: number; readonly timer: NodeJS.Timeout } | null = null;
+
+  constructor(network: Pick<Network, 'setUnplugged'>, events: Pick<MemberEvents, 'updateStatus'>) {
+    this.#network = network;
+    this.#events = events;
+  }
+
+  /** When the connections return, in milliseconds since 1970. Null: this laptop is not disconnected. */
+  get untilMs(): number | null {
+    return this.#current?.untilMs ?? null;
+  }
+
+  /** Returns `untilMs`. */
+  begin(): number {
+    if (this.#current !== null) return this.#current.untilMs;
+    const untilMs = Date.now() + unpluggedMs;
+    this.#current = { untilMs, timer: setTimeout(() => this.#end(), unpluggedMs) };
+    this.#network.setUnplugged(true);
+    this.#events.updateStatus();
+    return untilMs;
+  }
+
+  stop(): void {
+    clearTimeout(this.#current?.timer);
+  }
+
+  #end(): void {
+    this.#current = null;
+    this.#network.setUnplugged(false);
+    this.#events.updateStatus();
+  }
+}

@@ -1,0 +1,237 @@
+import type { LostMajority, RecoveredElsewhere, RecoveryLine } from '../../../../api/contract.ts';
+import type { Network } from '../../../../network/network.ts';
+import type { HelloInfo, NearbyPeer } from '../../../../network/types.ts';
+import { ownRegisters } from '../../../../notes/state/registers.ts';
+import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import { fitName } from '../../../../notes/text/names.ts';
+import type { Command } from '../../../../notes/types.ts';
+import { isMember, membersOf, quorumOf } from '../../../../raft/configuration.ts';
+import { asMemberId, type MemberId } from '../../../../raft/types.ts';
+import type { RecoveryFacts } from '../../../../storage/types.ts';
+import { ApiError } from '../../../errors.ts';
+import type { Absences } from './absences.ts';
+import type { ConnectedPeers } from '../peers/connected-peers.ts';
+import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory.ts';
+import type { Consensus } from '../../../raft/consensus.ts';
+import { fingerprint } from '../../../shared/names.ts';
+import { decodeFacts, encodeFacts, type RecoveryPlan } from './recovery-facts.ts';
+
+export interface MajorityRecoveryOptions {
+  readonly identity: ClusterIdentity;
+  readonly network: Pick<Network, 'self' | 'nearby'>;
+  readonly notes: Pick<NotesState, 'register'>;
+  readonly consensus: Pick<Consensus, 'status' | 'propose'>;
+  readonly connected: ConnectedPeers;
+  readonly absences: Absences;
+  readonly directory: MemberDirectory;
+}
+
+type ClaimedCluster = NonNullable<HelloInfo['cluster']>;
+
+/**
+ * Recovery from the permanent loss of a majority. One laptop continues alone, and its cluster begins a new epoch. Laptops of
+ * different epochs never share a raft stream.
+ */
+export class MajorityRecovery {
+  readonly #options: MajorityRecoveryOptions;
+  #lostSinceMs: number | null = null;
+  #decoded: { readonly bytes: Uint8Array | null; readonly facts: RecoveryFacts | null } = { bytes: null, facts: null };
+
+  constructor(options: MajorityRecoveryOptions) {
+    this.#options = options;
+  }
+
+  get epoch(): number {
+    return this.#options.consensus.status().epoch;
+  }
+
+  /** The recovery that began this epoch. Null: there was none, or the log has not arrived yet. */
+  facts(): RecoveryFacts | null {
+    const bytes = this.#options.notes.register(ownRegisters.recovery);
+    if (bytes !== this.#decoded.bytes) this.#decoded = { bytes, facts: decodeFacts(bytes) };
+    const { facts } = this.#decoded;
+    return facts?.epoch === this.epoch ? facts : null;
+  }
+
+  // Loss of the majority
+
+  /** Null: there is a leader, or enough members are connected to elect one. */
+  lostMajority(nowMs: number): LostMajority | null {
+    const { network, consensus, connected, directory, absences } = this.#options;
+    const { configuration, leader } = consensus.status();
+    const isHere = (member: MemberId): boolean => member === network.self || connected.has(member);
+    // After a conversion from an earlier release, nobody votes until one laptop recovers the cluster.
+    const hasQuorum = configuration.voters.length > 0 && quorumOf(configuration).outcome(isHere) === 'won';
+    if (leader !== null || hasQuorum || !isMember(configuration, network.self)) {
+      this.#lostSinceMs = null;
+      return null;
+    }
+    this.#lostSinceMs ??= nowMs;
+    const missing = membersOf(configuration).filter((member) => !isHere(member));
+    return {
+      sinceMs: this.#lostSinceMs,
+      missing: missing.map((member) => ({
+        member,
+        fingerprint: fingerprint(member),
+        name: directory.nameOf(member),
+        sinceMs: absences.awaySinceMs(member),
+      })),
+    };
+  }
+
+  /**
+   * Checks that this laptop may continue alone, and returns what `recoverOnDisk` needs.
+   *
+   * @param typedName the name of the cluster, as a person typed it to confirm
+   * @throws ApiError `refused` with the reason
+   */
+  plan(typedName: string): RecoveryPlan {
+    const { network, directory, consensus } = this.#options;
+    this.#requireLostMajority(typedName);
+    const { self } = network;
+    const others = membersOf(consensus.status().configuration).filter((member) => member !== self);
+    return { self, ownName: directory.nameOf(self), nowMs: Date.now(), others, before: this.facts() };
+  }
+
+  #requireLostMajority(typedName: string): void {
+    const { network, identity, consensus, directory } = this.#options;
+    const { leader, configuration, lastIndex } = consensus.status();
+    const refused = (reason: string): ApiError => new ApiError('refused', `${reason} Nothing was changed.`);
+    if (typedName.trim().normalize() !== directory.clusterName.trim().normalize()) {
+      throw refused('The typed text is not the name of this cluster.');
+    }
+    if (leader !== null) {
+      const subject = leader === network.self ? 'This laptop' : directory.nameOf(leader);
+      throw refused(`${subject} is the leader, so the cluster has a majority and needs no recovery.`);
+    }
+    if (!isMember(configuration, network.self) || lastIndex < (identity.introduction?.configurationIndex ?? 0)) {
+      throw refused('This laptop has not received all notes yet, so it must not continue alone.');
+    }
+    if (this.lostMajority(Date.now()) === null) {
+      throw refused('Enough laptops are reachable to elect a leader. Wait a moment.');
+    }
+  }
+
+  /** Writes the facts about a recovery into the log. */
+  record(facts: RecoveryFacts): void {
+    this.#propose({ type: 'set-register', name: ownRegisters.recovery, value: encodeFacts(facts) });
+  }
+
+  // Laptops of other epochs
+
+  /** True for a member from before the recovery that has not returned yet. It may return without an approval. */
+  mayReturn(peer: MemberId): boolean {
+    return this.facts()?.former.includes(peer) === true && !this.#isMember(peer);
+  }
+
+  /** `peer` has returned, or was removed. From now on it needs an approval like any other laptop. */
+  settle(peer: MemberId): void {
+    const facts = this.facts();
+    if (facts?.former.includes(peer) !== true) return;
+    const former = facts.former.filter((each) => each !== peer);
+    const expected = this.#options.notes.register(ownRegisters.recovery);
+    const value = encodeFacts({ ...facts, former });
+    this.#propose({ type: 'compare-and-set-register', name: ownRegisters.recovery, expected, value });
+  }
+
+  #propose(command: Command): void {
+    try {
+      this.#options.consensus.propose(command);
+    } catch (error) {
+      // Too many commands wait. The next occasion writes the facts.
+      if (!(error instanceof ApiError)) throw error;
+    }
+  }
+
+  /** The epoch, as this laptop tells it to others at hello. */
+  claim(): Pick<ClaimedCluster, 'epoch' | 'recovery'> {
+    const { epoch, lastIndex } = this.#options.consensus.status();
+    // A newcomer without a log does not know its epoch.
+    if (epoch === 0 && lastIndex === 0) return {};
+    const facts = this.facts();
+    if (facts === null) return { epoch };
+    return { epoch, recovery: { before: facts.forks.map(({ from }) => from), by: facts.byName, atMs: facts.atMs } };
+  }
+
+  /** True if `claimed` is this cluster in another epoch. */
+  isOtherEpoch(claimed: HelloInfo['cluster'] | undefined): boolean {
+    if (claimed?.id !== this.#options.identity.id || claimed.epoch === undefined) return false;
+    const { epoch } = this.claim();
+    return epoch !== undefined && claimed.epoch !== epoch;
+  }
+
+  /** Other epochs of this cluster that known laptops nearby are in. */
+  elsewhere(): readonly RecoveredElsewhere[] {
+    return recoveredElsewhere(this.#options.network.nearby(), {
+      clusterId: this.#options.identity.id,
+      epoch: this.claim().epoch ?? null,
+      before: this.#earlierEpochs(),
+      isKnown: (peer) => this.#isKnown(peer),
+    });
+  }
+
+  line(): RecoveryLine | null {
+    const { network, identity, directory } = this.#options;
+    const facts = this.facts();
+    if (facts === null) return null;
+    const earlier = this.#earlierEpochs();
+    const seen = network.nearby().filter(({ peer, cluster }) => {
+      const isEarlier = cluster?.id === identity.id && cluster.epoch !== undefined && earlier.includes(cluster.epoch);
+      return isEarlier && this.#isKnown(peer);
+    });
+    return {
+      by: facts.by === network.self ? directory.nameOf(facts.by) : facts.byName,
+      bySelf: facts.by === network.self,
+      atMs: facts.atMs,
+      former: facts.former
+        .map(asMemberId)
+        .filter((member) => !this.#isMember(member))
+        .map((member) => ({
+          member,
+          fingerprint: fingerprint(member),
+          name: directory.nameOf(member),
+          seen: seen.some(({ peer }) => peer === member),
+        })),
+    };
+  }
+
+  #earlierEpochs(): readonly number[] {
+    return this.facts()?.forks.map(({ from }) => from) ?? [];
+  }
+
+  #isMember(peer: MemberId): boolean {
+    return isMember(this.#options.consensus.status().configuration, peer);
+  }
+
+  #isKnown(peer: MemberId): boolean {
+    return this.#isMember(peer) || this.facts()?.former.includes(peer) === true;
+  }
+}
+
+export interface OwnEpoch {
+  readonly clusterId: string;
+  /** Null: unknown, because the data is damaged. */
+  readonly epoch: number | null;
+  /** The epochs that this one continues. */
+  readonly before: readonly number[];
+  /** True for laptops that are or were members. Claims of other laptops are ignored. */
+  readonly isKnown: (peer: MemberId) => boolean;
+}
+
+/** Returns the other epochs of a cluster, as known laptops claim them at hello. */
+export function recoveredElsewhere(
+  nearby: readonly NearbyPeer[],
+  { clusterId, epoch, before, isKnown }: OwnEpoch,
+): readonly RecoveredElsewhere[] {
+  const found = new Map<number, RecoveredElsewhere>();
+  for (const { peer, name, cluster } of nearby) {
+    if (cluster?.id !== clusterId || cluster.epoch === undefined || cluster.recovery === undefined) continue;
+    if (!isKnown(peer) || cluster.epoch === epoch || before.includes(cluster.epoch)) continue;
+    const { by, atMs, before: theirs } = cluster.recovery;
+    const laptop = { member: peer, fingerprint: fingerprint(peer), name: fitName(name, fingerprint(peer)) };
+    const laptops = [...(found.get(cluster.epoch)?.laptops ?? []), laptop];
+    const type = epoch === null || theirs.includes(epoch) ? 'behind' : 'apart';
+    found.set(cluster.epoch, { type, epoch: cluster.epoch, by: fitName(by, '?'), atMs, laptops });
+  }
+  return [...found.values()];
+}

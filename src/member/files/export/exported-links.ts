@@ -1,0 +1,34 @@
+import { ParsedNote } from '../../../notes/markdown/parsed-note.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import { referencesIn, type FileReference } from '../shared/references.ts';
+
+const sliceMs = 5;
+
+/**
+ * Makes each `[[link]]` name the exported file of its note, because other apps look for files. The link shows the same words as
+ * before. `stemOf` returns the file name without its ending, or undefined if the note is not exported.
+ */
+export async function withFileLinks(text: string, stemOf: (title: string) => string | undefined): Promise<string> {
+  if (!text.includes('[[')) return text;
+  const note = await runInSlices(ParsedNote.inSteps(text), sliceMs, {});
+  let result = '';
+  let end = 0;
+  for (const reference of referencesIn(text, note ?? undefined)) {
+    const stem = reference.syntax === 'wiki' ? stemOf(reference.path) : undefined;
+    if (stem === undefined || stem.toLowerCase() === reference.path.normalize('NFC').toLowerCase()) continue;
+    result += text.slice(end, reference.from) + linkToFile(reference, stem);
+    end = reference.to;
+  }
+  return result + text.slice(end);
+}
+
+function linkToFile({ path, heading, label, place, isEmbedded }: FileReference, stem: string): string {
+  const mark = isEmbedded ? '!' : '';
+  const section = heading === null ? '' : `#${heading}`;
+  const shown = label === '' ? path : label;
+  if (!/[[\]#^]/.test(stem)) return `${mark}[[${stem}${section}${place === 'table' ? '\\|' : '|'}${shown}]]`;
+  // These characters would end the name in a `[[link]]`.
+  const encoded = (part: string): string =>
+    part.replace(/[ %#^()<>[\]|\\]/g, (each) => `%${each.charCodeAt(0).toString(16).toUpperCase()}`);
+  return `${mark}[${shown}](${encoded(stem)}.md${heading === null ? '' : `#${encoded(heading)}`})`;
+}

@@ -1,0 +1,97 @@
+import { mkdir, rm, utimes } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import type { Results } from '../../../api/contract.ts';
+import { titleKey } from '../../../notes/text/tags-and-links.ts';
+import { errorCode } from '../../../storage/errors.ts';
+import { nodeFiles } from '../../../storage/files/file-layer.ts';
+import { temporaryIn } from '../../../storage/files/temporary-names.ts';
+import type { AttachmentReader } from '../../cluster/images/attachment-store.ts';
+import { withFileLinks } from './exported-links.ts';
+import { comparable, noteFileStem, numbered } from '../shared/file-names.ts';
+import { copyImages } from '../shared/image-copies.ts';
+import { writeUserFile } from '../shared/user-files.ts';
+
+export interface ExportedNote {
+  readonly title: string;
+  /** 0: not known. */
+  readonly changedAtMs: number;
+  readonly text: () => string;
+}
+
+export interface ExportOptions {
+  /** The name of the new folder. */
+  readonly name: string;
+  /** The file name for notes without a title. */
+  readonly untitled: string;
+  readonly attachments: AttachmentReader;
+  readonly progress: (done: number, total: number) => void;
+}
+
+/**
+ * Writes each note into a file `<title>.md` in a new folder in `parent`, and the images into `attachments/`. Replaces no
+ * files. The folder gets its name after all files are written.
+ *
+ * @throws errors of the system, after deleting all written files
+ */
+export async function exportNotes(
+  parent: string,
+  notes: readonly ExportedNote[],
+  { name, untitled, attachments, progress }: ExportOptions,
+): Promise<Results['notes.export']> {
+  const temporary = temporaryIn(parent);
+  await mkdir(temporary);
+  try {
+    const stems = fileStems(notes, untitled);
+    // Among namesakes, a link opens the first one in the list.
+    const stemsByTitle = new Map([...notes].reverse().map((note) => [titleKey(note.title), stems.get(note)]));
+    const missing = new Set<string>();
+    for (const [done, note] of notes.entries()) {
+      progress(done, notes.length);
+      const text = note.text();
+      const path = join(temporary, `${stems.get(note) ?? ''}.md`);
+      await writeUserFile(path, await withFileLinks(text, (title) => stemsByTitle.get(titleKey(title))));
+      // Some network drives and sticks reject times.
+      if (note.changedAtMs > 0) await utimes(path, new Date(), new Date(note.changedAtMs)).catch(() => undefined);
+      for (const image of await copyImages(text, attachments, temporary)) missing.add(image);
+    }
+    await nodeFiles.syncDirectory(temporary);
+    const folder = await place(temporary, join(parent, noteFileStem(name, untitled)));
+    return { folder, notes: notes.length, missingImages: missing.size };
+  } catch (error) {
+    await rm(temporary, { recursive: true, force: true }).catch(() => undefined); // report the first error
+    throw error;
+  }
+}
+
+/** Renames the folder to the first unused name. */
+async function place(temporary: string, wanted: string): Promise<string> {
+  const taken = new Set((await nodeFiles.list(dirname(wanted))).map(comparable));
+  for (let count = 1; ; count += 1) {
+    const path = numbered(wanted, count);
+    if (taken.has(comparable(basename(path)))) continue;
+    try {
+      await nodeFiles.rename(temporary, path);
+    } catch (error) {
+      // Another program has just created a folder with this name.
+      if (errorCode(error) === 'ENOTEMPTY' || errorCode(error) === 'EEXIST' || errorCode(error) === 'ENOTDIR') continue;
+      throw error;
+    }
+    await nodeFiles.syncDirectory(dirname(path));
+    return path;
+  }
+}
+
+/** Returns the file names without an ending. A title that is a valid name comes before titles that only become this name. */
+function fileStems(notes: readonly ExportedNote[], untitled: string): Map<ExportedNote, string> {
+  const wanted = notes.map((note) => ({ note, stem: noteFileStem(note.title, untitled) }));
+  wanted.sort((a, b) => Number(b.stem === b.note.title) - Number(a.stem === a.note.title));
+  const taken = new Set<string>();
+  const stems = new Map<ExportedNote, string>();
+  for (const { note, stem } of wanted) {
+    let count = 1;
+    while (taken.has(comparable(numbered(stem, count)))) count += 1;
+    taken.add(comparable(numbered(stem, count)));
+    stems.set(note, numbered(stem, count));
+  }
+  return stems;
+}

@@ -1,0 +1,253 @@
+import { posix } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { ImportPreview, ImportReport } from '../../../api/contract.ts';
+import { safeFileName } from '../../../api/files/file-names.ts';
+import { ParsedNote } from '../../../notes/markdown/parsed-note.ts';
+import { withSuffix } from '../../../notes/text/names.ts';
+import { titleKey } from '../../../notes/text/tags-and-links.ts';
+import { limits } from '../../../notes/types.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import { noteInBearAddress } from './apps/bear.ts';
+import { findLogseqGraph, type LogseqGraph } from './apps/logseq.ts';
+import { completeTableOf, isNotionTable } from './apps/notion.ts';
+import { tagNameOf } from './folder-tags.ts';
+import { ImportRemarks } from './import-remarks.ts';
+import { ImportedAttachments, type AttachmentDestination } from './imported-attachments.ts';
+import { linkToAttachment, linkToNote } from './imported-links.ts';
+import { isNoteFile, parseMarkdownFile, type FileContext, type MarkdownFile } from './markdown-file.ts';
+import { createdKey, dateChooser, parseDate, propertyOf, updatedKey, type NoteTimes } from './note-dates.ts';
+import { referencesIn, type FileReference } from '../shared/references.ts';
+import { tooManyFilesError, type SourceFiles } from './sources/source-files.ts';
+import { maxNoteBytes } from '../shared/user-files.ts';
+
+export interface FolderNote {
+  readonly file: string;
+  /** Unique, because links refer to it. */
+  readonly title: string;
+  readonly folder: string;
+  /** The folder as a tag, without `#`. Empty at the root. */
+  readonly tag: string;
+  /** Undefined: the note is as new as the import. */
+  readonly dateMs: number | undefined;
+}
+
+type ListedNote = Pick<FolderNote, 'title' | 'folder'> & NoteTimes;
+type Description = ListedNote & Pick<MarkdownFile, 'aliases'>;
+
+/** `label`: the words for a link that has none. */
+interface LinkTarget {
+  readonly file: string;
+  readonly label?: string | undefined;
+  readonly heading?: string;
+}
+
+const sliceMs = 5;
+const filesPerBatch = 16;
+
+/**
+ * Converts the Markdown files of a folder into notes, and collects remarks for the report. Changes only the references
+ * to attachments and to other notes that would not work otherwise. Reads each file twice, to keep only a few texts in memory.
+ */
+export class FolderNotes {
+  readonly remarks = new ImportRemarks();
+  readonly #context: FileContext;
+  readonly #attachments: ImportedAttachments;
+  readonly #notes = new Map<string, ListedNote>();
+  /** The last number that was added to each title in use. The keys of this map and the next two are title keys. */
+  readonly #titleCounts = new Map<string, number>();
+  readonly #byTitle = new Map<string, LinkTarget>();
+  readonly #byAlias = new Map<string, LinkTarget>();
+  readonly #byFolderAndTitle = new Map<string, string>();
+  /** Keeps the order of the calls, and stores a file that two notes share once. */
+  readonly #conversions = new SerialQueue();
+
+  /** After `signal`, the result lacks notes. Throws ApiError `too-many-files`. */
+  static async read(source: SourceFiles, signal?: AbortSignal): Promise<FolderNotes> {
+    const notes = new FolderNotes(source, await findLogseqGraph(source));
+    const files = [...source.files.keys()].filter(
+      (file) => isNoteFile(file, notes.#context) && notes.#noteFileOf(file) === file,
+    );
+    if (files.length > limits.notes) throw tooManyFilesError();
+    while (files.length > 0 && signal?.aborted !== true) {
+      const batch = files.splice(0, filesPerBatch).map(async (file) => [file, await notes.#describe(file)] as const);
+      for (const [file, description] of await Promise.all(batch))
+        if (description !== null) notes.#add(file, description);
+    }
+    return notes;
+  }
+
+  private constructor(source: SourceFiles, graph: LogseqGraph | null) {
+    const pageOf = (folder: string, title: string) => this.#byFolderAndTitle.get(titleKey(`${folder}\0${title}`));
+    this.#context = { source, graph, pageOf };
+    this.#attachments = new ImportedAttachments(source, this.remarks);
+    for (const remark of source.leftOut) this.remarks.add(remark);
+  }
+
+  /** Returns the newest note first. */
+  notes(): FolderNote[] {
+    const nowMs = Date.now();
+    const dateOf = dateChooser([...this.#notes.values()], nowMs);
+    return Array.from(this.#notes, ([file, note]) => {
+      const { title, folder } = note;
+      return { file, title, folder, tag: tagNameOf(folder), dateMs: dateOf(note) };
+    }).sort((a, b) => (b.dateMs ?? nowMs) - (a.dateMs ?? nowMs));
+  }
+
+  preview(): ImportPreview {
+    const notes = this.notes();
+    return {
+      titles: notes.map(({ title }) => title).sort(),
+      otherFiles: this.#otherFiles().length,
+      folderTags: [...new Set(notes.map(({ tag }) => tag))].filter((tag) => tag !== '').sort(),
+      remarks: this.remarks.list().remarks,
+    };
+  }
+
+  /** Stores the attachments of a file, and returns its text. Null: a remark has the reason. Throws errors of the disk. */
+  textOf(file: string, destination: AttachmentDestination): Promise<string | null> {
+    const reading = this.#read(file);
+    return this.#conversions.run(async () => {
+      const parsed = await this.#parse(file, await reading);
+      if (parsed === null) return null;
+      const text = await this.#convert(file, parsed, destination);
+      if (text.length > limits.noteLength) return this.remarks.leaveOut('too-long', file);
+      if (parsed.isConverted || text !== parsed.text) this.remarks.add({ kind: 'converted', file });
+      return text;
+    });
+  }
+
+  /** Call this after the last `textOf`. */
+  remarkUnusedFiles(): void {
+    for (const file of this.#otherFiles()) if (!this.#attachments.has(file)) this.remarks.leaveOut('other-file', file);
+  }
+
+  report(): Pick<ImportReport, 'images' | 'files' | 'remarks' | 'omittedRemarks'> {
+    return { ...this.#attachments.counts(), ...this.remarks.list() };
+  }
+
+  #otherFiles(): string[] {
+    return [...this.#context.source.files.keys()].filter((file) => !isNoteFile(file, this.#context));
+  }
+
+  /** Both files of a database of Notion are one note. */
+  #noteFileOf(file: string): string {
+    return isNotionTable(file) && this.#context.source.files.has(completeTableOf(file)) ? completeTableOf(file) : file;
+  }
+
+  async #describe(file: string): Promise<Description | null> {
+    const parsed = await this.#parse(file, await this.#read(file));
+    if (parsed === null) return null;
+    const { title, text, folder, aliases = [] } = parsed;
+    for (const remark of parsed.remarks) this.remarks.add({ ...remark, file });
+    const timeOf = (written: string | undefined): number | null => {
+      const atMs = written === undefined ? null : parseDate(written);
+      // Templates have placeholders instead of dates.
+      if (atMs === null && written !== undefined && /\d/.test(written))
+        this.remarks.add({ kind: 'unclear-date', file, detail: written });
+      return atMs;
+    };
+    const updatedMs = timeOf(propertyOf(text, updatedKey) ?? parsed.updated);
+    const createdMs = updatedMs ?? timeOf(propertyOf(text, createdKey) ?? parsed.created);
+    const fileMs =
+      (await this.#context.source.files
+        .get(file)
+        ?.modifiedAtMs()
+        .catch(() => 0)) ?? 0;
+    // A part of a string would keep the whole text in memory.
+    return structuredClone({ title, folder, aliases, updatedMs, createdMs, fileMs });
+  }
+
+  #add(file: string, { aliases = [], ...note }: Description): void {
+    const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Cs}]/gu, ' ');
+    const wanted = withSuffix(oneLine(note.title), '');
+    const folder = Array.from(oneLine(posix.basename(note.folder)))
+      .slice(0, 40)
+      .join('');
+    const isTaken = (title: string): boolean => this.#titleCounts.has(titleKey(title));
+    let title = isTaken(wanted) && folder !== '' ? withSuffix(wanted, ` (${folder})`) : wanted;
+    while (isTaken(title)) {
+      const count = (this.#titleCounts.get(titleKey(wanted)) ?? 1) + 1;
+      this.#titleCounts.set(titleKey(wanted), count);
+      title = withSuffix(wanted, ` (${count})`);
+    }
+    if (title !== wanted) this.remarks.add({ kind: 'renamed', file, detail: title });
+    this.#titleCounts.set(titleKey(title), 1);
+    this.#notes.set(file, { ...note, title });
+    const keepFirst = <T>(map: Map<string, T>, name: string, value: T): void => {
+      if (!map.has(titleKey(name))) map.set(titleKey(name), value);
+    };
+    keepFirst(this.#byTitle, note.title, { file });
+    keepFirst(this.#byFolderAndTitle, `${note.folder}\0${note.title}`, file);
+    for (const { name, label = name } of aliases) keepFirst(this.#byAlias, name, { file, label });
+  }
+
+  async #read(file: string): Promise<Buffer | null> {
+    try {
+      return (
+        (await this.#context.source.files.get(file)?.read(maxNoteBytes)) ?? this.remarks.leaveOut('too-long', file)
+      );
+    } catch {
+      return this.remarks.leaveOut('unreadable', file);
+    }
+  }
+
+  async #parse(file: string, bytes: Buffer | null): Promise<MarkdownFile | null> {
+    if (bytes === null) return null;
+    const parsed = await parseMarkdownFile(file, bytes, this.#context);
+    if (typeof parsed === 'string') return this.remarks.leaveOut(parsed, file);
+    return parsed.text.length > limits.noteLength ? this.remarks.leaveOut('too-long', file) : parsed;
+  }
+
+  async #convert(file: string, parsed: MarkdownFile, destination: AttachmentDestination): Promise<string> {
+    const { text } = parsed;
+    const note = await runInSlices(ParsedNote.inSteps(text), sliceMs, {});
+    let converted = '';
+    let end = 0;
+    for (const [index, reference] of referencesIn(text, note ?? undefined).entries()) {
+      const target = this.#targetOf(file, reference, parsed.linksByTitle === true);
+      const written = text.slice(reference.from, reference.to);
+      // A property may be any text that ends like the name of an image.
+      if (target === null && reference.syntax !== 'property')
+        this.remarks.add({ kind: 'missing-target', file, detail: reference.path });
+      converted +=
+        text.slice(end, reference.from) +
+        (target === null ? written : await this.#link(reference, written, target, destination));
+      end = reference.to;
+      if (index % 100 === 99) await nextTurn(); // thousands of links must not delay a heartbeat
+    }
+    await nextTurn();
+    return converted + text.slice(end);
+  }
+
+  #targetOf(from: string, { path, address }: FileReference, linksByTitle: boolean): LinkTarget | null {
+    const named = (name: string): LinkTarget | undefined =>
+      this.#byTitle.get(titleKey(name)) ?? this.#byAlias.get(titleKey(name));
+    const find = (name: string): string | null => this.#context.source.resolve(from, name);
+    const bearNote = noteInBearAddress(address);
+    if (bearNote !== null) return named(bearNote) ?? null;
+    const page = named(path);
+    if (linksByTitle && page !== undefined) return page;
+    // An export of Raftpad replaces the characters of a title that a file name cannot have.
+    const file = find(path) ?? find(`${path}.md`) ?? find(`${safeFileName(path)}.md`);
+    if (file !== null) return { file: this.#noteFileOf(file) };
+    // Bear writes `[[Title/Heading]]`.
+    const slash = linksByTitle && this.#context.graph === null ? path.lastIndexOf('/') : -1;
+    const parent = slash > 0 ? named(path.slice(0, slash)) : undefined;
+    return page ?? (parent === undefined ? null : { file: parent.file, heading: path.slice(slash + 1) });
+  }
+
+  async #link(
+    reference: FileReference,
+    written: string,
+    target: LinkTarget,
+    destination: AttachmentDestination,
+  ): Promise<string> {
+    if (isNoteFile(target.file, this.#context)) {
+      const title = this.#notes.get(target.file)?.title;
+      return title === undefined ? written : linkToNote(reference, written, { ...target, title });
+    }
+    const name = await this.#attachments.store(target.file, destination);
+    return name === null ? written : linkToAttachment(reference, written, name);
+  }
+}

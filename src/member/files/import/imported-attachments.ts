@@ -1,0 +1,65 @@
+import type { ImportRemarkKind, ImportReport } from '../../../api/contract.ts';
+import { attachmentLimits, isImageName } from '../../../api/attachments/attachments.ts';
+import type { ErrorCode } from '../../../api/errors.ts';
+import { ApiError } from '../../errors.ts';
+import type { ImportRemarks } from './import-remarks.ts';
+import { imageEnding } from '../shared/references.ts';
+import type { SourceFiles } from './sources/source-files.ts';
+
+export interface AttachmentDestination {
+  /** Throws like `Images.addFile`. */
+  addFile(content: Uint8Array, fileName: string): Promise<{ readonly name: string }>;
+}
+
+/** The failures that leave out one file. Any other failure stops the import. */
+const remarkKinds: Partial<Record<ErrorCode, ImportRemarkKind>> = {
+  'images-full': 'images-full',
+  'laptops-outdated': 'laptops-outdated',
+};
+
+/** Stores the images and other files that imported notes refer to. */
+export class ImportedAttachments {
+  readonly #source: SourceFiles;
+  readonly #remarks: ImportRemarks;
+  /** The name of the attachment for each file. Null: a remark has the reason. */
+  readonly #names = new Map<string, string | null>();
+
+  constructor(source: SourceFiles, remarks: ImportRemarks) {
+    this.#source = source;
+    this.#remarks = remarks;
+  }
+
+  has(file: string): boolean {
+    return this.#names.has(file);
+  }
+
+  /** Counts equal files once. */
+  counts(): Pick<ImportReport, 'images' | 'files'> {
+    const names = [...new Set(this.#names.values())].filter((name) => name !== null);
+    const images = names.filter(isImageName).length;
+    return { images, files: names.length - images };
+  }
+
+  /** Returns the name of the attachment, or null if the file is left out. Throws errors of the disk. */
+  async store(file: string, destination: AttachmentDestination): Promise<string | null> {
+    if (!this.#names.has(file)) this.#names.set(file, await this.#add(file, destination));
+    return this.#names.get(file) ?? null;
+  }
+
+  async #add(file: string, destination: AttachmentDestination): Promise<string | null> {
+    const bytes = await this.#source.files
+      .get(file)
+      ?.read(attachmentLimits.fileBytes)
+      .catch(() => undefined);
+    if (bytes === undefined) return this.#remarks.leaveOut('unreadable', file);
+    if (bytes === null)
+      return this.#remarks.leaveOut(imageEnding.test(file) ? 'image-rejected' : 'file-too-large', file);
+    try {
+      return (await destination.addFile(bytes, file)).name;
+    } catch (error) {
+      const kind = error instanceof ApiError ? remarkKinds[error.code] : undefined;
+      if (kind === undefined) throw error;
+      return this.#remarks.leaveOut(kind, file);
+    }
+  }
+}

@@ -1,0 +1,85 @@
+/** Reads the title and text of a file, as Obsidian, Joplin, Notion, Bear and Logseq write them. */
+import { posix } from 'node:path';
+import type { ImportRemark } from '../../../api/contract.ts';
+import { detectText } from '../../../api/files/text-encoding.ts';
+import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
+import { firstHeading, type AppPage } from './apps/app-page.ts';
+import { bearPage, isBundleText } from './apps/bear.ts';
+import { hasLogseqTitle, isLogseqBackup, logseqPage, type LogseqGraph } from './apps/logseq.ts';
+import { isNotionName, isNotionTable, notionPage, notionTable, withoutNotionIds } from './apps/notion.ts';
+import { propertyOf } from './note-dates.ts';
+import type { SourceFiles } from './sources/source-files.ts';
+
+export interface MarkdownFile extends AppPage {
+  /** True if the text in UTF-8 differs from the file. */
+  readonly isConverted: boolean;
+  /** The problems that a person should check. */
+  readonly remarks: readonly Omit<ImportRemark, 'file'>[];
+}
+
+/** The other files of the import. */
+export interface FileContext {
+  readonly source: SourceFiles;
+  readonly graph: LogseqGraph | null;
+  /** Returns the file of the note with this title in this folder. */
+  readonly pageOf: (folder: string, title: string) => string | undefined;
+}
+
+/** Notepad adds `.txt` to `Plan.md`. */
+const markdownEnding = /\.(?:(?:md|markdown)\.txt|md|markdown|txt)\s*$/i;
+/** Joplin cuts file names at this length. */
+const joplinNameLength = 50;
+
+export function isNoteFile(file: string, { graph }: FileContext): boolean {
+  return markdownEnding.test(file) || isNotionTable(file) || (graph !== null && /\.org$/i.test(file));
+}
+
+/** Returns the kind of a remark if the file is left out. Lines of the text end with `\n`. */
+export async function parseMarkdownFile(
+  file: string,
+  bytes: Buffer,
+  context: FileContext,
+): Promise<MarkdownFile | 'not-text' | 'hidden' | 'unreadable'> {
+  // DOS ends a file with Ctrl+Z.
+  const decoded = detectText(bytes.at(-1) === 0x1a && !bytes.includes(0) ? bytes.subarray(0, -1) : bytes);
+  if (decoded === null) return 'not-text';
+  // Programs that convert line ends twice write `\r\r\n`.
+  const text = decoded.text.replace(/\r\r\n|\r\n?/g, '\n');
+  const page = await pageOf(file, text, context);
+  if (typeof page === 'string') return page;
+  const remarks: Omit<ImportRemark, 'file'>[] = [];
+  if (decoded.encoding !== 'utf-8') remarks.push({ kind: 'other-encoding', detail: decoded.encoding });
+  if (decoded.isDamaged)
+    remarks.push({ kind: 'damaged-text', detail: String(text.slice(0, text.indexOf('\ufffd')).split('\n').length) });
+  if (/^\s{0,100}---[ \t]*\n[\w -]+:\s/.test(text) && frontMatterOf(text) === null)
+    remarks.push({ kind: 'bad-properties' });
+  return { ...page, remarks, isConverted: !bytes.equals(Buffer.from(page.text)) };
+}
+
+async function pageOf(file: string, text: string, context: FileContext): Promise<AppPage | 'hidden' | 'unreadable'> {
+  const { source, graph } = context;
+  const { dir, base, name: stem } = posix.parse(file);
+  const name = (markdownEnding.test(base) ? base.replace(markdownEnding, '') : stem).normalize('NFC').trim();
+  if (isNotionTable(file)) return notionTable(file, text, context.pageOf) ?? 'unreadable';
+  if (isNotionName(name)) return notionPage(file, name, text);
+  if (isBundleText(file, source)) return (await bearPage(file, text, source)) ?? 'hidden';
+  if (isLogseqBackup(file)) return 'hidden';
+  if (graph !== null || hasLogseqTitle(text)) return logseqPage(file, name, text, graph);
+  // Bear names a single file after its heading, without the characters that a file name cannot have.
+  const aliases = [{ name: firstHeading(text) ?? '' }].filter((heading) => lettersOf(heading.name) === lettersOf(name));
+  return { title: joplinTitle(name, text) ?? name, text, folder: withoutNotionIds(dir), aliases };
+}
+
+/**
+ * Returns the title in the front matter if the file name was derived from it. Otherwise the name is the title, as in
+ * Obsidian.
+ */
+function joplinTitle(name: string, text: string): string | null {
+  const title = propertyOf(text, /^title$/i);
+  if (title === undefined) return null;
+  return [title, title.slice(0, joplinNameLength)].some((each) => lettersOf(each) === lettersOf(name)) ? title : null;
+}
+
+function lettersOf(text: string): string {
+  return text.replace(/[^\p{L}\p{N}]/gu, '');
+}

@@ -1,0 +1,160 @@
+/** Reads a ZIP file in place. The names in it never become paths on the disk. */
+import { createWriteStream } from 'node:fs';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, posix } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import crc32 from 'crc-32';
+import yauzl, { type Entry, type ZipFile } from 'yauzl';
+import type { ImportRemark, ImportRemarkKind } from '../../../../api/contract.ts';
+import { detectText } from '../../../../api/files/text-encoding.ts';
+import { errorCode } from '../../../../storage/errors.ts';
+import { ApiError, messageOf } from '../../../errors.ts';
+import { maxEntries, SourceFiles, type SourceFile } from './source-files.ts';
+
+/** Sizes after unpacking. yauzl stops an entry that is larger than it claims. */
+const archiveLimits = { bytes: 4 * 2 ** 30, textBytes: 2 ** 29, pathLength: 1_024, parts: 100 } as const;
+
+interface NamedEntry {
+  readonly zip: ZipFile;
+  readonly entry: Entry;
+  readonly name: string;
+}
+
+/** @throws ApiError `file-unreadable` or `too-many-files`, and errors of the system */
+export async function listArchive(path: string): Promise<SourceFiles> {
+  const archive = new Archive();
+  try {
+    return await archive.list(path);
+  } catch (error) {
+    await archive.close();
+    if (error instanceof ApiError || /^E[A-Z]+$/.test(errorCode(error) ?? '')) throw error;
+    throw new ApiError(
+      'file-unreadable',
+      `This is neither a folder nor an undamaged ZIP file (${messageOf(error)}). Nothing was imported.`,
+    );
+  }
+}
+
+class Archive {
+  readonly #zips: ZipFile[] = [];
+  #temporary: string | null = null;
+  readonly #totals = { entries: 0, bytes: 0, textBytes: 0 };
+
+  async list(path: string): Promise<SourceFiles> {
+    const entries = await this.#unwrapped(await this.#entriesOf(path));
+    const leftOut: ImportRemark[] = [];
+    const accepted = new Map<string, NamedEntry>();
+    for (const named of entries) {
+      const kind = accepted.has(named.name) ? 'unsafe-path' : objectionTo(named);
+      if (kind === null) accepted.set(named.name, named);
+      else leftOut.push({ kind, file: hiddenPart(named.name) ?? named.name.slice(0, archiveLimits.pathLength) });
+    }
+    const start = wrapperOf([...accepted.keys()]).length;
+    const files = new Map(Array.from(accepted, ([name, named]) => [name.slice(start), fileOf(named)]));
+    return new SourceFiles(files, leftOut, () => this.close());
+  }
+
+  async close(): Promise<void> {
+    for (const zip of this.#zips) zip.close();
+    if (this.#temporary !== null) await rm(this.#temporary, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  /** Notion packs its export as one or more ZIP files within a ZIP file. Deeper archives stay files. */
+  async #unwrapped(entries: NamedEntry[]): Promise<NamedEntry[]> {
+    const isPart = (named: NamedEntry): boolean => /\.zip$/i.test(named.name) && objectionTo(named) === null;
+    if (entries.length === 0 || !entries.every(isPart)) return entries;
+    if (entries.length > archiveLimits.parts) throw tooLargeError();
+    this.#temporary = await mkdtemp(join(tmpdir(), 'raftpad-import-'));
+    this.#totals.bytes = 0;
+    const parts: NamedEntry[][] = [];
+    for (const [index, { zip, entry }] of entries.entries()) {
+      const part = join(this.#temporary, `${index}.zip`);
+      await pipeline(await zip.openReadStreamPromise(entry), createWriteStream(part));
+      parts.push(await this.#entriesOf(part));
+    }
+    return parts.flat();
+  }
+
+  async #entriesOf(path: string): Promise<NamedEntry[]> {
+    // With `decodeStrings`, one bad name would reject the whole archive.
+    const zip = await yauzl.openPromise(path, { autoClose: false, decodeStrings: false });
+    this.#zips.push(zip);
+    zip.on('error', () => undefined); // each read reports its own error
+    const totals = this.#totals;
+    totals.entries += zip.entryCount;
+    if (totals.entries > maxEntries) throw tooLargeError();
+    const entries: Entry[] = [];
+    for await (const entry of zip.eachEntry()) entries.push(entry);
+    const nameOf = nameDecoder(entries);
+    const files = entries
+      .map((entry) => ({ zip, entry, name: nameOf(entry) }))
+      .filter(({ name }) => !/(^|\/)$/.test(name));
+    for (const { entry, name } of files) {
+      totals.bytes += entry.uncompressedSize;
+      if (/\.(?:md|markdown|txt|csv|org)\s*$/i.test(name)) totals.textBytes += entry.uncompressedSize;
+    }
+    if (totals.bytes > archiveLimits.bytes || totals.textBytes > archiveLimits.textBytes) throw tooLargeError();
+    return files;
+  }
+}
+
+/** macOS writes UTF-8 without saying so, and Windows writes the code page of its language. */
+function nameDecoder(entries: readonly Entry[]): (entry: Entry) => string {
+  const declaresUnicode = ({ generalPurposeBitFlag, extraFields }: Entry): boolean =>
+    (generalPurposeBitFlag & 0x800) !== 0 || extraFields.some(({ id }) => id === 0x7075);
+  const names = entries.flatMap((entry) => (declaresUnicode(entry) ? [] : [entry.fileNameRaw, Buffer.from(' ')]));
+  const { encoding = '' } = detectText(Buffer.concat(names)) ?? {};
+  const decoder = ['utf-8', 'gb18030', 'shift_jis', 'big5', 'euc-kr'].includes(encoding)
+    ? new TextDecoder(encoding)
+    : null;
+  return (entry) => {
+    const name =
+      decoder === null || declaresUnicode(entry)
+        ? yauzl.getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, false)
+        : decoder.decode(entry.fileNameRaw).replaceAll('\\', '/');
+    return name.replace(/^(?:\.\/)+/, '').replace(/\/{2,}/g, '/');
+  };
+}
+
+function objectionTo({ entry, name }: NamedEntry): ImportRemarkKind | null {
+  if (name.length > archiveLimits.pathLength || yauzl.validateFileName(name) !== null) return 'unsafe-path';
+  if (hiddenPart(name) !== null) return 'hidden';
+  // The upper half of the attributes is the mode of Unix.
+  if (entry.externalFileAttributes >>> 28 === 0o12) return 'symbolic-link';
+  return entry.isEncrypted() ? 'encrypted' : null;
+}
+
+/** Returns the path up to the first hidden name, or null. */
+function hiddenPart(name: string): string | null {
+  return (
+    /^(?:[^/]*\/)*?(?:\.(?!\.\/)[^/]*|__MACOSX)(?=\/|$)/.exec(name.slice(0, archiveLimits.pathLength))?.[0] ?? null
+  );
+}
+
+/** Returns the one folder that contains all files, with its `/`, or ''. The name of a bundle of Bear, or `pages`, has a meaning. */
+function wrapperOf(names: readonly string[]): string {
+  const wrapper = /^[^/]+\//.exec(names[0] ?? '')?.[0] ?? '';
+  const isMeaningful = /^\.textbundle$/i.test(posix.extname(wrapper)) || wrapper === 'pages/';
+  return !isMeaningful && names.every((name) => name.startsWith(wrapper)) ? wrapper : '';
+}
+
+function fileOf({ zip, entry }: NamedEntry): SourceFile {
+  return {
+    async read(maxBytes) {
+      if (entry.uncompressedSize > maxBytes) return null;
+      const bytes = await buffer(await zip.openReadStreamPromise(entry));
+      if (crc32.buf(bytes) >>> 0 !== entry.crc32) throw new Error('The checksum of a file in the archive is wrong.');
+      return bytes;
+    },
+    modifiedAtMs: () => Promise.resolve(entry.getLastModDate().getTime()),
+  };
+}
+
+function tooLargeError(): ApiError {
+  return new ApiError(
+    'too-many-files',
+    'This ZIP file has over 100,000 files, 4 GiB, or 512 MiB of text. Nothing was imported. Unpack it, and import a part.',
+  );
+}

@@ -1,0 +1,35 @@
+import { lstat, opendir } from 'node:fs/promises';
+import { join, posix } from 'node:path';
+import type { ImportRemark } from '../../../../api/contract.ts';
+import { errorCode } from '../../../../storage/errors.ts';
+import { ApiError } from '../../../errors.ts';
+import { readUserFile } from '../../shared/user-files.ts';
+import { maxEntries, SourceFiles, tooManyFilesError, type SourceFile } from './source-files.ts';
+
+/** Follows no symbolic links. Throws ApiError `too-many-files`, and errors of the system if `root` is unreadable. */
+export async function listFolder(root: string): Promise<SourceFiles> {
+  const files = new Map<string, SourceFile>();
+  const leftOut: ImportRemark[] = [];
+  const folders = [''];
+  for (const folder of folders) {
+    try {
+      for await (const entry of await opendir(join(root, folder))) {
+        const file = posix.join(folder, entry.name);
+        if (entry.name.startsWith('.') || entry.name === '__MACOSX') leftOut.push({ kind: 'hidden', file });
+        else if (entry.isSymbolicLink()) leftOut.push({ kind: 'symbolic-link', file });
+        else if (entry.isDirectory()) folders.push(file);
+        else if (entry.isFile()) files.set(file, fileAt(join(root, file)));
+        else leftOut.push({ kind: 'other-file', file });
+        if (files.size + leftOut.length + folders.length > maxEntries) throw tooManyFilesError();
+      }
+    } catch (error) {
+      if (folder === '' || error instanceof ApiError || errorCode(error) === null) throw error;
+      leftOut.push({ kind: 'unreadable', file: folder });
+    }
+  }
+  return new SourceFiles(files, leftOut);
+}
+
+function fileAt(path: string): SourceFile {
+  return { read: (maxBytes) => readUserFile(path, maxBytes), modifiedAtMs: async () => (await lstat(path)).mtimeMs };
+}

@@ -1,0 +1,155 @@
+import { createHash } from 'node:crypto';
+import { lstat, readdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { attachmentAddress } from '../../../api/attachments/attachments.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { errorCode } from '../../../storage/errors.ts';
+import { nodeFiles } from '../../../storage/files/file-layer.ts';
+import type { AttachmentReader } from '../../cluster/images/attachment-store.ts';
+import { comparable, numbered } from '../shared/file-names.ts';
+import { copyImages } from '../shared/image-copies.ts';
+import type { MirrorLedger, MirrorSettings } from './mirror-ledger.ts';
+import { folderIdOf, mark } from './mirror-marker.ts';
+import { maxNoteBytes, readUserFile, removeUnfinishedFiles, writeUserFile } from '../shared/user-files.ts';
+
+const unreadable = 'unreadable';
+
+/**
+ * The Markdown files in the folder of a mirror. Replaces or removes a file only while it has the content that the mirror
+ * gave it. All methods throw errors of the system, and calls must not overlap.
+ */
+export class MirrorFiles {
+  readonly #folder: string;
+  readonly #folderId: string;
+  readonly #ledger: MirrorLedger;
+  readonly #nameOf = new Map<NoteId, string>();
+  readonly #takenNames = new Set<string>();
+  readonly #changed = new Set<string>();
+
+  constructor({ folder, folderId }: MirrorSettings, ledger: MirrorLedger) {
+    this.#folder = folder;
+    this.#folderId = folderId;
+    this.#ledger = ledger;
+    for (const [name, { note }] of ledger.files) {
+      this.#takenNames.add(comparable(name));
+      if (note !== null) this.#nameOf.set(note, name);
+    }
+  }
+
+  notes(): Iterable<NoteId> {
+    return this.#nameOf.keys();
+  }
+
+  /** Returns the names of the files that someone changed, as of the last `write` of each note. */
+  changedFiles(): string[] {
+    return [...this.#changed].sort();
+  }
+
+  /** Throws unless the folder of this mirror is at its path. An empty mount point or another disk may be there instead. */
+  async requireFolder(): Promise<void> {
+    if ((await folderIdOf(this.#folder)) !== this.#folderId) throw new Error('The folder of the mirror is absent.');
+  }
+
+  /** Marks the folder again if only its marker is gone, for example after `git clean`. A file of the mirror is the proof. */
+  async restoreMarker(): Promise<void> {
+    if ((await folderIdOf(this.#folder)) !== null) return;
+    for (const name of await readdir(this.#folder)) {
+      const hashes = this.#ledger.files.get(name)?.hashes;
+      if (hashes === undefined) continue;
+      const bytes = await readUserFile(join(this.#folder, name), maxNoteBytes).catch(() => null);
+      if (bytes !== null && hashes.includes(hashOf(bytes))) return void (await mark(this.#folder, this.#folderId));
+    }
+  }
+
+  /** Removes what a crash left, and looks again at the changed files of deleted and renamed notes. */
+  async checkLeftovers(): Promise<void> {
+    await removeUnfinishedFiles(this.#folder);
+    await removeUnfinishedFiles(join(this.#folder, attachmentAddress(''))).catch(() => undefined); // there may be no images
+    for (const [name, { note }] of this.#ledger.files) if (note === null) await this.#removeFile(name);
+  }
+
+  /** `stem`: the wanted file name without its ending. */
+  async write(note: NoteId, stem: string, text: string): Promise<void> {
+    const hash = hashOf(text);
+    const former = this.#nameOf.get(note);
+    if (former !== undefined && this.#ledger.files.get(former)?.stem !== stem) await this.remove(note);
+    const name = this.#nameOf.get(note) ?? (await this.#addFile(note, stem, hash));
+    const known = this.#ledger.files.get(name)?.hashes ?? [];
+    const found = await this.#hashOnDisk(name);
+    if (found !== null && found !== hash && !known.includes(found)) return void this.#changed.add(name);
+    this.#changed.delete(name);
+    if (found !== hash) {
+      await this.#ledger.record(name, { note, stem, hashes: found === null ? [hash] : [found, hash] });
+      const isUnchanged = async (): Promise<boolean> => (await this.#hashOnDisk(name)) === found;
+      if (!(await writeUserFile(join(this.#folder, name), text, isUnchanged))) return void this.#changed.add(name);
+    }
+    // The earlier content may return with a power cut until the new name is durable.
+    if (this.#ledger.files.get(name)?.hashes.length !== 1) await nodeFiles.syncDirectory(this.#folder);
+    await this.#ledger.record(name, { note, stem, hashes: [hash] });
+  }
+
+  /** Returns the names of the images that this laptop does not have. */
+  copyImages(text: string, attachments: AttachmentReader): Promise<string[]> {
+    const read: AttachmentReader['read'] = async (name) => {
+      const content = await attachments.read(name);
+      await this.requireFolder(); // the image may only seem missing
+      return content;
+    };
+    return copyImages(text, { read }, this.#folder);
+  }
+
+  async remove(note: NoteId): Promise<void> {
+    const name = this.#nameOf.get(note);
+    if (name !== undefined) await this.#removeFile(name);
+    this.#nameOf.delete(note);
+  }
+
+  /** Finds an unused name. Even a file with the same text is not taken over: it may be the original of an imported note. */
+  async #addFile(note: NoteId, stem: string, hash: string): Promise<string> {
+    for (let count = 1; ; count += 1) {
+      const name = `${numbered(stem, count)}.md`;
+      if (this.#takenNames.has(comparable(name))) continue;
+      if ((await this.#hashOnDisk(name)) !== null) continue;
+      await this.#ledger.record(name, { note, stem, hashes: [hash] });
+      this.#takenNames.add(comparable(name));
+      this.#nameOf.set(note, name);
+      return name;
+    }
+  }
+
+  async #removeFile(name: string): Promise<void> {
+    const file = this.#ledger.files.get(name);
+    if (file === undefined) return;
+    const found = await this.#hashOnDisk(name);
+    if (found === null || file.hashes.includes(found)) {
+      await rm(join(this.#folder, name), { force: true });
+      await nodeFiles.syncDirectory(this.#folder);
+      await this.requireFolder(); // the disk may have left with the file
+      this.#changed.delete(name);
+      this.#takenNames.delete(comparable(name));
+      await this.#ledger.forget(name);
+    } else {
+      this.#changed.add(name);
+      if (file.note !== null) await this.#ledger.record(name, { ...file, note: null });
+    }
+  }
+
+  /** Null: the file does not exist. */
+  async #hashOnDisk(name: string): Promise<string | null> {
+    try {
+      const bytes = await readUserFile(join(this.#folder, name), maxNoteBytes);
+      return bytes === null ? unreadable : hashOf(bytes);
+    } catch (error) {
+      // The files on an absent disk must not count as deleted.
+      await this.requireFolder();
+      if (errorCode(error) === 'ENOENT') return null;
+      // Fails if the problem is the folder instead of this file.
+      await lstat(join(this.#folder, name));
+      return unreadable;
+    }
+  }
+}
+
+function hashOf(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('base64');
+}

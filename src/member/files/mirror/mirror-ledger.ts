@@ -1,0 +1,97 @@
+import { isDeepStrictEqual } from 'node:util';
+import { z } from 'zod';
+import { openOutbox } from '../../../storage/edit-outbox.ts';
+import type { EditOutbox } from '../../../storage/types.ts';
+
+const mirrorSettings = z.object({
+  folder: z.string(),
+  /** Stays the same if the folder is moved. */
+  folderId: z.string(),
+  /** The notes of another cluster must not appear in the folder. */
+  clusterId: z.string(),
+  /** The file name for notes without a title. */
+  untitled: z.string(),
+  isOn: z.boolean(),
+});
+export type MirrorSettings = z.output<typeof mirrorSettings>;
+
+const mirroredFile = z.object({
+  /** Null: the note was deleted or renamed, and the file stayed because someone had changed it. */
+  note: z.string().nullable(),
+  /** The name without its number and ending. */
+  stem: z.string(),
+  /** The SHA-256 of the content that the mirror wrote. Two during a write, because a crash leaves either content. */
+  hashes: z.array(z.string()),
+});
+export type MirroredFile = z.output<typeof mirroredFile>;
+
+/** All other keys are `<cluster ID>/<folder ID>/<file name>`. */
+const settingsKey = 'settings';
+
+/** Persists the settings of the mirror and the files that it wrote, in the same kind of journal as the outbox. */
+export class MirrorLedger {
+  readonly #journal: EditOutbox;
+  readonly #files = new Map<string, MirroredFile>();
+  #settings: MirrorSettings | null = null;
+  #prefix = '';
+
+  /** Creates the directory if necessary. Throws if the journal is damaged. */
+  static async open(directory: string): Promise<MirrorLedger> {
+    return new MirrorLedger(await openOutbox(directory));
+  }
+
+  private constructor(journal: EditOutbox) {
+    this.#journal = journal;
+    const settings = journal.entries().get(settingsKey);
+    if (settings !== undefined) this.#use(mirrorSettings.parse(jsonOf(settings)));
+  }
+
+  get settings(): MirrorSettings | null {
+    return this.#settings;
+  }
+
+  /** The keys are file names. */
+  get files(): ReadonlyMap<string, MirroredFile> {
+    return this.#files;
+  }
+
+  /** Returns true if this laptop mirrors to the folder with this ID, or has left files in it. */
+  knowsFolder(folderId: string): boolean {
+    const keys = [...this.#journal.entries().keys()];
+    return folderId === this.#settings?.folderId || keys.some((key) => key.split('/')[1] === folderId);
+  }
+
+  /** Remembers the files of earlier folders, so that a mirror continues when one of them is chosen again. */
+  async configure(settings: MirrorSettings): Promise<void> {
+    await this.#journal.put(settingsKey, Buffer.from(JSON.stringify(settings)));
+    this.#use(settings);
+  }
+
+  async record(name: string, file: MirroredFile): Promise<void> {
+    if (isDeepStrictEqual(file, this.#files.get(name))) return;
+    await this.#journal.put(this.#prefix + name, Buffer.from(JSON.stringify(file)));
+    this.#files.set(name, file);
+  }
+
+  forget(name: string): Promise<void> {
+    this.#files.delete(name);
+    return this.#journal.delete(this.#prefix + name);
+  }
+
+  close(): Promise<void> {
+    return this.#journal.close();
+  }
+
+  #use(settings: MirrorSettings): void {
+    this.#settings = settings;
+    this.#prefix = `${settings.clusterId}/${settings.folderId}/`;
+    this.#files.clear();
+    for (const [key, bytes] of this.#journal.entries())
+      if (key.startsWith(this.#prefix))
+        this.#files.set(key.slice(this.#prefix.length), mirroredFile.parse(jsonOf(bytes)));
+  }
+}
+
+function jsonOf(bytes: Uint8Array): unknown {
+  return JSON.parse(Buffer.from(bytes).toString());
+}

@@ -1,0 +1,111 @@
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { MirrorLine } from '../../../api/contract.ts';
+import { temporaryIn } from '../../../storage/files/temporary-names.ts';
+import { messageOf } from '../../errors.ts';
+import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import { fileError } from '../../shared/file-errors.ts';
+import { MirrorFiles } from './mirror-files.ts';
+import { MirrorLedger } from './mirror-ledger.ts';
+import { claimFolder } from './mirror-marker.ts';
+import { MirrorWriter } from './mirror-writer.ts';
+import { requireOutside, writeUserFile } from '../shared/user-files.ts';
+
+/** A slow network disk must not keep the app from closing. */
+const lastWriteLimitMs = 500;
+
+/** Turns the mirror on and off, and continues it whenever this laptop enters its cluster again. */
+export class Mirror {
+  readonly #dataDirectory: string;
+  readonly #ledgerPath: string;
+  readonly #lifecycle: Lifecycle;
+  readonly #switches = new SerialQueue();
+  #ledger: MirrorLedger | null = null;
+  #writer: MirrorWriter | null = null;
+  #isClosed = false;
+
+  constructor(dataDirectory: string, lifecycle: Lifecycle) {
+    this.#dataDirectory = dataDirectory;
+    this.#ledgerPath = join(dataDirectory, 'mirror');
+    this.#lifecycle = lifecycle;
+    lifecycle.current.entered.listen(() => this.#resume());
+    lifecycle.current.left.listen(() => this.#resume());
+  }
+
+  /** Replaces an earlier mirror. Resolves before the files are written. Throws ApiError. */
+  async start(folder: string, untitled: string): Promise<void> {
+    const { id: clusterId, parts } = this.#lifecycle.requireNotes();
+    try {
+      const probe = temporaryIn(folder);
+      await requireOutside(this.#dataDirectory, probe);
+      await this.#switches.idle(); // the ledger may still be opening
+      const folderId = await this.#claim(folder, parts.consensus.status().self);
+      await writeUserFile(probe, '');
+      await rm(probe, { force: true });
+      await this.#switch(async () => {
+        // Only a damaged ledger exists without being open.
+        if (this.#ledger === null) await rm(this.#ledgerPath, { recursive: true, force: true });
+        this.#ledger ??= await MirrorLedger.open(this.#ledgerPath);
+        await this.#ledger.configure({ folder, folderId, clusterId, untitled, isOn: true });
+      });
+    } catch (error) {
+      throw fileError(error, 'file-unwritable');
+    }
+  }
+
+  /** The files stay. */
+  stop(): Promise<void> {
+    return this.#switch(async () => {
+      const settings = this.#ledger?.settings ?? null;
+      if (settings !== null) await this.#ledger?.configure({ ...settings, isOn: false });
+    });
+  }
+
+  /** Resolves when all files are compared and updated. Null: the mirror is off. */
+  async check(): Promise<MirrorLine | null> {
+    await this.#switches.idle();
+    const writer = this.#writer;
+    const line = (await writer?.check()) ?? null;
+    return writer === this.#writer ? line : await this.check();
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    const written = this.#switches.run(async () => await this.#writer?.flush());
+    await Promise.race([written, delay(lastWriteLimitMs, null, { ref: false })]);
+    void this.#writer?.stop();
+    await this.#ledger?.close();
+  }
+
+  async #claim(folder: string, self: string): Promise<string> {
+    const ledger = this.#ledger;
+    if (ledger?.settings?.folder === folder) await new MirrorFiles(ledger.settings, ledger).restoreMarker();
+    return await claimFolder(folder, self, ledger);
+  }
+
+  #resume(): void {
+    this.#switch(async () => {
+      if (existsSync(this.#ledgerPath)) this.#ledger ??= await MirrorLedger.open(this.#ledgerPath);
+    }).catch((error: unknown) => {
+      console.error(`raftpad: the mirror is off. Its files stay. Choose an empty folder: ${messageOf(error)}`);
+    });
+  }
+
+  /** Changes the ledger while no writer uses it. */
+  #switch(change: () => Promise<void>): Promise<void> {
+    return this.#switches.run(async () => {
+      if (this.#isClosed) return;
+      await this.#writer?.stop();
+      this.#writer = null;
+      await change();
+      const lifecycle = this.#lifecycle;
+      const { cluster } = lifecycle;
+      const ledger = this.#ledger;
+      if (ledger?.settings?.isOn === true && cluster?.id === ledger.settings.clusterId)
+        this.#writer = new MirrorWriter({ cluster, lifecycle, ledger, settings: ledger.settings });
+    });
+  }
+}

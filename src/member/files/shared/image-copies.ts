@@ -1,0 +1,31 @@
+import { lstat, mkdir } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { attachmentAddress, attachmentsIn } from '../../../api/attachments/attachments.ts';
+import type { AttachmentReader } from '../../cluster/images/attachment-store.ts';
+import { writeUserFile } from './user-files.ts';
+
+/**
+ * Copies the images of a text to the place where its addresses point, relative to `folder`. Replaces no files.
+ *
+ * @returns the names of the images that this laptop does not have
+ */
+export async function copyImages(text: string, attachments: AttachmentReader, folder: string): Promise<string[]> {
+  const missing: string[] = [];
+  for (const name of attachmentsIn(text)) {
+    const path = join(folder, attachmentAddress(name));
+    if (await exists(path)) continue;
+    const content = await attachments.read(name);
+    if (content === null) {
+      missing.push(name);
+      continue;
+    }
+    // Not recursive, which would create the mount point of an unplugged disk.
+    if (!(await exists(dirname(path)))) await mkdir(dirname(path));
+    await writeUserFile(path, content);
+  }
+  return missing;
+}
+
+async function exists(path: string): Promise<boolean> {
+  return (await lstat(path).catch(() => null)) !== null;
+}

@@ -1,0 +1,28 @@
+import type { ArchivedClusters } from '../../lifecycle/copies/kept-copies.ts';
+import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
+import type { BackupSource } from '../../lifecycle/save-backup.ts';
+
+export interface NotesSources {
+  readonly lifecycle: Lifecycle;
+  readonly archive: ArchivedClusters;
+}
+
+/** Returns the notes of this laptop, or of an archived cluster. Throws ApiError. */
+export async function notesSource({ lifecycle, archive }: NotesSources, copy?: string): Promise<BackupSource> {
+  if (copy !== undefined) return (await archive.notes(copy)).source();
+  if (lifecycle.readOnly !== null) return lifecycle.readOnly.source();
+  const cluster = lifecycle.requireCluster();
+  const { documents, noteList } = cluster.parts;
+  return {
+    notes: cluster.parts.notes,
+    attachments: cluster.parts.attachments,
+    capture: () => {
+      const captured = cluster.capture();
+      return captured === null ? null : { index: captured.metadata.index, state: captured.state };
+    },
+    cluster: { id: cluster.id, name: cluster.name, members: cluster.status().members.map(({ name }) => name) },
+    // The drafts of others are no own edits, but the backup lacks them too.
+    waiting: Math.max(documents.waitingCount(), noteList.lines().filter(({ waiting }) => waiting).length),
+    missing: null,
+  };
+}

@@ -1,0 +1,231 @@
+import { join } from 'node:path';
+import type { CopyLine, CopyState } from '../../../api/notes/copies.ts';
+import { NoteSession } from '../../../notes/local/note-session.ts';
+import { unsentText } from '../../../notes/local/saved-session.ts';
+import { previewOf } from '../../../notes/state/note.ts';
+import type { NoteId, NoteSummary } from '../../../notes/types.ts';
+import { asMemberId } from '../../../raft/types.ts';
+import type { DataDirectory } from '../../../storage/data-directory.ts';
+import { errorCode } from '../../../storage/errors.ts';
+import { salvageLog } from '../../../storage/log/log-salvage.ts';
+import { salvageOutbox } from '../../../storage/edit-outbox.ts';
+import type { ArchivedClusterRecord } from '../../../storage/types.ts';
+import { AttachmentStore, type AttachmentReader } from '../../cluster/images/attachment-store.ts';
+import type { BackupSource } from '../save-backup.ts';
+import { deleteArchive } from './kept-copy-deletion.ts';
+import { ApiError, messageOf } from '../../errors.ts';
+import { fingerprint } from '../../shared/names.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
+import type { MemberRecord } from '../../shared/member-record.ts';
+import type { SerialQueue } from '../../shared/serial-queue.ts';
+import { noteLine } from '../../cluster/catalog/note-list.ts';
+import { readNotes, type ReadableNotes } from '../../disk/salvage-notes.ts';
+import { savedSessions } from '../../../notes/local/outbox-records.ts';
+
+export interface ArchivedClustersOptions {
+  readonly directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>;
+  readonly record: MemberRecord;
+  readonly events: Pick<MemberEvents, 'updateStatus'>;
+  /** The entries into a cluster and the exits. An exit lists its copy before it has moved the files. */
+  readonly transitions?: Pick<SerialQueue, 'idle'>;
+}
+
+/** The notes of a copy stay in memory for this long after the last call. */
+const cacheMs = 120_000;
+
+/** The archived notes of the clusters that this laptop has left. People can read and delete them, but not change them. */
+export class ArchivedClusters {
+  readonly #options: ArchivedClustersOptions;
+  /** The copy that was read last, because people usually read several of its notes. */
+  #open: { readonly copy: string; readonly notes: Promise<ArchivedNotes> } | null = null;
+  #cacheTimer: NodeJS.Timeout | null = null;
+  /** Deleted copies that `member.json` may still contain. */
+  readonly #deleted = new Set<string>();
+  readonly #deleting = new Map<string, Promise<string | null>>();
+
+  constructor(options: ArchivedClustersOptions) {
+    this.#options = options;
+  }
+
+  /** Newest first. */
+  list(): CopyLine[] {
+    return [...this.#records()].reverse().map((record) => this.#line(record));
+  }
+
+  /** Reads the files again. Throws ApiError. */
+  async open(copy: string): Promise<CopyState> {
+    this.#open = null;
+    const notes = await this.notes(copy);
+    return { ...this.#line(this.#record(copy)), ...notes.state() };
+  }
+
+  /** Throws ApiError. */
+  notes(copy: string): Promise<ArchivedNotes> {
+    this.#restartCacheTimer();
+    if (this.#open?.copy === copy) return this.#open.notes;
+    const record = this.#record(copy);
+    const notes = this.#read(record);
+    const open = { copy, notes };
+    this.#open = open;
+    notes.catch(() => {
+      if (this.#open === open) this.#open = null; // a person may restore the files
+    });
+    return notes;
+  }
+
+  /** Returns a folder with files that only the next start can delete. Null: all are deleted. Throws ApiError. */
+  delete(copy: string): Promise<string | null> {
+    const deleting = this.#deleting.get(copy) ?? this.#delete(copy).finally(() => this.#deleting.delete(copy));
+    this.#deleting.set(copy, deleting);
+    return deleting;
+  }
+
+  async #delete(copy: string): Promise<string | null> {
+    const { directory, record, events } = this.#options;
+    await this.#filesMoved();
+    const { folder } = this.#record(copy);
+    const reading = this.#open?.copy === copy ? this.#open.notes : null;
+    await reading?.catch(() => undefined); // Windows cannot move open files
+    return await deleteArchive(directory, record, folder, () => {
+      this.#deleted.add(folder);
+      if (this.#open?.copy === copy) this.#open = null;
+      events.updateStatus();
+    });
+  }
+
+  stop(): void {
+    if (this.#cacheTimer !== null) clearTimeout(this.#cacheTimer);
+    this.#open = null;
+  }
+
+  #restartCacheTimer(): void {
+    if (this.#cacheTimer !== null) clearTimeout(this.#cacheTimer);
+    this.#cacheTimer = setTimeout(() => (this.#open = null), cacheMs).unref();
+  }
+
+  async #read(record: ArchivedClusterRecord): Promise<ArchivedNotes> {
+    const { directory } = this.#options;
+    await this.#filesMoved();
+    const { keptIn, clusterId } = this.#line(record);
+    const notesIn = record.damaged === undefined ? keptIn : join(directory.damagedPath, record.damaged);
+    try {
+      // Opening the snapshots would create a missing folder.
+      const found = new Set(await directory.files.list(notesIn));
+      if (!found.has('log') && !found.has('snapshots')) throw new Error('it contains neither a log nor a snapshot');
+      const log = await salvageLog(join(notesIn, 'log'), directory.files);
+      const readable = await readNotes(join(notesIn, 'snapshots'), log, record.appliedIndex);
+      const waiting = new Map<string, Uint8Array>();
+      for (const folder of new Set([notesIn, keptIn])) {
+        const outbox = await salvageOutbox(join(folder, 'outbox'), directory.files).catch(noneIfMissing);
+        for (const [note, edits] of outbox) waiting.set(note, edits);
+      }
+      const attachments = new AttachmentStore(join(keptIn, 'attachments'), directory.files);
+      return new ArchivedNotes({ id: clusterId, name: record.clusterName }, readable, waiting, attachments);
+    } catch (error) {
+      throw new ApiError('copy-unreadable', `The copy in ${notesIn} cannot be read: ${messageOf(error)}`);
+    }
+  }
+
+  async #filesMoved(): Promise<void> {
+    const { record, transitions } = this.#options;
+    if (record.file.leaving === true) await transitions?.idle();
+  }
+
+  #record(copy: string): ArchivedClusterRecord {
+    const record = this.#records().find(({ folder }) => folder === copy);
+    if (record === undefined) throw new ApiError('unknown-copy', 'This copy does not exist.');
+    return record;
+  }
+
+  #records(): readonly ArchivedClusterRecord[] {
+    return (this.#options.record.file.kept ?? []).filter(({ folder }) => !this.#deleted.has(folder));
+  }
+
+  #line({ folder, cameOver = false, damaged, clusterName, by, atMs }: ArchivedClusterRecord): CopyLine {
+    const { leftPath, damagedPath } = this.#options.directory;
+    const [clusterId = ''] = folder.split('-');
+    const alsoIn = damaged === undefined ? null : join(damagedPath, damaged);
+    return { copy: folder, clusterId, clusterName, by, cameOver, atMs, keptIn: join(leftPath, folder), alsoIn };
+  }
+}
+
+/** The notes of one archived cluster, with the edits and drafts that no majority had. */
+export class ArchivedNotes {
+  readonly #cluster: { readonly id: string; readonly name: string };
+  readonly #readable: ReadableNotes;
+  readonly #attachments: AttachmentReader;
+  readonly #waiting: ReadonlyMap<NoteId, NoteSession>;
+  /** The inserted text of waiting edits that do not fit the readable text of their note. */
+  readonly #unplaced: ReadonlyMap<NoteId, string>;
+
+  constructor(
+    cluster: { readonly id: string; readonly name: string },
+    readable: ReadableNotes,
+    outbox: ReadonlyMap<string, Uint8Array>,
+    attachments: AttachmentReader,
+  ) {
+    this.#cluster = cluster;
+    this.#readable = readable;
+    this.#attachments = attachments;
+    const waiting = new Map<NoteId, NoteSession>();
+    const unplaced = new Map<NoteId, string>();
+    for (const [note, kept] of savedSessions(outbox)) {
+      const opened = NoteSession.open(readable.notes, { note, editor: '', epoch: '', saved: kept });
+      const text = (opened.type === 'open' ? opened.lost?.text : unsentText(kept)) ?? '';
+      if (text !== '') unplaced.set(note, text);
+      if (opened.type === 'open' && opened.session.isWaiting) waiting.set(note, opened.session);
+    }
+    this.#waiting = waiting;
+    this.#unplaced = unplaced;
+  }
+
+  state(): Omit<CopyState, keyof CopyLine> {
+    const { notes, completeUpTo, reached, missing } = this.#readable;
+    const nameOf = (member: string): string => notes.member(member)?.name ?? fingerprint(asMemberId(member));
+    const isWaiting = (note: NoteId): boolean => this.#waiting.has(note) || this.#unplaced.has(note);
+    const added = [...this.#waiting.values()].filter(({ note }) => notes.document(note) === null).map(summaryOf);
+    const lines = [...added, ...notes.notes()].map((each) =>
+      noteLine({ ...each, title: this.#waiting.get(each.note)?.title ?? each.title }, nameOf, isWaiting(each.note)),
+    );
+    return { notes: lines, completeUpTo, reached, missing };
+  }
+
+  /** Throws ApiError `unknown-note`. */
+  read(note: NoteId): { title: string; text: string; pending: readonly (readonly [number, number])[] } {
+    const [found, session] = [this.#readable.notes.note(note), this.#waiting.get(note)];
+    if (found === null && session === undefined)
+      throw new ApiError('unknown-note', 'This copy does not contain the note.');
+    const title = session?.title ?? found?.title ?? '';
+    const { text, pending } = session?.state() ?? { text: found?.text ?? '', pending: [] };
+    const unplaced = this.#unplaced.get(note);
+    if (unplaced === undefined) return { title, text, pending };
+    // Text without a known position is appended.
+    const whole = `${text}\n\n${unplaced}`;
+    return { title, text: whole, pending: [...pending, [whole.length - unplaced.length, whole.length]] };
+  }
+
+  /** A backup contains only committed text. Text files also contain the waiting edits. */
+  source(): BackupSource {
+    const { notes, index, missing } = this.#readable;
+    return {
+      notes,
+      attachments: this.#attachments,
+      capture: () => ({ index, state: notes.capture() }),
+      cluster: { ...this.#cluster, members: notes.roster().flatMap(({ name }) => (name === '' ? [] : [name])) },
+      waiting: new Set([...this.#waiting.keys(), ...this.#unplaced.keys()]).size,
+      missing: missing.length === 0 ? null : missing,
+      shown: { lines: () => this.state().notes, textOf: (note) => this.read(note).text },
+    };
+  }
+}
+
+/** Describes a note that only the outbox has. */
+function summaryOf({ note, title, text, changedBy, changedAtMs }: NoteSession): NoteSummary {
+  const change = { changedIndex: 0, changedBy: changedBy ?? '', changedAtMs: changedAtMs ?? 0 };
+  return { note, title: title ?? '', pinned: false, version: 0, preview: previewOf(text), ...change };
+}
+
+function noneIfMissing(error: unknown): ReadonlyMap<string, Uint8Array> {
+  if (errorCode(error) === 'ENOENT') return new Map();
+  throw error;
+}

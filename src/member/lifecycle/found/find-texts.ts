@@ -1,0 +1,133 @@
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { Text } from '@codemirror/state';
+import { NoteSession } from '../../../notes/local/note-session.ts';
+import { savedText, savedTitle, unsentText } from '../../../notes/local/saved-session.ts';
+import { isLogWriter, newestStamp } from '../../../notes/stamps/clock.ts';
+import { ownRegisters } from '../../../notes/state/registers.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { asLogIndex } from '../../../raft/types.ts';
+import { errorCode } from '../../../storage/errors.ts';
+import type { UnmergedText } from '../../../storage/found-text-store.ts';
+import { salvageLog, type SalvagedLog } from '../../../storage/log/log-salvage.ts';
+import { salvageOutbox } from '../../../storage/edit-outbox.ts';
+import type { RecoveryFacts } from '../../../storage/types.ts';
+import { readNotes } from '../../disk/salvage-notes.ts';
+import { savedSessions } from '../../../notes/local/outbox-records.ts';
+import { commonWith, type OtherLog } from '../repair/recover-on-disk.ts';
+import { decodeFacts } from '../../cluster/membership/recovery/recovery-facts.ts';
+
+/** The notes of the cluster that this laptop is in now. */
+export interface PresentNotes {
+  readonly notes: Pick<NotesState, 'document' | 'notes'>;
+  /** Null: no recovery separated them from the earlier notes. */
+  readonly facts: RecoveryFacts | null;
+}
+
+export interface FindOptions {
+  readonly clusterName: string;
+  readonly nowMs: number;
+  /** Entries after this one are ignored. Absent: everything that can be read counts. */
+  readonly appliedIndex?: number | undefined;
+}
+
+/**
+ * Finds texts that exist only on this laptop: notes that changed after the two clusters separated, and edits and drafts that waited
+ * for a majority. `folder` contains the log, snapshots and outbox of the earlier cluster. Changes nothing there.
+ *
+ * Returns whole texts. A person decides how to merge them with the present notes.
+ *
+ * @param present null: this laptop is in no cluster now, so only waiting edits count
+ */
+export async function findUnmergedTexts(
+  folder: string,
+  present: PresentNotes | null,
+  { clusterName, nowMs, appliedIndex }: FindOptions,
+): Promise<UnmergedText[]> {
+  const waiting = await orElse(salvageOutbox(join(folder, 'outbox')), new Map<string, Uint8Array>());
+  const kept = savedSessions(waiting);
+  if (present === null && ![...kept.values()].some((edits) => unsentText(edits) !== null)) return [];
+  const log = await orElse(salvageLog(join(folder, 'log')), nothing);
+  const { notes } = await readNotes(join(folder, 'snapshots'), log, appliedIndex);
+  const facts = present?.facts ?? null;
+  const common = facts === null ? 0 : commonWith(facts, otherLog(notes, log));
+  const texts = present === null ? null : new PresentTexts(present.notes);
+
+  const found: UnmergedText[] = [];
+  const add = (note: NoteId, title: string, text: string, isWhole: boolean): void => {
+    if (text.trim() === '') return;
+    found.push({ id: idOf(folder, note, isWhole), note, title, text, isWhole, clusterName, atMs: nowMs });
+  };
+  for (const { note, title, changedIndex } of notes.notes()) {
+    const edits = kept.get(note) ?? null;
+    kept.delete(note);
+    const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
+    if (opened.type !== 'open') {
+      // The waiting edits need changes that cannot be read any more.
+      add(note, title, unsentText(edits) ?? '', false);
+      continue;
+    }
+    if (opened.lost !== null) add(note, title, opened.lost.text, false);
+    // The cluster that this laptop has left keeps the committed text that a neighbour has sent as a draft.
+    const isWaiting = opened.session.isWaiting && (present !== null || !isCommittedElsewhere(opened.session));
+    const isOwn = isWaiting || (present !== null && changedIndex > common);
+    if (isOwn && texts?.has(opened.session.text) !== true) {
+      add(note, opened.session.title ?? title, opened.session.text.toString(), true);
+    }
+  }
+  for (const [note, edits] of kept) {
+    const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
+    if (present === null && opened.type === 'open' && isCommittedElsewhere(opened.session)) continue;
+    const whole = savedText(edits);
+    if (whole !== null && texts?.has(Text.of(whole.split('\n'))) === true) continue;
+    add(note, savedTitle(edits) ?? '', whole ?? unsentText(edits) ?? '', whole !== null);
+  }
+  return found;
+}
+
+function isCommittedElsewhere({ draft }: NoteSession): boolean {
+  return draft !== null && draft.waiting.isEmpty && isLogWriter(newestStamp(draft.version.clock).writer);
+}
+
+const nothing: SalvagedLog = { entries: [], hardState: null, reachedIndex: asLogIndex(0), problems: [] };
+
+function otherLog(notes: NotesState, { entries, hardState }: SalvagedLog): OtherLog {
+  const epoch = hardState?.epoch ?? 0;
+  const facts = decodeFacts(notes.register(ownRegisters.recovery));
+  return { epoch, committed: hardState?.commitIndex ?? 0, entries, facts: facts?.epoch === epoch ? facts : null };
+}
+
+/** Returns `otherwise` if the file does not exist. */
+async function orElse<T>(read: Promise<T>, otherwise: T): Promise<T> {
+  try {
+    return await read;
+  } catch (error) {
+    if (errorCode(error) === 'ENOENT') return otherwise;
+    throw error;
+  }
+}
+
+/** The ID of a text is always the same, so a repetition after a crash creates no duplicate. */
+function idOf(folder: string, note: NoteId, isWhole: boolean): string {
+  return createHash('sha256').update(`${folder} ${note} ${isWhole}`).digest('hex').slice(0, 32);
+}
+
+/** Finds equal texts among the present notes. */
+class PresentTexts {
+  readonly #notes: PresentNotes['notes'];
+  readonly #byLength = new Map<number, NoteId[]>();
+
+  constructor(notes: PresentNotes['notes']) {
+    this.#notes = notes;
+    for (const { note } of notes.notes()) {
+      const length = notes.document(note)?.text.length ?? 0;
+      this.#byLength.set(length, [...(this.#byLength.get(length) ?? []), note]);
+    }
+  }
+
+  /** True if any note has this text. Another person may have merged it already. */
+  has(text: Text): boolean {
+    return (this.#byLength.get(text.length) ?? []).some((note) => this.#notes.document(note)?.text.eq(text) === true);
+  }
+}

@@ -1,0 +1,95 @@
+import { join } from 'node:path';
+import { attachmentsIn, typeOfAttachment } from '../../../api/attachments/attachments.ts';
+import type { FoundTextLine } from '../../../api/contract.ts';
+import { limits } from '../../../notes/types.ts';
+import { wholePairsLength } from '../../../notes/text/unicode.ts';
+import type { DataDirectory } from '../../../storage/data-directory.ts';
+import type { UnmergedText, UnmergedTextStore } from '../../../storage/found-text-store.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { AttachmentStore } from '../../cluster/images/attachment-store.ts';
+import { identifyAs } from '../../cluster/images/identify-image.ts';
+import { ApiError } from '../../errors.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
+import { committedIndex } from '../../raft/proposals.ts';
+
+export interface UnmergedNotesOptions {
+  readonly texts: UnmergedTextStore;
+  readonly directory: Pick<DataDirectory, 'foundPath' | 'files'>;
+  readonly events: MemberEvents;
+  readonly lifecycle: { requireNotes(): Cluster };
+}
+
+/** Texts that exist only on this laptop. A person decides whether to add each of them to the notes. */
+export class UnmergedNotes {
+  readonly #options: UnmergedNotesOptions;
+  readonly #adding = new Map<string, Promise<string>>();
+
+  constructor(options: UnmergedNotesOptions) {
+    this.#options = options;
+  }
+
+  get size(): number {
+    return this.#options.texts.size;
+  }
+
+  list(): FoundTextLine[] {
+    return this.#options.texts.lines();
+  }
+
+  async read(id: string): Promise<string> {
+    return (await this.#found(id)).text;
+  }
+
+  /**
+   * Creates a note with the text. The note has the id of the text, so that a repeated call after a crash creates no
+   * second one.
+   */
+  add(id: string, title: string | null, timeoutMs: number): Promise<string> {
+    const adding = this.#adding.get(id) ?? this.#add(id, title, timeoutMs).finally(() => this.#adding.delete(id));
+    this.#adding.set(id, adding);
+    return adding;
+  }
+
+  async discard(id: string): Promise<void> {
+    await this.#found(id);
+    await this.#remove(id);
+  }
+
+  async #add(id: string, title: string | null, timeoutMs: number): Promise<string> {
+    const { text, title: own } = await this.#found(id);
+    const cluster = this.#options.lifecycle.requireNotes();
+    const images = new AttachmentStore(this.#imagesPath, this.#options.directory.files);
+    for (const name of attachmentsIn(text)) {
+      const content = await images.read(name);
+      if (content !== null)
+        await cluster.parts.attachments.add(content, await identifyAs(content, typeOfAttachment(name)));
+    }
+    const chosen = title ?? own;
+    const fitting = chosen.slice(0, wholePairsLength(chosen, Math.min(limits.titleLength, chosen.length)));
+    const create = { type: 'create-note', note: id, title: fitting, atMs: Date.now() } as const;
+    const created = await cluster.run(create, 'A note', timeoutMs);
+    const isThere = created.outcome.type === 'no-effect' && created.outcome.reason === 'note-exists';
+    if (!isThere) committedIndex(created);
+    if (cluster.parts.notes.document(id)?.version === 0) {
+      await cluster.parts.documents.edit(id, [{ from: 0, to: 0, insert: text }], timeoutMs);
+    }
+    await this.#remove(id);
+    return id;
+  }
+
+  async #remove(id: string): Promise<void> {
+    await this.#options.texts.remove(id);
+    if (this.size === 0) await this.#options.directory.files.removeTree(this.#imagesPath);
+    this.#options.events.updateStatus();
+  }
+
+  get #imagesPath(): string {
+    return join(this.#options.directory.foundPath, 'attachments');
+  }
+
+  async #found(id: string): Promise<UnmergedText> {
+    const found = await this.#options.texts.read(id);
+    if (found === null) throw new ApiError('unknown-note', 'This text was added or discarded already.');
+    return found;
+  }
+}

@@ -1,0 +1,32 @@
+import { attachmentsIn } from '../../../api/attachments/attachments.ts';
+import { shareAttachments } from '../../disk/share-attachments.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { findUnmergedTexts } from './find-texts.ts';
+import type { MemberParts } from '../current-cluster.ts';
+
+/**
+ * Saves the texts that exist only in the archived files in `keptIn`, so that the person can decide about them. Returns their
+ * number.
+ *
+ * @param present the cluster that may contain the same texts. Null: this laptop is in no cluster
+ * @param appliedIndex the last entry that the archived notes contained, if known
+ */
+export async function saveUnmergedTexts(
+  { directory, unmergedTexts, events }: Pick<MemberParts, 'directory' | 'unmergedTexts' | 'events'>,
+  keptIn: string,
+  clusterName: string,
+  present: Cluster | null,
+  appliedIndex?: number,
+): Promise<number> {
+  const notes = present === null ? null : { notes: present.parts.notes, facts: present.parts.recovery.facts() };
+  let count = 0;
+  const images = new Set<string>();
+  for (const text of await findUnmergedTexts(keptIn, notes, { clusterName, nowMs: Date.now(), appliedIndex })) {
+    for (const name of attachmentsIn(text.text)) images.add(name);
+    if (await unmergedTexts.put(text)) count += 1;
+    else console.error(`raftpad: too many texts exist only on this laptop. The others are in ${keptIn}.`);
+  }
+  await shareAttachments(keptIn, directory.foundPath, images);
+  events.updateStatus();
+  return count;
+}

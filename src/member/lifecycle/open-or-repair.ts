@@ -1,0 +1,172 @@
+import type { Cluster } from '../cluster/cluster.ts';
+import type { RestoredDirectory } from '../cluster/peer-protocol.ts';
+import { ApiError, noClusterError } from '../errors.ts';
+import { ReadOnlyNotes } from './repair/read-only-notes.ts';
+import type { RepairOutcome } from './repair/repair-request.ts';
+import type { SelfRepair } from './repair/self-repair.ts';
+import { openOrDiagnose } from '../disk/open-cluster.ts';
+import type { CurrentCluster, MemberParts } from './current-cluster.ts';
+import type { Leaving } from './leaving.ts';
+import { saveUnmergedTexts } from './found/save-found-texts.ts';
+
+/**
+ * Opens the cluster in the data directory. If its files are damaged or outdated, or if a person joins another epoch of the
+ * cluster, the other members send all data again.
+ */
+export class OpenOrRepair {
+  readonly #parts: MemberParts;
+  readonly #current: CurrentCluster;
+  readonly #selfRepair: SelfRepair;
+  readonly #leaving: Leaving;
+
+  constructor(parts: MemberParts, current: CurrentCluster, selfRepair: SelfRepair, leaving: Leaving) {
+    this.#parts = parts;
+    this.#current = current;
+    this.#selfRepair = selfRepair;
+    this.#leaving = leaving;
+    current.entered.listen((cluster) => {
+      cluster.peers.restored.listen((restored) => this.#restored(cluster, restored));
+      cluster.parts.events.statusChanged.listen(() => this.#finishIfVoter(cluster));
+    });
+  }
+
+  /** Opens the cluster that `member.json` names, or begins to repair it. */
+  async open(): Promise<void> {
+    const { directory, record, network } = this.#parts;
+    if (this.#selfRepair.awaitsAdmission) return this.#requestAdmission();
+    if (await this.#repairIfRestored()) return;
+    const opened = await openOrDiagnose(network.self, this.#parts);
+    switch (opened.type) {
+      case 'sound':
+        await this.#current.enter(opened.state);
+        return;
+      case 'repairable':
+        console.error(`raftpad: ${opened.damage.file ?? opened.damage.what}: ${opened.damage.detail}`);
+        await this.#selfRepair.begin(opened.damage, opened.others);
+        return this.#requestAdmission();
+      case 'alone':
+        console.error(`raftpad: ${opened.error.message}`);
+        this.#current.readOnly = await ReadOnlyNotes.read(opened, directory, record.file);
+        return;
+      default:
+        opened satisfies never;
+    }
+  }
+
+  /** An older copy of the data directory lacks later votes and acknowledged entries of this laptop. */
+  async #repairIfRestored(): Promise<boolean> {
+    const { record, network } = this.#parts;
+    const { restored, cluster, voters = [], members = cluster?.introduction?.members ?? [] } = record.file;
+    if (restored === undefined) return false;
+    const others = members.filter(({ member }) => member !== network.self);
+    if (others.length === 0) {
+      // No other laptop has newer data, and the outbox is as old as the log.
+      await record.save({ restored: undefined });
+      return false;
+    }
+    // With two voters, both have stored every committed entry, and neither can be elected without the other. The other one
+    // alone could not admit this laptop again either.
+    if (voters.length === 2 && voters.includes(network.self)) return false;
+    const detail = 'An older copy of the data directory was restored.';
+    await this.#selfRepair.begin({ what: 'restored', file: null, detail }, others);
+    this.#requestAdmission();
+    return true;
+  }
+
+  /** Another member knows a later start of this laptop than the data directory. */
+  #restored(cluster: Cluster, { session, from, isPair }: RestoredDirectory): void {
+    const { network, record, events } = this.#parts;
+    const members = cluster.parts.directory.members();
+    // Stop immediately, so that this laptop acknowledges nothing meanwhile.
+    network.setMembers(new Map());
+    void cluster.stop();
+    this.#current.transitions
+      .run(async () => {
+        if (this.#current.cluster !== cluster) return;
+        await this.#current.exit(cluster);
+        await record.save((file) => ({
+          session: Math.max(session, file.session),
+          restored: true,
+          members,
+          voters: isPair ? [network.self, from] : [],
+        }));
+        await this.open();
+        this.#current.left.emit();
+      })
+      .catch((error: unknown) => events.halt(error));
+  }
+
+  /** Runs in the background, because the other members may be away for days. */
+  #requestAdmission(): void {
+    this.#selfRepair
+      .requestAdmission()
+      .then((outcome) => this.#current.transitions.run(() => this.#answered(outcome)))
+      .catch((error: unknown) => this.#parts.events.halt(error));
+  }
+
+  async #answered(outcome: RepairOutcome): Promise<void> {
+    const { cluster } = this.#parts.record.file;
+    if (!this.#selfRepair.awaitsAdmission || cluster === null) return;
+    switch (outcome.type) {
+      case 'cancelled':
+        return;
+      case 'removed':
+        await this.#leaving.archive(cluster.name, outcome);
+        return;
+      case 'approved':
+        await this.#selfRepair.admitted(outcome.approval);
+        await this.#current.enter();
+        return;
+      default:
+        outcome satisfies never;
+    }
+  }
+
+  /** The repair is complete when this laptop votes again. */
+  #finishIfVoter(cluster: Cluster): void {
+    const { record, events } = this.#parts;
+    if (record.file.repair?.letIn !== true || !cluster.isVoter()) return;
+    this.#current.transitions
+      .run(async () => {
+        if (this.#current.cluster !== cluster || record.file.repair?.letIn !== true) return;
+        const { over, keptIn } = record.file.repair;
+        // The texts must be saved before `finish` deletes the record of their folder.
+        const found = over === undefined ? 0 : await saveUnmergedTexts(this.#parts, keptIn, cluster.name, cluster);
+        await this.#selfRepair.finish();
+        cluster.restoreEdits();
+        events.notice(over === undefined ? { type: 'repaired', keptIn } : { type: 'rejoined', keptIn, found });
+        events.updateStatus();
+      })
+      .catch((error: unknown) => events.halt(error));
+  }
+
+  /** Joins another epoch of the cluster, to which laptops nearby belong. Throws ApiError. */
+  rejoin(epoch: number): Promise<void> {
+    return this.#current.transitions.run(async () => {
+      const { cluster } = this.#current;
+      const repairing = this.#selfRepair.phase();
+      if (cluster === null && repairing === null) throw noClusterError();
+      const all = repairing === null ? (cluster?.parts.recovery.elsewhere() ?? []) : this.#selfRepair.elsewhere();
+      const target = all.find((each) => each.epoch === epoch);
+      if (target === undefined || repairing?.step.type === 'catching-up') {
+        throw new ApiError('unreachable', 'No known laptop of that cluster is on this network now.');
+      }
+      if (cluster !== null) await this.#current.exit(cluster);
+      await this.#selfRepair.beginRejoin(target);
+      this.#requestAdmission();
+      this.#current.left.emit();
+    });
+  }
+
+  /** Throws ApiError `refused` if the other members have already admitted this laptop. */
+  cancelRejoin(): Promise<void> {
+    return this.#current.transitions.run(async () => {
+      if (this.#selfRepair.phase() === null) {
+        throw new ApiError('refused', 'This laptop is not joining a recovered cluster.');
+      }
+      if (await this.#selfRepair.cancelRejoin()) await this.open();
+      else this.#requestAdmission();
+      this.#parts.events.updateStatus();
+    });
+  }
+}

@@ -1,0 +1,58 @@
+import type { Cluster } from '../cluster/cluster.ts';
+import { damagedError, noClusterError } from '../errors.ts';
+import { recoverOnDisk } from './repair/recover-on-disk.ts';
+import type { CurrentCluster, MemberParts } from './current-cluster.ts';
+
+/** Continues the cluster on this laptop alone, after the majority was lost. */
+export class RecoverAlone {
+  readonly #parts: MemberParts;
+  readonly #current: CurrentCluster;
+  /** The cluster object that has proposed the log entry about the recovery. */
+  #proposedIn: Cluster | null = null;
+
+  constructor(parts: MemberParts, current: CurrentCluster) {
+    this.#parts = parts;
+    this.#current = current;
+    current.entered.listen((cluster) => {
+      cluster.parts.events.statusChanged.listen(() => {
+        this.#recordInLog(cluster).catch((error: unknown) => parts.events.halt(error));
+      });
+    });
+  }
+
+  /**
+   * After a crash, either nothing or all of the recovery is done.
+   *
+   * @param clusterName typed by the person to confirm
+   * @throws ApiError `refused`, if a majority is available
+   */
+  recover(clusterName: string): Promise<void> {
+    const { directory, record, events } = this.#parts;
+    return this.#current.transitions.run(async () => {
+      const { cluster } = this.#current;
+      if (record.file.cluster !== null && record.file.repair !== undefined) throw damagedError();
+      if (cluster === null) throw noClusterError();
+      const plan = cluster.planRecovery(clusterName);
+      await cluster.parts.documents.prepareRecovery();
+      try {
+        await this.#current.reopen(cluster, () => recoverOnDisk(directory, record, plan, Math.random));
+      } catch (error) {
+        events.halt(error);
+        throw error;
+      }
+    });
+  }
+
+  /** Proposes a log entry that describes the recovery, so that returning laptops know about it. */
+  async #recordInLog(cluster: Cluster): Promise<void> {
+    const { record } = this.#parts;
+    const { recovery } = record.file;
+    if (recovery === undefined || this.#current.cluster !== cluster) return;
+    // If the log has another epoch, the recovery did not take place.
+    const isDone = recovery.epoch !== cluster.parts.recovery.epoch || cluster.parts.recovery.facts() !== null;
+    if (isDone) return await record.save({ recovery: undefined });
+    if (this.#proposedIn === cluster) return;
+    this.#proposedIn = cluster;
+    cluster.parts.recovery.record(recovery);
+  }
+}

@@ -1,0 +1,32 @@
+import { differentLogs, olderTerm, partition } from './conflicts.ts';
+import { firstElection, leaderCrash, splitVote } from './elections.ts';
+import { checkQuorum, earlyRetries, preVote, resending } from './extensions.ts';
+import { newMembers, removedLeader } from './membership.ts';
+import { latestText, replication, snapshot } from './replication.ts';
+import type { Lesson } from './lesson.ts';
+
+const inOrder = [
+  // Raft as in the paper.
+  firstElection,
+  splitVote,
+  replication,
+  leaderCrash,
+  partition,
+  differentLogs,
+  olderTerm,
+  snapshot,
+  latestText,
+  // Without and with one extension.
+  preVote,
+  checkQuorum,
+  earlyRetries,
+  resending,
+  // With all extensions.
+  newMembers,
+  removedLeader,
+] as const;
+
+export const lessons: readonly Lesson[] = inOrder;
+
+/** All lessons with the names of their tasks and statements, so that no text can be missing. */
+export type NamedLesson = (typeof inOrder)[number];

@@ -1,0 +1,172 @@
+import { describeMessage } from './rpc.ts';
+import type { Effect, Message } from '../../../raft/types.ts';
+import type { Verdict } from '../../../raft/verdict.ts';
+import type { PoorLink } from '../../hardware/network.ts';
+import type { SimulatedCluster } from '../../members/cluster.ts';
+import type { MessageInput } from '../../members/member-run.ts';
+import type { SentMessage } from '../../members/observer.ts';
+import type { linkActions, messageActions } from '../actions.ts';
+import type { MessageTrack, Recording } from './recording.ts';
+import type { LinkFault, LinkView, MessageOutcome, PastMessage } from './view.ts';
+
+/** A message on its way. */
+interface Flight {
+  readonly sent: SentMessage;
+  readonly track: MessageTrack;
+  readonly arrive: () => void;
+}
+
+const responses: Partial<Record<Message['type'], readonly Message['type'][]>> = {
+  'append-request': ['append-accepted', 'append-rejected'],
+  'snapshot-offer': ['snapshot-accepted', 'append-accepted', 'append-rejected'],
+  'pre-vote-request': ['pre-vote-response'],
+  'vote-request': ['vote-response'],
+};
+
+/** A lost message is shown for this time. */
+const lostMessageMs = 20;
+
+const poorLinks: Readonly<Record<Exclude<LinkFault, 'cut'>, PoorLink>> = {
+  slow: { slowness: 4, loss: 0 },
+  lossy: { slowness: 1, loss: 0.5 },
+};
+
+/** The links between the members, and all messages on their way. */
+export class Traffic {
+  private readonly cluster: SimulatedCluster;
+  private readonly recording: Recording;
+  private readonly flights = new Map<number, Flight>();
+  private lastId = 0;
+  /** Messages that have reached a laptop, but not its core yet. A duplicated message has several tracks. */
+  private readonly arrived = new WeakMap<Message, MessageTrack[]>();
+  /** For each response, the verdict on its request. */
+  private readonly reasons = new WeakMap<Message, Verdict>();
+
+  constructor(cluster: SimulatedCluster, recording: Recording) {
+    this.cluster = cluster;
+    this.recording = recording;
+  }
+
+  /** Sends a message, which arrives at its time unless a person intervenes. */
+  carry(sent: SentMessage, arrivesAtMs: number, arrive: () => void): void {
+    const view = this.describe(sent, arrivesAtMs);
+    const flight = { sent, track: this.recording.addMessage(view), arrive };
+    this.flights.set(view.id, flight);
+    this.cluster.at(arrivesAtMs, () => {
+      if (flight.track.last?.fate === 'arrives' && this.flights.delete(view.id)) this.deliver(flight);
+    });
+  }
+
+  lose(sent: SentMessage): void {
+    const atMs = this.cluster.nowMs + lostMessageMs;
+    const track = this.recording.addMessage({ ...this.describe(sent, atMs), fate: 'lost' });
+    this.cluster.at(atMs, () => this.end(track, 'lost'));
+  }
+
+  /** The core of a member has handled a message. */
+  received({ from, message }: MessageInput, verdict: Verdict, effects: readonly Effect[]): void {
+    const track = this.arrived.get(message)?.shift();
+    if (track !== undefined) this.end(track, verdict);
+    for (const effect of effects) {
+      if (
+        effect.type === 'send' &&
+        effect.to === from &&
+        responses[message.type]?.includes(effect.message.type) === true
+      )
+        this.reasons.set(effect.message, verdict);
+    }
+  }
+
+  /** Returns false if the message is no longer on its way. */
+  intervene(type: (typeof messageActions)[number], id: number): boolean {
+    const { cluster, recording, flights } = this;
+    const flight = flights.get(id);
+    const view = flight?.track.last;
+    if (flight === undefined || view === undefined) return false;
+    const { sent, track, arrive } = flight;
+    switch (type) {
+      case 'duplicate':
+        this.carry(sent, cluster.nowMs + cluster.network.drawDelayMs(), arrive);
+        return true;
+      case 'hold':
+        if (view.fate !== 'held') recording.changeMessage(cluster.nowMs, track, { fate: 'held' });
+        return view.fate !== 'held';
+      case 'drop':
+        flights.delete(id);
+        recording.changeMessage(cluster.nowMs, track, { fate: 'lost' });
+        cluster.at(Math.max(cluster.nowMs, view.arrivesAtMs), () => this.end(track, 'lost'));
+        return true;
+      case 'deliver':
+        flights.delete(id);
+        this.deliver(flight);
+        return true;
+    }
+  }
+
+  /** Returns false if the link already is in this state, or does not exist. */
+  changeLink(type: (typeof linkActions)[number], from: number, to: number): boolean {
+    if (from === to || Math.max(from, to) >= this.cluster.all.length) return false;
+    const fault = (
+      { cut: 'cut', 'cut-one-way': 'cut', 'slow-link': 'slow', 'lossy-link': 'lossy', heal: null } as const
+    )[type];
+    const hasChanged = this.setFault(from, to, fault);
+    return (type !== 'cut-one-way' && this.setFault(to, from, fault)) || hasChanged;
+  }
+
+  healAll(): boolean {
+    const links = this.recording.links.last ?? [];
+    for (const { from, to } of links) this.setFault(from, to, null);
+    return links.length > 0;
+  }
+
+  private setFault(from: number, to: number, fault: LinkFault | null): boolean {
+    const { cluster, recording } = this;
+    const { network, nowMs } = cluster;
+    const links = recording.links.last ?? [];
+    const isThis = (link: LinkView): boolean => link.from === from && link.to === to;
+    const previous = links.find(isThis)?.fault ?? null;
+    if (previous === fault) return false;
+    if (previous === 'cut') network.mend(from, to);
+    if (fault === 'cut') network.cut(from, to);
+    network.setPoorLink(from, to, fault === null || fault === 'cut' ? null : poorLinks[fault]);
+    const others = links.filter((link) => !isThis(link));
+    recording.links.add(nowMs, fault === null ? others : [...others, { from, to, fault }]);
+    recording.changes += 1;
+    if (fault !== 'cut') return true;
+    for (const [id, { sent }] of this.flights) if (sent.from === from && sent.to === to) this.intervene('drop', id);
+    return true;
+  }
+
+  private deliver({ sent, track, arrive }: Flight): void {
+    const tracks = [...(this.arrived.get(sent.message) ?? []), track];
+    this.arrived.set(sent.message, tracks);
+    arrive();
+    if (!tracks.includes(track)) return;
+    const waits = this.cluster.numbered(sent.to).isPaused;
+    if (!waits) tracks.pop();
+    this.end(track, waits ? 'waits' : 'lost');
+  }
+
+  /** A message that has waited for a sleeping laptop keeps the time of its arrival. */
+  private end(track: MessageTrack, outcome: MessageOutcome): void {
+    const { nowMs } = this.cluster;
+    this.recording.changeMessage(nowMs, track, { end: { atMs: track.last?.end?.atMs ?? nowMs, outcome } });
+  }
+
+  private describe(sent: SentMessage, arrivesAtMs: number): PastMessage {
+    const { from, to, message } = sent;
+    const because = this.reasons.get(message);
+    return {
+      id: (this.lastId += 1),
+      from,
+      to,
+      term: message.term,
+      ...describeMessage(sent, because),
+      ...(because !== undefined && { because }),
+      sentAtMs: this.cluster.nowMs,
+      arrivesAtMs,
+      fate: 'arrives',
+      end: null,
+    };
+  }
+}

@@ -1,0 +1,67 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { attachmentsIn, fileMarkdown, savedFileName, typeOfFile } from '../../../src/api/attachments/attachments.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+
+const named = (type: string): string => `${'0'.repeat(64)}.${type}`;
+
+it.each([
+  ['Offer.PDF', 'pdf'],
+  ['notes.tar.gz', 'gz'],
+  ['Makefile', 'bin'],
+  ['v1.2/README', 'bin'],
+  ['计划.文档', 'bin'],
+  ['too large.png', 'bin'],
+  ['a.constructor', 'constructor'],
+])('the file %s gets the type %s', (file, type) => {
+  expect(typeOfFile(file)).toBe(type);
+});
+
+it.each([
+  ['pdf', 'Offer.PDF', 'Offer.PDF'],
+  ['pdf', 'the offer, v1.2', 'the offer, v1.2.pdf'],
+  ['jpg', 'Beach.jpeg', 'Beach.jpeg'],
+  ['bin', 'poster.png', 'poster.png'],
+  ['bin', 'Makefile', 'Makefile'],
+  ['pdf', '../../.profile', 'profile.pdf'],
+  ['pdf', 'CON.pdf', '_CON.pdf'],
+  ['pdf', '', 'Raftpad.pdf'],
+])('a %s with the label %j is saved as %j', (type, label, file) => {
+  expect(savedFileName(named(type), label)).toBe(file);
+});
+
+it('the name of a file stays text in its note', () => {
+  const marks = [
+    '**',
+    '_',
+    '__',
+    '[[',
+    ']]',
+    '](',
+    '`',
+    '<b>',
+    '$',
+    '==',
+    '~~',
+    '%%',
+    ' #tag',
+    '&amp;',
+    '{++',
+    '++}',
+    '^',
+    '\\',
+    '|',
+  ];
+  const labels = fc.array(fc.constantFrom(...marks, 'a', '1', ' b', '.pdf', '!', '帐'), { minLength: 1 });
+  const property = fc.property(labels, (parts) => {
+    const label = parts.join('').trim();
+    const text = fileMarkdown(named('pdf'), label);
+    expect(new ShownText(ParsedNote.of(text)).text).toBe(label);
+    expect(tagsAndLinksOf(text)).toMatchObject({ tags: [], links: [] });
+    expect(attachmentsIn(text)).toEqual([named('pdf')]);
+  });
+  fc.assert(property, { numRuns: 500, seed: 1 });
+  expect(fileMarkdown(named('exe'), 'my_a\u202efdp.exe')).toBe(`[my_a fdp.exe](attachments/${named('exe')})`);
+});

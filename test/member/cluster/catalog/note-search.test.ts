@@ -1,0 +1,53 @@
+import { Text } from '@codemirror/state';
+import { afterEach, expect, it } from 'vitest';
+import type { NoteLine } from '../../../../src/api/contract.ts';
+import { NoteSearch } from '../../../../src/member/cluster/catalog/note-search.ts';
+import { Laptops } from '../../support/harness.ts';
+
+const laptops = new Laptops();
+afterEach(() => laptops.close());
+
+it('a new search cancels the previous one of the same client, but not those of others', async () => {
+  const text = Text.of(Array.from({ length: 10_000 }, () => 'Check the tents for holes'));
+  const notes = Array.from({ length: 20 }, (_, i) => ({ note: `${i}`, title: '', text }));
+  const search = new NoteSearch({
+    notes: { texts: () => notes },
+    documents: { local: () => null, arrivingNotes: () => [] },
+    noteList: { line: (note) => ({ note, title: '' }) as NoteLine },
+  });
+  const [ana, bo] = [{}, {}];
+  const [first, others, second] = await Promise.all([
+    search.find(ana, 'umbrella', 20),
+    search.find(bo, 'umbrella', 20),
+    search.find(ana, 'tents', 20),
+  ]);
+  expect(first).toBeNull();
+  expect(others).toEqual([]);
+  expect(second).toHaveLength(20);
+  search.stop();
+});
+
+it('finds committed and waiting text, and its place in the local text', async () => {
+  const [ana, bo] = await laptops.cluster('Ana', 'Bo');
+  if (ana === undefined || bo === undefined) throw new Error('two laptops were started');
+  const { note } = await ana.call('notes.create', { title: 'Große Reise' });
+  const write = (insert: string): Promise<unknown> =>
+    ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }] });
+  await write('两把雨伞 und ein Zelt');
+  await bo.end('SIGKILL');
+  await write('Cafe\u0301 ');
+  const { note: fresh } = await ana.call('notes.create', { title: 'Ohne Mehrheit', timeoutMs: 1 });
+
+  const { text } = await ana.call('notes.read', { note, local: true });
+  const { hits } = await ana.call('search', { text: '雨伞' });
+  expect(hits).toMatchObject([{ line: { note }, match: { context: text, contextMatches: [[8, 10]] } }]);
+  expect(text.slice(...hits![0]!.match!.place)).toBe('雨伞');
+  expect(await ana.call('search', { text: 'CAFÉ grosse' })).toMatchObject({
+    hits: [{ line: { note }, titleMatches: [[0, 5]], match: { place: [0, 5] } }],
+  });
+  expect(await ana.call('search', { text: 'mehrheit' })).toMatchObject({
+    hits: [{ line: { note: fresh }, match: null }],
+  });
+  await ana.call('notes.delete', { note, timeoutMs: 1 });
+  expect(await ana.call('search', { text: '雨伞' })).toEqual({ hits: [] });
+});

@@ -1,0 +1,262 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
+import { peerIdFromPrivateKey } from '@libp2p/peer-id';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { AdmissionRecord } from '../../../../../src/member/cluster/membership/joining/admission-record.ts';
+import { Guests } from '../../../../../src/member/cluster/membership/joining/guests.ts';
+import { Invitations } from '../../../../../src/member/cluster/membership/joining/invitations.ts';
+import { JoinApprovals, type JoinApprovalsOptions } from '../../../../../src/member/cluster/membership/joining/join-approvals.ts';
+import { TrustedPeers } from '../../../../../src/member/cluster/membership/peers/trusted-peers.ts';
+import { JoinByInvite, readInvitation } from '../../../../../src/member/lifecycle/joining/join-by-invite.ts';
+import { JoinByRequest } from '../../../../../src/member/lifecycle/joining/join-by-request.ts';
+import { MembershipChanges } from '../../../../../src/member/raft/membership-changes.ts';
+import { encodeInviteLink } from '../../../../../src/network/invite/invite-link.ts';
+import type { Network } from '../../../../../src/network/network.ts';
+import type { InviteAnswer, NearbyPeer } from '../../../../../src/network/types.ts';
+import { NotesState } from '../../../../../src/notes/state/state-machine.ts';
+import type { Command } from '../../../../../src/notes/types.ts';
+import { applyChanges, emptyConfiguration, membersOf, withoutOldVoters } from '../../../../../src/raft/configuration.ts';
+import { asLogIndex, asMemberId, type ConfigurationChange, type MemberId } from '../../../../../src/raft/types.ts';
+import { newKey } from '../../../../network/support/apps.ts';
+import { everyoneVotes, idOf, Laptops } from '../../../support/harness.ts';
+
+const timeoutMs = 60_000;
+const clusterId = 'aa'.repeat(16);
+let host: MemberId;
+let others: MemberId[];
+beforeAll(async () => {
+  const newId = async () => asMemberId(peerIdFromPrivateKey(privateKeyFromProtobuf(await newKey())).toString());
+  host = await newId();
+  others = await Promise.all(Array.from({ length: 45 }, newId));
+});
+
+/** The parts of a member that admit laptops, on a log that commits in the next turn and has no limit of its own. */
+function hostAt(featureLevel: number) {
+  const notes = new NotesState();
+  const trusted = new TrustedPeers(host, null);
+  const changes: (readonly ConfigurationChange[])[] = [];
+  const away = new Set<MemberId>();
+  const hooks = { beforeChange: (): Promise<unknown> => nextTurn() };
+  let configuration = { ...emptyConfiguration, voters: [host] as readonly MemberId[] };
+  const apply = (command: Command) => notes.apply(command, { index: 1, member: host });
+  const queue = new MembershipChanges({
+    clock: () => performance.now(),
+    change: async (change) => {
+      await hooks.beforeChange();
+      const index = asLogIndex(changes.push(change));
+      configuration = withoutOldVoters(applyChanges(configuration, change));
+      notes.configured(membersOf(configuration));
+      trusted.configured(configuration, index);
+      trusted.committed(configuration, index);
+      for (const { type, member } of change) if (type === 'add-learner') approvals.admissionCommitted(member, host);
+      return { type: 'committed', index };
+    },
+  });
+  const parts = {
+    self: host,
+    notes,
+    trusted,
+    consensus: {
+      status: () => ({ configuration, leader: host }),
+      read: () => nextTurn(),
+      run: (command: Command) => nextTurn().then(() => apply(command)),
+      change: queue.make.bind(queue),
+    },
+    directory: {
+      clusterName: 'Class',
+      nameOf: () => 'Ana',
+      members: () => [{ member: host, name: 'Ana', addresses: [] }],
+      introduce: () => undefined,
+      approvalFor: () => ({ type: 'approved' }),
+    },
+    connected: { has: (peer: MemberId) => !away.has(peer), broadcast: () => undefined },
+    events: { updateStatus: () => undefined },
+  } as unknown as JoinApprovalsOptions & { readonly notes: NotesState };
+  const guests = new Guests({ ...parts, record: new AdmissionRecord(notes, parts.consensus) });
+  const approvals = new JoinApprovals({ ...parts, guests });
+  const invitations = new Invitations({ ...parts, clusterId, network: { self: host }, approvals, guests });
+  notes.configured([host]);
+  apply({ type: 'introduce-member', member: host, name: 'Ana', addresses: [], featureLevel });
+  apply({ type: 'raise-feature-level', level: featureLevel });
+  const members = (): readonly MemberId[] => membersOf(configuration);
+
+  const use = async (invite: string, peer: MemberId, level = 2): Promise<string> => {
+    const newcomer = { peer, name: 'Guest', addresses: [], featureLevel: level };
+    const answer = await invitations.admit(Buffer.from(invite, 'hex'), newcomer);
+    return answer.type === 'refused' ? answer.reason : answer.type;
+  };
+  /** Lets the code of a newcomer ask this member. */
+  const ask = async (peer: MemberId): Promise<string> => {
+    const cluster = { id: clusterId, name: 'Class' };
+    const request = { peer, name: 'Guest', addresses: [], via: host, isRepair: false, code: '123456' };
+    const network = {
+      join: () => approvals.requested(request, new AbortController().signal),
+      hello: () => Promise.resolve({ cluster: { ...cluster, memberCount: members().length, featureLevel } }),
+    } as unknown as Network;
+    const via = { peer: host, name: 'Ana', addresses: ['/ip4/127.0.0.1/tcp/1'] } as unknown as NearbyPeer;
+    const outcome = await new JoinByRequest(network, via, cluster, 0, () => undefined).run();
+    return outcome.type === 'failed' ? outcome.reason : outcome.type;
+  };
+  const create = async (room: boolean): Promise<string> => (await invitations.create(60_000, timeoutMs, room)).invite;
+  const promoteAll = () =>
+    queue.make(
+      configuration.learners.map((member) => ({ type: 'promote', member })),
+      timeoutMs,
+    );
+  return { invitations, approvals, changes, hooks, away, promoteAll, members, create, use, ask };
+}
+
+const times = (count: number, text: string): string[] => Array.from({ length: count }, () => text);
+
+describe('the number of laptops', () => {
+  it('ends at 40 when 45 use one invite at once, which takes few changes of membership', async () => {
+    const { create, use, members, changes } = hostAt(2);
+    const invite = await create(true);
+    const answering: Promise<string>[] = [];
+    for (const peer of others) {
+      answering.push(use(invite, peer));
+      await nextTurn();
+    }
+    const answers = await Promise.all(answering);
+    expect(answers).toEqual([...times(39, 'approved'), ...times(6, 'cluster-full')]);
+    expect(members()).toHaveLength(40);
+    expect(changes.length).toBeLessThan(4);
+  });
+
+  it('ends at nine at feature level 1, where an invite for a room is refused', async () => {
+    const { create, use } = hostAt(1);
+    await expect(create(true)).rejects.toThrow('needs a newer Raftpad on Ana');
+    const pairs = await Promise.all(others.slice(0, 12).map(async (peer) => [await create(false), peer] as const));
+    const answers = await Promise.all(pairs.map(([invite, peer]) => use(invite, peer, 1)));
+    expect(answers).toEqual([...times(8, 'approved'), ...times(4, 'cluster-full')]);
+  });
+
+  it.each([
+    [1, 9],
+    [2, 40],
+  ])('at feature level %i, requests learn that the cluster is full with %i laptops', async (level, most) => {
+    const { approvals, create, use, ask } = hostAt(level);
+    for (const peer of others.slice(0, most - 2)) await use(await create(false), peer);
+    const [bo, chen, dana] = others.slice(-3) as [MemberId, MemberId, MemberId];
+    const asking = [ask(bo), ask(chen)];
+    await expect(approvals.approve([bo, chen], timeoutMs)).rejects.toThrow(`at most ${most} laptops`);
+    await approvals.approve([bo], timeoutMs);
+    expect(await Promise.all([...asking, ask(dana)])).toEqual(['approved', 'cluster-full', 'cluster-full']);
+  });
+
+  it('includes no laptop of feature level 1 after the level has risen, even with an earlier link', async () => {
+    const { create, use } = hostAt(2);
+    const invite = await create(false);
+    expect([await use(invite, others[0]!, 1), await use(invite, others[0]!, 2)]).toEqual(['expired', 'approved']);
+  });
+});
+
+describe('the guests of an invite', () => {
+  it('are removed in one change, without other guests and without those that were invited to stay', async () => {
+    const { invitations, create, use, members, changes } = hostAt(2);
+    const [first, second] = [await create(true), await create(true)];
+    const [bo, chen, ...guests] = others.slice(0, 30) as [MemberId, MemberId, ...MemberId[]];
+    await Promise.all([use(second, bo), ...guests.map((peer) => use(first, peer))]);
+    const third = await create(true);
+    await use(third, chen);
+    await invitations.removeGuests(third, timeoutMs);
+    await use(await create(false), chen);
+    expect(await invitations.removeGuests(third, timeoutMs)).toEqual({ removed: [], staying: [] });
+    changes.length = 0;
+    expect(await invitations.removeGuests(first, timeoutMs)).toEqual({ removed: guests, staying: [] });
+    expect(changes).toHaveLength(1);
+    expect(new Set(members())).toEqual(new Set([host, bo, chen]));
+    expect(await use(first, others[40]!)).toBe('revoked');
+  });
+
+  it('stay in the smallest number that keeps a majority while other members are away', async () => {
+    const { invitations, create, use, members, away, promoteAll } = hostAt(2);
+    const [colleagues, guests] = [others.slice(0, 2), others.slice(2, 12)];
+    for (const peer of colleagues) await use(await create(false), peer);
+    const invite = await create(true);
+    await Promise.all(guests.map((peer) => use(invite, peer)));
+    await promoteAll();
+    for (const peer of [...colleagues, ...guests.slice(0, 3)]) away.add(peer);
+    const { staying } = await invitations.removeGuests(invite, timeoutMs);
+    expect(staying.map((guest) => away.has(asMemberId(guest)))).toEqual([false, false]);
+    expect(members()).toHaveLength(5);
+    away.clear();
+    expect(await invitations.removeGuests(invite, timeoutMs)).toMatchObject({ staying: [] });
+    expect(members()).toHaveLength(3);
+  });
+
+  it('do not stay if their admission was in progress during the removal', async () => {
+    const { invitations, create, use, members, hooks } = hostAt(2);
+    const invite = await create(true);
+    hooks.beforeChange = () => {
+      hooks.beforeChange = nextTurn;
+      return invitations.removeGuests(invite, timeoutMs);
+    };
+    expect(await use(invite, others[0]!)).toBe('revoked');
+    expect(members()).toEqual([host]);
+  });
+
+  it('keep asking while the host turns them away and other guests do not know the invite yet', async () => {
+    const { link } = await hostAt(2).invitations.create(60_000, timeoutMs, true);
+    vi.useFakeTimers();
+    let attempts = 0;
+    const network = {
+      nearby: () => [{ peer: others[0], addresses: [], cluster: { id: clusterId } }],
+      joinByInvite: ({ peer }: NearbyPeer) => {
+        if (peer !== host) return Promise.resolve({ type: 'not-known' });
+        return ++attempts < 30
+          ? Promise.reject(new Error('reset'))
+          : Promise.resolve({ type: 'approved' } as InviteAnswer);
+      },
+    } as unknown as Network;
+    const outcome = new JoinByInvite(network, readInvitation(link), 0).run();
+    await vi.runAllTimersAsync().finally(() => vi.useRealTimers());
+    expect(await outcome).toMatchObject({ type: 'approved' });
+  });
+});
+
+describe('an invite for a room', () => {
+  let laptops: Laptops;
+  beforeEach(() => {
+    laptops = new Laptops();
+  });
+  afterEach(() => laptops.close());
+
+  it('admits several laptops at once, and its guests can be removed after a restart of the host', async () => {
+    const start = (name: string) => laptops.start({ name });
+    const [first, bo, chen, dana, eli] = await Promise.all([
+      start('Ana'),
+      start('Bo'),
+      start('Chen'),
+      start('Dana'),
+      start('Eli'),
+    ]);
+    await first.call('create', { clusterName: 'Class', votes: 'keep' });
+    const { invite, link } = await first.call('createInvite', { room: true });
+    await Promise.all([bo, chen, dana, eli].map((guest) => guest.call('joinByInvite', { link })));
+    await everyoneVotes([first, bo, chen, dana, eli]);
+    const { note } = await chen.call('notes.create', { title: 'Questions' });
+    await expect(bo.call('removeGuests', { invite })).rejects.toThrow('one of the guests');
+
+    await first.call('remove', { members: [idOf(eli)] });
+    await eli.until('it is removed', ({ phase }) => phase.type === 'removed');
+    await expect(eli.call('joinByInvite', { link })).rejects.toThrow('has used this invite already');
+    const single = readInvitation((await first.call('createInvite', {})).link);
+    const widened = encodeInviteLink({ ...single, others: [], isForRoom: true }, 2);
+    await expect(eli.call('joinByInvite', { link: widened })).rejects.toThrow('do not know this invite');
+
+    await first.end('SIGKILL');
+    const ana = await laptops.restart(first);
+    await ana.until('it has a leader', ({ cluster }) => cluster?.writable === true);
+    const line = ana.status.invites.find((each) => each.invite === invite);
+    expect(line?.guests?.map(({ name }) => name).sort()).toEqual(['Bo', 'Chen', 'Dana']);
+    await dana.end('SIGKILL');
+    expect((await ana.call('removeGuests', { invite })).removed).toHaveLength(3);
+    expect(ana.status.cluster?.members).toHaveLength(1);
+    await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Kept' }], committed: true });
+    // Only the host is left to tell the guest that was away.
+    for (const guest of [bo, chen, await laptops.restart(dana)]) {
+      await guest.until('it is removed', ({ phase }) => phase.type === 'removed' && phase.copy !== null);
+    }
+  });
+});

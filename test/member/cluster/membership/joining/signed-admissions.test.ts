@@ -1,0 +1,133 @@
+import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
+import type { PrivateKey } from '@libp2p/interface';
+import { peerIdFromPrivateKey } from '@libp2p/peer-id';
+import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { RecordedAdmissions } from '../../../../../src/member/cluster/membership/joining/admission-record.ts';
+import {
+  leadsToMember,
+  lineageOf,
+  statementBytes,
+  withAdmissions,
+} from '../../../../../src/member/cluster/membership/joining/signed-admissions.ts';
+import { asLogIndex, asMemberId, type MemberId } from '../../../../../src/raft/types.ts';
+import { newKey } from '../../../../network/support/apps.ts';
+import { idOf, joinAt, Laptops, type MemberProcess } from '../../../support/harness.ts';
+
+const clusterId = 'c1';
+
+interface Laptop {
+  readonly id: MemberId;
+  readonly key: PrivateKey;
+}
+async function laptop(): Promise<Laptop> {
+  const key = privateKeyFromProtobuf(await newKey());
+  return { key, id: asMemberId(peerIdFromPrivateKey(key).toString()) };
+}
+
+/** A log that only contains admissions. */
+class Log {
+  record: RecordedAdmissions = { signed: [], guests: [] };
+
+  async admit(approver: Laptop, member: Laptop, index: number, as = approver.id): Promise<void> {
+    const statement = { member: member.id, approver: as, index: asLogIndex(index) };
+    const signature = await approver.key.sign(statementBytes(clusterId, statement));
+    this.record = withAdmissions(this.record, [{ ...statement, signature }]);
+  }
+}
+
+describe('a lineage of signed admissions', () => {
+  let [ana, bo, chen, mallory] = [] as unknown as [Laptop, Laptop, Laptop, Laptop];
+  let log: Log;
+  const accepts = (peer: Laptop, logIndex: number, named: readonly Laptop[], cluster = clusterId): boolean =>
+    leadsToMember(peer.id, lineageOf(peer.id, log.record), cluster, {
+      isAhead: (index) => index > logIndex,
+      isNamed: (member) => named.some(({ id }) => id === member),
+    });
+
+  beforeAll(async () => {
+    [ana, bo, chen, mallory] = [await laptop(), await laptop(), await laptop(), await laptop()];
+    log = new Log();
+    await log.admit(ana, bo, 5);
+    await log.admit(bo, chen, 9);
+  });
+
+  it('a lineage proves a member to a laptop whose log ends earlier, even through members that have left', () => {
+    expect(accepts(chen, 4, [ana])).toBe(true);
+    expect(accepts(chen, 7, [bo])).toBe(true);
+  });
+
+  it('a lineage proves nothing about admissions in the log, because the log also has later removals', () => {
+    expect(accepts(bo, 5, [ana])).toBe(false);
+    expect(accepts(chen, 9, [ana])).toBe(false);
+  });
+
+  it('a lineage proves nothing for strangers, for other clusters or with forged signatures', async () => {
+    expect(accepts(mallory, 4, [ana])).toBe(false);
+    expect(accepts(chen, 4, [mallory])).toBe(false);
+    expect(accepts(chen, 4, [ana], 'c2')).toBe(false);
+    await log.admit(mallory, mallory, 20, ana.id);
+    expect(accepts(mallory, 4, [ana])).toBe(false);
+  });
+
+  it('a lineage cannot lead through a removed member', async () => {
+    const friend = await laptop();
+    await log.admit(ana, mallory, 6);
+    await log.admit(mallory, friend, 2 ** 40);
+    expect(accepts(friend, 4, [ana])).toBe(true); // this log ends before the removal of Mallory
+    expect(accepts(friend, 12, [ana])).toBe(false);
+  });
+
+  it('a lineage of members that admitted each other ends', async () => {
+    await log.admit(mallory, chen, 30);
+    await log.admit(chen, mallory, 31);
+    expect(accepts(chen, 4, [ana])).toBe(false);
+  });
+});
+
+describe('with real members', () => {
+  let laptops: Laptops;
+  beforeEach(() => {
+    laptops = new Laptops();
+  });
+  afterEach(() => laptops.close());
+
+  it('a returning laptop accepts an unknown leader even if all members that it knows have left', async () => {
+    const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [
+      MemberProcess,
+      MemberProcess,
+      MemberProcess,
+    ];
+    await chen.end('SIGKILL');
+    const newcomers = await Promise.all(['Dana', 'Emil'].map((name) => laptops.start({ name })));
+    const [dana] = newcomers as [MemberProcess, MemberProcess];
+    await joinAt(ana, ...newcomers);
+    const votes = (members: readonly MemberProcess[], count: number): Promise<unknown> =>
+      Promise.all(
+        members.map((member) =>
+          member.until(
+            `${count} members, and the newcomers vote`,
+            ({ cluster }) =>
+              cluster?.members.length === count &&
+              newcomers.every((each) => cluster.members.some((line) => line.member === idOf(each) && line.vote)),
+          ),
+        ),
+      );
+    await votes([bo, ...newcomers], 5);
+    await ana.call('leave', {});
+    await votes([bo, ...newcomers], 4);
+    await bo.call('leave', {});
+    await votes(newcomers, 3);
+    await Promise.all([ana.end('SIGTERM'), bo.end('SIGTERM')]);
+    await dana.call('notes.create', { title: 'Without Ana and Bo' });
+
+    const back = await laptops.restart(chen);
+    const { cluster } = await back.until(
+      'it has caught up',
+      (status) =>
+        status.cluster?.members.length === 3 && status.cluster.reachable === 3 && status.cluster.leader !== null,
+    );
+    expect(newcomers.map(idOf)).toContain(cluster?.leader);
+    const { notes } = await back.call('notes.list', { linearizable: true });
+    expect(notes.map(({ title }) => title)).toEqual(['Without Ana and Bo']);
+  });
+});

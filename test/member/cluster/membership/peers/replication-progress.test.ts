@@ -1,0 +1,52 @@
+import { afterAll, expect, it } from 'vitest';
+import { ReplicationProgress } from '../../../../../src/member/cluster/membership/peers/replication-progress.ts';
+import { asLogIndex, asMemberId, asTerm, type RaftStatus } from '../../../../../src/raft/types.ts';
+import { idOf, Laptops, leaderOf, type MemberProcess } from '../../../support/harness.ts';
+import { writeNote } from '../../../support/notes.ts';
+
+const laptops = new Laptops();
+afterAll(() => laptops.close());
+
+it('leader and follower know what a member has while it is away, and when it has caught up', async () => {
+  const members = await laptops.cluster('Ana', 'Bo', 'Chen');
+  const leader = await leaderOf(members);
+  const [follower, chen] = members.filter((each) => each !== leader) as [MemberProcess, MemberProcess];
+  const matchOfChen = ({ status }: MemberProcess): number =>
+    status.cluster?.members.find(({ member }) => member === idOf(chen))?.matchIndex ?? 0;
+  const write = async (title: string): Promise<number> => {
+    const note = await writeNote(leader, title, 'text');
+    return (await leader.call('notes.list', {})).notes.find((line) => line.note === note)!.changedIndex;
+  };
+  const untilChenHas = (index: number, ...watchers: MemberProcess[]) =>
+    Promise.all(watchers.map((each) => each.until(`Chen has entry ${index}`, () => matchOfChen(each) >= index)));
+
+  const before = await write('Before');
+  await untilChenHas(before, leader, follower);
+  await chen.end('SIGKILL');
+  await leader.until('Chen is away', ({ cluster }) => cluster?.reachable === 2);
+  const after = await write('After');
+  for (const each of [leader, follower]) {
+    await each.until('the others have the note', ({ cluster }) => {
+      return cluster?.members.filter(({ matchIndex }) => (matchIndex ?? 0) >= after).length === 2;
+    });
+    expect(matchOfChen(each)).toBeGreaterThanOrEqual(before);
+    expect(matchOfChen(each)).toBeLessThan(after);
+  }
+
+  const back = await laptops.restart(chen);
+  await untilChenHas(after, leader, follower);
+  await back.until('it knows what the others have', ({ cluster }) => {
+    return cluster?.members.every(({ matchIndex }) => (matchIndex ?? 0) >= after) === true;
+  });
+});
+
+it('the figures of an earlier leader count only for entries that were committed', () => {
+  const bo = asMemberId('Bo');
+  const status = { term: 1, commitIndex: 5, peers: [] } as unknown as RaftStatus;
+  const peers = { broadcast: () => undefined, has: () => false, stretch: (ms: number) => ms };
+  const progress = new ReplicationProgress({ status: () => status }, peers, { updateCounters: () => undefined });
+  progress.received({ type: 'progress', matches: [{ member: bo, matchIndex: asLogIndex(9) }] });
+
+  expect(progress.matchIndexOf(bo, status)).toBe(9);
+  expect(progress.matchIndexOf(bo, { ...status, term: asTerm(2) })).toBe(5);
+});

@@ -1,0 +1,163 @@
+import { existsSync } from 'node:fs';
+import { mkdir, readdir, readFile, rename, rm, rmdir, symlink, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { icon, iconAddress, markdownIn, writeFolder } from '../../support/folders.ts';
+import { Laptops, type MemberProcess } from '../../support/harness.ts';
+import { appendText, readText, writeNote } from '../../support/notes.ts';
+
+/** Each test continues where the last one ended. */
+describe('A mirror', () => {
+  const laptops = new Laptops();
+  let ana: MemberProcess;
+  let folder: string;
+  let note: string;
+  /** A file of the person with the title and the first text of the note. */
+  const own = { 'Camp.md': 'a' };
+  const check = async () => (await ana.call('mirror.check', {})).mirror;
+  const untilFiles = (files: Record<string, string>) =>
+    expect.poll(() => markdownIn(folder)).toEqual({ ...own, ...files });
+
+  beforeAll(async () => {
+    ana = (await laptops.cluster('Ana'))[0]!;
+    folder = await writeFolder(join(await laptops.folder(), 'mirror'), own);
+    note = await writeNote(ana, 'Camp', 'a');
+  });
+  afterAll(() => laptops.close());
+
+  it('needs an existing folder outside the data directory', async () => {
+    for (const path of [ana.dataDirectory, join(folder, 'missing'), join(folder, 'Camp.md')]) {
+      const starting = ana.call('mirror.start', { path });
+      await expect(starting).rejects.toMatchObject({ code: 'file-unwritable' });
+      await expect(starting).rejects.not.toThrow(/\.\.|written.*written|written.*data folder/);
+    }
+    expect(await check()).toBeNull();
+  });
+
+  it('follows renaming, deleting and restoring, and replaces no other files', async () => {
+    await ana.call('mirror.start', { path: folder });
+    await untilFiles({ 'Camp (2).md': 'a' });
+    await ana.call('notes.rename', { note, title: '../Trip' });
+    await untilFiles({ 'Trip.md': 'a' });
+    await ana.call('notes.delete', { note });
+    await untilFiles({});
+    await ana.call('bin.restore', { note });
+    await untilFiles({ 'Trip.md': 'a' });
+  });
+
+  it('continues after a crash, and after it was off', async () => {
+    await appendText(ana, note, 'b');
+    await ana.end('SIGKILL');
+    ana = await laptops.restart(ana);
+    await untilFiles({ 'Trip.md': 'ab' });
+    await ana.call('mirror.stop', {});
+    await appendText(ana, note, 'c');
+    expect(await check()).toBeNull();
+    await ana.call('mirror.start', { path: folder });
+    await untilFiles({ 'Trip.md': 'abc' });
+  });
+
+  it('leaves a changed file alone and lists it, until the file is gone', async () => {
+    await writeFile(join(folder, 'Trip.md'), 'mine');
+    await appendText(ana, note, 'd');
+    expect(await check()).toEqual({ folder, changedFiles: ['Trip.md'], isFailing: false });
+    await ana.call('notes.rename', { note, title: 'Tour' });
+    await untilFiles({ 'Trip.md': 'mine', 'Tour.md': 'abcd' });
+    expect(await readText(ana, note)).toBe('abcd');
+
+    await ana.end('SIGTERM');
+    ana = await laptops.restart(ana);
+    expect((await check())?.changedFiles).toEqual(['Trip.md']);
+    await rm(join(folder, 'Trip.md'));
+    expect((await check())?.changedFiles).toEqual([]);
+  });
+
+  it('does not write through a symbolic link', { tags: 'posix' }, async () => {
+    await rm(join(folder, 'Tour.md'));
+    await symlink('Camp.md', join(folder, 'Tour.md'));
+    expect((await check())?.changedFiles).toEqual(['Tour.md']);
+    await rm(join(folder, 'Tour.md'));
+    expect((await check())?.changedFiles).toEqual([]);
+    await untilFiles({ 'Tour.md': 'abcd' });
+  });
+
+  it('waits for a folder that is unplugged', async () => {
+    await appendText(ana, note, 'e');
+    await untilFiles({ 'Tour.md': 'abcde' });
+    await rm(join(folder, 'Tour.md'));
+    await rename(folder, `${folder} away`);
+    expect((await check())?.isFailing).toBe(true);
+    expect(existsSync(folder)).toBe(false);
+    await rename(`${folder} away`, folder);
+    await untilFiles({ 'Tour.md': 'abcde' });
+    expect((await check())?.isFailing).toBe(false);
+  });
+
+  it('writes nothing into the mount point of an absent disk, even at a start, and catches up later', async () => {
+    const gone = await writeNote(ana, 'Gone', 'x');
+    await untilFiles({ 'Tour.md': 'abcde', 'Gone.md': 'x' });
+    await rename(folder, `${folder} away`);
+    await mkdir(folder);
+    await ana.call('notes.delete', { note: gone });
+    await ana.call('notes.rename', { note, title: 'Hike' });
+    expect((await check())?.isFailing).toBe(true);
+    await ana.end('SIGKILL');
+    ana = await laptops.restart(ana);
+    expect((await check())?.isFailing).toBe(true);
+    expect(await readdir(folder)).toEqual([]);
+
+    await rmdir(folder);
+    await rename(`${folder} away`, folder);
+    expect(await check()).toEqual({ folder, changedFiles: [], isFailing: false });
+    expect(await markdownIn(folder)).toEqual({ ...own, 'Hike.md': 'abcde' });
+    await ana.call('notes.rename', { note, title: 'Tour' });
+    await untilFiles({ 'Tour.md': 'abcde' });
+  });
+
+  it('continues with its files if someone deletes only the marker', async () => {
+    await rm(join(folder, '.raftpad-mirror'));
+    expect((await check())?.isFailing).toBe(false);
+    await ana.call('mirror.stop', {});
+    await rm(join(folder, '.raftpad-mirror'));
+    await ana.call('mirror.start', { path: folder });
+    await check();
+    expect(await markdownIn(folder)).toEqual({ ...own, 'Tour.md': 'abcde' });
+  });
+
+  it('is refused in the folder of another laptop', async () => {
+    const bo = (await laptops.cluster('Bo'))[0]!;
+    await expect(bo.call('mirror.start', { path: folder })).rejects.toMatchObject({ code: 'refused' });
+    expect(await bo.call('mirror.check', {})).toEqual({ mirror: null });
+  });
+
+  it('continues with its files in a folder that was moved, and after another folder', async () => {
+    await rename(folder, `${folder} moved`);
+    folder = `${folder} moved`;
+    await ana.call('mirror.start', { path: folder });
+    await check();
+    expect(await markdownIn(folder)).toEqual({ ...own, 'Tour.md': 'abcde' });
+
+    const other = await writeFolder(await laptops.folder(), { 'Tour.md': 'abcde' });
+    await ana.call('mirror.start', { path: other });
+    await appendText(ana, note, 'f');
+    await check();
+    expect(await markdownIn(other)).toEqual({ 'Tour.md': 'abcde', 'Tour (2).md': 'abcdef' });
+    await ana.call('mirror.start', { path: folder });
+    await untilFiles({ 'Tour.md': 'abcdef' });
+  });
+
+  it('gets the images of notes', async () => {
+    const path = await writeFolder(await laptops.folder(), { 'Map.md': '![[a.png]]', 'a.png': icon });
+    await ana.call('notes.import', { path });
+    await expect.poll(async () => icon.equals(await readFile(join(folder, iconAddress)))).toBe(true);
+  });
+
+  it('keeps its files and gets no others when the laptop changes its cluster', async () => {
+    const before = await markdownIn(folder);
+    await ana.call('leave', {});
+    await ana.call('create', { clusterName: 'Other' });
+    await writeNote(ana, 'Private', 'text');
+    expect(await check()).toBeNull();
+    expect(await markdownIn(folder)).toEqual(before);
+  });
+});

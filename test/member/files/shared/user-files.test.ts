@@ -1,0 +1,15 @@
+import { join } from 'node:path';
+import { readdir } from 'node:fs/promises';
+import { expect, it, onTestFinished } from 'vitest';
+import { writeUserFile } from '../../../../src/member/files/shared/user-files.ts';
+import { markdownIn, writeFolder } from '../../support/folders.ts';
+import { Laptops } from '../../support/harness.ts';
+
+it('keeps a file that may no longer be replaced when its replacement is ready', async () => {
+  const laptops = new Laptops();
+  onTestFinished(() => laptops.close());
+  const folder = await writeFolder(await laptops.folder(), { 'Camp.md': 'mine' });
+  expect(await writeUserFile(join(folder, 'Camp.md'), 'theirs', () => Promise.resolve(false))).toBe(false);
+  expect(await markdownIn(folder)).toEqual({ 'Camp.md': 'mine' });
+  expect(await readdir(folder)).toEqual(['Camp.md']);
+});

@@ -1,0 +1,128 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import {
+  countHolders,
+  deliveryMs,
+  DeliveryWatch,
+  DraftDelivery,
+  noDelivery,
+  type Replicas,
+} from '../../../../renderer/state/group/delivery.ts';
+
+const keystrokeMs = 250;
+
+/** The window of Ana, in a group of three that has saved a note. */
+class Header {
+  readonly members = ['Ana', 'Bo', 'Chen'].map((member) => ({
+    member,
+    self: member === 'Ana',
+    connected: true,
+    matchIndex: 10,
+  }));
+  readonly bo = this.members[1]!;
+  readonly chen = this.members[2]!;
+  readonly note = { changedIndex: 10, waiting: false };
+  lostMajority: Replicas['lostMajority'] = null;
+  delivery = noDelivery;
+  readonly #watch = new DeliveryWatch((delivery) => (this.delivery = delivery));
+
+  /** Takes a status, and returns the number that the header shows. */
+  look(): number {
+    const { changedIndex: index, waiting } = this.note;
+    const members = structuredClone(this.members);
+    this.#watch.update({ members, commitIndex: index, lastIndex: index, lostMajority: this.lostMajority }, +waiting);
+    return this.holders;
+  }
+
+  get holders(): number {
+    return countHolders(this.members, this.note, this.delivery);
+  }
+
+  /** Types for a while, and returns each new number. The status shows `receivers` one keystroke behind. */
+  type(durationMs: number, ...receivers: { matchIndex: number | null }[]): number[] {
+    const shown: number[] = [];
+    for (let ms = 0; ms < durationMs; ms += keystrokeMs) {
+      for (const each of receivers) each.matchIndex = this.note.changedIndex;
+      this.note.changedIndex += 1;
+      this.note.waiting = true;
+      if (this.look() !== shown.at(-1)) shown.push(this.holders);
+      vi.advanceTimersByTime(keystrokeMs);
+    }
+    return shown;
+  }
+}
+
+describe('The number of laptops that have a note', () => {
+  let header: Header;
+  beforeEach(() => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+    header = new Header();
+    header.look();
+  });
+  afterEach(() => void vi.useRealTimers());
+
+  it('includes a neighbour that had the draft only while a step can be on its way to it', () => {
+    let count = 0;
+    const draft = new DraftDelivery((holders) => (count = holders));
+    const countWith = (...holders: string[]): number => (draft.update(header.members, holders), count);
+    expect([countWith('Ana'), countWith('Ana', 'Bo', 'Chen')]).toEqual([1, 3]);
+    vi.advanceTimersByTime(10 * deliveryMs);
+    expect(countWith('Ana')).toBe(3);
+    header.chen.connected = false;
+    expect(countWith('Ana')).toBe(2);
+    vi.advanceTimersByTime(deliveryMs);
+    expect(count).toBe(1);
+    expect(countWith('Ana', 'Chen')).toBe(2);
+  });
+
+  it('stays the same while a person types, although some keystroke is always on its way', () => {
+    expect(header.type(10_000, header.bo, header.chen)).toEqual([3]);
+    expect(header.delivery.isHeldUp).toBe(false);
+  });
+
+  it('includes a laptop that has left only until the first keystroke', () => {
+    header.chen.connected = false;
+    expect(header.look()).toBe(3);
+    expect(header.type(10_000, header.bo)).toEqual([2]);
+  });
+
+  it('loses a silent laptop when a change is overdue, also without a further status', () => {
+    header.type(keystrokeMs, header.bo);
+    Object.assign(header.note, { waiting: false });
+    header.bo.matchIndex = header.note.changedIndex;
+    expect(header.look()).toBe(3);
+    vi.advanceTimersByTime(deliveryMs);
+    expect(header.holders).toBe(2);
+    expect(header.type(10_000, header.bo)).toEqual([2]);
+  });
+
+  it('includes a laptop that returns or joins only after it has caught up', () => {
+    Object.assign(header.chen, { connected: false, matchIndex: null });
+    header.look();
+    Object.assign(header.chen, { connected: true, matchIndex: 0 });
+    expect(header.type(5_000, header.bo)).toEqual([2]);
+    expect(header.type(5_000, header.bo, header.chen)).toEqual([2, 3]);
+  });
+
+  it('includes a laptop that reaches only the leader', () => {
+    header.chen.connected = false;
+    header.look();
+    expect(header.type(10_000, header.bo, header.chen)).toEqual([2, 3]);
+  });
+
+  it('is one at once without a majority', () => {
+    header.lostMajority = { sinceMs: 0, missing: [] };
+    header.note.waiting = true;
+    expect(header.look()).toBe(1);
+  });
+
+  it('is one from the moment at which nothing is committed until the last waiting edit is', () => {
+    header.note.waiting = true;
+    header.look();
+    vi.advanceTimersByTime(deliveryMs);
+    expect(header.holders).toBe(1);
+    expect(header.type(1_000, header.bo, header.chen)).toEqual([1]);
+    header.note.waiting = false;
+    header.bo.matchIndex = header.note.changedIndex;
+    expect(header.look()).toBe(2);
+  });
+});

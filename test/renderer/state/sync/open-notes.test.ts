@@ -1,0 +1,181 @@
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import type { Events } from '../../../../src/api/contract.ts';
+import type { WindowNotice } from '../../../../renderer/state/notices-state.svelte.ts';
+import type { DocumentSession } from '../../../../renderer/state/sync/document-session.ts';
+import { OpenNotes, type SessionConnection } from '../../../../renderer/state/sync/open-notes.ts';
+import { LocalDocument, note, type Client } from './local-document.ts';
+
+/** Simulates a window that opens and closes one note. */
+class Window {
+  readonly client: Client;
+  readonly notes: OpenNotes;
+  readonly notices: WindowNotice[] = [];
+  unkept: string[] = [];
+  session: DocumentSession | null = null;
+  readonly #connected: (() => void)[] = [];
+
+  constructor(document: LocalDocument) {
+    this.client = document.connect('window');
+    const connection = {
+      call: this.client.call.bind(this.client),
+      on: (_topic: string, listener: (event: Events['document']) => void) => {
+        this.client.receive = listener;
+        return () => undefined;
+      },
+      onConnected: (listener: () => void) => void this.#connected.push(listener),
+      onDisconnected: (listener: () => void) => void (this.client.disconnected = listener),
+    } as unknown as SessionConnection;
+    this.notes = new OpenNotes({
+      connection,
+      notices: { add: (notice) => void this.notices.push(notice) },
+      titleOf: () => 'Camp',
+      unkeptChanged: (unkept) => (this.unkept = [...unkept]),
+    });
+  }
+
+  async open(): Promise<void> {
+    this.session = this.notes.enter(note, this.client.view());
+    await this.client.settle();
+  }
+
+  type(from: number, insert: string): void {
+    const editor = this.client.editor!;
+    editor.update([editor.state.update({ changes: { from, insert } })]);
+    this.session!.send();
+  }
+
+  leave(): void {
+    this.notes.leave(note);
+    this.client.editor = null;
+  }
+
+  reconnect(): void {
+    for (const listener of this.#connected) listener();
+  }
+}
+
+async function typeOnFullDisk(): Promise<{ document: LocalDocument; window: Window }> {
+  const document = new LocalDocument('kept');
+  const window = new Window(document);
+  await window.open();
+  document.refusal = 'disk-full';
+  window.type(4, ', not kept');
+  await window.client.settle();
+  return { document, window };
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+describe('a note that is closed', () => {
+  test('while the disk is full still gets the last input when there is space again', async () => {
+    const { document, window } = await typeOnFullDisk();
+    window.leave();
+    expect(window.unkept).toEqual([note]);
+    expect(window.notes.unsettled()).toEqual([{ note, title: 'Camp', text: 'kept, not kept' }]);
+    document.refusal = null;
+    vi.advanceTimersByTime(2_000);
+    await window.client.settle();
+    expect(document.text.toString()).toBe('kept, not kept');
+    expect([window.unkept, window.notes.unsettled(), window.notices]).toEqual([[], [], []]);
+  });
+
+  test('and opened again shows the last input and later edits of others', async () => {
+    const { document, window } = await typeOnFullDisk();
+    window.leave();
+    document.edit(0, 0, 'Bo: ');
+    await window.client.settle();
+    await window.open();
+    expect(window.client.text).toBe('Bo: kept, not kept');
+    expect(window.client.state).toEqual({ type: 'open', unkept: 'disk-full', refused: null });
+    window.type(18, '!');
+    document.refusal = null;
+    vi.advanceTimersByTime(2_000);
+    await window.client.settle();
+    expect(document.text.toString()).toBe('Bo: kept, not kept!');
+    expect(window.unkept).toEqual([]);
+  });
+
+  test('while the member is down still gets the last input after the restart', async () => {
+    const document = new LocalDocument('one');
+    const window = new Window(document);
+    await window.open();
+    document.restart();
+    window.type(3, ' two');
+    window.leave();
+    expect(window.unkept).toEqual([note]);
+    window.reconnect();
+    await window.client.settle();
+    expect(document.text.toString()).toBe('one two');
+    expect([window.unkept, window.notes.unsettled()]).toEqual([[], []]);
+  });
+
+  test('while a batch is in flight still gets the rest of the input', async () => {
+    const document = new LocalDocument('');
+    const window = new Window(document);
+    await window.open();
+    for (const [position, letter] of Array.from('keystrokes').entries()) window.type(position, letter);
+    window.leave();
+    await window.client.settle();
+    expect(document.text.toString()).toBe('keystrokes');
+    expect(window.notes.unsettled()).toEqual([]);
+  });
+
+  test('and then deleted returns its unsaved text in a notice', async () => {
+    const { document, window } = await typeOnFullDisk();
+    window.leave();
+    document.delete();
+    await window.client.settle();
+    expect(window.notices).toMatchObject([{ type: 'edit-lost', title: 'Camp', text: 'kept, not kept' }]);
+    expect([window.unkept, window.notes.unsettled()]).toEqual([[], []]);
+  });
+
+  test('without unsaved text is closed at once', async () => {
+    const document = new LocalDocument('kept');
+    const window = new Window(document);
+    await window.open();
+    window.leave();
+    document.edit(0, 0, 'later: ');
+    await window.client.settle();
+    await window.open();
+    expect(window.client.text).toBe('later: kept');
+  });
+});
+
+test('an edited note keeps its editor while many other notes are read', async () => {
+  const window = new Window(new LocalDocument(''));
+  await window.open();
+  const edited = window.session;
+  window.type(0, 'mine');
+  await window.client.settle();
+  window.leave();
+  const read = async (other: string): Promise<DocumentSession> => {
+    const session = window.notes.enter(other, window.client.view());
+    await window.client.settle();
+    window.notes.leave(other);
+    return session;
+  };
+  const first = await read('first');
+  for (let other = 0; other < 60; other += 1) await read(String(other));
+  expect((await read('first')) === first).toBe(false);
+  expect((await read(note)) === edited).toBe(true);
+});
+
+describe('a closing window', () => {
+  test('waits until all text is persisted, or until a timeout', async () => {
+    const { document, window } = await typeOnFullDisk();
+    const resolved: string[] = [];
+    void window.notes.settled(1_000).then(() => resolved.push('a second'));
+    void window.notes.settled(60_000).then(() => resolved.push('a minute'));
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(resolved).toEqual(['a second']);
+    document.refusal = null;
+    await vi.advanceTimersByTimeAsync(1_000);
+    await window.client.settle();
+    expect(resolved).toEqual(['a second', 'a minute']);
+  });
+});
