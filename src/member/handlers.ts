@@ -137,19 +137,19 @@ export function handlersFor(member: Member): Handlers {
     },
     unplug: () => ({ untilMs: member.unplugging.begin() }),
     metrics: () => member.metrics(),
-    'found.list': () => ({ texts: member.unmergedNotes.list() }),
-    'found.read': async ({ id }) => ({ text: await member.unmergedNotes.read(id) }),
+    'found.list': () => ({ texts: member.foundTexts.list() }),
+    'found.read': async ({ id }) => ({ text: await member.foundTexts.read(id) }),
     'found.add': async ({ id, title, timeoutMs = defaultTimeoutMs }) => ({
-      note: await member.unmergedNotes.add(id, title ?? null, timeoutMs),
+      note: await member.foundTexts.add(id, title ?? null, timeoutMs),
     }),
     'found.discard': async ({ id }) => {
-      await member.unmergedNotes.discard(id);
+      await member.foundTexts.discard(id);
       return {};
     },
-    'copies.list': () => ({ copies: member.archive.list() }),
-    'copies.open': ({ copy }) => member.archive.open(copy),
-    'copies.read': async ({ copy, note }) => (await member.archive.notes(copy)).read(note),
-    'copies.delete': async ({ copy }) => ({ remainsIn: await member.archive.delete(copy) }),
+    'copies.list': () => ({ copies: member.keptCopies.list() }),
+    'copies.open': ({ copy }) => member.keptCopies.open(copy),
+    'copies.read': async ({ copy, note }) => (await member.keptCopies.notes(copy)).read(note),
+    'copies.delete': async ({ copy }) => ({ remainsIn: await member.keptCopies.delete(copy) }),
     dismiss: async () => {
       await lifecycle.dismiss();
       return {};

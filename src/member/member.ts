@@ -3,11 +3,11 @@ import { createNetwork } from '../network/libp2p-network.ts';
 import type { NotesState } from '../notes/state/state-machine.ts';
 import { asMemberId, type MemberId, type VoteRule } from '../raft/types.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
-import { UnmergedTextStore } from '../storage/found-text-store.ts';
+import { FoundTextStore } from '../storage/found-text-store.ts';
 import { finishDeletions } from './lifecycle/copies/kept-copy-deletion.ts';
-import { ArchivedClusters } from './lifecycle/copies/kept-copies.ts';
+import { KeptCopies } from './lifecycle/copies/kept-copies.ts';
 import { Backups } from './files/backups.ts';
-import { UnmergedNotes } from './lifecycle/found/found-texts.ts';
+import { FoundTexts } from './lifecycle/found/found-texts.ts';
 import { shutdownLimitMs, type ShutdownResult } from './cluster/graceful-shutdown.ts';
 import { nearbyStatus } from './cluster/nearby-status.ts';
 import { NetworkReports } from './monitoring/network/network-reports.ts';
@@ -55,11 +55,11 @@ export class Member {
   readonly nearbyChanged: Emitter<void>;
 
   readonly lifecycle: Lifecycle;
-  readonly archive: ArchivedClusters;
+  readonly keptCopies: KeptCopies;
   readonly backups: Backups;
   readonly folders: MarkdownFolders;
   readonly mirror: Mirror;
-  readonly unmergedNotes: UnmergedNotes;
+  readonly foundTexts: FoundTexts;
   readonly networkReports: NetworkReports;
   readonly unplugging: Unplugging;
   /** The clients that watch the events of all members. */
@@ -88,7 +88,7 @@ export class Member {
     await finishDeletions(directory, record).catch((error: unknown) => {
       console.error(`raftpad: the files of deleted copies could not be removed: ${messageOf(error)}`);
     });
-    const unmergedTexts = await UnmergedTextStore.open(directory.foundPath, directory.files);
+    const foundTextStore = await FoundTextStore.open(directory.foundPath, directory.files);
     const events = new MemberEvents();
     const peers = new PeerHandler(record, events);
     const network = await createNetwork({
@@ -103,7 +103,7 @@ export class Member {
     });
     const starts = new StartCounters(record, privateKey);
     const metrics = new MemberMetrics();
-    const member = new Member(options, { directory, record, network, events, starts, unmergedTexts, metrics }, peers);
+    const member = new Member(options, { directory, record, network, events, starts, foundTextStore, metrics }, peers);
     // The cluster applies its committed entries during the start, and can already halt then.
     const failures: ApiError[] = [];
     const stopListening = events.halted.listen((error) => failures.push(error));
@@ -122,7 +122,7 @@ export class Member {
   }
 
   private constructor(options: MemberOptions, parts: MemberParts, peers: PeerHandler) {
-    const { directory, record, network, events, unmergedTexts } = parts;
+    const { directory, record, network, events, foundTextStore } = parts;
     this.#parts = parts;
     this.#mdns = options.mdns;
     this.events = events;
@@ -133,13 +133,13 @@ export class Member {
     if (options.votes !== undefined) chooseVotesOnce(lifecycle.current, events, options.votes);
     this.lifecycle = lifecycle;
     this.mirror = new Mirror(directory.path, lifecycle);
-    this.archive = new ArchivedClusters({ directory, record, events, transitions: lifecycle.current.transitions });
+    this.keptCopies = new KeptCopies({ directory, record, events, transitions: lifecycle.current.transitions });
     this.#fileWork = new FileWork(events);
     this.#lastSeen = new LastSeen(directory);
-    const files = { directory, record, lifecycle, archive: this.archive, work: this.#fileWork };
+    const files = { directory, record, lifecycle, keptCopies: this.keptCopies, work: this.#fileWork };
     this.backups = new Backups(files);
     this.folders = new MarkdownFolders(files);
-    this.unmergedNotes = new UnmergedNotes({ texts: unmergedTexts, directory, events, lifecycle });
+    this.foundTexts = new FoundTexts({ texts: foundTextStore, directory, events, lifecycle });
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
     this.unplugging = new Unplugging(network, events);
     this.traceWatches = new TraceWatches({ network, cluster: () => lifecycle.cluster });
@@ -175,7 +175,7 @@ export class Member {
     this.networkReports.stop();
     this.traceWatches.stop();
     this.unplugging.stop();
-    this.archive.stop();
+    this.keptCopies.stop();
     await this.mirror.close();
     await this.lifecycle.stop();
     await this.#lastSeen.stop();
@@ -224,7 +224,7 @@ export class Member {
       ),
       invites: cluster?.parts.invitations.lines() ?? [],
       waitingEdits: cluster?.parts.documents.waitingCount() ?? 0,
-      foundTexts: this.unmergedNotes.size,
+      foundTexts: this.foundTexts.size,
       backup: this.#fileWork.current,
       unpluggedUntilMs: this.unplugging.untilMs,
     };

@@ -21,7 +21,7 @@ export interface DataDirectory {
   readonly leftPath: string;
   /** Damaged files. See archive.ts. */
   readonly damagedPath: string;
-  /** Texts that exist only on this laptop. See `UnmergedTextStore`. */
+  /** Texts that exist only on this laptop. See `FoundTextStore`. */
   readonly foundPath: string;
   readonly holder: LockHolder;
   readonly files: FileLayer;

@@ -8,7 +8,7 @@ import { nodeFiles, readWhole, type FileLayer } from './files/file-layer.ts';
 /**
  * A text that exists only on this laptop and is not part of the cluster's notes. The user decides to add or delete it.
  */
-export interface UnmergedText {
+export interface FoundTextRecord {
   /** 32 hexadecimal digits. A note created from this text gets the same ID. */
   readonly id: string;
   /** The original note. */
@@ -22,7 +22,7 @@ export interface UnmergedText {
   readonly atMs: number;
 }
 
-export type UnmergedTextSummary = Omit<UnmergedText, 'text' | 'note'> & {
+export type FoundTextSummary = Omit<FoundTextRecord, 'text' | 'note'> & {
   readonly length: number;
   /** The first characters. */
   readonly excerpt: string;
@@ -32,16 +32,16 @@ export type UnmergedTextSummary = Omit<UnmergedText, 'text' | 'note'> & {
 export const foundLimits = { texts: 1_000, characters: 64 * 1024 * 1024, excerpt: 400 } as const;
 
 /**
- * The unmerged texts in `found/` of a data directory, one file per text. Files are written atomically. Unreadable files
+ * The found texts in `found/` of a data directory, one file per text. Files are written atomically. Unreadable files
  * are ignored and kept.
  */
-export class UnmergedTextStore {
+export class FoundTextStore {
   readonly #path: string;
   readonly #files: FileLayer;
-  readonly #summaries = new Map<string, UnmergedTextSummary>();
+  readonly #summaries = new Map<string, FoundTextSummary>();
 
-  static async open(path: string, files: FileLayer = nodeFiles): Promise<UnmergedTextStore> {
-    const found = new UnmergedTextStore(path, files);
+  static async open(path: string, files: FileLayer = nodeFiles): Promise<FoundTextStore> {
+    const found = new FoundTextStore(path, files);
     for (const name of await found.#names()) {
       const id = /^([0-9a-f]{32})\.json$/.exec(name)?.[1];
       if (id === undefined) continue;
@@ -64,17 +64,17 @@ export class UnmergedTextStore {
   }
 
   /** Sorted by title. */
-  lines(): UnmergedTextSummary[] {
+  lines(): FoundTextSummary[] {
     return [...this.#summaries.values()].sort((a, b) => a.title.localeCompare(b.title) || a.id.localeCompare(b.id));
   }
 
   /** Returns null if the ID is unknown. */
-  async read(id: string): Promise<UnmergedText | null> {
+  async read(id: string): Promise<FoundTextRecord | null> {
     return this.#summaries.has(id) ? await this.#readFile(id) : null;
   }
 
   /** Stores or replaces a text durably. Returns false if the limits are reached. */
-  async put(found: UnmergedText): Promise<boolean> {
+  async put(found: FoundTextRecord): Promise<boolean> {
     let characters = found.text.length;
     for (const { id, length } of this.#summaries.values()) if (id !== found.id) characters += length;
     const isKnown = this.#summaries.has(found.id);
@@ -103,14 +103,14 @@ export class UnmergedTextStore {
     }
   }
 
-  async #readFile(id: string): Promise<UnmergedText> {
+  async #readFile(id: string): Promise<FoundTextRecord> {
     const text = Buffer.from(await readWhole(this.#pathOf(id), this.#files)).toString('utf8');
     const { checksum, body } = z.object({ checksum: z.number(), body: z.string() }).parse(JSON.parse(text));
     if (crc32c(Buffer.from(body)) !== checksum) throw new Error('the checksum is wrong');
     return fileSchema.parse(JSON.parse(body));
   }
 
-  #addSummary({ id, title, isWhole, clusterName, atMs, text }: UnmergedText): void {
+  #addSummary({ id, title, isWhole, clusterName, atMs, text }: FoundTextRecord): void {
     const excerpt = text.slice(0, foundLimits.excerpt);
     this.#summaries.set(id, { id, title, isWhole, clusterName, atMs, length: text.length, excerpt });
   }

@@ -153,7 +153,7 @@ export interface MemberFile {
   /** Set when this member was removed from its cluster, until the user starts or joins another one. */
   readonly removed: { readonly clusterName: string; readonly by: string; readonly atMs: number } | null;
   /** Clusters that this laptop left, oldest first. */
-  readonly kept?: readonly ArchivedClusterRecord[] | undefined;
+  readonly kept?: readonly KeptCopyRecord[] | undefined;
   /** True while the files of the last cluster in `kept` are still being moved. */
   readonly leaving?: boolean | undefined;
   /** The folder for the files of a copied data directory, until the user starts or joins a cluster. */
@@ -189,7 +189,7 @@ export interface MemberFile {
 }
 
 /** A cluster that this laptop left or was removed from, and the folder of its files. */
-export interface ArchivedClusterRecord {
+export interface KeptCopyRecord {
   /** A folder in `left/`. */
   readonly folder: string;
   /** True if this laptop did not leave, but replaced its data with those of the recovered cluster. */

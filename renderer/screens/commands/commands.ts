@@ -3,7 +3,12 @@ import { openSearchPanel } from '@codemirror/search';
 import type { EditorView } from '@codemirror/view';
 import { tick } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
-import { appCommandIds, appCommands, type AppCommandId, type MenuCommand } from '../../../src/api/shell/app-commands.ts';
+import {
+  appCommandIds,
+  appCommands,
+  type AppCommandId,
+  type MenuCommand,
+} from '../../../src/api/shell/app-commands.ts';
 import { beginTag } from '../../editor/commands/note-completion.ts';
 import { beginComment, nextComment } from '../../editor/comments/commands.ts';
 import { undoAtFocus } from '../../editor/menu-undo.ts';

@@ -8,7 +8,7 @@ const untitled = z.string().max(40).optional();
 export const folderMethods = {
   /**
    * Creates a folder in `path` with a Markdown file for each note, and their attachments. `note`: exports only this note. `copy`:
-   * exports an archived copy (`copies.list`) instead of the current notes.
+   * exports a kept copy (`copies.list`) instead of the current notes.
    */
   'notes.export': z.object({ path, untitled, note: noteId.optional(), copy: copyId.optional() }).strict(),
   /** Tells what `notes.import` would read in `path`. Changes nothing, and needs no majority. */

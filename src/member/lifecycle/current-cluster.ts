@@ -2,7 +2,7 @@ import type { Network } from '../../network/network.ts';
 import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { MemberFile } from '../../storage/types.ts';
-import type { UnmergedTextStore } from '../../storage/found-text-store.ts';
+import type { FoundTextStore } from '../../storage/found-text-store.ts';
 import { AttachmentStore } from '../cluster/images/attachment-store.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { DigestPolicy } from '../cluster/divergence/divergence.ts';
@@ -26,7 +26,7 @@ export interface MemberParts {
   readonly network: Network;
   readonly events: MemberEvents;
   readonly starts: StartCounters;
-  readonly unmergedTexts: UnmergedTextStore;
+  readonly foundTextStore: FoundTextStore;
   readonly metrics: MemberMetrics;
 }
 
@@ -71,7 +71,7 @@ export class CurrentCluster {
 
   /** Takes part in the cluster that `member.json` names. `opened`: its files, if they are open already. */
   async enter(opened?: OpenedCluster): Promise<Cluster> {
-    const { record, directory, network, starts, events, metrics, unmergedTexts } = this.#parts;
+    const { record, directory, network, starts, events, metrics, foundTextStore } = this.#parts;
     // The cluster remembers the sequence numbers of this laptop's last session, and would ignore reused ones as duplicates.
     await record.startSession();
     const { cluster: identity, session, repair, diverged = null } = record.file;
@@ -84,7 +84,7 @@ export class CurrentCluster {
       memberEvents: events,
       starts,
       metrics,
-      found: { texts: unmergedTexts, directory },
+      found: { texts: foundTextStore, directory },
       attachments: new AttachmentStore(directory.attachmentsPath, directory.files),
       ownName: () => record.file.name,
       isRepair: repair !== undefined,

@@ -2,13 +2,13 @@ import { basename, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { clusterPaths, moveToArchive, unusedLeftPath } from '../../storage/archive.ts';
 import { originalsName } from '../../storage/earlier-files.ts';
-import type { ArchivedClusterRecord } from '../../storage/types.ts';
+import type { KeptCopyRecord } from '../../storage/types.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { noClusterError } from '../errors.ts';
 import type { Removal } from '../cluster/membership/admissions.ts';
-import { archiveOfRejoin, withArchived, type SelfRepair } from './repair/self-repair.ts';
+import { keptCopyOfRejoin, withKeptCopy, type SelfRepair } from './repair/self-repair.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
-import { saveUnmergedTexts } from './found/save-found-texts.ts';
+import { saveFoundTexts } from './found/save-found-texts.ts';
 
 /** The streams stay open for this long, so that the last messages about the removal still arrive. */
 const lingerMs = 400;
@@ -109,7 +109,7 @@ export class Leaving {
       ? join(directory.leftPath, basename(repair.keptIn))
       : await unusedLeftPath(directory, cluster.id, nowMs);
     const damaged = repair === undefined || repair.damage === null ? undefined : basename(repair.keptIn);
-    const archived: ArchivedClusterRecord = {
+    const copy: KeptCopyRecord = {
       folder: basename(keptIn),
       damaged,
       clusterName,
@@ -126,7 +126,7 @@ export class Leaving {
       repair: undefined,
       diverged: undefined,
       removed: removal === null ? null : { clusterName, by: removal.by, atMs: removal.atMs },
-      kept: withArchived(archiveOfRejoin(file).kept ?? file.kept, archived),
+      kept: withKeptCopy(keptCopyOfRejoin(file).kept ?? file.kept, copy),
       leaving: true,
     }));
     return keptIn;
@@ -138,11 +138,11 @@ export class Leaving {
   async finish(): Promise<void> {
     const { directory, record } = this.#parts;
     const { leaving, kept } = record.file;
-    const archived = leaving === true ? kept?.at(-1) : undefined;
-    if (archived === undefined) return;
-    const keptIn = join(directory.leftPath, archived.folder);
+    const copy = leaving === true ? kept?.at(-1) : undefined;
+    if (copy === undefined) return;
+    const keptIn = join(directory.leftPath, copy.folder);
     await moveToArchive(directory, [join(directory.path, originalsName), ...clusterPaths(directory)], keptIn);
-    await saveUnmergedTexts(this.#parts, keptIn, archived.clusterName, null, archived.appliedIndex);
+    await saveFoundTexts(this.#parts, keptIn, copy.clusterName, null, copy.appliedIndex);
     await record.save({ leaving: undefined });
   }
 }

@@ -7,7 +7,7 @@ import type { SelfRepair } from './repair/self-repair.ts';
 import { openOrDiagnose } from '../disk/open-cluster.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import type { Leaving } from './leaving.ts';
-import { saveUnmergedTexts } from './found/save-found-texts.ts';
+import { saveFoundTexts } from './found/save-found-texts.ts';
 
 /**
  * Opens the cluster in the data directory. If its files are damaged or outdated, or if a person joins another epoch of the
@@ -131,7 +131,7 @@ export class OpenOrRepair {
         if (this.#current.cluster !== cluster || record.file.repair?.letIn !== true) return;
         const { over, keptIn } = record.file.repair;
         // The texts must be saved before `finish` deletes the record of their folder.
-        const found = over === undefined ? 0 : await saveUnmergedTexts(this.#parts, keptIn, cluster.name, cluster);
+        const found = over === undefined ? 0 : await saveFoundTexts(this.#parts, keptIn, cluster.name, cluster);
         await this.#selfRepair.finish();
         cluster.restoreEdits();
         events.notice(over === undefined ? { type: 'repaired', keptIn } : { type: 'rejoined', keptIn, found });

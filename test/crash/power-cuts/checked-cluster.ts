@@ -103,7 +103,7 @@ export class CheckedCluster {
       if (lifecycle === null || lifecycle.cluster === null) continue;
       await runner.run(laptop, 'leaving', () => lifecycle.leaving.leave(false, timeoutMs).catch(ignoreApiError));
     }
-    if (runner.laptops.length === 1) await this.#expectArchivedLog(laptop);
+    if (runner.laptops.length === 1) await this.#expectKeptLog(laptop);
   }
 
   /** Writes a word, and waits until it is committed, or only persisted on the laptop. */
@@ -178,7 +178,7 @@ export class CheckedCluster {
   }
 
   /** Expects all committed entries in the archived log, or in the old place if a crash interrupted the leaving. */
-  async #expectArchivedLog(laptop: SimulatedLaptop): Promise<void> {
+  async #expectKeptLog(laptop: SimulatedLaptop): Promise<void> {
     const files = laptop.disk.forThisProcess();
     const lastIndex = await this.#runner.run(laptop, 'reading the archived log', async () => {
       const names = await files.list('/data');

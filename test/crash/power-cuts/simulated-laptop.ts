@@ -7,7 +7,7 @@ import { Lifecycle } from '../../../src/member/lifecycle/lifecycle.ts';
 import { MemberMetrics } from '../../../src/member/monitoring/metrics/member-metrics.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 import type { DataDirectory } from '../../../src/storage/data-directory.ts';
-import { UnmergedTextStore } from '../../../src/storage/found-text-store.ts';
+import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
 import { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
 import type { InMemoryNetwork } from './in-memory-network.ts';
 import { seededRandom } from '../../seeded-random.ts';
@@ -69,7 +69,7 @@ export class SimulatedLaptop {
     await files.syncDirectory('/');
     const directory = dataDirectory(files);
     const record = await MemberRecord.open(directory, this.name);
-    const unmergedTexts = await UnmergedTextStore.open(directory.foundPath, files);
+    const foundTextStore = await FoundTextStore.open(directory.foundPath, files);
     // No `await` between `open` and `new Lifecycle`, because other members can send messages from then on.
     const cluster = (): Cluster | null => lifecycle.cluster;
     const network = this.#network.open({
@@ -101,7 +101,7 @@ export class SimulatedLaptop {
     const events = new MemberEvents();
     const starts = new StartCounters(record, Buffer.from(this.id));
     const metrics = new MemberMetrics();
-    const lifecycle = new Lifecycle({ directory, record, network, events, starts, unmergedTexts, metrics }, policies);
+    const lifecycle = new Lifecycle({ directory, record, network, events, starts, foundTextStore, metrics }, policies);
     events.addNoticeReader({}); // later notices are emitted
     events.noticed.listen((notice) => {
       if (notice.type === 'edit-lost') fail(new Error(`an edit was lost: ${JSON.stringify(notice)}`));

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
-import { ArchivedClusters } from '../../../src/member/lifecycle/copies/kept-copies.ts';
+import { KeptCopies } from '../../../src/member/lifecycle/copies/kept-copies.ts';
 import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
 import { CurrentCluster } from '../../../src/member/lifecycle/current-cluster.ts';
 import { Leaving } from '../../../src/member/lifecycle/leaving.ts';
@@ -96,7 +96,7 @@ async function leave(member: OpenedMember): Promise<void> {
     events: new MemberEvents(),
     starts: {} as never,
     metrics: {} as never,
-    unmergedTexts: { put: () => Promise.resolve(true) } as never,
+    foundTextStore: { put: () => Promise.resolve(true) } as never,
   };
   const policies = { snapshots: defaultSnapshotPolicy, digests: defaultDigestPolicy, awayMs: 60_000 };
   const leaving = new Leaving(parts, new CurrentCluster(parts, policies), repairOf(member));
@@ -104,9 +104,9 @@ async function leave(member: OpenedMember): Promise<void> {
   await leaving.archive('Field team', null, appliedIndex);
 }
 
-/** Finds the archived cluster that contains the note with its waiting edit. */
-async function archived({ directory, record }: OpenedMember): Promise<{ cameOver: boolean; name: string } | null> {
-  const copies = new ArchivedClusters({ directory, record, events: new MemberEvents() });
+/** Finds the kept copy that contains the note with its waiting edit. */
+async function keptCopy({ directory, record }: OpenedMember): Promise<{ cameOver: boolean; name: string } | null> {
+  const copies = new KeptCopies({ directory, record, events: new MemberEvents() });
   try {
     for (const { copy, cameOver, clusterName } of copies.list()) {
       const opened = await copies.open(copy).catch(() => null);
@@ -130,13 +130,13 @@ describe('The files from before a rejoin', () => {
     await rm(root, { recursive: true });
   });
 
-  it('are listed as an archived cluster when the rejoin is complete', async () => {
+  it('are listed as a kept copy when the rejoin is complete', async () => {
     await furnish(root);
     await withMember(root, rejoin);
     await withMember(root, async (member) => {
-      expect(await archived(member)).toBeNull();
+      expect(await keptCopy(member)).toBeNull();
       await repairOf(member).finish();
-      expect(await archived(member)).toEqual({ cameOver: true, name: 'Field team' });
+      expect(await keptCopy(member)).toEqual({ cameOver: true, name: 'Field team' });
     });
   });
 
@@ -145,10 +145,10 @@ describe('The files from before a rejoin', () => {
     await withMember(root, rejoin);
     await withMember(root, async (member) => {
       await leave(member);
-      const copies = new ArchivedClusters({ ...member, events: new MemberEvents() });
+      const copies = new KeptCopies({ ...member, events: new MemberEvents() });
       expect(copies.list()).toMatchObject([{ cameOver: false }, { cameOver: true, clusterName: 'Field team' }]);
       copies.stop();
-      expect(await archived(member)).toEqual({ cameOver: true, name: 'Field team' });
+      expect(await keptCopy(member)).toEqual({ cameOver: true, name: 'Field team' });
     });
   });
 
@@ -160,7 +160,7 @@ describe('The files from before a rejoin', () => {
       const died = await crashBefore(dieBefore, () => withMember(root, rejoin), 'names');
       await withMember(root, async (member) => {
         await leave(member);
-        const found = await archived(member);
+        const found = await keptCopy(member);
         expect(found, `crashed before change ${dieBefore}`).not.toBeNull();
         outcomes.add(`${found?.cameOver}`);
       });
@@ -177,7 +177,7 @@ describe('The files from before a rejoin', () => {
       await repair.begin({ what: 'log', file: null, detail: 'as if' }, []);
       await rejoin(member);
       await leave(member);
-      expect(await archived(member)).toEqual({ cameOver: false, name: 'Field team' });
+      expect(await keptCopy(member)).toEqual({ cameOver: false, name: 'Field team' });
     });
   });
 });

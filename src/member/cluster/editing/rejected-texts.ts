@@ -4,14 +4,14 @@ import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { errorCode } from '../../../storage/errors.ts';
-import type { UnmergedText, UnmergedTextStore } from '../../../storage/found-text-store.ts';
+import type { FoundTextRecord, FoundTextStore } from '../../../storage/found-text-store.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 
 /** The folder `found/`, and the data directory around it. */
 export interface FoundFolder {
-  readonly texts: Pick<UnmergedTextStore, 'put'>;
+  readonly texts: Pick<FoundTextStore, 'put'>;
   readonly directory: Pick<DataDirectory, 'path' | 'foundPath'>;
 }
 
@@ -43,7 +43,7 @@ export class RejectedTexts {
     events.updateStatus();
   }
 
-  async #put(text: UnmergedText): Promise<boolean> {
+  async #put(text: FoundTextRecord): Promise<boolean> {
     for (;;) {
       try {
         return await this.#options.found.texts.put(text);

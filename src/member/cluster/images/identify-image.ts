@@ -1,6 +1,12 @@
 import { createHash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { attachmentLimits, isImageName, isImageType, typeOfAttachment, typeOfFile } from '../../../api/attachments/attachments.ts';
+import {
+  attachmentLimits,
+  isImageName,
+  isImageType,
+  typeOfAttachment,
+  typeOfFile,
+} from '../../../api/attachments/attachments.ts';
 import { orientationOf } from '../../../api/files/photo-blocks.ts';
 import { ApiError } from '../../errors.ts';
 

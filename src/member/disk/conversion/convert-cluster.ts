@@ -8,7 +8,7 @@ import { openOutbox } from '../../../storage/edit-outbox.ts';
 import { makeDirectoryDurably } from '../../../storage/files/durable-file.ts';
 import { openLogStore } from '../../../storage/log/log-store.ts';
 import { openSnapshotStore } from '../../../storage/snapshot/snapshot-store.ts';
-import { UnmergedTextStore } from '../../../storage/found-text-store.ts';
+import { FoundTextStore } from '../../../storage/found-text-store.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
 import { readEarlierCluster, type EarlierCluster } from './earlier-cluster.ts';
 import { convertEdits } from './earlier-outbox.ts';
@@ -104,7 +104,7 @@ async function writeEdits(
   } finally {
     await outbox.close();
   }
-  const found = await UnmergedTextStore.open(foundPath, files);
+  const found = await FoundTextStore.open(foundPath, files);
   for (const [note, text] of unplaced) {
     if (text.trim() === '') continue;
     // The ID is always the same, so a repetition after a crash creates no duplicate.

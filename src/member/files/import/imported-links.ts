@@ -1,6 +1,11 @@
 /** Writes the references of an imported file so that they work in a note. `written` is the source of the reference. */
 import { posix } from 'node:path';
-import { attachmentAddress, attachmentMarkdown, fileMarkdown, isImageName } from '../../../api/attachments/attachments.ts';
+import {
+  attachmentAddress,
+  attachmentMarkdown,
+  fileMarkdown,
+  isImageName,
+} from '../../../api/attachments/attachments.ts';
 import { titleInLink, titleKey } from '../../../notes/text/tags-and-links.ts';
 import type { FileReference } from '../shared/references.ts';
 

@@ -1,15 +1,15 @@
-import type { ArchivedClusters } from '../../lifecycle/copies/kept-copies.ts';
+import type { KeptCopies } from '../../lifecycle/copies/kept-copies.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import type { BackupSource } from '../../lifecycle/save-backup.ts';
 
 export interface NotesSources {
   readonly lifecycle: Lifecycle;
-  readonly archive: ArchivedClusters;
+  readonly keptCopies: KeptCopies;
 }
 
-/** Returns the notes of this laptop, or of an archived cluster. Throws ApiError. */
-export async function notesSource({ lifecycle, archive }: NotesSources, copy?: string): Promise<BackupSource> {
-  if (copy !== undefined) return (await archive.notes(copy)).source();
+/** Returns the notes of this laptop, or of a kept copy. Throws ApiError. */
+export async function notesSource({ lifecycle, keptCopies }: NotesSources, copy?: string): Promise<BackupSource> {
+  if (copy !== undefined) return (await keptCopies.notes(copy)).source();
   if (lifecycle.readOnly !== null) return lifecycle.readOnly.source();
   const cluster = lifecycle.requireCluster();
   const { documents, noteList } = cluster.parts;

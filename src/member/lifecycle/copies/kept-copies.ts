@@ -9,10 +9,10 @@ import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import { salvageLog } from '../../../storage/log/log-salvage.ts';
 import { salvageOutbox } from '../../../storage/edit-outbox.ts';
-import type { ArchivedClusterRecord } from '../../../storage/types.ts';
+import type { KeptCopyRecord } from '../../../storage/types.ts';
 import { AttachmentStore, type AttachmentReader } from '../../cluster/images/attachment-store.ts';
 import type { BackupSource } from '../save-backup.ts';
-import { deleteArchive } from './kept-copy-deletion.ts';
+import { deleteKeptCopy } from './kept-copy-deletion.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import { fingerprint } from '../../shared/names.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
@@ -22,7 +22,7 @@ import { noteLine } from '../../cluster/catalog/note-list.ts';
 import { readNotes, type ReadableNotes } from '../../disk/salvage-notes.ts';
 import { savedSessions } from '../../../notes/local/outbox-records.ts';
 
-export interface ArchivedClustersOptions {
+export interface KeptCopiesOptions {
   readonly directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>;
   readonly record: MemberRecord;
   readonly events: Pick<MemberEvents, 'updateStatus'>;
@@ -33,17 +33,17 @@ export interface ArchivedClustersOptions {
 /** The notes of a copy stay in memory for this long after the last call. */
 const cacheMs = 120_000;
 
-/** The archived notes of the clusters that this laptop has left. People can read and delete them, but not change them. */
-export class ArchivedClusters {
-  readonly #options: ArchivedClustersOptions;
+/** The kept copies of the clusters that this laptop has left. People can read and delete them, but not change them. */
+export class KeptCopies {
+  readonly #options: KeptCopiesOptions;
   /** The copy that was read last, because people usually read several of its notes. */
-  #open: { readonly copy: string; readonly notes: Promise<ArchivedNotes> } | null = null;
+  #open: { readonly copy: string; readonly notes: Promise<KeptCopyNotes> } | null = null;
   #cacheTimer: NodeJS.Timeout | null = null;
   /** Deleted copies that `member.json` may still contain. */
   readonly #deleted = new Set<string>();
   readonly #deleting = new Map<string, Promise<string | null>>();
 
-  constructor(options: ArchivedClustersOptions) {
+  constructor(options: KeptCopiesOptions) {
     this.#options = options;
   }
 
@@ -60,7 +60,7 @@ export class ArchivedClusters {
   }
 
   /** Throws ApiError. */
-  notes(copy: string): Promise<ArchivedNotes> {
+  notes(copy: string): Promise<KeptCopyNotes> {
     this.#restartCacheTimer();
     if (this.#open?.copy === copy) return this.#open.notes;
     const record = this.#record(copy);
@@ -86,7 +86,7 @@ export class ArchivedClusters {
     const { folder } = this.#record(copy);
     const reading = this.#open?.copy === copy ? this.#open.notes : null;
     await reading?.catch(() => undefined); // Windows cannot move open files
-    return await deleteArchive(directory, record, folder, () => {
+    return await deleteKeptCopy(directory, record, folder, () => {
       this.#deleted.add(folder);
       if (this.#open?.copy === copy) this.#open = null;
       events.updateStatus();
@@ -103,7 +103,7 @@ export class ArchivedClusters {
     this.#cacheTimer = setTimeout(() => (this.#open = null), cacheMs).unref();
   }
 
-  async #read(record: ArchivedClusterRecord): Promise<ArchivedNotes> {
+  async #read(record: KeptCopyRecord): Promise<KeptCopyNotes> {
     const { directory } = this.#options;
     await this.#filesMoved();
     const { keptIn, clusterId } = this.#line(record);
@@ -120,7 +120,7 @@ export class ArchivedClusters {
         for (const [note, edits] of outbox) waiting.set(note, edits);
       }
       const attachments = new AttachmentStore(join(keptIn, 'attachments'), directory.files);
-      return new ArchivedNotes({ id: clusterId, name: record.clusterName }, readable, waiting, attachments);
+      return new KeptCopyNotes({ id: clusterId, name: record.clusterName }, readable, waiting, attachments);
     } catch (error) {
       throw new ApiError('copy-unreadable', `The copy in ${notesIn} cannot be read: ${messageOf(error)}`);
     }
@@ -131,17 +131,17 @@ export class ArchivedClusters {
     if (record.file.leaving === true) await transitions?.idle();
   }
 
-  #record(copy: string): ArchivedClusterRecord {
+  #record(copy: string): KeptCopyRecord {
     const record = this.#records().find(({ folder }) => folder === copy);
     if (record === undefined) throw new ApiError('unknown-copy', 'This copy does not exist.');
     return record;
   }
 
-  #records(): readonly ArchivedClusterRecord[] {
+  #records(): readonly KeptCopyRecord[] {
     return (this.#options.record.file.kept ?? []).filter(({ folder }) => !this.#deleted.has(folder));
   }
 
-  #line({ folder, cameOver = false, damaged, clusterName, by, atMs }: ArchivedClusterRecord): CopyLine {
+  #line({ folder, cameOver = false, damaged, clusterName, by, atMs }: KeptCopyRecord): CopyLine {
     const { leftPath, damagedPath } = this.#options.directory;
     const [clusterId = ''] = folder.split('-');
     const alsoIn = damaged === undefined ? null : join(damagedPath, damaged);
@@ -149,8 +149,8 @@ export class ArchivedClusters {
   }
 }
 
-/** The notes of one archived cluster, with the edits and drafts that no majority had. */
-export class ArchivedNotes {
+/** The notes of one kept copy, with the edits and drafts that no majority had. */
+export class KeptCopyNotes {
   readonly #cluster: { readonly id: string; readonly name: string };
   readonly #readable: ReadableNotes;
   readonly #attachments: AttachmentReader;

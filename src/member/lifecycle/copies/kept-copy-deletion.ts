@@ -7,7 +7,7 @@ import {
   startDeletion,
   finishDeletion,
 } from '../../../storage/archive.ts';
-import type { ArchivedClusterRecord, MemberFile } from '../../../storage/types.ts';
+import type { KeptCopyRecord, MemberFile } from '../../../storage/types.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import type { MemberRecord } from '../../shared/member-record.ts';
 
@@ -19,7 +19,7 @@ import type { MemberRecord } from '../../shared/member-record.ts';
  * @returns a folder with files that could not be deleted yet. Null: all are deleted
  * @throws ApiError `copy-in-use`, `copy-not-deleted`: nothing was deleted
  */
-export async function deleteArchive(
+export async function deleteKeptCopy(
   directory: Pick<DataDirectory, 'leftPath' | 'files'>,
   record: MemberRecord,
   folder: string,
@@ -74,14 +74,14 @@ export async function finishDeletions(
 
 /** A person who deletes the newest copy has seen the notice about this laptop's removal, so the notice is cleared too. */
 function without(file: MemberFile, folders: readonly string[]): Partial<MemberFile> {
-  const isDeleted = ({ folder }: ArchivedClusterRecord): boolean => folders.includes(folder);
+  const isDeleted = ({ folder }: KeptCopyRecord): boolean => folders.includes(folder);
   const { kept = [], removed } = file;
   const last = kept.at(-1);
   const isOfRemoval = last !== undefined && isDeleted(last);
   return { kept: kept.filter((each) => !isDeleted(each)), removed: isOfRemoval ? null : removed };
 }
 
-/** Detects a folder that still receives files, or that `saveUnmergedTexts` still has to read. */
+/** Detects a folder that still receives files, or that `saveFoundTexts` still has to read. */
 function isInUse({ leaving, kept, repair }: MemberFile, folder: string): boolean {
   const last = leaving === true ? kept?.at(-1)?.folder : undefined;
   return last === folder || (repair !== undefined && basename(repair.keptIn) === folder);

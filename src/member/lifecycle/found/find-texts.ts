@@ -9,7 +9,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { asLogIndex } from '../../../raft/types.ts';
 import { errorCode } from '../../../storage/errors.ts';
-import type { UnmergedText } from '../../../storage/found-text-store.ts';
+import type { FoundTextRecord } from '../../../storage/found-text-store.ts';
 import { salvageLog, type SalvagedLog } from '../../../storage/log/log-salvage.ts';
 import { salvageOutbox } from '../../../storage/edit-outbox.ts';
 import type { RecoveryFacts } from '../../../storage/types.ts';
@@ -40,11 +40,11 @@ export interface FindOptions {
  *
  * @param present null: this laptop is in no cluster now, so only waiting edits count
  */
-export async function findUnmergedTexts(
+export async function findTexts(
   folder: string,
   present: PresentNotes | null,
   { clusterName, nowMs, appliedIndex }: FindOptions,
-): Promise<UnmergedText[]> {
+): Promise<FoundTextRecord[]> {
   const waiting = await orElse(salvageOutbox(join(folder, 'outbox')), new Map<string, Uint8Array>());
   const kept = savedSessions(waiting);
   if (present === null && ![...kept.values()].some((edits) => unsentText(edits) !== null)) return [];
@@ -54,7 +54,7 @@ export async function findUnmergedTexts(
   const common = facts === null ? 0 : commonWith(facts, otherLog(notes, log));
   const texts = present === null ? null : new PresentTexts(present.notes);
 
-  const found: UnmergedText[] = [];
+  const found: FoundTextRecord[] = [];
   const add = (note: NoteId, title: string, text: string, isWhole: boolean): void => {
     if (text.trim() === '') return;
     found.push({ id: idOf(folder, note, isWhole), note, title, text, isWhole, clusterName, atMs: nowMs });

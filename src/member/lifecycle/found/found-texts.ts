@@ -4,7 +4,7 @@ import type { FoundTextLine } from '../../../api/contract.ts';
 import { limits } from '../../../notes/types.ts';
 import { wholePairsLength } from '../../../notes/text/unicode.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
-import type { UnmergedText, UnmergedTextStore } from '../../../storage/found-text-store.ts';
+import type { FoundTextRecord, FoundTextStore } from '../../../storage/found-text-store.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { AttachmentStore } from '../../cluster/images/attachment-store.ts';
 import { identifyAs } from '../../cluster/images/identify-image.ts';
@@ -12,19 +12,19 @@ import { ApiError } from '../../errors.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import { committedIndex } from '../../raft/proposals.ts';
 
-export interface UnmergedNotesOptions {
-  readonly texts: UnmergedTextStore;
+export interface FoundTextsOptions {
+  readonly texts: FoundTextStore;
   readonly directory: Pick<DataDirectory, 'foundPath' | 'files'>;
   readonly events: MemberEvents;
   readonly lifecycle: { requireNotes(): Cluster };
 }
 
 /** Texts that exist only on this laptop. A person decides whether to add each of them to the notes. */
-export class UnmergedNotes {
-  readonly #options: UnmergedNotesOptions;
+export class FoundTexts {
+  readonly #options: FoundTextsOptions;
   readonly #adding = new Map<string, Promise<string>>();
 
-  constructor(options: UnmergedNotesOptions) {
+  constructor(options: FoundTextsOptions) {
     this.#options = options;
   }
 
@@ -87,7 +87,7 @@ export class UnmergedNotes {
     return join(this.#options.directory.foundPath, 'attachments');
   }
 
-  async #found(id: string): Promise<UnmergedText> {
+  async #found(id: string): Promise<FoundTextRecord> {
     const found = await this.#options.texts.read(id);
     if (found === null) throw new ApiError('unknown-note', 'This text was added or discarded already.');
     return found;

@@ -1,7 +1,7 @@
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { findUnmergedTexts } from './find-texts.ts';
+import { findTexts } from './find-texts.ts';
 import type { MemberParts } from '../current-cluster.ts';
 
 /**
@@ -9,10 +9,10 @@ import type { MemberParts } from '../current-cluster.ts';
  * number.
  *
  * @param present the cluster that may contain the same texts. Null: this laptop is in no cluster
- * @param appliedIndex the last entry that the archived notes contained, if known
+ * @param appliedIndex the last entry that the kept notes contained, if known
  */
-export async function saveUnmergedTexts(
-  { directory, unmergedTexts, events }: Pick<MemberParts, 'directory' | 'unmergedTexts' | 'events'>,
+export async function saveFoundTexts(
+  { directory, foundTextStore, events }: Pick<MemberParts, 'directory' | 'foundTextStore' | 'events'>,
   keptIn: string,
   clusterName: string,
   present: Cluster | null,
@@ -21,9 +21,9 @@ export async function saveUnmergedTexts(
   const notes = present === null ? null : { notes: present.parts.notes, facts: present.parts.recovery.facts() };
   let count = 0;
   const images = new Set<string>();
-  for (const text of await findUnmergedTexts(keptIn, notes, { clusterName, nowMs: Date.now(), appliedIndex })) {
+  for (const text of await findTexts(keptIn, notes, { clusterName, nowMs: Date.now(), appliedIndex })) {
     for (const name of attachmentsIn(text.text)) images.add(name);
-    if (await unmergedTexts.put(text)) count += 1;
+    if (await foundTextStore.put(text)) count += 1;
     else console.error(`raftpad: too many texts exist only on this laptop. The others are in ${keptIn}.`);
   }
   await shareAttachments(keptIn, directory.foundPath, images);

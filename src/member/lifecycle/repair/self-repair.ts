@@ -4,7 +4,7 @@ import type { Network } from '../../../network/network.ts';
 import { asMemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { moveToArchive, unusedDamagedPath, unusedLeftPath } from '../../../storage/archive.ts';
-import type { ArchivedClusterRecord, MemberAddress, MemberFile, RepairRecord } from '../../../storage/types.ts';
+import type { KeptCopyRecord, MemberAddress, MemberFile, RepairRecord } from '../../../storage/types.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import { ApiError } from '../../errors.ts';
 import type { Approval } from '../joining/join-by-request.ts';
@@ -163,7 +163,7 @@ export class SelfRepair {
   /** Ends the repair. This laptop has received all data and votes again. */
   async finish(): Promise<void> {
     requireRepair(this.#options.record.file);
-    await this.#options.record.save((file) => ({ repair: undefined, ...archiveOfRejoin(file) }));
+    await this.#options.record.save((file) => ({ repair: undefined, ...keptCopyOfRejoin(file) }));
   }
 
   async #archiveFiles({ keptIn, over }: RepairRecord): Promise<void> {
@@ -185,22 +185,19 @@ function requireRepair({ cluster, repair }: MemberFile): {
   return { cluster, repair };
 }
 
-/** Returns the list of archived clusters with the files from before a finished rejoin. Empty: there was no rejoin. */
-export function archiveOfRejoin({ repair, kept }: MemberFile): Pick<MemberFile, 'kept'> {
+/** Returns the list of kept copies with the files from before a finished rejoin. Empty: there was no rejoin. */
+export function keptCopyOfRejoin({ repair, kept }: MemberFile): Pick<MemberFile, 'kept'> {
   // Damaged files are in `damaged/` and not in the archive.
   if (repair?.over === undefined || !repair.letIn || repair.damage !== null) return {};
   const { keptIn, over, sinceMs: atMs } = repair;
   return {
-    kept: withArchived(kept, { folder: basename(keptIn), cameOver: true, clusterName: over.from, by: null, atMs }),
+    kept: withKeptCopy(kept, { folder: basename(keptIn), cameOver: true, clusterName: over.from, by: null, atMs }),
   };
 }
 
 /** Limits the list in `member.json`. The files of older clusters stay on disk. */
-const maxArchived = 50;
+const maxKeptCopies = 50;
 
-export function withArchived(
-  kept: readonly ArchivedClusterRecord[] = [],
-  added: ArchivedClusterRecord,
-): readonly ArchivedClusterRecord[] {
-  return [...kept, added].slice(-maxArchived);
+export function withKeptCopy(kept: readonly KeptCopyRecord[] = [], added: KeptCopyRecord): readonly KeptCopyRecord[] {
+  return [...kept, added].slice(-maxKeptCopies);
 }

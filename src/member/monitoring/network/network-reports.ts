@@ -1,4 +1,10 @@
-import type { NetworkReport, PeerLine, PeerTestLine, PeerTestStepLine, Platform } from '../../../api/cluster/network.ts';
+import type {
+  NetworkReport,
+  PeerLine,
+  PeerTestLine,
+  PeerTestStepLine,
+  Platform,
+} from '../../../api/cluster/network.ts';
 import { defaultPort } from '../../../network/transport/addresses.ts';
 import { BadAddressError } from '../../../network/errors.ts';
 import type { Network } from '../../../network/network.ts';

@@ -17,7 +17,7 @@ import { makeDirectoryDurably, writeFileDurably } from '../../../../src/storage/
 import { readMemberFile, writeMemberFile } from '../../../../src/storage/identity/member-file.ts';
 import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-store.ts';
 import type { MemberFile } from '../../../../src/storage/types.ts';
-import { UnmergedTextStore } from '../../../../src/storage/found-text-store.ts';
+import { FoundTextStore } from '../../../../src/storage/found-text-store.ts';
 import { short } from '../../../releases/support/content.ts';
 import { expectedOf, fixturePath, type DirectoryName } from '../../../releases/support/fixtures.ts';
 import { seededRandom } from '../../../seeded-random.ts';
@@ -121,7 +121,7 @@ describe('The conversion of a data directory of 3ccad12', () => {
     const edits = { editor: expected.bo.self.member, version: 1, sequence: 0, inFlight: null };
     await putEdits(disk, { ...edits, note: 'a'.repeat(32), waiting: [3, [0, 'Only here']] });
     await start(disk);
-    expect((await UnmergedTextStore.open('/data/found', disk)).lines()).toMatchObject([{ excerpt: 'Only here' }]);
+    expect((await FoundTextStore.open('/data/found', disk)).lines()).toMatchObject([{ excerpt: 'Only here' }]);
   });
 });
 

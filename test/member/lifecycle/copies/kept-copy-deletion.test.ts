@@ -2,8 +2,8 @@ import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { deleteArchive, finishDeletions } from '../../../../src/member/lifecycle/copies/kept-copy-deletion.ts';
-import { ArchivedClusters } from '../../../../src/member/lifecycle/copies/kept-copies.ts';
+import { deleteKeptCopy, finishDeletions } from '../../../../src/member/lifecycle/copies/kept-copy-deletion.ts';
+import { KeptCopies } from '../../../../src/member/lifecycle/copies/kept-copies.ts';
 import { MemberRecord } from '../../../../src/member/shared/member-record.ts';
 import { nodeFiles, type FileLayer } from '../../../../src/storage/files/file-layer.ts';
 import type { MemberFile } from '../../../../src/storage/types.ts';
@@ -85,7 +85,7 @@ describe('Deleting a copy', () => {
     await mkdir(join(place.path, 'log'));
     await writeFile(join(place.path, 'log', '00000001.log'), 'of the cluster that this laptop is in');
     let sightings = -1;
-    const remains = await deleteArchive(place, record, first, () => (sightings = foldersOf(record).length));
+    const remains = await deleteKeptCopy(place, record, first, () => (sightings = foldersOf(record).length));
     expect({ remains, sightings }).toEqual({ remains: null, sightings: 2 });
     expect(await readdir(place.leftPath)).toEqual([second]);
     expect(await filesIn(join(place.leftPath, second))).toEqual(content);
@@ -94,7 +94,7 @@ describe('Deleting a copy', () => {
     expect(foldersOf(record)).toEqual([second]);
     expect(record.file.removed).toEqual(removed);
     // A person who deletes the newest copy has seen the notice about the removal.
-    await deleteArchive(place, record, second, nobody);
+    await deleteKeptCopy(place, record, second, nobody);
     expect(record.file).toMatchObject({ kept: [], removed: null });
     expect((await MemberRecord.open(place, 'Bo')).file).toMatchObject({ kept: [], removed: null });
   });
@@ -102,7 +102,7 @@ describe('Deleting a copy', () => {
   it('deletes nothing if it cannot begin, and states the reason and the folder', async () => {
     const record = await furnish(place);
     vi.spyOn(place.files, 'rename').mockRejectedValue(failure('EBUSY'));
-    const failed = deleteArchive(place, record, first, () => expect.unreachable('it is out of sight'));
+    const failed = deleteKeptCopy(place, record, first, () => expect.unreachable('it is out of sight'));
     await expect(failed).rejects.toMatchObject({ code: 'copy-not-deleted' });
     await expect(failed).rejects.toThrow(join(place.leftPath, first));
     await expect(failed).rejects.toThrow('EBUSY');
@@ -114,7 +114,7 @@ describe('Deleting a copy', () => {
     const record = await furnish(place);
     const removing = vi.spyOn(place.files, 'removeTree').mockRejectedValue(failure('EACCES'));
     vi.spyOn(console, 'error').mockImplementation(nobody);
-    const remains = await deleteArchive(place, record, first, nobody);
+    const remains = await deleteKeptCopy(place, record, first, nobody);
     vi.mocked(console.error).mockRestore();
     removing.mockRestore();
     expect(await filesIn(remains!)).toEqual(content);
@@ -126,7 +126,7 @@ describe('Deleting a copy', () => {
   it('removes the list entry if the files are gone', async () => {
     const record = await furnish(place);
     await rm(place.leftPath, { recursive: true });
-    expect(await deleteArchive(place, record, first, nobody)).toBeNull();
+    expect(await deleteKeptCopy(place, record, first, nobody)).toBeNull();
     expect(foldersOf(record)).toEqual([second]);
     await finishDeletions(place, record);
   });
@@ -134,18 +134,18 @@ describe('Deleting a copy', () => {
   it('is refused while the laptop still moves or reads the files', async () => {
     const record = await furnish(place, { leaving: true });
     const refusal = { code: 'copy-in-use' };
-    await expect(deleteArchive(place, record, second, nobody)).rejects.toMatchObject(refusal);
+    await expect(deleteKeptCopy(place, record, second, nobody)).rejects.toMatchObject(refusal);
     const over = { epoch: 1, by: 'Ana', from: 'Field team', decided: true };
     const keptIn = join('/moved/since/left', first);
     await record.save({ repair: { damage: null, over, keptIn, sinceMs: 1, members: [], letIn: true } });
-    await expect(deleteArchive(place, record, first, nobody)).rejects.toMatchObject(refusal);
+    await expect(deleteKeptCopy(place, record, first, nobody)).rejects.toMatchObject(refusal);
     expect((await readdir(place.leftPath)).sort()).toEqual([first, second]);
   });
 
   it('never leaves the archive, whatever folder the record names', async () => {
     const record = await furnish(place);
     for (const folder of ['..', '.', '', '../log', `deleting-${first}`, '/tmp']) {
-      await expect(deleteArchive(place, record, folder, nobody)).rejects.toThrow('not a folder');
+      await expect(deleteKeptCopy(place, record, folder, nobody)).rejects.toThrow('not a folder');
     }
     expect(await filesIn(place.leftPath)).toHaveLength(2 * content.length);
   });
@@ -153,7 +153,7 @@ describe('Deleting a copy', () => {
   it('happens once if it is requested twice, and then the id is unknown', async () => {
     const record = await furnish(place);
     let told = 0;
-    const copies = new ArchivedClusters({ directory: place, record, events: { updateStatus: () => (told += 1) } });
+    const copies = new KeptCopies({ directory: place, record, events: { updateStatus: () => (told += 1) } });
     await Promise.all([copies.delete(first), copies.delete(first)]);
     expect(told).toBe(1);
     expect(copies.list().map(({ copy }) => copy)).toEqual([second]);
@@ -174,7 +174,7 @@ describe('A laptop that crashes while it deletes a copy', () => {
       const before = disk.paths();
       disk.dieAfter(operations);
       vi.spyOn(console, 'error').mockImplementation(nobody);
-      await deleteArchive(place, record, second, nobody).catch(nobody);
+      await deleteKeptCopy(place, record, second, nobody).catch(nobody);
       vi.mocked(console.error).mockRestore();
       const died = disk.isDead;
       if (death === 'kill') disk.restartProcess();

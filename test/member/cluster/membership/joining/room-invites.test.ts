@@ -5,7 +5,10 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vite
 import { AdmissionRecord } from '../../../../../src/member/cluster/membership/joining/admission-record.ts';
 import { Guests } from '../../../../../src/member/cluster/membership/joining/guests.ts';
 import { Invitations } from '../../../../../src/member/cluster/membership/joining/invitations.ts';
-import { JoinApprovals, type JoinApprovalsOptions } from '../../../../../src/member/cluster/membership/joining/join-approvals.ts';
+import {
+  JoinApprovals,
+  type JoinApprovalsOptions,
+} from '../../../../../src/member/cluster/membership/joining/join-approvals.ts';
 import { TrustedPeers } from '../../../../../src/member/cluster/membership/peers/trusted-peers.ts';
 import { JoinByInvite, readInvitation } from '../../../../../src/member/lifecycle/joining/join-by-invite.ts';
 import { JoinByRequest } from '../../../../../src/member/lifecycle/joining/join-by-request.ts';
@@ -15,7 +18,12 @@ import type { Network } from '../../../../../src/network/network.ts';
 import type { InviteAnswer, NearbyPeer } from '../../../../../src/network/types.ts';
 import { NotesState } from '../../../../../src/notes/state/state-machine.ts';
 import type { Command } from '../../../../../src/notes/types.ts';
-import { applyChanges, emptyConfiguration, membersOf, withoutOldVoters } from '../../../../../src/raft/configuration.ts';
+import {
+  applyChanges,
+  emptyConfiguration,
+  membersOf,
+  withoutOldVoters,
+} from '../../../../../src/raft/configuration.ts';
 import { asLogIndex, asMemberId, type ConfigurationChange, type MemberId } from '../../../../../src/raft/types.ts';
 import { newKey } from '../../../../network/support/apps.ts';
 import { everyoneVotes, idOf, Laptops } from '../../../support/harness.ts';

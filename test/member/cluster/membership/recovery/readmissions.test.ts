@@ -2,7 +2,13 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { ApiError, noMajorityError } from '../../../../../src/member/errors.ts';
 import { leastIntervalMs, Readmissions } from '../../../../../src/member/cluster/membership/recovery/readmissions.ts';
 import type { JoinAnswer, JoinRequest, Removed } from '../../../../../src/network/types.ts';
-import { asLogIndex, asMemberId, asTerm, type ConfigurationChange, type MemberId } from '../../../../../src/raft/types.ts';
+import {
+  asLogIndex,
+  asMemberId,
+  asTerm,
+  type ConfigurationChange,
+  type MemberId,
+} from '../../../../../src/raft/types.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');
 const bo = asMemberId('12D3KooWBoBoBo');
