@@ -23,7 +23,7 @@ import { ConnectedPeers } from './membership/peers/connected-peers.ts';
 import { MemberDirectory, type ClusterIdentity } from './membership/peers/member-directory.ts';
 import { mostMembers } from './membership/joining/member-limit.ts';
 import { MemberStreams } from './membership/peers/member-streams.ts';
-import { Newcomers } from './membership/newcomers.ts';
+import { Newcomers } from './membership/peers/newcomers.ts';
 import { ReplicationProgress } from './membership/peers/replication-progress.ts';
 import { joinPositionOf, TrustedPeers } from './membership/peers/trusted-peers.ts';
 import { Consensus } from '../raft/consensus.ts';

@@ -4,7 +4,7 @@ import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
 import { readWhole } from '../../storage/files/file-layer.ts';
-import type { Newcomer } from '../cluster/membership/newcomers.ts';
+import type { Newcomer } from '../cluster/membership/peers/newcomers.ts';
 import { messageOf } from '../errors.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 

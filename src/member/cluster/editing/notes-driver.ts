@@ -9,7 +9,7 @@ import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
-import type { Newcomers } from '../membership/newcomers.ts';
+import type { Newcomers } from '../membership/peers/newcomers.ts';
 import { LocalReports, type LocalReportsOptions } from './local-reports.ts';
 import { WriteLoop, type WriteLoopOptions } from './write-loop.ts';
 

@@ -24,7 +24,7 @@ import { fingerprint } from '../../shared/names.ts';
 import { AdmissionRecord } from './joining/admission-record.ts';
 import { Guests } from './joining/guests.ts';
 import { JoinApprovals, withValidName } from './joining/join-approvals.ts';
-import type { Newcomers } from './newcomers.ts';
+import type { Newcomers } from './peers/newcomers.ts';
 import { Readmissions } from './recovery/readmissions.ts';
 import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './joining/signed-admissions.ts';
 

@@ -8,7 +8,7 @@ import { asLogIndex, asMemberId, type MemberId } from '../../../../raft/types.ts
 import { ApiError } from '../../../errors.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import { fingerprint } from '../../../shared/names.ts';
-import type { Newcomers } from '../newcomers.ts';
+import type { Newcomers } from './newcomers.ts';
 import type { Introduction, TrustedPeers } from './trusted-peers.ts';
 
 /** The cluster as `member.json` describes it. */

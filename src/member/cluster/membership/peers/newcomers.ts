@@ -1,11 +1,11 @@
-import type { KnownMember, PeerFrame } from '../../../network/types.ts';
-import { MemberColors } from '../../../notes/state/member-colors.ts';
-import type { NotesState } from '../../../notes/state/state-machine.ts';
-import { fitName } from '../../../notes/text/names.ts';
-import type { MemberId } from '../../../raft/types.ts';
-import { Emitter } from '../../shared/emitter.ts';
-import { fingerprint } from '../../shared/names.ts';
-import { mostIntroduced, type TrustedPeers } from './peers/trusted-peers.ts';
+import type { KnownMember, PeerFrame } from '../../../../network/types.ts';
+import { MemberColors } from '../../../../notes/state/member-colors.ts';
+import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import { fitName } from '../../../../notes/text/names.ts';
+import type { MemberId } from '../../../../raft/types.ts';
+import { Emitter } from '../../../shared/emitter.ts';
+import { fingerprint } from '../../../shared/names.ts';
+import { mostIntroduced, type TrustedPeers } from './trusted-peers.ts';
 
 export type Newcomer = Pick<KnownMember, 'member' | 'name'>;
 
