@@ -7,6 +7,7 @@ await runScript(() => {
   const problems = [
     ...duplicateTypes(),
     ...globSync(['*.md', 'docs/*.md'], { cwd: projectDirectory }).flatMap(brokenLinks),
+    ...unknownFileNames(),
     ...unlistedPages('README.md', 'docs/guide.zh-CN.md'),
     ...unlistedPages('README.zh-CN.md', 'docs/guide.md'),
   ];
@@ -39,6 +40,17 @@ function brokenLinks(page: string): string[] {
   return [...links, ...paths.map(([, file = '']) => ({ file, heading: '' }))]
     .filter(({ file, heading }) => !existsSync(path.join(projectDirectory, file)) || !hasHeading(file, heading))
     .map(({ file, heading }) => `${page} names ${file}${heading && ` "${heading}"`}, which does not exist.`);
+}
+
+/** Checks the names of source files without their whole path, such as `stamps/difference.ts`. */
+function unknownFileNames(): string[] {
+  const sources = globSync(['*.ts', '{src,electron,renderer,build,test}/**/*.{ts,svelte}'], { cwd: projectDirectory });
+  const paths = sources.map((file) => `/${file.replaceAll(path.sep, '/')}`);
+  return globSync(['*.md', 'docs/*.md'], { cwd: projectDirectory }).flatMap((page) =>
+    [...read(page).matchAll(/`(\w[\w./-]*\.(?:ts|svelte))`/g)]
+      .filter(([, name = '']) => !paths.some((file) => file.endsWith(`/${name}`)))
+      .map(([, name = '']) => `${page} names ${name}, but no such file exists.`),
+  );
 }
 
 /** Each README lists the guide of its own language only. */
