@@ -12,7 +12,6 @@ import {
   splitLine,
   standardKeymap,
   transposeChars,
-  undo,
 } from '@codemirror/commands';
 import type { Extension } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
@@ -28,6 +27,7 @@ import { formattingKeys } from './commands/formatting.ts';
 import { deleteFrame, deleteLineMark, enterKeys, enterPairs } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';
 import { moveKeys } from './commands/move-lines.ts';
+import { undoOnce } from './undo-once.ts';
 
 const backward = [backToTable, deleteLineMark, deleteFrame(-1), enterPairs(-1)];
 const forward = [deleteFrame(1), enterPairs(1)];
@@ -61,7 +61,7 @@ const textFieldKeys: readonly KeyBinding[] = [
     ...(shift && { shift: adapted(shift) }),
   })),
   { key: 'Escape', run: simplifySelection },
-  { key: 'Mod-z', run: undo, shift: redo, preventDefault: true },
+  { key: 'Mod-z', run: undoOnce, shift: redo, preventDefault: true },
   { win: 'Ctrl-y', linux: 'Ctrl-y', run: redo, preventDefault: true },
   // Markdown has no underline, but Chromium would draw one.
   { key: 'Mod-u', run: () => true },

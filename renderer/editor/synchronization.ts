@@ -10,6 +10,7 @@ import { rebaseAll } from '../../src/notes/text/rebase.ts';
 import type { Edit } from '../../src/notes/text/rebase.ts';
 import { inMovedLine } from '../../src/notes/text/selections.ts';
 import { tableOf } from './marks/table-cells.ts';
+import { insertionsOfOthers } from './undo-once.ts';
 
 interface Progress {
   /** The version of the member's text that the editor has received. */
@@ -20,7 +21,7 @@ interface Progress {
 
 /** Makes an editor whose text is the member's at `version`. */
 export function synchronization(version: number): Extension {
-  return field.init(() => ({ version, unconfirmed: [], ownText: OwnText.empty }));
+  return [field.init(() => ({ version, unconfirmed: [], ownText: OwnText.empty })), insertionsOfOthers];
 }
 
 export function progressOf(state: EditorState): Progress {

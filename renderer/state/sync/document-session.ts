@@ -3,7 +3,6 @@
  * collaborative editing: local changes go to it one batch at a time and count as confirmed when they come back in an
  * event, between the changes of everyone else. Typing never waits for any of it.
  */
-import { undo } from '@codemirror/commands';
 import { ChangeSet, EditorState, Text } from '@codemirror/state';
 import type { Extension, Transaction } from '@codemirror/state';
 import type { DocumentState, Events, NoteSelection } from '../../../src/api/contract.ts';
@@ -25,6 +24,7 @@ import {
   restart,
   synchronization,
 } from '../../editor/synchronization.ts';
+import { undoOnce } from '../../editor/undo-once.ts';
 
 /** The part of an `EditorView` that the session needs. */
 export interface Editor {
@@ -243,7 +243,7 @@ export class DocumentSession {
   /** Takes back the last step, like Ctrl+Z in the editor. */
   undo(): void {
     const editor = this.#editor;
-    if (editor !== null) undo({ state: editor.state, dispatch: (transaction) => editor.update([transaction]) });
+    if (editor !== null) undoOnce({ state: editor.state, dispatch: (transaction) => editor.update([transaction]) });
     this.send();
   }
 

@@ -1,0 +1,43 @@
+/** Undo for people who write together: text that someone else has brought back meanwhile does not come a second time. */
+import { undo } from '@codemirror/commands';
+import { StateField, Transaction, type StateCommand } from '@codemirror/state';
+import { insertionsIn, isSameMend, mapInsertions, secondCopy } from '../../src/notes/text/mends.ts';
+import type { Insertion, MendRange } from '../../src/notes/text/mends.ts';
+
+const mostInsertions = 100;
+
+/** The longest insertions from outside of this editor. */
+export const insertionsOfOthers = StateField.define<readonly Insertion[]>({
+  create: () => [],
+  update(insertions, transaction) {
+    if (!transaction.docChanged) return insertions;
+    const mapped = mapInsertions(insertions, transaction.changes);
+    if (transaction.annotation(Transaction.remote) !== true) return mapped;
+    const all = [...insertionsIn(transaction.changes), ...mapped];
+    return all.sort((a, b) => b.text.length - a.text.length).slice(0, mostInsertions);
+  },
+});
+
+/** The step counts as undone even if nothing is left of it, so the same key never takes back an earlier step by surprise. */
+export const undoOnce: StateCommand = ({ state, dispatch }) =>
+  undo({
+    state,
+    dispatch(undone) {
+      dispatch(undone);
+      const changes = insertionsIn(undone.changes).flatMap((own) => surplusOf(own, undone) ?? []);
+      if (changes.length === 0) return;
+      dispatch(undone.state.update({ changes, annotations: Transaction.addToHistory.of(false), filter: false }));
+    },
+  });
+
+function surplusOf(own: Insertion, { state }: Transaction): MendRange | null {
+  for (const other of state.field(insertionsOfOthers, false) ?? []) {
+    if (!isSameMend(own.text, other.text)) continue;
+    // The members may delete a second copy too, and must choose the same one.
+    const copy = secondCopy(state.doc, own, other);
+    if (copy !== null) return copy;
+    // Somebody has already written in the other copy. A line break may lie between the two.
+    if (other.from <= own.to + 1 && own.from <= other.to + 1) return { from: own.from, to: own.to };
+  }
+  return null;
+}

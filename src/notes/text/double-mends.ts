@@ -1,0 +1,65 @@
+import type { ChangeSet, Text } from '@codemirror/state';
+import { applyChanges } from './apply-changes.ts';
+import { insertionsIn, isSameMend, mapInsertions, secondCopy, type Insertion, type MendRange } from './mends.ts';
+
+/** `restore`: this laptop restores a version. `merge`: a change whose places may differ from laptop to laptop. */
+export type EditSource = 'own' | 'restore' | 'other' | 'merge';
+
+interface RecentInsertion extends Insertion {
+  readonly source: EditSource;
+  readonly atMs: number;
+}
+
+/** After this time, a person has seen the first copy, and wants the second. */
+const unnoticedMs = 10_000;
+const mostInsertions = 200;
+const mostDeletions = 20;
+/** Corrections of a few letters must not displace an accident. */
+const shortestDeletion = 4;
+
+/**
+ * Follows the local text of one note, and finds text that this laptop and another one brought back at the same time.
+ *
+ * Example: Bo deletes a paragraph. He presses Ctrl+Z while Ana restores the last version, and the log takes both edits.
+ */
+export class DoubleMends {
+  #text: Text;
+  #insertions: readonly RecentInsertion[] = [];
+  #deletions: readonly string[] = [];
+
+  constructor(text: Text) {
+    this.#text = text;
+  }
+
+  edited(changes: ChangeSet, source: EditSource, atMs: number): void {
+    const recent = this.#insertions.filter((each) => Math.abs(atMs - each.atMs) < unnoticedMs);
+    const added = source === 'merge' ? [] : insertionsIn(changes).map((each) => ({ ...each, source, atMs }));
+    const kept = added.filter((each) => each.source !== 'own' || this.#wasDeleted(each.text));
+    this.#insertions = [...mapInsertions(recent, changes), ...kept].slice(-mostInsertions);
+    const deleted: string[] = [];
+    changes.iterChangedRanges((from, to) => {
+      if (to - from >= shortestDeletion) deleted.push(this.#text.sliceString(from, to));
+    });
+    if (deleted.length > 0) this.#deletions = [...this.#deletions, ...deleted].slice(-mostDeletions);
+    this.#text = applyChanges(changes, this.#text);
+  }
+
+  /** Returns the ranges to delete, in order. Each pair of insertions is reported once. */
+  takeSecondCopies(): MendRange[] {
+    const copies: MendRange[] = [];
+    for (const own of this.#insertions.filter(({ source }) => source !== 'other')) {
+      for (const other of this.#insertions.filter(({ source }) => source === 'other')) {
+        const copy = secondCopy(this.#text, own, other);
+        if (copy === null || copies.some(({ from, to }) => from < copy.to && copy.from < to)) continue;
+        copies.push(copy);
+        const later = own.from < other.from ? other : own;
+        this.#insertions = this.#insertions.filter((each) => each !== later);
+      }
+    }
+    return copies.sort((a, b) => a.from - b.from);
+  }
+
+  #wasDeleted(text: string): boolean {
+    return this.#deletions.some((deleted) => isSameMend(deleted, text));
+  }
+}

@@ -1,0 +1,55 @@
+/** Recognises text that two people have both brought back after an accident, so that it stays once. */
+import type { ChangeSet, Text } from '@codemirror/state';
+
+export interface MendRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** The text that one edit inserted at one place, and the range that this text has now. */
+export interface Insertion extends MendRange {
+  readonly text: string;
+}
+
+/** A single letter or a line break that two people type at one place is meant twice. */
+const shortestMend = 2;
+
+export function insertionsIn(changes: ChangeSet): Insertion[] {
+  const insertions: Insertion[] = [];
+  changes.iterChanges((_fromA, _toA, from, to, inserted) => {
+    const text = inserted.toString();
+    if (text.trim().length >= shortestMend) insertions.push({ from, to, text });
+  });
+  return insertions;
+}
+
+/** Moves insertions through a later change. Leaves out those that have lost half of their text. */
+export function mapInsertions<Each extends Insertion>(insertions: readonly Each[], changes: ChangeSet): Each[] {
+  return insertions
+    .map((each) => ({ ...each, from: changes.mapPos(each.from, 1), to: changes.mapPos(each.to, -1) }))
+    .filter(({ from, to, text }) => to - from > text.length / 2);
+}
+
+/** True if two texts fill the same gap. A comparison of texts may find "\nSoup" where a person has deleted "Soup\n". */
+export function isSameMend(a: string, b: string): boolean {
+  return a.length === b.length && (a + a).includes(b);
+}
+
+/**
+ * Returns the range to delete if two insertions have put the same text twice in a row, and otherwise null. The range depends only on
+ * the text, and is as far right as possible. So two laptops that both delete it still keep one copy.
+ */
+export function secondCopy(text: Text, a: Insertion, b: Insertion): MendRange | null {
+  const { length } = a.text;
+  const [first, second] = a.from < b.from ? [a, b] : [b, a];
+  const isWhole = ({ from, to }: MendRange): boolean => to - from === length;
+  if (!isWhole(a) || !isWhole(b) || second.from < first.to || !isSameMend(a.text, b.text)) return null;
+  const rest = text.sliceString(first.from);
+  let repeated = 0;
+  while (repeated + length < rest.length && rest[repeated] === rest[repeated + length]) repeated += 1;
+  // The two copies may be followed by different characters that begin with the same half of a surrogate pair.
+  if ((rest.codePointAt(repeated - 1) ?? 0) > 0xffff) repeated -= 1;
+  const from = first.from + repeated;
+  // Beyond the second copy, the note has this text anyway, and nobody could tell that a copy is deleted already.
+  return second.from <= from && from < second.to ? { from, to: from + length } : null;
+}

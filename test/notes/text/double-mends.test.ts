@@ -1,0 +1,42 @@
+import { ChangeSet, Text, type ChangeSpec } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { DoubleMends, type EditSource } from '../../../src/notes/text/double-mends.ts';
+
+type Step = readonly [source: EditSource, change: ChangeSpec, atMs?: number];
+
+const start = 'Bread\nSoup\nSalt\n';
+const accident: Step = ['other', { from: 6, to: 11 }];
+const soupAt = (from: number, insert = 'Soup\n'): ChangeSpec => ({ from, insert });
+
+/** Returns the ranges that a laptop deletes after these edits. */
+function deleted(...steps: readonly Step[]): unknown {
+  let text = Text.of(start.split('\n'));
+  const mends = new DoubleMends(text);
+  return steps.flatMap(([source, change, atMs = 0]) => {
+    const changes = ChangeSet.of(change, text.length);
+    text = changes.apply(text);
+    mends.edited(changes, source, atMs);
+    return mends.takeSecondCopies();
+  });
+}
+
+// "Bread\nSoup\nSoup\nSalt\n" without this range is the text before the accident.
+const second = [{ from: 12, to: 17 }];
+
+it('both laptops delete the same copy, whichever is theirs and wherever the line break was inserted', () => {
+  expect(deleted(accident, ['own', soupAt(6)], ['other', soupAt(11)])).toEqual(second);
+  expect(deleted(accident, ['own', soupAt(6)], ['other', soupAt(6)])).toEqual(second);
+  expect(deleted(accident, ['restore', soupAt(5, '\nSoup')], ['other', soupAt(11)])).toEqual(second);
+  expect(deleted(accident, ['other', soupAt(7, 'oup\nS')], ['own', soupAt(6)])).toEqual(second);
+});
+
+it('a person can paste a text twice, at another place, or next to a copy that has been there for a while', () => {
+  expect(deleted(accident, ['own', soupAt(6)], ['own', soupAt(11)])).toEqual([]);
+  expect(deleted(accident, ['other', soupAt(0)], ['own', soupAt(11)])).toEqual([]);
+  expect(deleted(accident, ['other', soupAt(6)], ['own', soupAt(11), 60_000])).toEqual([]);
+});
+
+it('equal text that nobody deleted stays twice, and so does the text of a merge', () => {
+  expect(deleted(['own', soupAt(0, 'Tea\n')], ['other', soupAt(0, 'Tea\n')])).toEqual([]);
+  expect(deleted(accident, ['own', soupAt(6)], ['merge', soupAt(11)])).toEqual([]);
+});
