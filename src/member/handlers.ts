@@ -219,11 +219,13 @@ export function handlersFor(member: Member): Handlers {
       return { version: selection === null ? null : (notes.document(selection.note)?.version ?? null) };
     },
 
-    'history.list': async ({ note }) => ({ versions: await soundParts().versions.list(note) }),
-    'history.read': async ({ note, index }) => ({ text: await soundParts().versions.read(note, index) }),
+    'history.list': async ({ note, local = false }) => ({ versions: await soundParts().versions.list(note, local) }),
+    'history.read': async ({ note, index, local = false }) => ({
+      text: await soundParts().versions.read(note, index, local),
+    }),
     'history.authors': ({ note, from = 0, to = Infinity }) => soundParts().versions.authors(note, from, to),
-    'history.restore': async ({ note, index, timeoutMs = defaultTimeoutMs }) => ({
-      index: await soundParts().versions.restore(note, index, timeoutMs),
+    'history.restore': async ({ note, index, local = false, timeoutMs = defaultTimeoutMs }) => ({
+      index: await soundParts().versions.restore(note, index, local, timeoutMs),
     }),
 
     'bin.list': () => ({ notes: lifecycle.requireNotes().binLines() }),
@@ -252,7 +254,8 @@ export function handlersFor(member: Member): Handlers {
       return {};
     },
     'mirror.check': async () => ({ mirror: await member.mirror.check() }),
-    'backup.save': ({ path, copy }, client) => member.backups.save(client.pathOf(path, 'write'), copy),
+    'backup.save': ({ path, copy, local = false }, client) =>
+      member.backups.save(client.pathOf(path, 'write'), copy, local),
     'backup.inspect': ({ path }, client) => member.backups.inspect(client.pathOf(path, 'read')),
     'backup.restore': async ({ path, clusterName, name }, client) => {
       await member.backups.restore(client.pathOf(path, 'read'), clusterName, name);

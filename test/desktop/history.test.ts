@@ -158,4 +158,33 @@ describe('the history', () => {
       await ana.untilText(before);
     },
   );
+
+  it('keeps the text once if Bo has brought it back before Ana presses Ctrl+Z', async () => {
+    const before = await readText(bo, note);
+    await ana.get('editor').focus();
+    for (const key of ['ControlOrMeta+a', 'x']) await press(key);
+    await eventually(() => readText(bo, note)).toBe('x');
+    await bo.call('notes.edit', { note, splices: [{ from: 0, to: 1, insert: before }] });
+    await ana.untilText(before);
+    await press('ControlOrMeta+z');
+    await ana.untilText(before);
+  });
+
+  it('has the versions of a note that was begun and wiped without a majority, and brings one back', async () => {
+    await bo.end('SIGKILL');
+    await ana.untilHere(1, 2);
+    await ana.createNote('Minutes');
+    const minutes = 'We meet on Friday.\nBo books the hall.\nAna brings the tents.';
+    await ana.insert(minutes);
+    for (const key of ['ControlOrMeta+a', 'x']) await press(key);
+    if (!(await ana.get('history').isVisible())) await ana.get('history-button').click();
+    await ana
+      .get('version')
+      .filter({ hasText: /Waiting.*Began the note/s })
+      .click();
+    await ana.get('version-text').filter({ hasText: 'Bo books the hall.' }).waitFor();
+    await checkScreen(ana, 'history-waiting');
+    await ana.get('restore-version').click();
+    await ana.untilText(minutes);
+  });
 });

@@ -141,7 +141,8 @@ export const notesEn = {
     emptyHint: 'Write something. A pause of five minutes or a large deletion ends a version.',
     onlyOne:
       'This is the only version so far. A new one begins after a pause of five minutes, or with a large deletion.',
-    waiting: 'Your last changes appear here when more laptops have them. Then you can bring versions back.',
+    waiting: 'The newest versions are not on most laptops yet. You can bring them back all the same.',
+    waitingVersion: 'Waiting ·',
     you: 'You',
     unknownTime: 'Time unknown',
     began: 'Began the note',
@@ -162,6 +163,7 @@ export const notesEn = {
     backToNote: 'Back to the note',
     restore: 'Bring this version back',
     restoredToast: 'The version is back. The replaced text stays in the history.',
+    restoredInDraft: 'The version is back.',
     undoRestore: 'Undo',
     tooLarge:
       'The history has no space for the text that this would replace. Nothing was changed. Update Raftpad on all laptops, or copy the version into a new note.',

@@ -132,7 +132,8 @@ export const notesZhCN: typeof notesEn = {
     empty: '还没有版本',
     emptyHint: '写点什么吧。每停顿五分钟，或删除大段文字，就会留下一个版本。',
     onlyOne: '目前只有这一个版本。停顿五分钟后再写，或删除大段文字，就会开始新的版本。',
-    waiting: '更多电脑收到你最近的修改后，它们会显示在这里。之后才能恢复版本。',
+    waiting: '最新的版本还没有到多数电脑上，但同样可以恢复。',
+    waitingVersion: '等待中 ·',
     you: '你',
     unknownTime: '时间未知',
     began: '开始写这篇笔记',
@@ -153,6 +154,7 @@ export const notesZhCN: typeof notesEn = {
     backToNote: '回到笔记',
     restore: '恢复这个版本',
     restoredToast: '版本已恢复。被替换的文字保留在历史中。',
+    restoredInDraft: '已恢复这个版本。',
     undoRestore: '撤销',
     tooLarge:
       '将被替换的文字太多，历史中放不下。没有做任何更改。请更新所有电脑上的 Raftpad，或把这个版本复制到一篇新笔记中。',

@@ -6,8 +6,9 @@ import { name, path, wait } from '../shared/parameters.ts';
 export const backupMethods = {
   /**
    * Writes the committed notes into one file. Replaces an existing file. Needs no majority. `copy`: as in `notes.export`.
+   * `local`: also writes the drafts and waiting changes of the present cluster, as if they were committed.
    */
-  'backup.save': z.object({ path, copy: copyId.optional() }).strict(),
+  'backup.save': z.object({ path, copy: copyId.optional(), local: z.boolean().optional() }).strict(),
   /** Checks every byte of a backup and describes its contents. */
   'backup.inspect': z.object({ path }).strict(),
   /** Creates a cluster, as `create` does, with the notes and their history from a backup. */

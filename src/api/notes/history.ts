@@ -3,17 +3,20 @@ import { noteId as note, offset, wait } from '../shared/parameters.ts';
 
 /** `VersionLine.index`. */
 const index = z.number().int().min(0);
+/** Includes the versions of the draft and of waiting edits. Such a version gets another `index` when it is committed. */
+const local = z.boolean().optional();
 
 /** Methods fail with `unknown-version` if the version has left the history. */
 export const historyMethods = {
   /** Lists the committed versions of a note, newest first. The note may be in the bin. */
-  'history.list': z.object({ note }).strict(),
-  'history.read': z.object({ note, index }).strict(),
+  'history.list': z.object({ note, local }).strict(),
+  'history.read': z.object({ note, index, local }).strict(),
   /**
    * Sets the local text to a version, by an edit that merges with those of others. The replaced text stays in the history.
    * Changes nothing if that text is `too-large` for the history of feature level 1, or has changes that `no-majority` has stored yet.
+   * With `local`, such changes are replaced too. They stay in the history only if the restoration is a large deletion or follows a pause.
    */
-  'history.restore': z.object({ note, index, ...wait }).strict(),
+  'history.restore': z.object({ note, index, local, ...wait }).strict(),
   /** Returns who last changed the lines of the local text, including drafts. `from` and `to` select the lines that touch this range. */
   'history.authors': z.object({ note, from: offset.optional(), to: offset.optional() }).strict(),
 } as const;
@@ -51,6 +54,8 @@ export interface VersionLine {
   readonly atMs: number;
   /** `oldest`: the text before the oldest kept revision. Its authors and time are not known any more. */
   readonly what: { readonly type: 'began' | 'restored' | 'oldest' } | ChangeSummary;
+  /** Only with `local`: no majority has this version yet, and `index` is no log index. */
+  readonly waiting?: true;
 }
 
 /** The largest change of a revision. */

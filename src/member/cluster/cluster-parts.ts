@@ -10,6 +10,7 @@ import { Divergence, type DigestPolicy, type WrongDigest } from './divergence/di
 import { Quarantine } from './divergence/quarantine.ts';
 import { DraftLinks } from './drafts/draft-links.ts';
 import { Documents } from './editing/documents.ts';
+import { MendWatch } from './editing/mend-watch.ts';
 import { NoteListChanges } from './editing/note-list-changes.ts';
 import { NoteList } from './catalog/note-list.ts';
 import { NoteVersions } from './catalog/note-versions.ts';
@@ -135,6 +136,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     draftLinks,
     noteList: noteListChanges,
   });
+  const mends = new MendWatch({ self, documents, memberEvents });
   const noteIndex = new NoteIndex({ notes, documents });
   const noteList = new NoteList({ ...shared, documents });
   return {
@@ -156,7 +158,8 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     presence: new Presence({ ...shared, documents }),
     noteList,
     noteListChanges,
-    versions: new NoteVersions({ ...shared, documents }),
+    mends,
+    versions: new NoteVersions({ ...shared, documents, mends }),
     noteIndex,
     noteLinks: new NoteLinks({ notes, documents, noteIndex, consensus }),
     search: new NoteSearch({ notes, documents, noteList }),
@@ -197,6 +200,7 @@ export function connectParts(parts: ClusterParts): void {
     for (const note of documents.waitingNotes()) parts.noteListChanges.changed(note);
     events.updateStatus();
   });
+  documents.opened.listen((note) => parts.mends.watch(note));
   documents.noteChanged.listen((note) => parts.presence.draftChanged(note));
   parts.noteListChanges.reported.listen((change) => parts.memberEvents.noteListChanged.emit(change));
 }
@@ -225,7 +229,7 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
     new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),
   );
   for (const part of [invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams]) part.stop();
-  for (const part of [documents, presence, images]) part.stop();
+  for (const part of [parts.mends, documents, presence, images]) part.stop();
   await snapshots.stop();
   for (const part of [noteListChanges, search, logChanges]) part.stop();
   await parts.attachments.close();

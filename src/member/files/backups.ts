@@ -11,6 +11,7 @@ import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
 import type { FileWork } from './shared/file-work.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
 import { importNotes, type Imported } from './import/note-import.ts';
+import { withLocalChanges } from './local-backup.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
 
@@ -31,10 +32,13 @@ export class Backups {
     this.#options = options;
   }
 
-  save(path: string, copy?: string): Promise<Results['backup.save']> {
+  save(path: string, copy: string | undefined, isLocal: boolean): Promise<Results['backup.save']> {
     return this.#options.work.run('saving', async () => {
-      const source = await notesSource(this.#options, copy);
+      const committed = await notesSource(this.#options, copy);
       await requireOutside(this.#options.directory.path, path);
+      const { cluster } = this.#options.lifecycle;
+      const addsLocal = isLocal && committed.notes === cluster?.parts.notes;
+      const source = addsLocal ? await withLocalChanges(committed, cluster.parts) : committed;
       return await saveBackup(source, path, this.#options.record.file.name);
     });
   }

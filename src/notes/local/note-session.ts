@@ -96,6 +96,11 @@ export class NoteSession {
     return this.#edits.hasText;
   }
 
+  /** The edits that lead from the draft, or else from `base`, to the local text. */
+  get waitingEdits(): readonly { readonly changes: ChangeSet; readonly atMs: number }[] {
+    return this.#edits.edits;
+  }
+
   get draft(): SessionDraft | null {
     return this.#draft;
   }

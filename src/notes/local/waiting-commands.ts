@@ -108,6 +108,10 @@ export class WaitingCommands {
     return this.#isApart;
   }
 
+  get edits(): readonly Listed<WaitingEdit>[] {
+    return this.#commands.filter(isEdit);
+  }
+
   /** The edit in flight, as a change of the text at `version`. */
   get sentEdit(): (Edit & { readonly sequence: number }) | null {
     const [first] = this.#commands;

@@ -1,7 +1,12 @@
 import type { Text } from '@codemirror/state';
 import type { Splice } from '../text/splices.ts';
 import { wholePairsLength } from '../text/unicode.ts';
-import type { RevisionStep } from './versions.ts';
+
+/** The part of a `RevisionStep` that a version of a draft has too. */
+interface DescribedStep {
+  readonly revision: { readonly reverse: { readonly splices: readonly Splice[] } };
+  readonly after: Text;
+}
 
 /** `start`: the beginning of the text, as Markdown. `lines`: the number of lines that are not empty. */
 interface Excerpt {
@@ -18,7 +23,7 @@ const wordEnd = /^[\p{Lu}\p{Ll}\p{N}]*/u;
 const wordLength = 30;
 
 /** Describes a revision by its largest change, in whole words. `heading`: the heading above this change, or ''. */
-export function describeRevision({ revision, after }: RevisionStep): {
+export function describeRevision({ revision, after }: DescribedStep): {
   readonly heading: string;
   readonly added: Excerpt;
   readonly removed: Excerpt;

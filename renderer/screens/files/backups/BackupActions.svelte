@@ -44,7 +44,7 @@
 
   const save = (): void =>
     withFile('save-backup', async (path, name) => {
-      done = { type: 'saved', name, result: await app.connection.call('backup.save', { path, ...of }) };
+      done = { type: 'saved', name, result: await app.connection.call('backup.save', { path, local: true, ...of }) };
     });
   const exportNotes = (): void =>
     withFile('export-notes', async (path) => {

@@ -24,13 +24,13 @@
   const history = new HistoryState(app.connection, note);
   const { versions, position, shown, failure } = $derived(history);
   const line = $derived(app.notes.find(note));
-  const committedVersion = $derived(line?.version);
+  const lastChange = $derived(JSON.stringify([line?.version, line?.changedAtMs, line?.waiting, line?.draftHolders]));
   const waiting = new Steady(() => line?.waiting === true, 2_000);
   const restoring = new Action();
   let heading: HTMLElement;
 
   $effect(() => {
-    void committedVersion;
+    void lastChange;
     untrack(() => history.reload());
   });
 
@@ -105,7 +105,7 @@
         <p class="hint">{t.history.emptyHint}</p>
       </div>
     {:else}
-      <VersionList {history} {versions} />
+      <VersionList {history} {versions} marksWaiting={waiting.holds} />
       {#if versions.length === 1}<p class="message hint">{t.history.onlyOne}</p>{/if}
     {/if}
   </div>
@@ -137,7 +137,7 @@
       <button
         type="button"
         class="button"
-        disabled={shown === null || line === null || position === 0 || waiting.holds}
+        disabled={shown === null || line === null || position === 0}
         data-testid="restore-version"
         onclick={() => {
           // The button is disabled afterwards, and would lose the focus.

@@ -9,7 +9,13 @@
   import type { HistoryState } from './history-state.svelte.ts';
   import { authorNames, changedWords } from './version-words.ts';
 
-  let { history, versions }: { history: HistoryState; versions: readonly VersionLine[] } = $props();
+  interface Props {
+    history: HistoryState;
+    versions: readonly VersionLine[];
+    /** False while changes are merely on their way to a majority. */
+    marksWaiting: boolean;
+  }
+  let { history, versions, marksWaiting }: Props = $props();
 
   const pageLength = 100;
   const app = useApp();
@@ -59,6 +65,7 @@
         <b title={i18n.fullList(authors.map(({ name }) => name))}>{authorNames(version, app.member.self)}</b>
         {#if atMs > 0}<time>{i18n.isJustNow(atMs) ? t.window.now : i18n.timeOfDay(atMs)}</time>{/if}
         <small>
+          {#if marksWaiting && version.waiting}{t.history.waitingVersion}{/if}
           {#if what.type === 'changed'}
             {#if what.heading !== ''}{t.history.below(plainPreview(what.heading))}{/if}
             {#if what.removed.lines > 0}<del>−&nbsp;{changedWords(what.removed)}</del>{/if}

@@ -91,7 +91,7 @@ export class HistoryState {
   async #load(): Promise<void> {
     if (this.#isListOutdated) {
       this.#isListOutdated = false;
-      this.#versions = (await this.#connection.call('history.list', { note: this.#note })).versions;
+      this.#versions = (await this.#connection.call('history.list', { note: this.#note, local: true })).versions;
     }
     const line = this.#versions?.[this.position];
     this.#shown = line === undefined ? null : await this.#textsOf(line);
@@ -105,6 +105,6 @@ export class HistoryState {
   }
 
   async #read(index: number): Promise<string> {
-    return (await this.#connection.call('history.read', { note: this.#note, index })).text;
+    return (await this.#connection.call('history.read', { note: this.#note, index, local: true })).text;
   }
 }

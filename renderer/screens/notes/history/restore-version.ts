@@ -5,7 +5,7 @@ import { i18n } from '../../../i18n/i18n.svelte.ts';
 export async function restoreVersion(app: AppState, note: string, index: number): Promise<void> {
   const { toast } = app;
   const words = i18n.messages.history;
-  const call = (): Promise<unknown> => app.connection.call('history.restore', { note, index });
+  const call = (): Promise<unknown> => app.connection.call('history.restore', { note, index, local: true });
   const session = app.openNotes.sessionOf(note);
   const undo = {
     label: words.undoRestore,
@@ -20,6 +20,8 @@ export async function restoreVersion(app: AppState, note: string, index: number)
   const withdraw = (): void => {
     if (toast.shown?.action === undo) toast.close();
   };
+  // A draft keeps the replaced text only if it is long.
+  const isDraft = (app.notes.find(note)?.draftHolders ?? null) !== null;
   const canUndo = session === undefined ? await call().then(() => false) : await session.undoable(call, withdraw);
-  toast.show(words.restoredToast, canUndo ? undo : null);
+  toast.show(isDraft ? words.restoredInDraft : words.restoredToast, canUndo ? undo : null);
 }

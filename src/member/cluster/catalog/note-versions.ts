@@ -6,26 +6,68 @@ import { canKeep } from '../../../notes/revisions/revisions.ts';
 import { stepsBack, type NotePast, type RevisionStep } from '../../../notes/revisions/versions.ts';
 import { lineAuthors } from '../../../notes/stamps/line-authors.ts';
 import { newNote } from '../../../notes/stamps/stamped-note.ts';
+import type { Splice } from '../../../notes/text/splices.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { ApiError } from '../../errors.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
+import { changesOf, firstLocalIndex, localPast, localVersions, type LocalVersion } from '../editing/local-versions.ts';
+import type { MendWatch } from '../editing/mend-watch.ts';
 import type { NoteListOptions } from './note-list.ts';
+
+export type NoteVersionsOptions = NoteListOptions & { readonly mends: Pick<MendWatch, 'restoring'> };
 
 /** A note can have thousands of revisions. Heartbeats and keystrokes wait for at most this long. */
 const sliceMs = 5;
 /** After this time, the comparison replaces larger parts than necessary. */
 const diffMs = 50;
+/** Fewer equal characters between two long changes are equal by chance. */
+const fewWords = 20;
 
 /** Lists, reads and restores the versions of notes. See `src/api/notes/history.ts`. */
 export class NoteVersions {
-  readonly #options: NoteListOptions;
+  readonly #options: NoteVersionsOptions;
 
-  constructor(options: NoteListOptions) {
+  constructor(options: NoteVersionsOptions) {
     this.#options = options;
   }
 
-  async list(note: NoteId): Promise<VersionLine[]> {
+  /** `isLocal`, here and below: with the draft and the waiting edits. */
+  async list(note: NoteId, isLocal: boolean): Promise<VersionLine[]> {
+    if (!isLocal) return await this.#listCommitted(note);
+    const { notes, documents } = this.#options;
+    const versions = this.#localVersions(note);
+    const isNew = notes.past(note) === null && documents.isArriving(note);
+    const committed = isNew ? [] : await this.#listCommitted(note);
+    const local = versions.map((each) => this.#localLine(each, committed.length === 0 && each === versions.at(-1)));
+    return [...local, ...committed];
+  }
+
+  #localLine(version: LocalVersion, isFirst: boolean): VersionLine {
+    const { index, edits, before, after } = version;
+    const splices: Splice[] = [];
+    changesOf(version).iterChangedRanges((fromBefore, toBefore, from, to) => {
+      splices.push({ from, to, insert: before.sliceString(fromBefore, toBefore) });
+    });
+    const authors = [...new Set(edits.map(({ editor }) => editor))];
+    return {
+      index,
+      authors: authors.map((member) => ({ member, name: this.#options.directory.nameOf(member) })),
+      atMs: Math.min(edits.at(-1)?.atMs ?? 0, Date.now()),
+      what:
+        isFirst && before.length === 0
+          ? { type: 'began' }
+          : { type: 'changed', ...describeRevision({ revision: { reverse: { splices } }, after }) },
+      waiting: true,
+    };
+  }
+
+  #localVersions(note: NoteId): LocalVersion[] {
+    const session = this.#options.documents.local(note);
+    return session?.isWaiting === true ? localVersions(localPast(session, this.#options.notes)) : [];
+  }
+
+  async #listCommitted(note: NoteId): Promise<VersionLine[]> {
     if (this.#options.documents.local(note)?.isNew === true) return [];
     const past = this.#pastOf(note);
     const nowMs = Date.now();
@@ -52,7 +94,18 @@ export class NoteVersions {
   }
 
   /** Throws `unknown-version`. */
-  async read(note: NoteId, index: number): Promise<string> {
+  async read(note: NoteId, index: number, isLocal: boolean): Promise<string> {
+    const text =
+      isLocal && index >= firstLocalIndex
+        ? this.#localVersions(note)
+            .find((version) => version.index === index)
+            ?.after.toString()
+        : await this.#readCommitted(note, index);
+    if (text !== undefined) return text;
+    throw new ApiError('unknown-version', 'This version is not in the history any more. Choose a later one.');
+  }
+
+  async #readCommitted(note: NoteId, index: number): Promise<string | undefined> {
     let text: string | undefined;
     await runInSlices(stepsBack(this.#pastOf(note)), sliceMs, {
       each: ({ revision, after, before }) => {
@@ -61,27 +114,23 @@ export class NoteVersions {
       },
       until: () => text !== undefined,
     });
-    if (text !== undefined) return text;
-    throw new ApiError('unknown-version', 'This version is not in the history any more. Choose a later one.');
+    return text;
   }
 
   /** Changes only the words that differ, so that the simultaneous edits and the cursors of others keep their places. */
-  async restore(note: NoteId, index: number, timeoutMs: number): Promise<number | null> {
-    const { documents, notes } = this.#options;
-    const wanted = await this.read(note, index);
+  async restore(note: NoteId, index: number, isLocal: boolean, timeoutMs: number): Promise<number | null> {
+    const { documents, notes, mends } = this.#options;
+    const wanted = await this.read(note, index, isLocal);
     // Waiting edits may still be joined, so their text would never become a version.
-    if (!(await documents.flush(note, timeoutMs))) {
+    const isFlushed = await documents.flush(note, timeoutMs);
+    if (!isFlushed && !isLocal) {
       throw new ApiError(
         'no-majority',
         'The last changes of this note are not in its history yet. Nothing was changed. Try again when more laptops are here.',
       );
     }
-    const present = (documents.local(note) ?? this.#pastOf(note)).text.toString();
-    const splices = presentableDiff(present, wanted, { timeout: diffMs }).map(({ fromA, toA, fromB, toB }) => ({
-      from: fromA,
-      to: toA,
-      insert: wanted.slice(fromB, toB),
-    }));
+    const present = documents.use(note).text.toString();
+    const splices = splicesBetween(present, wanted);
     if (splices.length === 0) return null;
     const textBytes = splices.reduce((sum, { from, to }) => sum + Buffer.byteLength(present.slice(from, to)), 0);
     if (!canKeep({ splices, textBytes }, notes.rules)) {
@@ -90,7 +139,7 @@ export class NoteVersions {
         'The history has no space for the text that this version would replace. Nothing was changed. Update Raftpad on all laptops, or copy the version into a new note.',
       );
     }
-    return documents.revise(note, splices, timeoutMs);
+    return mends.restoring(note, () => documents.revise(note, splices, timeoutMs));
   }
 
   authors(note: NoteId, from: number, to: number): LineAuthors {
@@ -112,4 +161,20 @@ export class NoteVersions {
     if (past === null) throw noEffectError('unknown-note');
     return past;
   }
+}
+
+/**
+ * Text that was overwritten comes back in one piece, also if the new text happens to share a word with it. Ctrl+Z brings back the
+ * same piece, so the two are recognised as one mend.
+ */
+function splicesBetween(present: string, wanted: string): Splice[] {
+  const splices: Splice[] = [];
+  for (const { fromA: from, toA: to, fromB, toB } of presentableDiff(present, wanted, { timeout: diffMs })) {
+    const insert = wanted.slice(fromB, toB);
+    const last = splices.at(-1);
+    const isChance = last !== undefined && from - last.to < fewWords && last.insert.length + insert.length > fewWords;
+    if (isChance) splices.splice(-1, 1, { ...last, to, insert: last.insert + present.slice(last.to, from) + insert });
+    else splices.push({ from, to, insert });
+  }
+  return splices;
 }

@@ -8,13 +8,18 @@ import type { NoteId } from '../../../notes/types.ts';
 import { ownDiskFullError, type Disk } from '../../disk/disk.ts';
 import { ApiError, timeoutError } from '../../errors.ts';
 import { noEffectError } from '../../raft/proposals.ts';
-import type { Emitter } from '../../shared/emitter.ts';
+import { Emitter } from '../../shared/emitter.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
 import type { MajorityRecovery } from '../membership/recovery/majority-recovery.ts';
 import { NotesDriver, type NotesDriverOptions } from './notes-driver.ts';
 
 export type LocalNote = Pick<
   NoteSession,
+  | 'note'
+  | 'editor'
+  | 'base'
+  | 'waitingEdits'
+  | 'isWaiting'
   | 'text'
   | 'title'
   | 'pinned'
@@ -47,6 +52,8 @@ export type DocumentsOptions = NotesDriverOptions & {
 export class Documents {
   /** See `LocalReports.noteChanged`. */
   readonly noteChanged: Emitter<NoteId>;
+  /** A client has opened the note, or is about to change it. */
+  readonly opened = new Emitter<NoteId>();
 
   readonly #options: DocumentsOptions;
   readonly #driver: NotesDriver;
@@ -113,6 +120,7 @@ export class Documents {
   /** Opens the local text for a client. The client must call `close`. */
   open(note: NoteId): DocumentState {
     const session = accepted(this.#local.open(note));
+    this.opened.emit(note);
     return { note, title: this.#local.titleOf(note), ...session.state() };
   }
 
@@ -211,6 +219,11 @@ export class Documents {
     return this.#changed(session, timeoutMs);
   }
 
+  /** Like `local`, and begins to use the note if necessary. Throws ApiError. */
+  use(note: NoteId): LocalNote {
+    return this.#take(note);
+  }
+
   /** Waits like `rename` for the earlier changes of a note. Resolves with false if no majority has them. */
   async flush(note: NoteId, timeoutMs: number): Promise<boolean> {
     const session = this.#take(note);
@@ -277,7 +290,9 @@ export class Documents {
   }
 
   #take(note: NoteId): NoteSession {
-    return accepted(this.#local.take(note));
+    const session = accepted(this.#local.take(note));
+    this.opened.emit(note);
+    return session;
   }
 
   /** The session accepted a command whose caller waits only while a majority exists. */

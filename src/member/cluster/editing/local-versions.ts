@@ -1,0 +1,67 @@
+/** The versions of a note that the log does not have yet: those of its draft, and of the waiting edits of this laptop. */
+import { ChangeSet, Text } from '@codemirror/state';
+import { changeBetweenTexts } from '../../../notes/stamps/difference.ts';
+import { draftVersions } from '../../../notes/stamps/draft-versions.ts';
+import { derivedId, type EditName } from '../../../notes/stamps/lines.ts';
+import { newNote, stampWhole, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
+import { applyStep } from '../../../notes/stamps/steps.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { applyChanges } from '../../../notes/text/apply-changes.ts';
+import type { LocalNote } from './documents.ts';
+
+/** Later changes of the note do not affect this object. */
+export interface LocalPast {
+  /** Has the local text. Its stamps must not reach another laptop. */
+  readonly local: StampedNote;
+  /** Null: the note is new. */
+  readonly committed: StampedNote | null;
+}
+
+export interface LocalVersion {
+  /** Above all log indexes. Stays the same while people write on. */
+  readonly index: number;
+  /** The first edit of each author, and the last edit of all. */
+  readonly edits: readonly EditName[];
+  readonly before: Text;
+  readonly after: Text;
+}
+
+export const firstLocalIndex = 2 ** 52;
+const localIndexes = 2 ** 48;
+
+/** Makes the waiting edits steps of a copy of the draft. At feature level 1, which has no stamps, the whole text gets one. */
+export function localPast(session: LocalNote, notes: Pick<NotesState, 'stamped' | 'past'>): LocalPast {
+  const whole = (text: Text): StampedNote => stampWhole('', text, { writer: 'confirmed', step: 1 });
+  const text = session.base?.text ?? notes.past(session.note)?.text;
+  const stamped = notes.stamped(session.note);
+  const isCurrent = session.hasDraft || (text !== undefined && stamped?.text.eq(text) === true);
+  const committed = isCurrent ? stamped : text === undefined ? null : whole(text);
+  let local = session.draft?.version ?? committed ?? newNote('', null);
+  for (const [i, { changes, atMs }] of session.waitingEdits.entries()) {
+    const edit = { editor: session.editor, sequence: i + 1, atMs };
+    local = applyStep(local, changes, { writer: 'waiting', step: i + 1 }, edit);
+  }
+  return { local, committed };
+}
+
+/** Returns the versions, newest first, as the log will get them. */
+export function localVersions({ local, committed }: LocalPast): LocalVersion[] {
+  const versions: LocalVersion[] = [];
+  const drafted = draftVersions(local, committed);
+  let after = local.text;
+  for (const { edits, back } of [...drafted].reverse()) {
+    const isOldest = edits === drafted[0]?.edits;
+    const before = isOldest
+      ? (committed?.text ?? Text.empty)
+      : applyChanges(ChangeSet.of(back, after.length, '\n'), after);
+    let index = firstLocalIndex + (derivedId(edits[0]?.editor ?? '', edits[0]?.atMs ?? 0) % localIndexes);
+    while (versions.some((later) => later.index === index)) index += 1;
+    if (!before.eq(after)) versions.push({ index, edits, before, after });
+    after = before;
+  }
+  return versions;
+}
+
+export function changesOf({ before, after }: LocalVersion): ChangeSet {
+  return changeBetweenTexts(before, after);
+}

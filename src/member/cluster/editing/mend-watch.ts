@@ -1,0 +1,89 @@
+import { ChangeSet } from '@codemirror/state';
+import type { Events } from '../../../api/contract.ts';
+import { remoteClientId } from '../../../notes/local/local-document.ts';
+import { DoubleMends, type EditSource } from '../../../notes/text/double-mends.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { ApiError } from '../../errors.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
+import type { Documents, LocalNote } from './documents.ts';
+
+export interface MendWatchOptions {
+  readonly self: string;
+  readonly documents: Pick<Documents, 'local' | 'edit'>;
+  readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;
+}
+
+interface Watched {
+  readonly mends: DoubleMends;
+  /** The version of the local text that `mends` has reached. */
+  version: number;
+  isRestoring: boolean;
+}
+
+/**
+ * Deletes the second copy of a text that this laptop and another one brought back at the same time. This is an ordinary edit, so
+ * it needs no feature level, and one of the two laptops is enough.
+ */
+export class MendWatch {
+  readonly #options: MendWatchOptions;
+  /** An entry ends with the session of its note. */
+  readonly #watched = new WeakMap<LocalNote, Watched>();
+  readonly stop: () => void;
+
+  constructor(options: MendWatchOptions) {
+    this.#options = options;
+    this.stop = options.memberEvents.documentChanged.listen((event) => this.#changed(event));
+  }
+
+  /** Watches a note from its present text on. Otherwise, the watch begins after the first change. */
+  watch(note: NoteId): void {
+    const session = this.#options.documents.local(note);
+    if (session !== null && !this.#watched.has(session)) this.#begin(session);
+  }
+
+  /** The edit that `restore` makes before it returns brings a version back. The note must be in use. */
+  restoring<Result>(note: NoteId, restore: () => Result): Result {
+    const session = this.#options.documents.local(note);
+    const watched = session === null ? undefined : this.#watched.get(session);
+    if (watched !== undefined) watched.isRestoring = true;
+    try {
+      return restore();
+    } finally {
+      if (watched !== undefined) watched.isRestoring = false;
+    }
+  }
+
+  #begin(session: LocalNote): void {
+    const { version } = session.position();
+    this.#watched.set(session, { mends: new DoubleMends(session.text), version, isRestoring: false });
+  }
+
+  #changed(event: Events['document']): void {
+    const session = this.#options.documents.local(event.note);
+    if (event.type !== 'updates' || session === null) return;
+    const watched = this.#watched.get(session);
+    if (watched?.version !== event.fromVersion) return this.#begin(session);
+    for (const { clientId, changes } of event.updates) {
+      const remote = event.by === undefined || event.by === this.#options.self ? 'merge' : 'other';
+      const own = watched.isRestoring ? 'restore' : 'own';
+      const source: EditSource = clientId === remoteClientId ? remote : own;
+      watched.mends.edited(ChangeSet.fromJSON(changes), source, Date.now());
+    }
+    watched.version += event.updates.length;
+    // The notes must not be changed while they report a change.
+    queueMicrotask(() => void this.#deleteSecondCopies(event.note, session));
+  }
+
+  async #deleteSecondCopies(note: NoteId, session: LocalNote): Promise<void> {
+    const { documents } = this.#options;
+    const watched = this.#watched.get(session);
+    if (documents.local(note) !== session || watched?.version !== session.position().version) return;
+    const splices = watched.mends.takeSecondCopies().map((range) => ({ ...range, insert: '' }));
+    try {
+      if (splices.length > 0) await documents.edit(note, splices, null);
+    } catch (error) {
+      // The disk is full, or the note is deleted. Both copies stay.
+      if (!(error instanceof ApiError)) throw error;
+    }
+  }
+}

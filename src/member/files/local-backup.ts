@@ -1,0 +1,117 @@
+/** Commits the drafts and waiting changes of this laptop to a private copy of the notes, for a backup. */
+import { mergeCommands } from '../../notes/state/merge-commands.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import { restamp } from '../../notes/stamps/steps.ts';
+import { changesToJson } from '../../notes/text/change-json.ts';
+import { splitChanges } from '../../notes/text/split-changes.ts';
+import { changeBetweenTexts } from '../../notes/stamps/difference.ts';
+import { limits, type Command, type NoteId } from '../../notes/types.ts';
+import { asLogIndex } from '../../raft/types.ts';
+import type { ClusterParts } from '../cluster/cluster-parts.ts';
+import { localPast, localVersions, type LocalPast } from '../cluster/editing/local-versions.ts';
+import { interruptible, restoreStateFrom } from '../disk/restore-state.ts';
+import type { BackupSource } from '../lifecycle/save-backup.ts';
+import { runInSlices } from '../shared/time-slices.ts';
+
+type LocalParts = Pick<ClusterParts, 'self' | 'notes' | 'documents'> & {
+  readonly noteList: Pick<ClusterParts['noteList'], 'lines'>;
+  readonly newcomers: Pick<ClusterParts['newcomers'], 'all'>;
+};
+
+interface ShownNote extends LocalPast {
+  readonly note: NoteId;
+  /** Null, here and below: as committed. */
+  readonly title: string | null;
+  readonly pinned: boolean | null;
+  readonly isDeleted: boolean;
+  readonly atMs: number;
+}
+
+const sliceMs = 5;
+
+/** Returns `source` with all that the person sees. `waiting` then counts the notes that did not fit, as in a full group. */
+export async function withLocalChanges(source: BackupSource, parts: LocalParts): Promise<BackupSource> {
+  const { self, notes, documents, noteList, newcomers } = parts;
+  const shown = documents.waitingNotes().flatMap((note): ShownNote[] => {
+    const session = documents.local(note);
+    if (session === null) return [];
+    const { title, pinned, isDeleted, changedAtMs } = session;
+    return [{ ...localPast(session, notes), note, title, pinned, isDeleted, atMs: changedAtMs ?? 0 }];
+  });
+  const captured = shown.length === 0 ? null : source.capture();
+  if (captured === null) return source;
+  const unopened = noteList.lines().filter(({ note, waiting }) => waiting && documents.local(note) === null);
+  const authors = newcomers.all();
+
+  const copy = new PrivateLog(await restoreStateFrom(interruptible(captured.state.chunks())), captured.index, self);
+  copy.notes.configured([self, ...authors.map(({ member }) => member)]);
+  for (const author of authors) copy.commit({ type: 'introduce-member', ...author, addresses: [], featureLevel: 1 });
+  let waiting = unopened.length;
+  await runInSlices(shown.values(), sliceMs, { each: (each) => void (waiting += copy.take(each) ? 0 : 1) });
+  const capture = () => ({ index: asLogIndex(copy.index), state: copy.notes.capture() });
+  return { ...source, notes: copy.notes, capture, waiting };
+}
+
+class PrivateLog {
+  readonly notes: NotesState;
+  index: number;
+  readonly #self: string;
+
+  constructor(notes: NotesState, index: number, self: string) {
+    this.notes = notes;
+    this.index = index;
+    this.#self = self;
+  }
+
+  commit(command: Command): void {
+    this.notes.apply(command, { index: ++this.index, member: this.#self });
+  }
+
+  /** Returns false if the copy has not got the shown text. */
+  take(shown: ShownNote): boolean {
+    const { note, title, pinned, atMs } = shown;
+    const next = () => ({ note, atMs, sequence: this.notes.lastSequence(note, this.#self) + 1 });
+    if (shown.isDeleted) {
+      this.commit({ type: 'delete-note', ...next(), base: this.notes.document(note)?.version ?? 0 });
+      return this.notes.document(note) === null;
+    }
+    if (this.notes.isDeleted(note)) this.commit({ type: 'restore-note', ...next() });
+    if (this.notes.rules.hasStamps) this.#merge(shown);
+    else this.#edit(shown);
+    if (title !== null && title !== this.notes.document(note)?.title)
+      this.commit({ type: 'rename-note', ...next(), title });
+    if (pinned !== null) this.commit({ type: 'pin-note', ...next(), pinned });
+    return this.notes.document(note)?.text.eq(shown.local.text) === true;
+  }
+
+  /** The draft may have seen more or less of the log than this laptop. As one step after the committed note, it replaces that. */
+  #merge({ note, local, atMs }: ShownNote): void {
+    const committed = this.notes.stamped(note);
+    const title = { ...local.title, text: committed?.title.text ?? local.title.text };
+    const stamp = { writer: `backup${this.index.toString(36)}`, step: 1 };
+    const version = restamp({ ...local, title, clock: committed?.clock ?? new Map(), repeated: [] }, () => true, stamp);
+    for (const command of mergeCommands(note, version, committed, { onlyIfCovers: true, atMs })) this.commit(command);
+  }
+
+  /** Feature level 1 has no drafts, so all changes are those of this laptop. */
+  #edit(shown: ShownNote): void {
+    const { note } = shown;
+    this.commit({ type: 'create-note', note, title: shown.title ?? '', atMs: shown.atMs });
+    for (const { after, edits } of localVersions(shown).reverse()) {
+      const present = this.notes.document(note);
+      let rest = present === null ? null : changeBetweenTexts(present.text, after);
+      while (rest !== null) {
+        const parts = splitChanges(rest, limits.editLength, limits.editParts);
+        this.commit({
+          type: 'edit-note',
+          note,
+          base: this.notes.document(note)?.version ?? 0,
+          sequence: this.notes.lastSequence(note, this.#self) + 1,
+          changes: changesToJson(parts.first),
+          atMs: edits.at(-1)?.atMs ?? shown.atMs,
+        });
+        ({ rest } = parts);
+      }
+    }
+  }
+}
