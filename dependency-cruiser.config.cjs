@@ -2,7 +2,7 @@
 const layers = {
   'src/notes': [
     ['laptop'],
-    ['local', 'search'],
+    ['session', 'search'],
     ['drafts'],
     ['merging'],
     ['markdown'],

@@ -32,7 +32,7 @@ export class Neighbours {
     for (const [peer, { atMs }] of this.#heard) if (Math.abs(nowMs - atMs) > silenceMs) this.#heard.delete(peer);
   }
 
-  isApart(peer: EditorId): boolean {
+  hasNoLeader(peer: EditorId): boolean {
     return this.#heard.get(peer)?.standing.type === 'apart';
   }
 

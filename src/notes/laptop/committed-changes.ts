@@ -1,4 +1,4 @@
-import type { NoteCommand } from '../local/listed-commands.ts';
+import type { NoteCommand } from '../session/listed-commands.ts';
 import type { AcceptedEdit, NoEffectReason, NoteId, NotesEvent } from '../types.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 
@@ -74,7 +74,7 @@ export class CommittedChanges {
   #edited(note: NoteId, edit: AcceptedEdit, index: number): void {
     if (this.#inUse.behind.has(note)) return this.#inUse.retry(note);
     const open = this.#inUse.open.get(note);
-    if (open === undefined || open.session.isApart || open.session.hasDraft) return;
+    if (open === undefined || open.session.needsLineMerge || open.session.hasDraft) return;
     const wasWaiting = open.session.isWaiting;
     this.#inUse.emit(open, open.session.applied(edit, this.#inUse.document(note)), edit.editor);
     if (wasWaiting) this.#settled(open, index);

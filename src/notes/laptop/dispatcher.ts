@@ -1,17 +1,17 @@
 import type { DraftMessage } from '../drafts/messages.ts';
-import { stalledMs } from '../local/waiting-commands.ts';
-import type { NoteSession } from '../local/note-session.ts';
+import { stalledMs } from '../session/waiting-commands.ts';
+import type { NoteSession } from '../session/note-session.ts';
 import { covers } from '../stamps/clock.ts';
 import { findingsAbout } from '../stamps/findings.ts';
 import type { Applied } from '../state/applied.ts';
 import type { ApplyContext, Command, EditorId } from '../types.ts';
-import { Bringing } from './bringing.ts';
+import { DraftProposer } from './draft-proposer.ts';
 import { CommittedChanges } from './committed-changes.ts';
 import { DraftKeeper } from './draft-keeper.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
-import { Relaying } from './relaying.ts';
-import { Room } from './room.ts';
-import { Sharing } from './sharing.ts';
+import { DraftRelay } from './draft-relay.ts';
+import { Neighbourhood } from './neighbourhood.ts';
+import { DraftExchange } from './draft-exchange.ts';
 
 type Leadership =
   | { readonly type: 'lost'; readonly sinceMs: number }
@@ -25,10 +25,10 @@ export class Dispatcher {
   readonly #inUse: NotesInUse;
   readonly #committed: CommittedChanges;
   readonly #drafts: DraftKeeper;
-  readonly #bringing: Bringing;
-  readonly #room: Room;
-  readonly #sharing: Sharing;
-  readonly #relaying: Relaying;
+  readonly #proposer: DraftProposer;
+  readonly #neighbourhood: Neighbourhood;
+  readonly #exchange: DraftExchange;
+  readonly #relay: DraftRelay;
   /** Notes with a change of the text that waits for an answer. */
   readonly #waiting = new Set<NoteInUse>();
   /** Notes whose next command did not fit into the queue of proposals. */
@@ -46,10 +46,10 @@ export class Dispatcher {
     this.#inUse = inUse;
     this.#committed = new CommittedChanges(parts, inUse);
     this.#drafts = new DraftKeeper(parts, inUse);
-    this.#bringing = new Bringing(parts, inUse, this.#drafts);
-    this.#room = new Room(parts, inUse);
-    this.#sharing = new Sharing(parts, inUse, this.#drafts, this.#room);
-    this.#relaying = new Relaying(parts, this.#room, this.#bringing);
+    this.#proposer = new DraftProposer(parts, inUse, this.#drafts);
+    this.#neighbourhood = new Neighbourhood(parts, inUse);
+    this.#exchange = new DraftExchange(parts, inUse, this.#drafts, this.#neighbourhood);
+    this.#relay = new DraftRelay(parts, this.#neighbourhood, this.#proposer);
     this.#leadership = { type: 'lost', sinceMs: parts.host.now() };
   }
 
@@ -75,11 +75,11 @@ export class Dispatcher {
     if (!('note' in command)) return this.#advanceAll([]);
     if (member === self) {
       this.#answeredAtMs = host.now();
-      if (command.type === 'merge-note') this.#bringing.answered(command, outcome, index);
+      if (command.type === 'merge-note') this.#proposer.answered(command, outcome, index);
       else if (command.type !== 'update-links')
         this.#committed.settled(command, index, outcome.type === 'no-effect' ? outcome.reason : null);
     }
-    if (events.length > 0) this.#relaying.committed(command.note);
+    if (events.length > 0) this.#relay.committed(command.note);
     const open = this.#inUse.open.get(command.note);
     if (open !== undefined) this.#inUse.refresh(open);
     if (findings !== undefined && this.#isStarted) this.#drafts.tell(command.note, findingsAbout(findings, self));
@@ -93,7 +93,7 @@ export class Dispatcher {
       const { base, note } = open.session;
       if (base !== null && this.#parts.notes.history(note, base.version) === null) this.#separate(open);
     }
-    this.#bringing.stop();
+    this.#proposer.stop();
     this.#committed.snapshotInstalled(index);
     this.#refreshAll();
   }
@@ -102,12 +102,12 @@ export class Dispatcher {
     if (isHeard === (this.#leadership.type !== 'lost')) return;
     if (!isHeard) {
       this.#leadership = { type: 'lost', sinceMs: this.#parts.host.now() };
-      this.#bringing.stop();
+      this.#proposer.stop();
       return this.#parts.wantsTick();
     }
     this.#checkStalled();
     this.#leadership = { type: 'heard', askedAtMs: null };
-    this.#room.leave();
+    this.#neighbourhood.leave();
     const waiting = [...this.#inUse.open.values()].filter(({ session }) => session.isWaiting);
     for (const open of waiting) {
       const { draft } = open.session;
@@ -121,7 +121,7 @@ export class Dispatcher {
     if (this.#leadership.type !== 'heard') return;
     this.#leadership = { type: 'caught-up' };
     for (const open of [...this.#inUse.open.values()])
-      if (open.session.isApart) this.#committed.mergeByLine(open, this.#index);
+      if (open.session.needsLineMerge) this.#committed.mergeByLine(open, this.#index);
     this.#advanceAll([...this.#inUse.open.values()]);
   }
 
@@ -130,56 +130,59 @@ export class Dispatcher {
   }
 
   connected(peer: EditorId): void {
-    this.#room.connected(peer);
+    this.#neighbourhood.connected(peer);
     if (this.#leadership.type === 'lost') this.#parts.wantsTick();
   }
 
   disconnected(peer: EditorId): void {
-    this.#room.disconnected(peer);
-    if (this.#room.isApart) this.#arrange();
+    this.#neighbourhood.disconnected(peer);
+    if (this.#neighbourhood.hasNoLeader) this.#arrange();
   }
 
   received(peer: EditorId, message: DraftMessage): void {
-    const room = this.#room;
-    const link = room.link(peer);
+    const neighbourhood = this.#neighbourhood;
+    const link = neighbourhood.link(peer);
     if (link === undefined) return;
     if (message.type === 'apart' || message.type === 'led') return this.#heard(peer, message);
     if (message.type === 'summary') {
-      if (!room.isApart) this.#relaying.serve(peer);
-      return room.answerSummary(peer, message.hashes);
+      if (!neighbourhood.hasNoLeader) this.#relay.serve(peer);
+      return neighbourhood.answerSummary(peer, message.hashes);
     }
-    if (message.type === 'list') return this.#sharing.receivedList(peer, message);
+    if (message.type === 'list') return this.#exchange.receivedList(peer, message);
     const { note } = message;
     if (message.type === 'want') {
       // Also without an answer: this laptop may only have passed the version on.
       if (message.isWhole) link.startOver(note);
-      const version = room.isApart ? this.#drafts.newest(note) : this.#parts.notes.stamped(note);
-      if (version !== null) room.sendVersion(peer, note, version);
+      const version = neighbourhood.hasNoLeader ? this.#drafts.newest(note) : this.#parts.notes.stamped(note);
+      if (version !== null) neighbourhood.sendVersion(peer, note, version);
     } else if (message.type === 'version') {
       const version = link.unpack(note, message);
       if (version === null) {
-        if (message.base !== null) room.send(peer, { type: 'want', note, isWhole: true });
-      } else if (room.isApart)
-        this.#sharing.receivedVersion(peer, note, version.note, { ...message, findings: version.findings });
-      else if (room.neighbours.isApart(peer)) this.#relaying.receivedVersion(peer, note, version);
-    } else if (room.isApart) this.#sharing.received(peer, message);
+        if (message.base !== null) neighbourhood.send(peer, { type: 'want', note, isWhole: true });
+      } else if (neighbourhood.hasNoLeader)
+        this.#exchange.receivedVersion(peer, note, version.note, { ...message, findings: version.findings });
+      else if (neighbourhood.neighbours.hasNoLeader(peer)) this.#relay.receivedVersion(peer, note, version);
+    } else if (neighbourhood.hasNoLeader) this.#exchange.received(peer, message);
     this.#advanceAll([]);
   }
 
   tick(): void {
     const nowMs = this.#parts.host.now();
     const leadership = this.#leadership;
-    this.#room.tick(nowMs);
-    if (this.#room.isApart || (leadership.type === 'lost' && Math.abs(nowMs - leadership.sinceMs) >= stalledMs))
+    this.#neighbourhood.tick(nowMs);
+    if (
+      this.#neighbourhood.hasNoLeader ||
+      (leadership.type === 'lost' && Math.abs(nowMs - leadership.sinceMs) >= stalledMs)
+    )
       this.#arrange();
     this.#checkStalled();
-    this.#sharing.tick(nowMs);
-    this.#relaying.tick();
+    this.#exchange.tick(nowMs);
+    this.#relay.tick();
     for (const { session } of this.#postponed) if (this.#isInUse(session)) this.#parts.outbox.save(session);
     this.#postponed.clear();
     if (leadership.type === 'heard' && leadership.askedAtMs !== null) this.#catchUp();
     this.#advanceAll([]);
-    const isBusy = leadership.type === 'lost' && !(this.#room.isApart && this.#room.isEmpty);
+    const isBusy = leadership.type === 'lost' && !(this.#neighbourhood.hasNoLeader && this.#neighbourhood.isEmpty);
     if (isBusy || this.#waiting.size > 0) this.#parts.wantsTick();
   }
 
@@ -203,16 +206,16 @@ export class Dispatcher {
 
   #heard(peer: EditorId, standing: Extract<DraftMessage, { type: 'apart' | 'led' }>): void {
     if (standing.type === 'apart' && this.#parts.host.nameOf(standing.standIn) === null) return;
-    this.#room.neighbours.heard(peer, standing, this.#parts.host.now());
+    this.#neighbourhood.neighbours.heard(peer, standing, this.#parts.host.now());
     if (this.#leadership.type !== 'lost') {
-      if (standing.type === 'apart') this.#room.send(peer, { type: 'led' });
-    } else if (this.#room.isApart || standing.type === 'apart') this.#arrange();
+      if (standing.type === 'apart') this.#neighbourhood.send(peer, { type: 'led' });
+    } else if (this.#neighbourhood.hasNoLeader || standing.type === 'apart') this.#arrange();
   }
 
   /** Takes a place among the laptops without a leader. */
   #arrange(): void {
-    if (!this.#room.arrange()) return;
-    this.#sharing.restart();
+    if (!this.#neighbourhood.arrange()) return;
+    this.#exchange.restart();
     this.#advanceAll([...this.#inUse.open.values()]);
   }
 
@@ -230,26 +233,26 @@ export class Dispatcher {
       this.#advance(open);
     }
     for (const open of notes) if (this.#isInUse(open.session)) this.#advance(open);
-    if (!this.#bringing.isWanted) return;
-    if (this.#leadership.type === 'caught-up') this.#bringing.advance();
+    if (!this.#proposer.isWanted) return;
+    if (this.#leadership.type === 'caught-up') this.#proposer.advance();
     else this.#catchUp();
   }
 
   #advance(open: NoteInUse): void {
     const { session } = open;
     const { note, draft } = session;
-    const { isApart } = this.#room;
-    if (draft !== null && (!isApart || draft.waiting.isEmpty))
+    const { hasNoLeader } = this.#neighbourhood;
+    if (draft !== null && (!hasNoLeader || draft.waiting.isEmpty))
       this.#drafts.endIfCommitted({ open, draft }, this.#index);
-    if (isApart) {
-      this.#sharing.advance(open);
+    if (hasNoLeader) {
+      this.#exchange.advance(open);
       // The log can have gone on since the draft began.
       const [newest, committed] = [session.draft?.version, open.committed];
-      if (newest && committed && !covers(newest.clock, committed.clock)) this.#sharing.include(note, committed);
+      if (newest && committed && !covers(newest.clock, committed.clock)) this.#exchange.include(note, committed);
       if (session.base !== null && !session.hasDraft) this.#separate(open);
-    } else if (session.hasDraft) this.#bringing.bringOwn(note);
-    if (session.isApart) this.#catchUp();
-    if (!session.hasWaitingText || session.isApart) {
+    } else if (session.hasDraft) this.#proposer.bringOwn(note);
+    if (session.needsLineMerge) this.#catchUp();
+    if (!session.hasWaitingText || session.needsLineMerge) {
       open.waitingSinceMs = null;
       this.#waiting.delete(open);
     } else {
@@ -266,8 +269,9 @@ export class Dispatcher {
     for (const open of [...this.#waiting]) {
       const { session } = open;
       // A draft that is on its way to the log takes no edits.
-      const isFrozen = session.hasDraft && !this.#room.isApart;
-      if (!this.#isInUse(session) || !session.hasWaitingText || session.isApart || isFrozen) this.#waiting.delete(open);
+      const isFrozen = session.hasDraft && !this.#neighbourhood.hasNoLeader;
+      if (!this.#isInUse(session) || !session.hasWaitingText || session.needsLineMerge || isFrozen)
+        this.#waiting.delete(open);
       else if (isLate((open.waitingSinceMs ??= nowMs)) && isLate(this.#answeredAtMs)) {
         this.#separate(open);
         this.#advance(open);
@@ -278,15 +282,15 @@ export class Dispatcher {
   /** Makes the waiting changes of a note steps of its draft. At feature level 1, they will be merged by line. */
   #separate(open: NoteInUse): void {
     const { session, proposal } = open;
-    const each = this.#room.isApart ? null : this.#drafts.begin(open);
-    if (each === null) this.#sharing.writeAlone(open);
+    const each = this.#neighbourhood.hasNoLeader ? null : this.#drafts.begin(open);
+    if (each === null) this.#exchange.writeAlone(open);
     else this.#drafts.takeWaiting(each);
-    if (session.hasDraft || session.isApart || session.isNew || session.base === null) return;
+    if (session.hasDraft || session.needsLineMerge || session.isNew || session.base === null) return;
     if (proposal?.type === 'edit-note') {
       this.#parts.host.withdraw(proposal);
       open.proposal = null;
     }
-    session.setApart();
+    session.requireLineMerge();
     this.#parts.outbox.save(session);
   }
 

@@ -1,7 +1,7 @@
 import { OwnWriter } from '../drafts/own-writer.ts';
-import { isText } from '../local/listed-commands.ts';
-import { NoteSession } from '../local/note-session.ts';
-import { SessionDraft } from '../local/session-draft.ts';
+import { isText } from '../session/listed-commands.ts';
+import { NoteSession } from '../session/note-session.ts';
+import { SessionDraft } from '../session/session-draft.ts';
 import { mergeFinely, type FineMerge } from '../merging/merge-finely.ts';
 import { covers, hasSeen, isLogWriter, type Clock, type Stamp } from '../stamps/clock.ts';
 import { summarize, type MergeFinding } from '../stamps/findings.ts';
@@ -55,7 +55,7 @@ export class DraftKeeper {
     const { session, proposal } = open;
     if (session.draft !== null) return { open, draft: session.draft };
     const committed = open.committed ?? (session.isNew ? newNote(open.title, null) : null);
-    if (committed === null || session.isApart || this.#parts.notes.featureLevel < 2) return null;
+    if (committed === null || session.needsLineMerge || this.#parts.notes.featureLevel < 2) return null;
     if (proposal !== null && isText(proposal)) {
       this.#parts.host.withdraw(proposal);
       open.proposal = null;

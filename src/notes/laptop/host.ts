@@ -1,7 +1,7 @@
 /** The ports of `LocalNotes`: everything that is not pure. */
 import type { DraftMessage } from '../drafts/messages.ts';
-import type { DocumentChange } from '../local/document-change.ts';
-import type { LostEdits } from '../local/saved-session.ts';
+import type { DocumentChange } from '../session/document-change.ts';
+import type { LostEdits } from '../session/saved-session.ts';
 import type { Command, EditorId, NoEffectReason, NoteId } from '../types.ts';
 
 /** No method may call `LocalNotes` to change something before it returns. */

@@ -1,7 +1,7 @@
 import type { DraftMessage } from '../drafts/messages.ts';
-import type { DocumentChange } from '../local/document-change.ts';
-import type { NoteSession } from '../local/note-session.ts';
-import type { OutboxEntries } from '../local/outbox-records.ts';
+import type { DocumentChange } from '../session/document-change.ts';
+import type { NoteSession } from '../session/note-session.ts';
+import type { OutboxEntries } from '../session/outbox-records.ts';
 import type { Applied } from '../state/applied.ts';
 import type { ApplyContext, Command, EditorId, NoteId } from '../types.ts';
 import { Dispatcher } from './dispatcher.ts';
@@ -48,21 +48,21 @@ export class LocalNotes {
   }
 
   /** Returns an existing note. `behind`: its waiting edits need changes that this laptop has not received again yet. */
-  take(note: NoteId): NoteSession | 'unknown-note' | 'behind' {
+  existing(note: NoteId): NoteSession | 'unknown-note' | 'behind' {
     const session = this.session(note);
     const exists = session === undefined ? this.#parts.notes.document(note) !== null : this.exists(session);
-    return exists || this.isBehind(note) ? this.use(note) : 'unknown-note';
+    return exists || this.isBehind(note) ? this.includingBin(note) : 'unknown-note';
   }
 
-  /** Like `take`, also for a note in the bin. */
-  use(note: NoteId): NoteSession | 'unknown-note' | 'behind' {
+  /** Like `existing`, also for a note in the bin. */
+  includingBin(note: NoteId): NoteSession | 'unknown-note' | 'behind' {
     const open = this.#inUse.use(note);
     return typeof open === 'string' ? open : open.session;
   }
 
-  /** Like `take`, for a client that will call `close`. */
-  open(note: NoteId): NoteSession | 'unknown-note' | 'behind' {
-    const session = this.take(note);
+  /** Like `existing`, for a client that will call `close`. */
+  openForClient(note: NoteId): NoteSession | 'unknown-note' | 'behind' {
+    const session = this.existing(note);
     const open = this.#inUse.open.get(note);
     if (open?.session === session) open.clients += 1;
     return session;

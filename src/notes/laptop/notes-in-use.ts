@@ -1,8 +1,8 @@
-import type { DocumentChange } from '../local/document-change.ts';
-import type { NoteCommand } from '../local/listed-commands.ts';
-import { NoteSession } from '../local/note-session.ts';
-import { savedSessions, type OutboxEntries } from '../local/outbox-records.ts';
-import { savedText, savedTitle, unsentText, type LostEdits } from '../local/saved-session.ts';
+import type { DocumentChange } from '../session/document-change.ts';
+import type { NoteCommand } from '../session/listed-commands.ts';
+import { NoteSession } from '../session/note-session.ts';
+import { savedSessions, type OutboxEntries } from '../session/outbox-records.ts';
+import { savedText, savedTitle, unsentText, type LostEdits } from '../session/saved-session.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteDocument } from '../state/notebook.ts';
 import type { NotesState } from '../state/state-machine.ts';

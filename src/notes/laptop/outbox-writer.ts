@@ -1,7 +1,7 @@
 import { differenceRecord, stepsRecord, wholeRecord } from '../drafts/saved-draft.ts';
-import type { NoteSession } from '../local/note-session.ts';
-import { baseKey, draftKey, encodeJson, savedSession, type OutboxEntries } from '../local/outbox-records.ts';
-import type { SessionDraft } from '../local/session-draft.ts';
+import type { NoteSession } from '../session/note-session.ts';
+import { baseKey, draftKey, encodeJson, savedSession, type OutboxEntries } from '../session/outbox-records.ts';
+import type { SessionDraft } from '../session/session-draft.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
 import type { FoundText, LocalHost, LocalWrite } from './host.ts';
@@ -121,7 +121,7 @@ export class OutboxWriter {
     };
     const previous = this.#drafts.get(note);
     const stored = this.#writeDraft(note, session?.draft ?? null, put);
-    const base = session?.isApart === true ? session.base : null;
+    const base = session?.needsLineMerge === true ? session.base : null;
     if (base === null) this.#bases.delete(note);
     else if (this.#bases.get(note) !== base.version) {
       this.#bases.set(note, base.version);

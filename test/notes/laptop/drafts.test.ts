@@ -215,7 +215,7 @@ describe('a merge', () => {
     type(b, 'at nine', ' sharp');
     office.drain();
     office.arrange('AB');
-    for (let round = 0; round < 40 && !b.local.session(note)!.draft!.isAhead; round += 1) office.work();
+    for (let round = 0; round < 40 && !b.local.session(note)!.draft!.awaitsStandIn; round += 1) office.work();
     type(b, 'Bring:', ' milk');
     office.wait(1_000);
     expect(a.text(note)).toBe('Bring: milk\nWe meet at nine sharp');

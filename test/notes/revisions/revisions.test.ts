@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { NoteSession } from '../../../src/notes/local/note-session.ts';
+import { NoteSession } from '../../../src/notes/session/note-session.ts';
 import { describeRevision } from '../../../src/notes/revisions/describe-revision.ts';
 import { stepsBack } from '../../../src/notes/revisions/versions.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
@@ -101,7 +101,7 @@ it('a restored version that waited for a merge by line keeps the replaced text',
   session.beginRevision(startMs);
   session.edit([{ from: 10, to: 15, insert: 'pegs' }], startMs);
   write(machine, 'ben', 1, 'ropes', 'boats');
-  session.setApart();
+  session.requireLineMerge();
   session.merge(machine, { name: 'Ann', time: '' }, startMs + 120_000);
   for (let command = session.takeForSending(); command !== null; command = session.takeForSending()) {
     machine.run(command);

@@ -1,7 +1,7 @@
 import type { Change, DocumentState } from '../../../api/contract.ts';
 import type { LocalNotes } from '../../../notes/laptop/local-notes.ts';
-import type { LocalEditResult } from '../../../notes/local/document-change.ts';
-import type { NoteSession } from '../../../notes/local/note-session.ts';
+import type { LocalEditResult } from '../../../notes/session/document-change.ts';
+import type { NoteSession } from '../../../notes/session/note-session.ts';
 import { isTitle } from '../../../notes/text/names.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -119,7 +119,7 @@ export class Documents {
 
   /** Opens the local text for a client. The client must call `close`. */
   open(note: NoteId): DocumentState {
-    const session = accepted(this.#local.open(note));
+    const session = accepted(this.#local.openForClient(note));
     this.opened.emit(note);
     return { note, title: this.#local.titleOf(note), ...session.state() };
   }
@@ -167,7 +167,7 @@ export class Documents {
   /** Takes a note out of the bin. */
   undelete(note: NoteId, timeoutMs: number): Promise<number | null> {
     this.#require();
-    const session = accepted(this.#local.use(note));
+    const session = accepted(this.#local.includingBin(note));
     session.restore(Date.now());
     this.#options.noteList.binChanged();
     return this.#changed(session, timeoutMs);
@@ -290,7 +290,7 @@ export class Documents {
   }
 
   #take(note: NoteId): NoteSession {
-    const session = accepted(this.#local.take(note));
+    const session = accepted(this.#local.existing(note));
     this.opened.emit(note);
     return session;
   }

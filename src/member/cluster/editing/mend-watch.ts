@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Events } from '../../../api/contract.ts';
-import { remoteClientId } from '../../../notes/local/local-document.ts';
+import { remoteClientId } from '../../../notes/session/local-document.ts';
 import { DoubleMends, type EditSource } from '../../../notes/text/double-mends.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { ApiError } from '../../errors.ts';

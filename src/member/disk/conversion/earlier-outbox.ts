@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import type { ChangeSet } from '@codemirror/state';
 import { z } from 'zod';
-import type { WaitingCommandsJson } from '../../../notes/local/listed-commands.ts';
-import { lostEdits } from '../../../notes/local/saved-session.ts';
-import { WaitingCommands } from '../../../notes/local/waiting-commands.ts';
+import type { WaitingCommandsJson } from '../../../notes/session/listed-commands.ts';
+import { lostEdits } from '../../../notes/session/saved-session.ts';
+import { WaitingCommands } from '../../../notes/session/waiting-commands.ts';
 import { parseChangesOfAnyLength, sameChanges } from '../../../notes/text/change-json.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { exists } from '../../../storage/archive.ts';

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { Text } from '@codemirror/state';
-import { NoteSession } from '../../../notes/local/note-session.ts';
-import { savedText, savedTitle, unsentText } from '../../../notes/local/saved-session.ts';
+import { NoteSession } from '../../../notes/session/note-session.ts';
+import { savedText, savedTitle, unsentText } from '../../../notes/session/saved-session.ts';
 import { isLogWriter, newestStamp } from '../../../notes/stamps/clock.ts';
 import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -14,7 +14,7 @@ import { salvageLog, type SalvagedLog } from '../../../storage/log/log-salvage.t
 import { salvageOutbox } from '../../../storage/edit-outbox.ts';
 import type { RecoveryFacts } from '../../../storage/types.ts';
 import { readNotes } from '../../disk/salvage-notes.ts';
-import { savedSessions } from '../../../notes/local/outbox-records.ts';
+import { savedSessions } from '../../../notes/session/outbox-records.ts';
 import { commonWith, type OtherLog } from '../repair/recover-on-disk.ts';
 import { decodeFacts } from '../../cluster/membership/recovery/recovery-facts.ts';
 

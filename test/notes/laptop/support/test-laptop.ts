@@ -4,9 +4,9 @@ import { ChangeSet, type Text } from '@codemirror/state';
 import type { DraftMessage } from '../../../../src/notes/drafts/messages.ts';
 import type { LocalEvent, LocalHost, LocalWrite } from '../../../../src/notes/laptop/host.ts';
 import { LocalNotes } from '../../../../src/notes/laptop/local-notes.ts';
-import type { NoteSession } from '../../../../src/notes/local/note-session.ts';
-import { savedSessions } from '../../../../src/notes/local/outbox-records.ts';
-import { savedText } from '../../../../src/notes/local/saved-session.ts';
+import type { NoteSession } from '../../../../src/notes/session/note-session.ts';
+import { savedSessions } from '../../../../src/notes/session/outbox-records.ts';
+import { savedText } from '../../../../src/notes/session/saved-session.ts';
 import { NotesState } from '../../../../src/notes/state/state-machine.ts';
 import { inMovedLine } from '../../../../src/notes/text/selections.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
@@ -65,7 +65,7 @@ export class TestLaptop {
   }
 
   session(note: NoteId): NoteSession {
-    const session = this.local.take(note);
+    const session = this.local.existing(note);
     if (typeof session === 'string') throw new Error(`${this.name}: ${session}`);
     return session;
   }
@@ -86,7 +86,7 @@ export class TestLaptop {
   window(note: NoteId): NoteWindow | null {
     const known = this.windows.get(note);
     if (known !== undefined) return known;
-    const session = this.local.open(note);
+    const session = this.local.openForClient(note);
     if (typeof session === 'string') return null;
     const window = { text: session.text, version: session.position().version, cursor: null };
     this.windows.set(note, window);

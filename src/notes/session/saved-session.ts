@@ -80,7 +80,7 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
   if (lastSequence > waiting.lastSequence) return giveUp('damaged');
   const missed = state.history(note, waiting.version);
   const base = missed === null || willSend ? savedBase(saved, waiting) : null;
-  if (base !== null) waiting.setApart();
+  if (base !== null) waiting.requireLineMerge();
   else if (missed === null) {
     if (changes !== null) return giveUp('base-too-old');
     waiting.skipTo(version, null);

@@ -15,7 +15,7 @@ const silenceMs = 3_500;
 const compareMs = 5_000;
 
 /** The neighbours of this laptop: their roles, the messages to them, and the comparison of all notes with them. */
-export class Room {
+export class Neighbourhood {
   readonly neighbours: Neighbours;
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
@@ -32,7 +32,7 @@ export class Room {
     this.neighbours = new Neighbours(parts.self, (editor) => parts.host.isAcceptedByAll(editor));
   }
 
-  get isApart(): boolean {
+  get hasNoLeader(): boolean {
     return this.#place !== null;
   }
 
@@ -158,12 +158,12 @@ export class Room {
   /** A laptop with a leader shares only committed notes. */
   #notes(): NoteId[] {
     const committed = this.#parts.notes.texts().map(({ note }) => note);
-    const drafts = this.isApart ? [...this.#inUse.open].filter(([, { session }]) => session.hasDraft) : [];
+    const drafts = this.hasNoLeader ? [...this.#inUse.open].filter(([, { session }]) => session.hasDraft) : [];
     return [...new Set([...committed, ...drafts.map(([note]) => note)])];
   }
 
   #idOf(note: NoteId): VersionId | null {
-    const draft = this.isApart ? this.#inUse.open.get(note)?.session.draft : null;
+    const draft = this.hasNoLeader ? this.#inUse.open.get(note)?.session.draft : null;
     const clock = draft?.version.clock ?? this.#parts.notes.clock(note);
     return clock === null ? null : versionId(clock);
   }

@@ -2,25 +2,25 @@ import { versionId } from '../drafts/version-id.ts';
 import type { FineMerge } from '../merging/merge-finely.ts';
 import { covers } from '../stamps/clock.ts';
 import type { EditorId, NoteId } from '../types.ts';
-import type { Bringing } from './bringing.ts';
+import type { DraftProposer } from './draft-proposer.ts';
 import type { LaptopParts } from './notes-in-use.ts';
-import type { Room } from './room.ts';
+import type { Neighbourhood } from './neighbourhood.ts';
 
 /**
  * Serves the neighbours that cannot reach the leader of this laptop. They get the committed notes and do all merging. This
  * laptop only proposes their results.
  */
-export class Relaying {
+export class DraftRelay {
   readonly #parts: LaptopParts;
-  readonly #room: Room;
-  readonly #bringing: Bringing;
+  readonly #neighbourhood: Neighbourhood;
+  readonly #proposer: DraftProposer;
   readonly #served = new Set<EditorId>();
   readonly #changed = new Set<NoteId>();
 
-  constructor(parts: LaptopParts, room: Room, bringing: Bringing) {
+  constructor(parts: LaptopParts, neighbourhood: Neighbourhood, proposer: DraftProposer) {
     this.#parts = parts;
-    this.#room = room;
-    this.#bringing = bringing;
+    this.#neighbourhood = neighbourhood;
+    this.#proposer = proposer;
   }
 
   serve(peer: EditorId): void {
@@ -39,12 +39,13 @@ export class Relaying {
     const clock = notes.clock(note);
     if (clock !== null && !covers(version.clock, clock)) this.#send(from, note);
     else if (clock === null ? !notes.isDeleted(note) : !covers(clock, version.clock))
-      this.#bringing.relay(note, relayed);
+      this.#proposer.relay(note, relayed);
   }
 
   tick(): void {
     for (const peer of this.#served) {
-      if (this.#room.isApart || !this.#room.neighbours.isApart(peer)) this.#served.delete(peer);
+      if (this.#neighbourhood.hasNoLeader || !this.#neighbourhood.neighbours.hasNoLeader(peer))
+        this.#served.delete(peer);
       else for (const note of this.#changed) this.#send(peer, note);
     }
     this.#changed.clear();
@@ -54,7 +55,7 @@ export class Relaying {
     const { notes, self } = this.#parts;
     const version = notes.document(note) === null ? null : notes.stamped(note);
     if (version === null) return;
-    this.#room.sendVersion(peer, note, version);
-    this.#room.send(peer, { type: 'saved', note, id: versionId(version.clock), members: [self] });
+    this.#neighbourhood.sendVersion(peer, note, version);
+    this.#neighbourhood.send(peer, { type: 'saved', note, id: versionId(version.clock), members: [self] });
   }
 }

@@ -3,8 +3,8 @@ import { ChangeSet, EditorState, Text } from '@codemirror/state';
 import type { StateCommand } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { confirmOwn, progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
-import { LocalDocument } from '../../../src/notes/local/local-document.ts';
-import type { LocalUpdate } from '../../../src/notes/local/local-document.ts';
+import { LocalDocument } from '../../../src/notes/session/local-document.ts';
+import type { LocalUpdate } from '../../../src/notes/session/local-document.ts';
 import { Random, seeds } from '../support/random.ts';
 
 const document = (text = ''): LocalDocument => new LocalDocument('e', Text.of(text.split('\n')));

@@ -138,8 +138,8 @@ export class NoteSession {
    * True if waiting edits of feature level 1 need a merge by line. Until `merge`, the session stays at its base: it skips
    * accepted edits and sends nothing. Windows can keep typing.
    */
-  get isApart(): boolean {
-    return this.#waiting.isApart;
+  get needsLineMerge(): boolean {
+    return this.#waiting.needsLineMerge;
   }
 
   /** The confirmed text that the waiting edits apply to. Null: no edit waits. */
@@ -326,7 +326,7 @@ export class NoteSession {
    * @param present the note in the state machine. If the edit is its latest one, the session shares its text
    */
   applied(edit: AcceptedEdit, present: NoteDocument | null = null): DocumentChange {
-    if (this.isApart || this.#draft !== null || edit.version <= this.#waiting.version) return this.#change([]);
+    if (this.needsLineMerge || this.#draft !== null || edit.version <= this.#waiting.version) return this.#change([]);
     const changes = parseChanges(edit.changes, this.#confirmed.length);
     if (changes === null)
       throw new Error(`edit ${edit.version} of note ${this.note} does not fit the session's confirmed text`);
@@ -362,9 +362,9 @@ export class NoteSession {
       return [];
     }
     const { version, text } = this.#present(state);
-    const missed = this.isApart ? null : state.history(this.note, this.#waiting.version);
+    const missed = this.needsLineMerge ? null : state.history(this.note, this.#waiting.version);
     const changes = missed?.map((edit) => this.applied(edit)) ?? [];
-    if (missed === null && this.base !== null) this.#waiting.setApart();
+    if (missed === null && this.base !== null) this.#waiting.requireLineMerge();
     else if (missed === null) {
       this.#waiting.skipTo(version, null);
       this.#confirmed = text;
@@ -381,8 +381,8 @@ export class NoteSession {
     return this.#waiting.waitedMs(nowMs);
   }
 
-  setApart(): void {
-    this.#waiting.setApart();
+  requireLineMerge(): void {
+    this.#waiting.requireLineMerge();
   }
 
   /** Merges the waiting edits by line into the present text. The log must have decided about every edit that was sent. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { NoteSession } from '../../../src/notes/local/note-session.ts';
+import { NoteSession } from '../../../src/notes/session/note-session.ts';
 import type { NotesEvent } from '../../../src/notes/types.ts';
 import { machineWithNote, note } from '../support/commands.ts';
 import { Random, seeds } from '../support/random.ts';

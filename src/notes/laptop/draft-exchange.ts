@@ -12,7 +12,7 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import { limits, type EditorId, type NoteId } from '../types.ts';
 import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
-import type { Room, VersionOptions } from './room.ts';
+import type { Neighbourhood, VersionOptions } from './neighbourhood.ts';
 
 type MessageOfType<Type> = Extract<DraftMessage, { type: Type }>;
 
@@ -23,11 +23,11 @@ const askAgainMs = 1_000;
  * Shares the drafts of a laptop without a leader. Edits and versions go up to the stand-in, which orders and merges them. Its
  * steps and versions come down to all. Only the stand-in merges, so merging comes to rest.
  */
-export class Sharing {
+export class DraftExchange {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
   readonly #drafts: DraftKeeper;
-  readonly #room: Room;
+  readonly #neighbourhood: Neighbourhood;
   /** The last request to the parent for each note: the offered version, or null for its own. */
   readonly #asked = new Map<NoteId, { readonly id: VersionId | null; readonly atMs: number }>();
   /** Notes whose holders the neighbours learn at the next tick. */
@@ -35,11 +35,11 @@ export class Sharing {
   /** Notes that the relay gets at the next tick. */
   readonly #toRelay = new Set<NoteId>();
 
-  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper, room: Room) {
+  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper, neighbourhood: Neighbourhood) {
     this.#parts = parts;
     this.#inUse = inUse;
     this.#drafts = drafts;
-    this.#room = room;
+    this.#neighbourhood = neighbourhood;
   }
 
   /** The way to the stand-in has changed, so nobody will answer the edits that are under way. */
@@ -48,7 +48,7 @@ export class Sharing {
     for (const open of [...this.#inUse.open.values()]) {
       const { note, draft, hasWaitingText } = open.session;
       if (hasWaitingText) this.writeAlone(open);
-      else if (draft?.isAhead === true) this.#publish({ open, draft });
+      else if (draft?.awaitsStandIn === true) this.#publish({ open, draft });
       if (draft !== null) this.#toConfirm.add(note);
     }
   }
@@ -56,18 +56,18 @@ export class Sharing {
   /** Passes on the waiting edits and titles of a note. */
   advance(open: NoteInUse): void {
     const { session } = open;
-    const { parent, standIn } = this.#room;
+    const { parent, standIn } = this.#neighbourhood;
     if (!session.hasWaitingText) return;
     if (parent === null || session.isNew) return this.writeAlone(open);
     const draft = this.#drafts.begin(open)?.draft;
     if (draft === undefined) return;
     const { note } = session;
     if (draft.waiting.sentEdit !== null) return;
-    if (draft.isAhead) return this.#offer(note);
+    if (draft.awaitsStandIn) return this.#offer(note);
     if (draft.waiting.title !== null) return this.writeAlone(open);
     const edit = draft.takeForSending();
     this.#parts.outbox.save(session);
-    if (edit !== null) this.#room.send(parent, { type: 'edit', note, standIn, hops: 0, ...edit });
+    if (edit !== null) this.#neighbourhood.send(parent, { type: 'edit', note, standIn, hops: 0, ...edit });
   }
 
   /** Makes the waiting edits and titles of a note steps of this laptop, and shares the result. */
@@ -80,17 +80,17 @@ export class Sharing {
   }
 
   received(from: EditorId, message: Exclude<NoteMessage, { type: 'version' | 'want' }>): void {
-    const { parent, neighbours } = this.#room;
+    const { parent, neighbours } = this.#neighbourhood;
     if (message.type === 'saved') this.#confirmed(message);
     else if (message.type === 'step' && from === parent) this.#takeStep(message);
     else if (message.type === 'edit' && neighbours.isChild(from)) this.#takeEdit(from, message);
   }
 
   receivedList(from: EditorId, { groups, notes }: MessageOfType<'list'>): void {
-    const { parent, relay } = this.#room;
+    const { parent, relay } = this.#neighbourhood;
     if (from !== parent && from !== relay) return;
-    const { other, onlyHere } = this.#room.differences(groups, notes);
-    for (const note of other) this.#room.send(from, { type: 'want', note, isWhole: false });
+    const { other, onlyHere } = this.#neighbourhood.differences(groups, notes);
+    for (const note of other) this.#neighbourhood.send(from, { type: 'want', note, isWhole: false });
     for (const note of onlyHere) {
       if (from === parent) this.#offer(note);
       else this.#toRelay.add(note);
@@ -98,22 +98,22 @@ export class Sharing {
   }
 
   receivedVersion(from: EditorId, note: NoteId, version: StampedNote, options: VersionOptions): void {
-    const { parent, neighbours } = this.#room;
+    const { parent, neighbours } = this.#neighbourhood;
     const isChild = neighbours.isChild(from);
-    if (from !== parent && !isChild && neighbours.isApart(from)) return;
+    if (from !== parent && !isChild && neighbours.hasNoLeader(from)) return;
     this.#drafts.distrust(note, version.clock);
     const own = this.#drafts.newest(note);
     if (from === parent) this.#follow(note, version, options);
     else if (own === null || !covers(own.clock, version.clock)) this.include(note, version, (options.hops ?? 0) + 1);
-    else if (isChild) this.#room.sendVersion(from, note, own);
+    else if (isChild) this.#neighbourhood.sendVersion(from, note, own);
     else if (!covers(version.clock, own.clock)) this.#toRelay.add(note);
   }
 
   /** Takes a version with unseen steps into the shared draft. */
   include(note: NoteId, version: StampedNote, hops = 0): void {
     if (hops > maximumHops || this.#drafts.isRejected(note, version)) return;
-    const { parent } = this.#room;
-    if (parent !== null) return this.#room.sendVersion(parent, note, version, { hops });
+    const { parent } = this.#neighbourhood;
+    if (parent !== null) return this.#neighbourhood.sendVersion(parent, note, version, { hops });
     const own = this.#drafts.newest(note);
     const each = this.#drafts.beginFor(note, version);
     if (each === null) return;
@@ -127,7 +127,8 @@ export class Sharing {
     // The stand-in looks at the changes of people who are not here.
     const { self } = this.#parts;
     draft.findings = findings.filter(
-      ({ editors }) => editors.includes(self) || !editors.some((editor) => this.#room.neighbours.isApart(editor)),
+      ({ editors }) =>
+        editors.includes(self) || !editors.some((editor) => this.#neighbourhood.neighbours.hasNoLeader(editor)),
     );
     this.#keepUntold(draft, findings);
     this.#drafts.adopt(each, merged);
@@ -135,21 +136,21 @@ export class Sharing {
   }
 
   tick(nowMs: number): void {
-    const { parent, relay } = this.#room;
+    const { parent, relay } = this.#neighbourhood;
     for (const [note, { atMs }] of this.#asked) if (Math.abs(nowMs - atMs) >= askAgainMs) this.#asked.delete(note);
     for (const note of this.#toConfirm) {
       const draft = this.#inUse.open.get(note)?.session.draft ?? null;
       if (draft === null) continue;
       const message = { type: 'saved', note, id: draft.id, members: [this.#parts.self, ...draft.holders] } as const;
-      if (parent !== null) this.#room.send(parent, message);
-      this.#room.sendDown(message);
+      if (parent !== null) this.#neighbourhood.send(parent, message);
+      this.#neighbourhood.sendDown(message);
     }
     for (const note of this.#toRelay) {
       const version = this.#drafts.newest(note);
       if (relay === null || version === null) continue;
       const draft = this.#inUse.open.get(note)?.session.draft ?? null;
-      this.#room.sendVersion(relay, note, version, { findings: draft?.untold ?? [] });
-      if (draft !== null) draft.untold = [];
+      this.#neighbourhood.sendVersion(relay, note, version, { findings: draft?.findingsForAbsent ?? [] });
+      if (draft !== null) draft.findingsForAbsent = [];
     }
     this.#toConfirm.clear();
     this.#toRelay.clear();
@@ -159,12 +160,12 @@ export class Sharing {
   #publish({ open, draft }: OpenDraft, before: VersionId | null = null, findings: readonly MergeFinding[] = []): void {
     const { note } = open.session;
     this.#changed(note);
-    if (this.#room.parent !== null) return this.#offer(note);
-    draft.isAhead = false;
+    if (this.#neighbourhood.parent !== null) return this.#offer(note);
+    draft.awaitsStandIn = false;
     const steps = (before === null ? null : draft.changesSince(before))?.map(({ step }) => step);
     if (steps?.every((step) => step !== null) !== true)
       return this.#sendVersionDown(note, draft.version, { follows: before, findings });
-    for (const step of steps) this.#room.sendDown({ type: 'step', note, ...step });
+    for (const step of steps) this.#neighbourhood.sendDown({ type: 'step', note, ...step });
   }
 
   /** Sends the own version to the stand-in. Later edits wait for the result. */
@@ -173,11 +174,11 @@ export class Sharing {
     const draft = open?.session.draft ?? null;
     if (open !== undefined && draft !== null) {
       if (draft.waiting.sentEdit !== null) this.#drafts.takeWaiting({ open, draft });
-      draft.isAhead = true;
+      draft.awaitsStandIn = true;
     }
-    const [{ parent }, version] = [this.#room, this.#drafts.newest(note)];
+    const [{ parent }, version] = [this.#neighbourhood, this.#drafts.newest(note)];
     if (parent !== null && version !== null && this.#mayAsk(note, versionId(version.clock)))
-      this.#room.sendVersion(parent, note, version);
+      this.#neighbourhood.sendVersion(parent, note, version);
   }
 
   #mayAsk(note: NoteId, id: VersionId | null): boolean {
@@ -207,24 +208,24 @@ export class Sharing {
       this.#keepUntold(draft, findings);
     }
     // The children have not seen the own steps of this laptop.
-    if (!isSame || draft.isAhead)
-      this.#sendVersionDown(note, version, { follows: draft.isAhead ? null : follows, findings });
-    draft.isAhead = false;
+    if (!isSame || draft.awaitsStandIn)
+      this.#sendVersionDown(note, version, { follows: draft.awaitsStandIn ? null : follows, findings });
+    draft.awaitsStandIn = false;
     this.#changed(note);
     this.advance(open);
   }
 
   #takeEdit(from: EditorId, edit: MessageOfType<'edit'>): void {
     const { note } = edit;
-    const { parent } = this.#room;
-    if (edit.standIn !== this.#room.standIn || this.#parts.host.nameOf(edit.editor) === null) return;
+    const { parent } = this.#neighbourhood;
+    if (edit.standIn !== this.#neighbourhood.standIn || this.#parts.host.nameOf(edit.editor) === null) return;
     if (edit.hops >= maximumHops) return;
-    if (parent !== null) return this.#room.send(parent, { ...edit, hops: edit.hops + 1 });
+    if (parent !== null) return this.#neighbourhood.send(parent, { ...edit, hops: edit.hops + 1 });
     const each = this.#draftAt(note, edit.base);
     const step = each?.draft.order(edit, this.#drafts.writer) ?? null;
     const own = this.#drafts.newest(note);
     if (each !== null && step !== null) this.#apply(each, step);
-    else if (own !== null) this.#room.sendVersion(from, note, own);
+    else if (own !== null) this.#neighbourhood.sendVersion(from, note, own);
   }
 
   #takeStep(step: MessageOfType<'step'>): void {
@@ -232,11 +233,11 @@ export class Sharing {
     if (writer === this.#drafts.writer.name) return;
     const each = this.#draftAt(note, step.base);
     if (each !== null && this.#apply(each, step)) return this.advance(each.open);
-    const [{ parent }, own] = [this.#room, this.#drafts.newest(note)];
+    const [{ parent }, own] = [this.#neighbourhood, this.#drafts.newest(note)];
     if (own !== null && hasSeen(own.clock, step)) return;
-    if (each?.draft.isAhead === true) this.#offer(note);
+    if (each?.draft.awaitsStandIn === true) this.#offer(note);
     else if (parent !== null && this.#mayAsk(note, null))
-      this.#room.send(parent, { type: 'want', note, isWhole: false });
+      this.#neighbourhood.send(parent, { type: 'want', note, isWhole: false });
   }
 
   /** Returns the draft of a note. A draft begins only if the committed note is `base`. */
@@ -251,10 +252,10 @@ export class Sharing {
     const effect = draft.apply(step);
     if (effect === null) return false;
     if (effect === 'confirmed') open.waitingSinceMs = draft.waiting.isEmpty ? null : this.#parts.host.now();
-    draft.isAhead = false;
+    draft.awaitsStandIn = false;
     this.#inUse.emit(open, open.session.show(effect === 'confirmed' ? null : effect), step.editor);
     this.#inUse.changed(open);
-    this.#room.sendDown({ ...step, type: 'step', note });
+    this.#neighbourhood.sendDown({ ...step, type: 'step', note });
     this.#changed(note);
     return true;
   }
@@ -271,17 +272,20 @@ export class Sharing {
   }
 
   #keepUntold(draft: OpenDraft['draft'], findings: readonly MergeFinding[]): void {
-    const isHere = (editor: EditorId): boolean => editor === this.#parts.self || this.#room.neighbours.isApart(editor);
-    if (findings.length > 0) draft.untold = untoldFindings([...draft.untold, ...findings], isHere);
+    const isHere = (editor: EditorId): boolean =>
+      editor === this.#parts.self || this.#neighbourhood.neighbours.hasNoLeader(editor);
+    if (findings.length > 0)
+      draft.findingsForAbsent = untoldFindings([...draft.findingsForAbsent, ...findings], isHere);
   }
 
   #sendVersionDown(note: NoteId, version: StampedNote, options: VersionOptions): void {
-    for (const child of this.#room.neighbours.children()) this.#room.sendVersion(child, note, version, options);
+    for (const child of this.#neighbourhood.neighbours.children())
+      this.#neighbourhood.sendVersion(child, note, version, options);
   }
 
   #changed(note: NoteId): void {
-    if (this.#room.isEmpty) return;
+    if (this.#neighbourhood.isEmpty) return;
     this.#toConfirm.add(note);
-    if (this.#room.relay !== null) this.#toRelay.add(note);
+    if (this.#neighbourhood.relay !== null) this.#toRelay.add(note);
   }
 }

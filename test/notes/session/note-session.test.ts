@@ -1,10 +1,10 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import type { DocumentChange } from '../../../src/notes/local/document-change.ts';
-import { NoteSession } from '../../../src/notes/local/note-session.ts';
+import type { DocumentChange } from '../../../src/notes/session/document-change.ts';
+import { NoteSession } from '../../../src/notes/session/note-session.ts';
 import { limits } from '../../../src/notes/types.ts';
 import type { Command, NotesEvent } from '../../../src/notes/types.ts';
-import { WaitingCommands } from '../../../src/notes/local/waiting-commands.ts';
+import { WaitingCommands } from '../../../src/notes/session/waiting-commands.ts';
 import type { Machine } from '../support/commands.ts';
 import { machineWithNote, note } from '../support/commands.ts';
 
@@ -334,7 +334,7 @@ describe('a session after a snapshot was installed', () => {
     if (result === 'rejected') commit(machine, null, sent);
 
     session.caughtUp(machine);
-    expect(session.isApart).toBe(true);
+    expect(session.needsLineMerge).toBe(true);
     session.merge(machine, { name: 'Ana', time: '' }, 1);
     commit(machine, session, session.takeForSending());
 

@@ -1,4 +1,4 @@
-import type { SessionDraft } from '../local/session-draft.ts';
+import type { SessionDraft } from '../session/session-draft.ts';
 import type { FineMerge } from '../merging/merge-finely.ts';
 import { covers } from '../stamps/clock.ts';
 import { untoldFindings, type MergeFinding } from '../stamps/findings.ts';
@@ -30,7 +30,7 @@ const maximumAttempts = 2 * exactAttempts;
  * Brings drafts to the log. The laptop merges a draft with the committed note, and the log takes the result only if the note
  * has not changed meanwhile. The draft itself stays as it is until the note covers it, so any number of laptops can bring it.
  */
-export class Bringing {
+export class DraftProposer {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
   readonly #drafts: DraftKeeper;
@@ -94,7 +94,7 @@ export class Bringing {
     if (draft === null) {
       if (reason === 'too-large' || reason === 'too-many') this.#drafts.rememberRejected(note, version);
     } else if (reason === null) {
-      [draft.findings, draft.untold] = [[...draft.findings, ...findings], []];
+      [draft.findings, draft.findingsForAbsent] = [[...draft.findings, ...findings], []];
       this.#failures.delete(draft);
     } else if (reason !== 'duplicate-edit' && open?.session.draft === draft)
       this.#failed({ open, draft }, reason, index);
@@ -112,7 +112,7 @@ export class Bringing {
       ? { note: brought, findings: [] }
       : this.#drafts.merge(committed, brought, () => this.#drafts.writer.singleStamp());
     const onlyIfCovers = draft === null || (this.#failures.get(draft) ?? 0) < exactAttempts;
-    const own = untoldFindings([...(draft?.untold ?? []), ...findings], (editor) => editor === self);
+    const own = untoldFindings([...(draft?.findingsForAbsent ?? []), ...findings], (editor) => editor === self);
     const commands = mergeCommands(note, version, committed, {
       onlyIfCovers,
       atMs: host.now(),

@@ -56,7 +56,7 @@ export class WaitingCommands {
   #inFlight: NoteCommand | null = null;
   /** True if the command in flight must be proposed, also after a restart. */
   #isUnsent = false;
-  #isApart = false;
+  #needsLineMerge = false;
   #added = 0;
   #settled = 0;
 
@@ -103,9 +103,9 @@ export class WaitingCommands {
     return this.#settled;
   }
 
-  /** See `NoteSession.isApart`. */
-  get isApart(): boolean {
-    return this.#isApart;
+  /** See `NoteSession.needsLineMerge`. */
+  get needsLineMerge(): boolean {
+    return this.#needsLineMerge;
   }
 
   get edits(): readonly Listed<WaitingEdit>[] {
@@ -125,13 +125,13 @@ export class WaitingCommands {
   }
 
   /** Sends no command until `rejoin`. */
-  setApart(): void {
-    this.#isApart = true;
+  requireLineMerge(): void {
+    this.#needsLineMerge = true;
   }
 
   /** Ends the time apart. The edits begin to wait anew. */
   rejoin(sinceMs: number): void {
-    this.#isApart = false;
+    this.#needsLineMerge = false;
     this.#commands = this.#commands.map((command) => (isEdit(command) ? { ...command, sinceMs } : command));
   }
 
@@ -260,7 +260,7 @@ export class WaitingCommands {
    * notes detect duplicates.
    */
   takeForSending(): NoteCommand | null {
-    if (this.#isApart) return null;
+    if (this.#needsLineMerge) return null;
     if (this.#inFlight === null) this.#launch();
     if (!this.#isUnsent) return null;
     this.#isUnsent = false;
@@ -322,7 +322,7 @@ export class WaitingCommands {
    */
   refused(sequence: number, reason: NoEffectReason, confirmed: Text): RefusedEdit | null {
     if (this.#inFlight?.type !== 'edit-note' || this.#inFlight.sequence !== sequence) return null;
-    if (this.#isApart) {
+    if (this.#needsLineMerge) {
       // The merge includes the edit. Only a duplicate may have been accepted before.
       if (reason !== 'duplicate-edit') this.#inFlight = null;
       return null;

@@ -38,13 +38,13 @@ export class SessionDraft {
   /** True if the draft contains changes of this laptop. */
   isOwn = false;
   /** True from an own step or a foreign merge until the stand-in has the draft. Edits wait meanwhile. */
-  isAhead = false;
+  awaitsStandIn = false;
   /** The last step of the log that this laptop had applied when the draft began. No neighbour can falsify it. */
   firstLogStep = 0;
   /** The findings of merges that the person learns as soon as the window has the merged text. */
   findings: readonly MergeFinding[] = [];
   /** The findings about people who are not in the room. They travel through the log. */
-  untold: readonly MergeFinding[] = [];
+  findingsForAbsent: readonly MergeFinding[] = [];
   /** Own names as a writer about which a clock has made a false claim. Their lines have new stamps. */
   readonly distrusted = new Set<Writer>();
   /** See `OwnWriter.secret`. */
@@ -80,7 +80,7 @@ export class SessionDraft {
     if (waiting === null || (waiting.changes()?.length ?? version.text.length) !== version.text.length) return null;
     const draft = new SessionDraft(version, waiting, isCount(json['secret']) ? json['secret'] : 0);
     draft.isOwn = json['isOwn'] === true;
-    draft.isAhead = true;
+    draft.awaitsStandIn = true;
     draft.firstLogStep = isCount(json['firstLogStep']) ? json['firstLogStep'] : 0;
     return draft;
   }
@@ -167,7 +167,7 @@ export class SessionDraft {
           editor,
         );
       } else this.#step(command, { editor, sequence: writer.nextSequence(), atMs }, writer.nextStamp());
-      this.isOwn = this.isAhead = true;
+      this.isOwn = this.awaitsStandIn = true;
       this.#lastChange = { editor, atMs };
     }
   }
@@ -225,7 +225,7 @@ export class SessionDraft {
   /** Changes stamps, but no text. */
   restamp(version: StampedNote): void {
     this.#replace(version, null);
-    this.isAhead = true;
+    this.awaitsStandIn = true;
   }
 
   #step(edit: Edit, name: EditName, stamp: Stamp): void {
