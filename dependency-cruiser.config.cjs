@@ -33,6 +33,10 @@ const layers = {
   renderer: [['lab-page'], ['screens'], ['state'], ['editor', 'lab'], ['ui'], ['i18n'], ['client']],
 };
 
+/** The files of `text/` that the state machine uses. The editor shares some of them. */
+const frozenText =
+  '^src/notes/text/(apply-changes|change-json|critic-marks|names|rebase|splices|tags-and-links|unicode)\\.ts$';
+
 /**
  * The allowed imports. docs/architecture.md explains the modules.
  *
@@ -53,6 +57,14 @@ module.exports = {
     onlyImports('network', { own: '^src/(network|wire)/', types: '^src/raft/types\\.ts$', packages: '.*' }),
     onlyImports('simulation', { own: '^src/(simulation|raft|notes)/', packages: '$' }),
     onlyImports('api', { own: '^src/api/', packages: 'zod|chardet|crc-32' }),
+    {
+      name: 'state-machine-uses-only-frozen-text',
+      comment:
+        'These files say at their top that their results change only with a feature level. The others may change freely.',
+      severity: 'error',
+      from: { path: ['^src/notes/(state|stamps|revisions|recent-edits)/', frozenText] },
+      to: { path: '^src/notes/text/', pathNot: frozenText },
+    },
     {
       name: 'member-within-src',
       comment: 'A member is a plain Node program without Electron or the interface.',

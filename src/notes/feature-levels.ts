@@ -26,7 +26,7 @@ export interface LevelRules {
   readonly revisionPlaces: number;
 }
 
-/** Released. */
+/** Released with f61add3. */
 const level1: LevelRules = {
   snapshotFormat: 1,
   hasStamps: false,
@@ -37,6 +37,7 @@ const level1: LevelRules = {
   revisionPlaces: Infinity,
 };
 
+/** Released with 38f6b2b. */
 const level2: LevelRules = {
   snapshotFormat: 2,
   hasStamps: true,

@@ -25,6 +25,7 @@ export async function recordConversation(checkout: string, folder: string): Prom
     await useFiles(talk, files, backup);
     const bo = await admit(talk, ana);
     if (talk.has('presence.show')) await writeTogether(talk);
+    if (talk.has('setVotes')) await manageVotes(talk);
     await loseMajority(talk, bo.member);
     await leave(talk, bo.member);
     await startAfterDamage(talk, backup);
@@ -99,6 +100,8 @@ async function useRegisters(talk: Recorder): Promise<void> {
 async function organize(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'notes.pin', { note: plan, pinned: true });
   await talk.call('Ana', 'notes.backlinks', { note: plan });
+  if (talk.has('links.targets')) await talk.call('Ana', 'links.targets', { title: 'Plan' });
+  if (talk.has('history.authors')) await talk.call('Ana', 'history.authors', { note: plan });
   await talk.call('Ana', 'tags.list', {});
   await talk.call('Ana', 'tags.notes', { tag: 'travel' });
   await talk.call('Ana', 'search', { text: 'boats', limit: 5 });
@@ -200,6 +203,13 @@ async function writeTogether(talk: Recorder): Promise<void> {
   await talk.event('Ana', 'document', (event) => event.type === 'updates' && event.note === plan);
   await talk.call('Ana', 'notes.insertedSince', { note: plan, version: shown.version! });
   await talk.event('Ana', 'trace', ({ lines }) => lines.some(({ event }) => event.type === 'state'));
+}
+
+async function manageVotes(talk: Recorder): Promise<void> {
+  await talk.call('Ana', 'setVotes', { votes: 'shrink' });
+  const { invite } = await talk.call('Ana', 'createInvite', { room: true });
+  await talk.call('Ana', 'removeGuests', { invite });
+  await talk.until('Bo', ({ cluster }) => cluster?.votes === 'shrink');
 }
 
 /** Bo goes on alone, while Ana has texts that only she knows. Then she rejoins. */

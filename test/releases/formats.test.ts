@@ -68,8 +68,13 @@ describe.each(directories)('The data directory $name of $release', ({ release, n
     const sessions = savedSessions(await salvageOutbox(fixturePath(release, name, 'outbox')));
     expect(sessions.size).toBeGreaterThan(0);
     for (const saved of sessions.values()) {
-      const { base, received, ...commands } = saved as Record<string, unknown>;
-      expect({ base, received, ...WaitingCommands.restore(saved)?.toJSON() }).toMatchObject(commands);
+      // stored-files.test.ts reads the records of a draft. Only its waiting commands count here.
+      const { base, received, records, draft, ...commands } = saved as { draft?: { waiting: object } } & Record<
+        string,
+        unknown
+      >;
+      expect({ base, received, records, ...WaitingCommands.restore(saved)?.toJSON() }).toMatchObject(commands);
+      if (draft !== undefined) expect(WaitingCommands.restore(draft.waiting)?.toJSON()).toMatchObject(draft.waiting);
     }
   });
 

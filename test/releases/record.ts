@@ -6,7 +6,7 @@ import { existsSync, globSync } from 'node:fs';
 import { cp, mkdir, readFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { runScript, ScriptError } from '../../build/project.ts';
+import { run, runScript, ScriptError } from '../../build/project.ts';
 import type * as SettingsModule from '../../electron/settings.ts';
 import type * as RecordingFileModule from '../../renderer/screens/live/replay/recording-file.ts';
 import type * as RecordingModule from '../../renderer/screens/live/replay/recording.ts';
@@ -26,11 +26,21 @@ await runScript(async () => {
   const folder = fixturePath(basename(checkout).slice(0, 7));
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder);
+  await recordLogs(checkout, folder);
   await recordFiles(checkout, folder);
   await recordConversation(checkout, folder);
   console.log(`Created ${folder}`);
   return 0;
 });
+
+/** Lets the release's own code write logs, and take their fingerprints. Releases without drafts cannot play the stories. */
+async function recordLogs(checkout: string, folder: string): Promise<void> {
+  if (!existsSync(join(checkout, 'src', 'notes', 'stamps'))) return;
+  const copy = join(checkout, 'test', 'releases', 'support', 'logs');
+  await cp(join(import.meta.dirname, 'support', 'logs'), copy, { recursive: true });
+  if ((await run(process.execPath, [join(copy, 'record-logs.ts'), join(folder, 'logs')])) !== 0)
+    throw new ScriptError('The release could not record its logs. Record it with the scripts of its own time.');
+}
 
 async function recordFiles(checkout: string, folder: string): Promise<void> {
   const bundle = join(checkout, 'out', 'member.cjs');

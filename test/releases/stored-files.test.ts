@@ -88,6 +88,13 @@ describe('A group of three', () => {
     await Promise.all([meet(bo!, ana!), meet(chen!, ana!), meet(chen!, bo!)]);
     return [ana!, bo!, chen!];
   }
+  /** Ana and Chen have drafts of the meeting, which a merge gave two versions of a line before. */
+  const withDrafts = {
+    'On the train': 'Only a draft.',
+    Meeting: expect.stringMatching(
+      /^Ana and Bo .* Friday\.\nWe go south\.\n> .*\n> We go west\.\n\nBring a big tent, a map and a long rope\.\nAna was here\.\nThe end\.$/,
+    ) as unknown,
+  };
   const meet = (one: MemberProcess, other: MemberProcess) => one.call('testPeer', { address: addressOf(other) });
 
   it.each(releases.filter((release) => release !== '3ccad12'))('of %s goes on by itself', async (release) => {
@@ -99,6 +106,7 @@ describe('A group of three', () => {
       News: 'Old news. Newer news.',
       Plan: 'Monday, Tuesday, Chen’s Friday and Saturday',
       Untouched: 'The same everywhere. Ana waits.',
+      ...(release === 'f61add3' ? {} : withDrafts),
     });
   });
 

@@ -1,3 +1,4 @@
+// The state machine uses this file, so its results change only with a feature level.
 import { Text } from '@codemirror/state';
 import type { ChangeSet } from '@codemirror/state';
 import { changedPlaces } from './change-json.ts';

@@ -1,3 +1,4 @@
+// The state machine uses this file, so its results change only with a feature level.
 /**
  * Comments are CriticMarkup in the text of a note. `docs/comments.md` explains the form:
  *

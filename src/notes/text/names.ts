@@ -1,3 +1,4 @@
+// The state machine uses this file, so its results change only with a feature level.
 import { limits } from '../types.ts';
 import { isWellFormed, wholePairsLength } from './unicode.ts';
 

@@ -1,3 +1,4 @@
+// The state machine uses this file, so its results change only with a feature level.
 /**
  * Merges edits that were made to the same text at the same time. The state machine, the member and the window must all
  * use these functions, with one accepted edit at a time. Rebasing over the composition of `a` and `b` can place an

@@ -1,3 +1,4 @@
+// The state machine uses this file, so its results change only with a feature level.
 /**
  * The spelling of `#tags` and `[[links]]`, as in Obsidian. The grammar in `../markdown/` decides where they count. This file uses no
  * parser, so the state machine may import it.

@@ -1,15 +1,19 @@
 /**
- * A released feature level never changes. The fingerprints come from the code of the release: copy this file into a checkout of
- * it, and run the test there. Never update them to make the present code pass.
+ * A released feature level never changes. The fingerprints come from the code of the release. Never update them to make the present
+ * code pass. `npm run record-release` takes them from level 2 on. For level 1, the test ran in a checkout of its release.
  */
 import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
 import { ChangeSet } from '@codemirror/state';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { rulesOf } from '../../../src/notes/feature-levels.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
-import type { Command } from '../../../src/notes/types.ts';
+import { limits, type Command } from '../../../src/notes/types.ts';
+import { fixturePath } from '../../releases/support/fixtures.ts';
+import { logExtension, readRecordedLog, Replay } from '../../releases/support/logs/recorded-log.ts';
 import { Random } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
 
@@ -22,6 +26,30 @@ it('feature level 1 has the commands, results, digests and snapshots of f61add3'
     '1c98ba07b60d1069f9feedcc508ec614',
     'bf0e6e493e48cf665a0eafd1319d79ca',
   ]);
+});
+
+describe.each([{ level: 2, release: '38f6b2b' }])('feature level $level', ({ level, release }) => {
+  const logs = readdirSync(fixturePath(release, 'logs')).filter((name) => name.endsWith(logExtension));
+
+  it.each(logs)(`has the results, digests and snapshots of ${release} in %s, also after restarts`, (name) => {
+    const [running, restarted] = [new Replay(), new Replay()];
+    for (const [number, step] of readRecordedLog(fixturePath(release, 'logs', name)).entries()) {
+      if (step.type === 'check') {
+        restarted.restart();
+        expect(running.takeFingerprints(), `step ${number}`).toEqual(step.expected);
+        expect(restarted.takeFingerprints(), `step ${number}, after a restart`).toEqual(step.expected);
+      } else {
+        running.apply(step);
+        restarted.apply(step);
+      }
+    }
+    expect(running.state.featureLevel).toBe(level);
+  });
+
+  it(`has the limits of ${release}`, () => {
+    const released = JSON.parse(readFileSync(fixturePath(release, 'logs', 'limits.json'), 'utf8')) as object;
+    expect({ level, rules: rulesOf(level), limits }).toMatchObject(released);
+  });
 });
 
 function fingerprint(seed: number): string {

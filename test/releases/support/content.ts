@@ -12,6 +12,7 @@ export async function contentOf(member: MemberProcess) {
   const { self, cluster, invites } = await member.now();
   const bin = await ifSupported(member, 'bin.list', {});
   const images = await ifSupported(member, 'images.list', {});
+  const files = await ifSupported(member, 'files.list', {});
   return {
     self: { member: self.member, name: self.name },
     cluster: { id: cluster?.id, name: cluster?.name },
@@ -20,6 +21,8 @@ export async function contentOf(member: MemberProcess) {
     registers: await registersOf(member),
     bin: bin?.notes,
     images: images?.images.map(({ name, width, height, here }) => ({ name, width, height, here })).sort(by('name')),
+    files: files?.files.map(({ name, here }) => ({ name, here })).sort(by('name')),
+    lineAuthors: await lineAuthorsOf(member),
     // 3ccad12 forgot ended invites by its clock, so only those of later releases are compared.
     invites: bin && invites.map(({ invite, inviter, state, by }) => ({ invite, inviter, state, by })),
     leftClusters: await leftClustersOf(member),
@@ -33,9 +36,9 @@ export async function notesOf(member: MemberProcess) {
     ...{ note, title, version, pinned, changedAtMs, waiting },
     // For a note with waiting edits, releases name different authors.
     changedBy: waiting ? undefined : changedBy,
-    text: short(await member.call('notes.read', { note })),
+    text: await ifCommitted(member.call('notes.read', { note }).then(short)),
     localText: short(await member.call('notes.read', { note, local: true })),
-    versions: await versionsOf(member, note),
+    versions: await ifCommitted(versionsOf(member, note)),
   }));
   return (await Promise.all(read)).sort(by('title'));
 }
@@ -50,6 +53,16 @@ export async function foundTextsOf(member: MemberProcess) {
   return await Promise.all(
     texts.map(async (line) => ({ ...line, ...(await member.call('found.read', { id: line.id })) })),
   );
+}
+
+/** Returns the authors of the lines of each note, by its ID. */
+async function lineAuthorsOf(member: MemberProcess) {
+  const { notes } = await member.call('notes.list', {});
+  const read = notes.map(async ({ note }) => {
+    const authors = await ifSupported(member, 'history.authors', { note });
+    return [note, authors?.ranges.map(({ from, to, by }) => `${from} to ${to}: ${by?.name ?? 'unknown'}`)] as const;
+  });
+  return Object.fromEntries(await Promise.all(read));
 }
 
 async function versionsOf(member: MemberProcess, note: string) {
@@ -82,6 +95,16 @@ export async function ifSupported<M extends Method>(
     return await member.call(method, params);
   } catch (error) {
     if (error instanceof CallError && error.code === 'unknown-method') return undefined;
+    throw error;
+  }
+}
+
+/** Returns null for a note that exists only as a draft. */
+async function ifCommitted<Result>(reading: Promise<Result>): Promise<Result | null> {
+  try {
+    return await reading;
+  } catch (error) {
+    if (error instanceof CallError && error.code === 'unknown-note') return null;
     throw error;
   }
 }

@@ -1,7 +1,8 @@
 /** Lets the members of a release store everything that they can. */
-import { cp, mkdir } from 'node:fs/promises';
+import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
 import { addressOf, everyoneVotes, idOf, joinAt } from '../../member/support/harness.ts';
 import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
 import { addImage } from '../../member/support/images.ts';
@@ -16,6 +17,14 @@ export interface Stopped {
 }
 
 const withSnapshots = { snapshotEntries: 20, trailingEntries: 5, digestCommands: 15 };
+
+const meetingText = [
+  'Ana will be there at nine, and we leave on Monday.',
+  'We go north.',
+  'Bring a tent, a map and a rope.',
+  'Buy gas.',
+  'The end.',
+].join('\n');
 
 /** A laptop that has left one group with a waiting edit, and has its own now. Writes a backup and a mirror too. */
 export async function useAlone(
@@ -79,6 +88,7 @@ export async function useTogether(
     await writeNote(b, 'News', 'Old news.'),
     await writeNote(c, 'Untouched', 'The same everywhere.'),
   ];
+  const meeting = (await hasDrafts(a)) ? await writeNote(a, 'Meeting', meetingText) : null;
   await watch(a);
 
   // Chen corrects a typo that Ana has corrected before the snapshot. Releases merge this differently.
@@ -86,25 +96,38 @@ export async function useTogether(
   await c.call('notes.read', { note: untouched, linearizable: true });
   await crash('chen', c);
   await a.call('notes.edit', { ...correction, committed: true });
+  await replace(a, meeting, { Ana: 'Ana and Bo', north: 'south' });
+  await untilCommitted(a);
   await takeSnapshot([a, b]);
   await Promise.all([a.end('SIGKILL'), b.end('SIGKILL')]);
   const chen = await withoutSnapshots(laptops, c);
   await chen.call('notes.edit', correction);
+  // One line merges by word, and the other gets two versions.
+  await replace(chen, meeting, { Monday: 'Friday', north: 'west' });
+  await untilDraft(chen, meeting);
   const [ana, bo] = await Promise.all([withoutSnapshots(laptops, a), withoutSnapshots(laptops, b)]);
   await everyoneVotes([ana, bo, chen]);
-  await chen.until('the correction is committed', ({ waitingEdits }) => waitingEdits === 0);
+  await untilCommitted(chen);
   await appendText(ana, plan, ', Tuesday');
   await ana.call('handOver', { to: idOf(bo) }).catch(() => undefined); // Bo may lead already
 
   await crash('ana', ana);
   await appendText(bo, news, ' Newer news.');
   await writeNote(bo, 'Latest', 'Ana has never seen this note.');
+  await replace(bo, meeting, { tent: 'big tent' });
+  await untilCommitted(bo);
   const stoppedBo = await crash('bo', bo);
   await type(chen, plan, ', Chen’s Friday');
   await type(chen, plan, ' and Saturday');
+  await replace(chen, meeting, { rope: 'long rope', 'Buy gas.\n': '' });
+  if (meeting !== null)
+    await type(chen, (await chen.call('notes.create', { title: 'On the train' })).note, 'Only a draft.');
+  await untilDraft(chen, meeting);
   const stoppedChen = await crash('chen', chen);
   const anaAgain = await withoutSnapshots(laptops, ana);
   await type(anaAgain, untouched, ' Ana waits.');
+  await replace(anaAgain, meeting, { 'The end.': 'Ana was here.\nThe end.' });
+  await untilDraft(anaAgain, meeting);
   await ifSupported(anaAgain, 'notes.pin', { note: untouched, pinned: true });
   return [await crash('ana', anaAgain), stoppedBo, stoppedChen];
 }
@@ -146,7 +169,47 @@ async function useEverything(member: MemberProcess, when: string): Promise<void>
   const updates = [{ clientId: 'window', changes: [text.length, [0, '!']], continues: true }];
   await member.client.request('notes.push', { note, epoch, version: local, updates });
   await member.call('notes.close', { note });
-  await member.until('the edit is committed', ({ waitingEdits }) => waitingEdits === 0);
+  await untilCommitted(member);
+
+  if (!(await hasDrafts(member))) return;
+  const comment = '{==nine==}{>>Ana · 2026-03-14T09:30:00Z · k3f9x2: Too early?<<}';
+  const linked = await writeNote(member, `Offer ${when}`, `At ${comment}. ${await attachFile(member, when)}`);
+  await writeNote(member, `Links ${when}`, `See [[Offer ${when}]].`);
+  await member.call('notes.rename', { note: linked, title: `Price ${when}` });
+}
+
+/** Drafts came in one release with comments, attached files and the update of links. */
+async function hasDrafts(member: MemberProcess): Promise<boolean> {
+  return (await ifSupported(member, 'files.list', {})) !== undefined;
+}
+
+/** Returns the Markdown of a new file. */
+async function attachFile(member: MemberProcess, content: string): Promise<string> {
+  const path = join(member.dataDirectory, 'Offer.pdf');
+  await writeFile(path, `%PDF-1.7\n% ${content}\n`);
+  const { name } = await member.call('files.add', { path });
+  await rm(path);
+  return attachmentMarkdown(name, 'Offer.pdf');
+}
+
+/** Replaces words of the local text, without waiting for a majority. `note`: null in a release without drafts. */
+async function replace(member: MemberProcess, note: string | null, words: Record<string, string>): Promise<void> {
+  if (note === null) return;
+  for (const [word, insert] of Object.entries(words)) {
+    const from = (await member.call('notes.read', { note, local: true })).text.indexOf(word);
+    await member.call('notes.edit', { note, splices: [{ from, to: from + word.length, insert }] });
+  }
+}
+
+async function untilCommitted(member: MemberProcess): Promise<void> {
+  await member.until('the edits are committed', ({ waitingEdits }) => waitingEdits === 0);
+}
+
+/** Waiting edits become a draft only when the laptop has given up on a leader. */
+async function untilDraft(member: MemberProcess, note: string | null): Promise<void> {
+  const isDraft = async (): Promise<boolean> =>
+    (await member.call('notes.list', {})).notes.some((line) => line.note === note && line.draftHolders !== null);
+  while (note !== null && !(await isDraft())) await delay(100);
 }
 
 async function takeSnapshot(members: readonly MemberProcess[]): Promise<void> {

@@ -103,7 +103,7 @@ describe('The conversion of a data directory of 3ccad12', () => {
     const { note, version, text } = expected.bo.notes.find(({ title }) => title === 'News')!;
     const changes = ['Old news.'.length, [0, ' Newer news.']];
     const inFlight = { sequence: 2, base: version - 1, changes, rebased: changes };
-    const waiting = [text.length, [0, ' Newest.']];
+    const waiting = [text!.length, [0, ' Newest.']];
     await putEdits(disk, {
       note,
       editor: expected.bo.self.member,

@@ -1,0 +1,118 @@
+import { ChangeSet, type ChangeSpec } from '@codemirror/state';
+import { encodeCommand } from '../../../../src/member/raft/command-codec.ts';
+import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
+import { nextStamp } from '../../../../src/notes/stamps/clock.ts';
+import type { EditName } from '../../../../src/notes/stamps/lines.ts';
+import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
+import { applyStep } from '../../../../src/notes/stamps/steps.ts';
+import { mergeCommands } from '../../../../src/notes/state/merge-commands.ts';
+import type { NotesState } from '../../../../src/notes/state/state-machine.ts';
+import { changesToJson } from '../../../../src/notes/text/change-json.ts';
+import type { Command } from '../../../../src/notes/types.ts';
+import { Replay, type LogStep } from './recorded-log.ts';
+
+export const members = ['ana', 'bo', 'chen', 'dee'];
+
+export const noteId = (number: number): string => String(number).padStart(32, '0');
+
+/** Writes a log for a story, with the code of this checkout. */
+export class LogAuthor {
+  readonly steps: LogStep[] = [];
+  /** The index of the last entry. */
+  index = 0;
+  nowMs = Date.UTC(2026, 0);
+  readonly #replay = new Replay();
+  #draftEdits = 0;
+
+  constructor() {
+    this.#add({ type: 'members', members });
+  }
+
+  get state(): NotesState {
+    return this.#replay.state;
+  }
+
+  /** Returns a note, which may be in the bin. */
+  document(note: string): ReturnType<NotesState['document']> {
+    return this.state.document(note) ?? this.state.deletedDocument(note);
+  }
+
+  committed(note: string): StampedNote {
+    return this.state.stamped(note)!;
+  }
+
+  run(member: string, ...commands: readonly Command[]): void {
+    for (const command of commands) {
+      const bytes = Buffer.from(encodeCommand(command)).toString('latin1');
+      this.#add({ type: 'command', index: ++this.index, member, bytes });
+    }
+  }
+
+  /** Records the fingerprints that a replay must have here. */
+  check(): void {
+    this.steps.push({ type: 'check', expected: this.#replay.takeFingerprints() });
+  }
+
+  raiseLevel(): void {
+    const featureLevel = supportedFeatureLevel;
+    for (const member of members)
+      this.run(member, { type: 'introduce-member', member, name: member, addresses: [], featureLevel });
+    this.run('ana', { type: 'raise-feature-level', level: featureLevel });
+  }
+
+  /** Acts like the recovery of a cluster. */
+  beginEpoch(): void {
+    this.#add({ type: 'epoch', index: ++this.index, member: 'ana', term: this.steps.length });
+  }
+
+  /** Returns the fields of the next numbered command of a member. */
+  numbered(member: string, note: string): { note: string; sequence: number; atMs: number } {
+    return { note, sequence: this.state.lastSequence(note, member) + 1, atMs: this.nowMs };
+  }
+
+  create(note: string, text: string): void {
+    this.run('ana', { type: 'create-note', note, title: 'Plan', atMs: this.nowMs });
+    const piece = 100_000;
+    for (let from = 0; from < text.length; from += piece)
+      this.edit('ana', note, { from, insert: text.slice(from, from + piece) });
+  }
+
+  /** Returns an edit of the present text, to be run now or later. */
+  editing(member: string, note: string, change: ChangeSpec): Extract<Command, { type: 'edit-note' }> {
+    const { text, version } = this.document(note)!;
+    const changes = changesToJson(ChangeSet.of(change, text.length));
+    return { type: 'edit-note', ...this.numbered(member, note), base: version, changes };
+  }
+
+  edit(member: string, note: string, change: ChangeSpec): void {
+    this.run(member, this.editing(member, note, change));
+  }
+
+  nextDraftEdit(editor: string): EditName {
+    return { editor, sequence: ++this.#draftEdits, atMs: this.nowMs };
+  }
+
+  /** Returns a draft after one more step. The log does not change. */
+  drafted(draft: StampedNote, change: ChangeSpec, writer: string, editor = 'bo'): StampedNote {
+    const changes = ChangeSet.of(change, draft.text.length);
+    return applyStep(draft, changes, nextStamp(draft.clock, writer), this.nextDraftEdit(editor));
+  }
+
+  /** Returns the commands that bring a draft, to be run now or later. */
+  bringing(
+    note: string,
+    draft: StampedNote,
+    options: Partial<Parameters<typeof mergeCommands>[3]> = {},
+  ): ReturnType<typeof mergeCommands> {
+    return mergeCommands(note, draft, this.state.stamped(note), { onlyIfCovers: false, atMs: this.nowMs, ...options });
+  }
+
+  bring(note: string, draft: StampedNote): void {
+    this.run('chen', ...this.bringing(note, draft));
+  }
+
+  #add(step: Exclude<LogStep, { type: 'check' }>): void {
+    this.steps.push(step);
+    this.#replay.apply(step);
+  }
+}
