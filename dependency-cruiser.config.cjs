@@ -53,7 +53,7 @@ module.exports = {
     },
     onlyImports('wire', { own: '^src/wire/', packages: 'protons-runtime|uint8arraylist' }),
     onlyImports('notes', { own: '^src/notes/', packages: '@codemirror/state|diff/|@lezer/|yaml/|entities/' }),
-    onlyImports('storage', { own: '^src/(storage|wire)/', types: '^src/raft/types\\.ts$', packages: '.*' }),
+    onlyImports('storage', { own: '^src/(storage|system|wire)/', types: '^src/raft/types\\.ts$', packages: '.*' }),
     onlyImports('network', { own: '^src/(network|wire)/', types: '^src/raft/types\\.ts$', packages: '.*' }),
     onlyImports('simulation', { own: '^src/(simulation|raft|notes)/', packages: '$' }),
     onlyImports('api', { own: '^src/api/', packages: 'zod|chardet|crc-32' }),

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import type { Events, EventTopic } from '../api/contract.ts';
 import { asMemberId } from '../raft/types.ts';
 import type { Cluster } from './cluster/cluster.ts';
@@ -160,7 +159,7 @@ export function handlersFor(member: Member): Handlers {
       await readIfLinearizable(linearizable, timeoutMs);
       return { notes: member.noteLines() };
     },
-    'notes.create': async ({ title, note = randomBytes(16).toString('hex'), timeoutMs = defaultTimeoutMs }) => ({
+    'notes.create': async ({ title, note = member.newNoteId(), timeoutMs = defaultTimeoutMs }) => ({
       note,
       index: await soundParts().documents.create(note, title, timeoutMs),
     }),

@@ -1,6 +1,6 @@
 import type { JoinRequestLine, MemberStatus, MetricsReport, NearbyStatus, NoteLine } from '../api/contract.ts';
-import { createNetwork } from '../network/libp2p-network.ts';
 import type { NotesState } from '../notes/state/state-machine.ts';
+import type { NoteId } from '../notes/types.ts';
 import { asMemberId, type MemberId, type VoteRule } from '../raft/types.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
 import { FoundTextStore } from '../storage/found-text-store.ts';
@@ -22,6 +22,7 @@ import { Lifecycle } from './lifecycle/lifecycle.ts';
 import { chooseVotesOnce } from './lifecycle/vote-choice.ts';
 import { MemberMetrics } from './monitoring/metrics/member-metrics.ts';
 import { PeerHandler } from './peer-handler.ts';
+import { systemPorts, type MemberPorts } from './ports.ts';
 import { Unplugging } from './cluster/membership/peers/unplugging.ts';
 import type { Emitter } from './shared/emitter.ts';
 import { MemberEvents } from './shared/member-events.ts';
@@ -29,7 +30,7 @@ import { fingerprint, requireName } from './shared/names.ts';
 import { newerFile } from './shared/update-needed.ts';
 import { appVersion } from './shared/version.ts';
 import { diskAdvice, DiskNotWritableError } from './disk/disk.ts';
-import { openMember, type OpenedMember } from './lifecycle/open-member.ts';
+import type { OpenedMember } from './lifecycle/open-member.ts';
 import { StartCounters } from './disk/start-counters.ts';
 import { TraceWatches } from './monitoring/trace/trace-watches.ts';
 
@@ -70,11 +71,11 @@ export class Member {
   readonly #mdns: boolean;
 
   /** Throws errors whose message is for people. */
-  static async start(options: MemberOptions): Promise<Member> {
+  static async start(options: MemberOptions, ports = systemPorts): Promise<Member> {
     try {
-      const opened = await openMember(options.dataDirectory, options.defaultName, options);
+      const opened = await ports.openMember(options.dataDirectory, options.defaultName, options);
       try {
-        return await Member.#start(options, opened);
+        return await Member.#start(options, ports, opened);
       } catch (error) {
         await opened.directory.release();
         throw error;
@@ -84,14 +85,19 @@ export class Member {
     }
   }
 
-  static async #start(options: MemberOptions, { directory, privateKey, record }: OpenedMember): Promise<Member> {
+  static async #start(
+    options: MemberOptions,
+    ports: MemberPorts,
+    { directory, privateKey, record }: OpenedMember,
+  ): Promise<Member> {
     await finishDeletions(directory, record).catch((error: unknown) => {
       console.error(`raftpad: the files of deleted copies could not be removed: ${messageOf(error)}`);
     });
     const foundTextStore = await FoundTextStore.open(directory.foundPath, directory.files);
-    const events = new MemberEvents();
+    const { clock, random } = ports;
+    const events = new MemberEvents(clock);
     const peers = new PeerHandler(record, events);
-    const network = await createNetwork({
+    const network = await ports.createNetwork({
       privateKey,
       listen: options.listen,
       mdns: options.mdns,
@@ -103,7 +109,8 @@ export class Member {
     });
     const starts = new StartCounters(record, privateKey);
     const metrics = new MemberMetrics();
-    const member = new Member(options, { directory, record, network, events, starts, foundTextStore, metrics }, peers);
+    const parts = { clock, random, directory, record, network, events, starts, foundTextStore, metrics };
+    const member = new Member(options, parts, peers);
     // The cluster applies its committed entries during the start, and can already halt then.
     const failures: ApiError[] = [];
     const stopListening = events.halted.listen((error) => failures.push(error));
@@ -122,7 +129,7 @@ export class Member {
   }
 
   private constructor(options: MemberOptions, parts: MemberParts, peers: PeerHandler) {
-    const { directory, record, network, events, foundTextStore } = parts;
+    const { clock, directory, record, network, events, foundTextStore } = parts;
     this.#parts = parts;
     this.#mdns = options.mdns;
     this.events = events;
@@ -133,15 +140,15 @@ export class Member {
     if (options.votes !== undefined) chooseVotesOnce(lifecycle.current, events, options.votes);
     this.lifecycle = lifecycle;
     this.mirror = new Mirror(directory.path, lifecycle);
-    this.keptCopies = new KeptCopies({ directory, record, events, transitions: lifecycle.current.transitions });
+    this.keptCopies = new KeptCopies({ clock, directory, record, events, transitions: lifecycle.current.transitions });
     this.#fileWork = new FileWork(events);
-    this.#lastSeen = new LastSeen(directory);
+    this.#lastSeen = new LastSeen(clock, directory);
     const files = { directory, record, lifecycle, keptCopies: this.keptCopies, work: this.#fileWork };
     this.backups = new Backups(files);
     this.folders = new MarkdownFolders(files);
-    this.foundTexts = new FoundTexts({ texts: foundTextStore, directory, events, lifecycle });
+    this.foundTexts = new FoundTexts({ clock, texts: foundTextStore, directory, events, lifecycle });
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
-    this.unplugging = new Unplugging(network, events);
+    this.unplugging = new Unplugging(clock, network, events);
     this.traceWatches = new TraceWatches({ network, cluster: () => lifecycle.cluster });
     lifecycle.current.left.listen(() => {
       events.noteListChanged.emit({ type: 'replaced' });
@@ -159,6 +166,11 @@ export class Member {
 
   get self(): MemberId {
     return this.#parts.network.self;
+  }
+
+  /** Returns an ID that no note has. */
+  newNoteId(): NoteId {
+    return this.#parts.random.bytes(16).toString('hex');
   }
 
   /** Gives up the vote of this laptop before the system sleeps. */

@@ -1,6 +1,7 @@
 /** Informs the app's main process, which shows notifications, writes the log file and saves reports. */
 import type { MemberStatus } from '../api/contract.ts';
 import type { MemberSummary } from '../api/shell/member-summary.ts';
+import { systemClock } from '../system/clock.ts';
 import type { Member } from './member.ts';
 import { Throttle } from './shared/emitter.ts';
 
@@ -15,7 +16,7 @@ const technicalFields: ReadonlySet<string> = new Set([
 /** Sends the summary and logs the situation, now and after each of their changes, but at most once a second. */
 export function reportChanges(member: Member, send: (summary: MemberSummary) => void): void {
   let last = { summary: '', situation: '' };
-  const throttle = new Throttle(intervalMs, () => {
+  const throttle = new Throttle(systemClock, intervalMs, () => {
     const status = member.status();
     const summary = summaryOf(status);
     const next = { summary: JSON.stringify(summary), situation: situationOf(status) };

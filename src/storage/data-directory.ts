@@ -1,11 +1,13 @@
 import { chmod, mkdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { systemClock, type Clock } from '../system/clock.ts';
 import { removeTemporaries } from './files/durable-file.ts';
 import { DataDirectoryUnsafeError, errorCode } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
 import type { FileLayer } from './files/file-layer.ts';
 import { takeLock } from './identity/lock.ts';
 import type { LogStoreOptions } from './log/log-store.ts';
+import { threadPoolCompression, type Compression } from './snapshot/compression.ts';
 import type { LockHolder } from './types.ts';
 
 /** The folder of one member, locked for this process until `release`. All paths are absolute. */
@@ -25,6 +27,8 @@ export interface DataDirectory {
   readonly foundPath: string;
   readonly holder: LockHolder;
   readonly files: FileLayer;
+  readonly clock: Clock;
+  readonly compression: Compression;
   readonly logSizes: Pick<LogStoreOptions, 'segmentBytes' | 'spareBytes'>;
   /** Releases the lock. Close the stores first. Can be called repeatedly. */
   release(): Promise<void>;
@@ -51,6 +55,18 @@ export async function openDataDirectory(
   const lock = await takeLock(root, { waitMs: lockWaitMs });
   await removeTemporaries(root, 'member.json.');
   return {
+    ...pathsIn(root),
+    holder: lock.holder,
+    files: nodeFiles,
+    clock: systemClock,
+    compression: threadPoolCompression,
+    logSizes,
+    release: () => lock.release(),
+  };
+}
+
+export function pathsIn(root: string): Pick<DataDirectory, 'path' | Extract<keyof DataDirectory, `${string}Path`>> {
+  return {
     path: root,
     identityPath: join(root, 'identity.key'),
     memberFilePath: join(root, 'member.json'),
@@ -61,10 +77,6 @@ export async function openDataDirectory(
     leftPath: join(root, 'left'),
     damagedPath: join(root, 'damaged'),
     foundPath: join(root, 'found'),
-    holder: lock.holder,
-    files: nodeFiles,
-    logSizes,
-    release: () => lock.release(),
   };
 }
 

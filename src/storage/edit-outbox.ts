@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { systemClock, type Clock } from '../system/clock.ts';
 import { makeDirectoryDurably, removeTemporaries } from './files/durable-file.ts';
 import { isDiskFull, OutboxDamagedError } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
@@ -11,6 +12,7 @@ import type { EditOutbox, SpaceState } from './types.ts';
 
 export interface OutboxOptions {
   readonly files?: FileLayer;
+  readonly clock?: Clock;
   /** The journal is rewritten when obsolete records take this much, and more than half of the file. */
   readonly compactAtDeadBytes?: number;
   readonly onSpace?: (space: SpaceState) => void;
@@ -31,7 +33,7 @@ export interface OutboxOptions {
  */
 export async function openOutbox(
   directory: string,
-  { files = nodeFiles, compactAtDeadBytes = 1024 * 1024, ...space }: OutboxOptions = {},
+  { files = nodeFiles, clock = systemClock, compactAtDeadBytes = 1024 * 1024, ...space }: OutboxOptions = {},
 ): Promise<EditOutbox> {
   await makeDirectoryDurably(directory, files);
   const path = join(directory, 'journal');
@@ -51,7 +53,7 @@ export async function openOutbox(
   }
   await removeTemporaries(directory, '', files);
   await files.syncDirectory(directory);
-  return new JournalOutbox(path, live, writer, files, compactAtDeadBytes, new DiskSpace(space));
+  return new JournalOutbox(clock, path, live, writer, files, compactAtDeadBytes, new DiskSpace(clock, space));
 }
 
 /**
@@ -128,6 +130,7 @@ class JournalOutbox implements EditOutbox {
   #closed: Promise<void> | null = null;
 
   constructor(
+    clock: Clock,
     path: string,
     live: LiveEntries,
     writer: JournalWriter,
@@ -141,7 +144,7 @@ class JournalOutbox implements EditOutbox {
     this.#writer = writer;
     this.#files = files;
     this.#compactAtDeadBytes = compactAtDeadBytes;
-    this.#group = new GroupCommit(path, (records) => this.#commit(records));
+    this.#group = new GroupCommit(clock, path, (records) => this.#commit(records));
   }
 
   entries(): ReadonlyMap<string, Uint8Array> {

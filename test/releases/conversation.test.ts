@@ -47,7 +47,7 @@ describe.concurrent.each(releases)('A program for the release %s', (release) => 
     const { params, answer } = steps.filter(({ method }) => method === 'readInvite').at(-1)!;
     const { result } = answer as { result: { expiresAtMs?: number } };
     const { expiresAtMs = null } = result;
-    expect(invitationLine(readInvitation((params as { link: string }).link), null)).toEqual({
+    expect(invitationLine(readInvitation((params as { link: string }).link), null, Date.now())).toEqual({
       ...result,
       expiresAtMs,
       expired: expiresAtMs !== null && expiresAtMs <= Date.now(),

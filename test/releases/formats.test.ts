@@ -22,6 +22,7 @@ import { readLog } from '../../src/storage/log/log-reader.ts';
 import { salvageLog } from '../../src/storage/log/log-salvage.ts';
 import { readBackup } from '../../src/storage/snapshot/backup-file.ts';
 import { openSnapshotStore } from '../../src/storage/snapshot/snapshot-store.ts';
+import { systemClock } from '../../src/system/clock.ts';
 import { Laptops } from '../member/support/harness.ts';
 import { copyOf, expectedOf, fixturePath, groupNames, releases } from './support/fixtures.ts';
 
@@ -59,7 +60,7 @@ describe.each(directories)('The data directory $name of $release', ({ release, n
     for (const snapshot of store.all) {
       let stored = '';
       for await (const chunk of store.read(snapshot.id)) stored += hex(chunk);
-      expect([...(await restoreState(store, snapshot)).capture().chunks()].map(hex).join('')).toBe(stored);
+      expect([...(await restoreState(systemClock, store, snapshot)).capture().chunks()].map(hex).join('')).toBe(stored);
       expect(hex(encodeSnapshotMetadata(decodeSnapshotMetadata(snapshot.metadata)))).toBe(hex(snapshot.metadata));
     }
   });

@@ -2,12 +2,12 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { nodeFiles } from '../../src/storage/files/file-layer.ts';
 import { openDataDirectory } from '../../src/storage/data-directory.ts';
 import { openLogStore } from '../../src/storage/log/log-store.ts';
 import { startSession } from '../../src/storage/identity/member-file.ts';
 import { openOutbox } from '../../src/storage/edit-outbox.ts';
 import { asLogIndex, asTerm } from '../../src/raft/types.ts';
-import { freeSpace } from '../../src/storage/files/disk-space.ts';
 import {
   archiveCopiedMember,
   hasClusterFiles,
@@ -117,7 +117,7 @@ describe('archiving damaged files', () => {
 });
 
 it('the free disk space is known', async () => {
-  const { freeBytes, totalBytes } = await freeSpace(root);
+  const { freeBytes, totalBytes } = await nodeFiles.freeSpace(root);
   expect(freeBytes).toBeGreaterThan(0);
   expect(totalBytes).toBeGreaterThanOrEqual(freeBytes);
 });

@@ -1,8 +1,9 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { Network } from '../../network/network.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { Raft } from '../../raft/raft.ts';
 import { lanTiming } from '../../raft/types.ts';
+import { backgroundDelay, type Clock } from '../../system/clock.ts';
+import type { Randomness } from '../../system/randomness.ts';
 import { Admissions } from './membership/admissions.ts';
 import { Invitations } from './membership/joining/invitations.ts';
 import type { AttachmentStore } from './images/attachment-store.ts';
@@ -43,6 +44,8 @@ import { DiskQuorum } from './disk-quorum.ts';
 import { GracefulShutdown } from './graceful-shutdown.ts';
 
 export interface ClusterOptions {
+  readonly clock: Clock;
+  readonly random: Randomness;
   readonly identity: ClusterIdentity;
   /** The number of this start. */
   readonly session: number;
@@ -76,20 +79,22 @@ const persistTimeoutMs = 500;
  * log of the start in memory.
  */
 export function createParts(options: ClusterOptions, state: OpenedCluster) {
-  const { identity, network, memberEvents, starts, metrics, attachments } = options;
+  const { clock, random, identity, network, memberEvents, starts, metrics, attachments } = options;
   const { self } = network;
   const { disk, store, outbox, unsent } = state;
   const { notes } = state.state;
   const trusted = new TrustedPeers(self, identity.introduction);
   const connected = new ConnectedPeers(network, trusted);
-  const events = new ClusterEvents(memberEvents, (intervalMs) => connected.stretch(intervalMs));
+  const events = new ClusterEvents(clock, memberEvents, (intervalMs) => connected.stretch(intervalMs));
   const absences = new Absences();
   const consensus = createConsensus(options, state);
   const newcomers = new Newcomers(notes, trusted);
   const directory = new MemberDirectory({ ...options, notes, consensus, trusted, newcomers });
-  const progress = new ReplicationProgress(consensus, connected, events);
-  const streams = new MemberStreams({ network, consensus, directory, connected, progress, events });
+  const progress = new ReplicationProgress(clock, consensus, connected, events);
+  const streams = new MemberStreams({ clock, network, consensus, directory, connected, progress, events });
   const shared = {
+    clock,
+    random,
     self,
     identity,
     network,
@@ -114,6 +119,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     guests: admissions.guests,
   });
   const snapshots = new Snapshots({
+    clock,
     store: state.snapshots,
     network,
     raft: () => consensus.status(),
@@ -123,21 +129,21 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     failed: (error) => console.error(`raftpad: a snapshot failed and will be retried: ${messageOf(error)}`),
   });
   const divergence = new Divergence({ ...shared, policy: options.digests });
-  const noteListChanges = new NoteListChanges(memberEvents);
-  const draftLinks = new DraftLinks({ network, disk });
+  const noteListChanges = new NoteListChanges(clock, memberEvents);
+  const draftLinks = new DraftLinks({ clock, network, disk });
   const documents = new Documents({
     ...shared,
     editor: self,
     outbox,
     unsent,
-    rejectedTexts: new RejectedTexts({ found: options.found, directory, events }),
+    rejectedTexts: new RejectedTexts({ clock, found: options.found, directory, events }),
     disk,
     recovery,
     draftLinks,
     noteList: noteListChanges,
   });
-  const mends = new MendWatch({ self, documents, memberEvents });
-  const noteIndex = new NoteIndex({ notes, documents });
+  const mends = new MendWatch({ clock, self, documents, memberEvents });
+  const noteIndex = new NoteIndex({ clock, notes, documents });
   const noteList = new NoteList({ ...shared, documents });
   return {
     ...shared,
@@ -151,7 +157,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     invitations,
     snapshots,
     divergence,
-    quarantine: new Quarantine({ consensus, divergence, snapshots, connected, network }),
+    quarantine: new Quarantine({ clock, consensus, divergence, snapshots, connected, network }),
     documents,
     draftLinks,
     images: new Images({ ...shared, attachments, documents, outbox, disk, divergence, noteListChanges }),
@@ -161,13 +167,13 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     mends,
     versions: new NoteVersions({ ...shared, documents, mends }),
     noteIndex,
-    noteLinks: new NoteLinks({ notes, documents, noteIndex, consensus }),
-    search: new NoteSearch({ notes, documents, noteList }),
+    noteLinks: new NoteLinks({ clock, notes, documents, noteIndex, consensus }),
+    search: new NoteSearch({ clock, notes, documents, noteList }),
     disk,
     diskQuorum: new DiskQuorum({ self, disk, consensus, connected }),
-    shutdown: new GracefulShutdown(self, consensus, connected),
+    shutdown: new GracefulShutdown(clock, self, consensus, connected),
     progress,
-    logChanges: new Throttle(logIntervalMs, () => memberEvents.logChanged.emit()),
+    logChanges: new Throttle(clock, logIntervalMs, () => memberEvents.logChanged.emit()),
   };
 }
 
@@ -224,7 +230,7 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
   const { consensus, invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams } = parts;
   const { documents, presence, images, snapshots, noteListChanges, search, logChanges } = parts;
   // The next start then shows the same notes, even without the other members. A disk that hangs must not delay the stop.
-  await Promise.race([consensus.persistCommitIndex(), delay(persistTimeoutMs, undefined, { ref: false })]);
+  await Promise.race([consensus.persistCommitIndex(), backgroundDelay(parts.clock, persistTimeoutMs)]);
   consensus.stop(
     new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),
   );
@@ -239,20 +245,20 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
 }
 
 function createConsensus(options: ClusterOptions, { log, state, store }: OpenedCluster): Consensus {
-  const { identity, network, session, awayMs, snapshots, metrics } = options;
+  const { clock, random, identity, network, session, awayMs, snapshots, metrics } = options;
   // The closure must not contain `state`: see `createParts`.
   const { notes } = state;
   const raft = new Raft({
     mostMembers: () => mostMembers(notes.featureLevel),
     self: network.self,
-    random: Math.random,
+    random: random.fraction,
     timing: { ...lanTiming, awayMs },
     restored: { ...log, snapshot: state.snapshot },
-    now: performance.now(),
+    now: clock.awakeMs(),
     trailingEntries: snapshots.trailingEntries,
     ...(identity.introduction === null ? {} : { joinedAt: joinPositionOf(identity.introduction) }),
   });
-  return new Consensus({ raft, store, session, network, diskWrites: metrics.diskWrites });
+  return new Consensus({ clock, raft, store, session, network, diskWrites: metrics.diskWrites });
 }
 
 /** Captures everything that is applied now. Null: nothing is applied, or this member stops. */

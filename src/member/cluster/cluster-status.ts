@@ -30,7 +30,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     snapshotIndex: raft.snapshotIndex,
     agreement: divergence.agreement(),
     disk: disk.status(),
-    lostMajority: recovery.lostMajority(Date.now()),
+    lostMajority: recovery.lostMajority(parts.clock.dateMs()),
     recovery: recovery.line(),
     elsewhere: recovery.elsewhere(),
     snapshotTransfers: snapshots.transfers().map(({ peer, ...transfer }) => ({ ...transfer, member: peer })),

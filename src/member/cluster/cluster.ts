@@ -109,7 +109,7 @@ export class Cluster {
   /** Removes members. Resolves when that is committed. This laptop may be one of them. */
   async remove(members: readonly MemberId[], timeoutMs: number): Promise<void> {
     const { consensus } = this.parts;
-    const deadlineMs = performance.now() + timeoutMs;
+    const deadlineMs = this.parts.clock.awakeMs() + timeoutMs;
     const { leader } = consensus.status();
     if (leader !== null && members.includes(leader)) {
       // The others then need no election timeout. A leader that fails to do this now does it after its removal.
@@ -118,7 +118,7 @@ export class Cluster {
       });
     }
     const changes = members.map((member) => ({ type: 'remove', member }) as const);
-    await consensus.change(changes, Math.max(1, deadlineMs - performance.now()));
+    await consensus.change(changes, Math.max(1, deadlineMs - this.parts.clock.awakeMs()));
   }
 
   /** A member is about to send a snapshot. */

@@ -1,6 +1,6 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { quorumOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
+import { backgroundDelay, type Clock, type Timer } from '../../system/clock.ts';
 import type { ConnectedPeers } from './membership/peers/connected-peers.ts';
 import type { Consensus } from '../raft/consensus.ts';
 
@@ -20,12 +20,19 @@ const pollMs = 10;
  * timeout. `src/raft/voter-presence.ts` has the rules; this class asks for them and waits.
  */
 export class GracefulShutdown {
+  readonly #clock: Clock;
   readonly #self: MemberId;
   readonly #consensus: Pick<Consensus, 'status' | 'input'>;
   readonly #connected: Pick<ConnectedPeers, 'has'>;
-  #wakeTimer: NodeJS.Timeout | null = null;
+  #wakeTimer: Timer | null = null;
 
-  constructor(self: MemberId, consensus: Pick<Consensus, 'status' | 'input'>, connected: Pick<ConnectedPeers, 'has'>) {
+  constructor(
+    clock: Clock,
+    self: MemberId,
+    consensus: Pick<Consensus, 'status' | 'input'>,
+    connected: Pick<ConnectedPeers, 'has'>,
+  ) {
+    this.#clock = clock;
     this.#self = self;
     this.#consensus = consensus;
     this.#connected = connected;
@@ -33,7 +40,7 @@ export class GracefulShutdown {
 
   /** Resolves when this laptop may stop, at the latest after `limitMs`. It wants no vote until `wake`. */
   async begin(limitMs = shutdownLimitMs): Promise<ShutdownResult> {
-    const deadlineMs = performance.now() + limitMs;
+    const deadlineMs = this.#clock.awakeMs() + limitMs;
     this.#cancelWake();
     this.#consensus.input({ type: 'rest', resting: true });
     for (;;) {
@@ -41,15 +48,15 @@ export class GracefulShutdown {
       if (rest !== 'awake' && rest !== 'waiting') return rest;
       // The core ignores the request if it has stopped already.
       if (rest === 'awake' || !this.#hasQuorum()) return 'alone';
-      if (performance.now() >= deadlineMs) return 'late';
-      await delay(pollMs, undefined, { ref: false });
+      if (this.#clock.awakeMs() >= deadlineMs) return 'late';
+      await backgroundDelay(this.#clock, pollMs);
     }
   }
 
   /** Like `begin`, before the laptop sleeps. If it is still awake after `awakeAgainMs`, it wants its vote back. */
   async sleep(limitMs: number, awakeAgainMs: number): Promise<ShutdownResult> {
     const result = await this.begin(limitMs);
-    this.#wakeTimer = setTimeout(() => this.wake(), awakeAgainMs);
+    this.#wakeTimer = this.#clock.after(awakeAgainMs, () => this.wake());
     return result;
   }
 
@@ -69,7 +76,7 @@ export class GracefulShutdown {
   }
 
   #cancelWake(): void {
-    if (this.#wakeTimer !== null) clearTimeout(this.#wakeTimer);
+    this.#wakeTimer?.cancel();
     this.#wakeTimer = null;
   }
 }

@@ -58,7 +58,7 @@ export class PeerProtocol {
     const { connected, absences, diskQuorum, admissions, consensus, presence, events } = this.#parts;
     if (events.isOver) return;
     connected.delete(peer);
-    absences.disconnected(peer, Date.now());
+    absences.disconnected(peer, this.#parts.clock.dateMs());
     diskQuorum.peerDisconnected(peer);
     admissions.approvals.requests.forgetVia(peer);
     this.#parts.newcomers.disconnected(peer);

@@ -1,7 +1,8 @@
 import type { DiskStatus } from '../../api/contract.ts';
 import { errorCode } from '../../storage/errors.ts';
-import { freeSpace } from '../../storage/files/disk-space.ts';
+import type { FileLayer } from '../../storage/files/file-layer.ts';
 import type { SpaceState } from '../../storage/types.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { Emitter } from '../shared/emitter.ts';
 import { ApiError } from '../errors.ts';
 
@@ -21,14 +22,18 @@ export class Disk {
   readonly changed = new Emitter<void>();
   /** The data directory. */
   readonly path: string;
+  readonly #clock: Clock;
+  readonly #files: Pick<FileLayer, 'freeSpace'>;
   #log: SpaceState = 'ok';
   #outbox: SpaceState = 'ok';
   #freeBytes: number | null = null;
   #isNearlyFull = false;
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #stopped = false;
 
-  constructor(path: string) {
+  constructor(clock: Clock, files: Pick<FileLayer, 'freeSpace'>, path: string) {
+    this.#files = files;
+    this.#clock = clock;
     this.path = path;
   }
 
@@ -38,7 +43,7 @@ export class Disk {
 
   stop(): void {
     this.#stopped = true;
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer?.cancel();
   }
 
   logSpace(space: SpaceState): void {
@@ -68,13 +73,13 @@ export class Disk {
   }
 
   #wakeIn(ms: number): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#poll(), ms).unref();
+    this.#timer?.cancel();
+    this.#timer = this.#clock.after(ms, () => void this.#poll()).unref();
   }
 
   async #poll(): Promise<void> {
     // An error here does not mean that the disk is full.
-    const free = await freeSpace(this.path).catch(() => null);
+    const free = await this.#files.freeSpace(this.path).catch(() => null);
     if (this.#stopped) return;
     const before = JSON.stringify(this.status());
     this.#freeBytes = free?.freeBytes ?? null;

@@ -57,22 +57,32 @@ export async function openOrDiagnose(
 export async function openCluster(
   directory: Pick<
     DataDirectory,
-    'path' | 'logPath' | 'snapshotsPath' | 'outboxPath' | 'leftPath' | 'damagedPath' | 'files' | 'logSizes'
+    | 'path'
+    | 'logPath'
+    | 'snapshotsPath'
+    | 'outboxPath'
+    | 'leftPath'
+    | 'damagedPath'
+    | 'files'
+    | 'logSizes'
+    | 'clock'
+    | 'compression'
   >,
   record?: Pick<MemberRecord, 'file' | 'sealed'>,
 ): Promise<OpenedCluster> {
-  const { files, logSizes } = directory;
-  const disk = new Disk(directory.path);
-  const snapshots = await openSnapshotStore(directory.snapshotsPath, { files });
+  const { files, logSizes, clock, compression } = directory;
+  const disk = new Disk(clock, files, directory.path);
+  const snapshots = await openSnapshotStore(directory.snapshotsPath, { files, compression });
   const { store, restored } = await openLogStore(directory.logPath, {
     ...logSizes,
     files,
+    clock,
     mustExist: true,
     onSpace: (space) => disk.logSpace(space),
     onSealed: record && ((counter) => record.sealed(counter)),
   });
   try {
-    const state = await restoreNewest(snapshots, restored.base);
+    const state = await restoreNewest(clock, snapshots, restored.base);
     const { outbox, keptIn, unsent } = await openOutboxAnyway(directory, disk, record?.file.restored);
     const setAside: SetAside[] = keptIn === null ? [] : [{ what: 'outbox', keptIn }];
     if (snapshots.damaged.length > 0) {
@@ -91,12 +101,12 @@ export async function openCluster(
  * sent already, so the member must not send them. A majority never acknowledged them, so the member can start without them.
  */
 async function openOutboxAnyway(
-  directory: Pick<DataDirectory, 'outboxPath' | 'leftPath' | 'damagedPath' | 'files'>,
+  directory: Pick<DataDirectory, 'outboxPath' | 'leftPath' | 'damagedPath' | 'files' | 'clock'>,
   disk: Disk,
   isRestored = false,
 ): Promise<Pick<OpenedCluster, 'outbox' | 'unsent'> & { readonly keptIn: string | null }> {
-  const { outboxPath, files } = directory;
-  const options = { files, onSpace: (space: SpaceState) => disk.outboxSpace(space) };
+  const { outboxPath, files, clock } = directory;
+  const options = { files, clock, onSpace: (space: SpaceState) => disk.outboxSpace(space) };
   try {
     if (!isRestored) return { outbox: await openOutbox(outboxPath, options), keptIn: null, unsent: new Map() };
   } catch (error) {
@@ -109,10 +119,10 @@ async function openOutboxAnyway(
 }
 
 async function moveAside(
-  directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>,
+  directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files' | 'clock'>,
   paths: readonly string[],
 ): Promise<string> {
-  const keptIn = await unusedDamagedPath(directory, Date.now());
+  const keptIn = await unusedDamagedPath(directory, directory.clock.dateMs());
   await moveToArchive(directory, paths, keptIn);
   return keptIn;
 }

@@ -9,6 +9,7 @@ import type { OpenedSnapshots } from '../../storage/snapshot/snapshot-store.ts';
 import type { LogPosition, SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
 import { DecodeError, decoding } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
+import { nextTurn, type Clock } from '../../system/clock.ts';
 
 /** The state that a member starts from. The log contains all later changes. */
 export interface RestoredState {
@@ -39,12 +40,16 @@ export class SnapshotMissingError extends Error {
  *
  * @throws SnapshotMissingError, SnapshotError (the snapshot has a newer format)
  */
-export async function restoreNewest({ store, damaged }: OpenedSnapshots, base: LogPosition): Promise<RestoredState> {
+export async function restoreNewest(
+  clock: Clock,
+  { store, damaged }: OpenedSnapshots,
+  base: LogPosition,
+): Promise<RestoredState> {
   for (const stored of store.all) {
     if (stored.id.index < base.index) break;
     try {
       const snapshot = decodeSnapshotMetadata(stored.metadata);
-      return { snapshot, notes: await restoreStateFrom(store.read(stored.id), { origin: 'own' }) };
+      return { snapshot, notes: await restoreStateFrom(clock, store.read(stored.id), { origin: 'own' }) };
     } catch (error) {
       if (!isDamage(error)) throw error;
       console.error(`raftpad: the snapshot of entry ${stored.id.index} cannot be read: ${String(error)}`);
@@ -60,12 +65,13 @@ function isDamage(error: unknown): boolean {
 }
 
 /** Throws SnapshotDamagedError or SnapshotError. */
-export function restoreState(store: SnapshotStore, snapshot: StoredSnapshot): Promise<NotesState> {
-  return restoreStateFrom(store.read(snapshot.id));
+export function restoreState(clock: Clock, store: SnapshotStore, snapshot: StoredSnapshot): Promise<NotesState> {
+  return restoreStateFrom(clock, store.read(snapshot.id));
 }
 
 /** Restores a state from its bytes, and lets other work run in between. Throws SnapshotError, and errors of `pieces`. */
 export async function restoreStateFrom(
+  clock: Clock,
   pieces: AsyncIterable<Uint8Array>,
   { origin, progress }: { readonly origin?: SnapshotOrigin; readonly progress?: (bytes: number) => void } = {},
 ): Promise<NotesState> {
@@ -74,7 +80,7 @@ export async function restoreStateFrom(
   for await (const piece of pieces) {
     for (let at = 0; at < piece.length; at += bytesPerTurn) {
       restorer.push(piece.subarray(at, at + bytesPerTurn));
-      await nextTurn();
+      await nextTurn(clock);
     }
     bytes += piece.length;
     progress?.(bytes);
@@ -89,8 +95,8 @@ export class StateRestoration {
   readonly state: Promise<NotesState>;
   #failure: { readonly error: unknown } | null = null;
 
-  constructor(data: AsyncIterable<Uint8Array>) {
-    this.state = restoreStateFrom(data);
+  constructor(clock: Clock, data: AsyncIterable<Uint8Array>) {
+    this.state = restoreStateFrom(clock, data);
     this.state.catch((error: unknown) => (this.#failure = { error }));
   }
 
@@ -101,16 +107,11 @@ export class StateRestoration {
 }
 
 /** Lets other work run after each chunk, because encoding one chunk takes as long as handling many messages. */
-export async function* interruptible(chunks: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* interruptible(clock: Clock, chunks: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for (const chunk of chunks) {
     yield chunk;
-    await nextTurn();
+    await nextTurn(clock);
   }
-}
-
-/** Resolves after all events that are already waiting. */
-export function nextTurn(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
 }
 
 export function encodeSnapshotMetadata(snapshot: SnapshotMetadata): Uint8Array {

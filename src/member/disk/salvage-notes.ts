@@ -12,6 +12,7 @@ import {
 } from '../../raft/types.ts';
 import type { SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
+import { systemClock } from '../../system/clock.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
 import { noteRecovery } from '../raft/note-recovery.ts';
 import { messageOf } from '../errors.ts';
@@ -71,7 +72,10 @@ async function newestReadable(
     for (const error of damaged) missing.push(shortened(error.message));
     for (const stored of store.all) {
       try {
-        return { snapshot: decodeSnapshotMetadata(stored.metadata), notes: await restoreState(store, stored) };
+        return {
+          snapshot: decodeSnapshotMetadata(stored.metadata),
+          notes: await restoreState(systemClock, store, stored),
+        };
       } catch (error) {
         missing.push(shortened(`The snapshot of entry ${stored.id.index} cannot be read: ${messageOf(error)}`));
       }

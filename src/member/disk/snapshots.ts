@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { Network } from '../../network/network.ts';
 import type { SnapshotOffer, SnapshotReception } from '../../network/types.ts';
 import { SnapshotError } from '../../notes/encoding/snapshot-error.ts';
@@ -17,14 +16,9 @@ import {
 } from '../../raft/types.ts';
 import { DiskFullError, SnapshotDamagedError } from '../../storage/errors.ts';
 import type { SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
+import { backgroundDelay, nextTurn, type Clock } from '../../system/clock.ts';
 import { Emitter } from '../shared/emitter.ts';
-import {
-  decodeSnapshotMetadata,
-  encodeSnapshotMetadata,
-  interruptible,
-  nextTurn,
-  StateRestoration,
-} from './restore-state.ts';
+import { decodeSnapshotMetadata, encodeSnapshotMetadata, interruptible, StateRestoration } from './restore-state.ts';
 
 type SendEffect = Extract<Effect, { type: 'send-snapshot' }>;
 type ReceiveEffect = Extract<Effect, { type: 'receive-snapshot' }>;
@@ -43,6 +37,7 @@ export interface WantedSnapshot {
 }
 
 export interface SnapshotsOptions {
+  readonly clock: Clock;
   readonly store: SnapshotStore;
   readonly network: Pick<Network, 'sendSnapshot'>;
   readonly raft: () => Pick<RaftStatus, 'appliedIndex' | 'snapshotIndex' | 'bytesSinceSnapshot'>;
@@ -119,7 +114,7 @@ export class Snapshots {
 
   /** Call this after each applied entry. */
   takeIfDue(): void {
-    if (this.#taking !== null || !this.#isTrusted() || performance.now() < this.#notBeforeMs) return;
+    if (this.#taking !== null || !this.#isTrusted() || this.#options.clock.awakeMs() < this.#notBeforeMs) return;
     const { appliedIndex, snapshotIndex, bytesSinceSnapshot } = this.#options.raft();
     const { policy, store } = this.#options;
     const enoughBytes = Math.max(policy.everyBytes, (store.newest?.id.bytes ?? 0) / 2);
@@ -136,7 +131,7 @@ export class Snapshots {
     try {
       through = await this.#take();
     } catch (error) {
-      this.#notBeforeMs = performance.now() + retryTakeMs;
+      this.#notBeforeMs = this.#options.clock.awakeMs() + retryTakeMs;
       this.#options.failed(error);
     } finally {
       this.#taking = null;
@@ -164,11 +159,15 @@ export class Snapshots {
 
   /** Returns the index of the snapshot. Null: no snapshot was taken. */
   async #take(): Promise<LogIndex | null> {
-    await nextTurn(); // the current step of the core must end first
+    await nextTurn(this.#options.clock); // the current step of the core must end first
     const captured = this.#isDistrusted ? null : this.#options.capture();
     if (captured === null) return null;
     const { metadata, state } = captured;
-    await this.#options.store.write(metadata, encodeSnapshotMetadata(metadata), interruptible(state.chunks()));
+    await this.#options.store.write(
+      metadata,
+      encodeSnapshotMetadata(metadata),
+      interruptible(this.#options.clock, state.chunks()),
+    );
     if (!this.#isTrusted()) return null;
     this.#options.input({ type: 'snapshot-taken', snapshot: metadata });
     return metadata.index;
@@ -187,7 +186,7 @@ export class Snapshots {
       .catch(async (error: unknown) => {
         if (!isCurrent()) return; // replaced by a newer attempt
         this.#options.failed(error);
-        await delay(retrySendMs, undefined, { ref: false });
+        await backgroundDelay(this.#options.clock, retrySendMs);
         if (isCurrent()) this.#options.input({ type: 'snapshot-send-failed', to, term, session });
       })
       .finally(() => {
@@ -265,7 +264,7 @@ export class Snapshots {
     const key = `from ${from}`;
     const { index, totalBytes } = offer;
     const sink = await this.#options.store.sink({ ...offer, bytes: totalBytes });
-    const restoration = new StateRestoration(sink.data());
+    const restoration = new StateRestoration(this.#options.clock, sink.data());
     let writtenBytes = sink.offset;
     const progressed = (): void =>
       this.#progressed(key, { direction: 'receiving', peer: from, index, writtenBytes, totalBytes });

@@ -13,6 +13,7 @@ import { notesSource, type NotesSources } from './shared/notes-source.ts';
 import { importNotes, type Imported } from './import/note-import.ts';
 import { withLocalChanges } from './local-backup.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
+import { systemClock } from '../../system/clock.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
 
 export interface BackupsOptions extends NotesSources {
@@ -84,7 +85,7 @@ export class Backups {
 
 /** An import has no history, so the images of earlier versions stay out of the cluster. */
 async function importImages({ parts }: Cluster, file: BackupFile, notes: NotesState): Promise<void> {
-  const shown = await collectReferences(referencesInTexts(notes));
+  const shown = await collectReferences(systemClock, referencesInTexts(notes));
   for await (const [content, described] of attachmentsOf(file)) {
     if (shown.has(described.name)) await parts.attachments.add(content, described);
   }

@@ -7,6 +7,7 @@ import { splitChanges } from '../../notes/text/split-changes.ts';
 import { changeBetweenTexts } from '../../notes/stamps/difference.ts';
 import { limits, type Command, type NoteId } from '../../notes/types.ts';
 import { asLogIndex } from '../../raft/types.ts';
+import { systemClock } from '../../system/clock.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import { localPast, localVersions, type LocalPast } from '../cluster/editing/local-versions.ts';
 import { interruptible, restoreStateFrom } from '../disk/restore-state.ts';
@@ -43,11 +44,17 @@ export async function withLocalChanges(source: BackupSource, parts: LocalParts):
   const unopened = noteList.lines().filter(({ note, waiting }) => waiting && documents.local(note) === null);
   const authors = newcomers.all();
 
-  const copy = new PrivateLog(await restoreStateFrom(interruptible(captured.state.chunks())), captured.index, self);
+  const copy = new PrivateLog(
+    await restoreStateFrom(systemClock, interruptible(systemClock, captured.state.chunks())),
+    captured.index,
+    self,
+  );
   copy.notes.configured([self, ...authors.map(({ member }) => member)]);
   for (const author of authors) copy.commit({ type: 'introduce-member', ...author, addresses: [], featureLevel: 1 });
   let waiting = unopened.length;
-  await runInSlices(shown.values(), sliceMs, { each: (each) => void (waiting += copy.take(each) ? 0 : 1) });
+  await runInSlices(systemClock, shown.values(), sliceMs, {
+    each: (each) => void (waiting += copy.take(each) ? 0 : 1),
+  });
   const capture = () => ({ index: asLogIndex(copy.index), state: copy.notes.capture() });
   return { ...source, notes: copy.notes, capture, waiting };
 }

@@ -55,15 +55,19 @@ export function bootstrapFromNotes(notes: NotesState, backup: BackupFile, cluste
       configurationIndex: index,
       sessions: [],
     };
-    const { store } = await openSnapshotStore(directory.snapshotsPath, { files: directory.files });
-    await store.write(snapshot, encodeSnapshotMetadata(snapshot), interruptible(notes.capture().chunks()));
+    const { store } = await openSnapshotStore(directory.snapshotsPath, directory);
+    await store.write(
+      snapshot,
+      encodeSnapshotMetadata(snapshot),
+      interruptible(directory.clock, notes.capture().chunks()),
+    );
     const hardState = { epoch: 0, term, votedFor: self, commitIndex: index };
     await writeLog(directory, { resetTo: { index, term }, truncateFrom: null, entries: [], hardState, mustSync: true });
   };
 }
 
-async function restoreImages({ attachmentsPath, files }: DataDirectory, backup: BackupFile): Promise<void> {
-  const attachments = new AttachmentStore(attachmentsPath, files);
+async function restoreImages({ attachmentsPath, files, clock }: DataDirectory, backup: BackupFile): Promise<void> {
+  const attachments = new AttachmentStore(attachmentsPath, files, clock);
   try {
     for await (const [content, described] of attachmentsOf(backup)) await attachments.addCopy(content, described);
     await attachments.close();
@@ -84,6 +88,6 @@ async function writeLog(directory: DataDirectory, write: LogWrite): Promise<void
   }
 }
 
-function openLog({ logPath, logSizes, files }: DataDirectory): Promise<OpenedLog> {
-  return openLogStore(logPath, { ...logSizes, files });
+function openLog({ logPath, logSizes, files, clock }: DataDirectory): Promise<OpenedLog> {
+  return openLogStore(logPath, { ...logSizes, files, clock });
 }

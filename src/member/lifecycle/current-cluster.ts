@@ -3,6 +3,8 @@ import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { FoundTextStore } from '../../storage/found-text-store.ts';
+import type { Clock } from '../../system/clock.ts';
+import type { Randomness } from '../../system/randomness.ts';
 import { AttachmentStore } from '../cluster/images/attachment-store.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { DigestPolicy } from '../cluster/divergence/divergence.ts';
@@ -21,6 +23,8 @@ import type { StartCounters } from '../disk/start-counters.ts';
 
 /** The parts of a member that exist with or without a cluster. */
 export interface MemberParts {
+  readonly clock: Clock;
+  readonly random: Randomness;
   readonly directory: DataDirectory;
   readonly record: MemberRecord;
   readonly network: Network;
@@ -71,13 +75,15 @@ export class CurrentCluster {
 
   /** Takes part in the cluster that `member.json` names. `opened`: its files, if they are open already. */
   async enter(opened?: OpenedCluster): Promise<Cluster> {
-    const { record, directory, network, starts, events, metrics, foundTextStore } = this.#parts;
+    const { clock, random, record, directory, network, starts, events, metrics, foundTextStore } = this.#parts;
     // The cluster remembers the sequence numbers of this laptop's last session, and would ignore reused ones as duplicates.
     await record.startSession();
     const { cluster: identity, session, repair, diverged = null } = record.file;
     if (identity === null) throw new Error('no cluster to enter');
     const options = {
       ...this.#policies,
+      clock,
+      random,
       identity: identityOf(identity),
       session,
       network,
@@ -85,7 +91,7 @@ export class CurrentCluster {
       starts,
       metrics,
       found: { texts: foundTextStore, directory },
-      attachments: new AttachmentStore(directory.attachmentsPath, directory.files),
+      attachments: new AttachmentStore(directory.attachmentsPath, directory.files, clock),
       ownName: () => record.file.name,
       isRepair: repair !== undefined,
       diverged,
@@ -99,7 +105,7 @@ export class CurrentCluster {
     cluster.parts.quarantine.reloadable.listen(() => {
       this.transitions.run(() => this.#reload(cluster)).catch((error: unknown) => events.halt(error));
     });
-    const throttle = new Throttle(saveMembersIntervalMs, () => void this.#saveMembers(cluster));
+    const throttle = new Throttle(clock, saveMembersIntervalMs, () => void this.#saveMembers(cluster));
     this.#memberThrottle = throttle;
     cluster.parts.streams.changed.listen(() => throttle.ask());
     this.entered.emit(cluster);

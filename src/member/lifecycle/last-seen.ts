@@ -5,6 +5,7 @@ import { membersOf } from '../../raft/configuration.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
 import { readWhole } from '../../storage/files/file-layer.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import { messageOf } from '../errors.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
@@ -24,13 +25,15 @@ type Sightings = z.infer<typeof sightings>;
  * member: a laptop that returns from a long journey must not take everybody else for gone.
  */
 export class LastSeen {
+  readonly #clock: Clock;
   readonly #directory: Pick<DataDirectory, 'path' | 'files'>;
   readonly #writes = new SerialQueue();
   #sightings: Sightings = {};
   #savedAtMs = 0;
   #stopWatching = (): void => undefined;
 
-  constructor(directory: Pick<DataDirectory, 'path' | 'files'>) {
+  constructor(clock: Clock, directory: Pick<DataDirectory, 'path' | 'files'>) {
+    this.#clock = clock;
     this.#directory = directory;
   }
 
@@ -49,10 +52,14 @@ export class LastSeen {
     };
     const stopListening = events.statusChanged.listen(look);
     // The status of an idle cluster may not change for weeks.
-    const timer = setInterval(() => events.updateStatus(), saveIntervalMs).unref();
+    const remind = (): void => {
+      events.updateStatus();
+      timer = this.#clock.after(saveIntervalMs, remind).unref();
+    };
+    let timer = this.#clock.after(saveIntervalMs, remind).unref();
     this.#stopWatching = () => {
       stopListening();
-      clearInterval(timer);
+      timer.cancel();
       look();
     };
   }
@@ -66,12 +73,12 @@ export class LastSeen {
   unseen(members: readonly MemberLine[]): MemberStatus['unseen'] {
     return members.flatMap(({ member, connected }) => {
       const sinceMs = this.#sightings[member]?.atMs ?? Infinity;
-      return !connected && Date.now() - sinceMs >= unseenAfterMs ? [{ member, sinceMs }] : [];
+      return !connected && this.#clock.dateMs() - sinceMs >= unseenAfterMs ? [{ member, sinceMs }] : [];
     });
   }
 
   #look({ self, consensus, connected }: ClusterParts): void {
-    const nowMs = Date.now();
+    const nowMs = this.#clock.dateMs();
     const sequences = new Map(consensus.snapshotMetadata()?.sessions);
     const before = this.#sightings;
     this.#sightings = {};
@@ -88,7 +95,7 @@ export class LastSeen {
   async #save(): Promise<void> {
     if (Object.keys(this.#sightings).length === 0) return;
     const { path, files } = this.#directory;
-    this.#savedAtMs = Date.now();
+    this.#savedAtMs = this.#clock.dateMs();
     const bytes = Buffer.from(JSON.stringify(this.#sightings));
     await this.#writes
       .run(() => writeFileDurably(join(path, fileName), bytes, files))

@@ -1,8 +1,8 @@
 import { basename, join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { clusterPaths, moveToArchive, unusedLeftPath } from '../../storage/archive.ts';
 import { originalsName } from '../../storage/earlier-files.ts';
 import type { KeptCopyRecord } from '../../storage/types.ts';
+import { delay } from '../../system/clock.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { noClusterError } from '../errors.ts';
 import type { Removal } from '../cluster/membership/admissions.ts';
@@ -45,7 +45,7 @@ export class Leaving {
             // The removal may be committed although the answer got lost.
             if (!force && !this.#wasRemoved) throw error;
           });
-          await delay(lingerMs);
+          await delay(this.#parts.clock, lingerMs);
         }
         return await this.#exit(cluster, null);
       } finally {
@@ -63,7 +63,7 @@ export class Leaving {
     this.#current.transitions
       .run(async () => {
         if (this.#current.cluster !== cluster) return;
-        await delay(lingerMs);
+        await delay(this.#parts.clock, lingerMs);
         await this.#exit(cluster, removal);
       })
       .catch((error: unknown) => this.#parts.events.halt(error));
@@ -102,7 +102,7 @@ export class Leaving {
     const { directory, record } = this.#parts;
     const { cluster, repair } = record.file;
     if (cluster === null) throw new Error('no cluster to leave');
-    const nowMs = Date.now();
+    const nowMs = this.#parts.clock.dateMs();
     // An interrupted rejoin may have moved some of the files already. The others must go to the same folder.
     const hasMovedFiles = repair?.over?.decided === true && !repair.letIn && repair.damage === null;
     const keptIn = hasMovedFiles

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import type { ClusterStatus, Phase } from '../../api/contract.ts';
 import { archiveCluster, hasClusterFiles } from '../../storage/archive.ts';
 import type { MemberFile } from '../../storage/types.ts';
@@ -130,7 +129,7 @@ export class Lifecycle implements ClusterEntry {
     await bootstrap(directory, network.self);
     await record.save({
       ...(name === undefined ? {} : { name }),
-      cluster: { id: randomBytes(16).toString('hex'), name: clusterName, introduction: null },
+      cluster: { id: this.#parts.random.bytes(16).toString('hex'), name: clusterName, introduction: null },
       epoch: 0,
       recovery: undefined,
       removed: null,
@@ -162,7 +161,7 @@ export class Lifecycle implements ClusterEntry {
   /** A crash before `member.json` was written leaves the files of an unfinished entry. */
   async #archiveUnfinished(): Promise<void> {
     const { directory } = this.#parts;
-    if (await hasClusterFiles(directory)) await archiveCluster(directory, 'unfinished', Date.now());
+    if (await hasClusterFiles(directory)) await archiveCluster(directory, 'unfinished', this.#parts.clock.dateMs());
   }
 
   /**
@@ -175,7 +174,7 @@ export class Lifecycle implements ClusterEntry {
       const { directory, record } = this.#parts;
       if (this.readOnly === null) throw new ApiError('refused', 'The cluster of this laptop is not damaged.');
       if (clusterName !== undefined) requireName(clusterName);
-      const backup = await this.readOnly.backUp(directory, Date.now());
+      const backup = await this.readOnly.backUp(directory, this.#parts.clock.dateMs());
       const anew = { ...backup, clusterName: clusterName ?? backup.clusterName };
       // A crash before this line leaves the laptop read-only. After it, the next start continues with the backup.
       await record.save({ cluster: null, removed: null, members: undefined, anew });

@@ -35,7 +35,7 @@ export class RecoverAlone {
       const plan = cluster.planRecovery(clusterName);
       await cluster.parts.documents.prepareRecovery();
       try {
-        await this.#current.reopen(cluster, () => recoverOnDisk(directory, record, plan, Math.random));
+        await this.#current.reopen(cluster, () => recoverOnDisk(directory, record, plan, this.#parts.random.fraction));
       } catch (error) {
         events.halt(error);
         throw error;

@@ -7,6 +7,7 @@ import { limits } from '../../notes/types.ts';
 import type { LogIndex } from '../../raft/types.ts';
 import type { BackupAttachment } from '../../storage/snapshot/backup-attachments.ts';
 import { BackupError, readBackup, writeBackup, type BackupFile } from '../../storage/snapshot/backup-file.ts';
+import { systemClock } from '../../system/clock.ts';
 import type { AttachmentReader } from '../cluster/images/attachment-store.ts';
 import { identifyAs, identifyImage, type Attachment } from '../cluster/images/identify-image.ts';
 import { collectReferences, referencesInHistory, referencesInTexts } from '../cluster/images/references.ts';
@@ -48,7 +49,7 @@ export async function saveBackup(source: BackupSource, path: string, savedBy: st
   const { index } = captured;
   const notes = state.notes().length;
   // A backup has no bin, so it must not reveal the images of deleted notes either.
-  const names = await collectReferences(referencesInHistory(state, state.texts()));
+  const names = await collectReferences(systemClock, referencesInHistory(state, state.texts()));
   const absent = new Set<string>();
   async function* attachments(): AsyncGenerator<BackupAttachment> {
     for (const name of names) {
@@ -65,10 +66,10 @@ export async function saveBackup(source: BackupSource, path: string, savedBy: st
     notes,
     missing: missing === null ? null : [...missing],
   });
-  const data = interruptible(captured.state.forBackup().chunks());
+  const data = interruptible(systemClock, captured.state.forBackup().chunks());
   try {
     const { bytes } = await writeBackup(path, index, Buffer.from(JSON.stringify(metadata)), data, attachments());
-    const { size: missingImages } = await collectReferences(referencesInTexts(state), absent);
+    const { size: missingImages } = await collectReferences(systemClock, referencesInTexts(state), absent);
     return { path, bytes, notes, index, waiting, missingImages };
   } catch (error) {
     throw fileError(error, 'file-unwritable');
@@ -129,7 +130,7 @@ function parseMetadata(bytes: Uint8Array): z.infer<typeof backupMetadata> | null
 /** Reads the notes of a backup. Calls `progress` with the number of bytes read, out of `plainBytes`. Throws ApiError. */
 export async function notesIn(file: BackupFile, progress: (bytes: number) => void): Promise<NotesState> {
   try {
-    if (!file.isEarlier) return await restoreStateFrom(file.data(), { progress });
+    if (!file.isEarlier) return await restoreStateFrom(systemClock, file.data(), { progress });
     const { convertBackup } = await import('../disk/conversion/earlier-snapshot.ts');
     return await convertBackup(file);
   } catch (error) {

@@ -11,6 +11,7 @@ import type {
   SnapshotMetadata,
 } from '../../raft/types.ts';
 import type { LogStore } from '../../storage/types.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { ApiError } from '../errors.ts';
 import type { Durations } from '../monitoring/metrics/durations.ts';
 import { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
@@ -21,6 +22,7 @@ import { Proposals, type AppliedCommand } from './proposals.ts';
 import { RaftDriver, type Replica } from './raft-driver.ts';
 
 export interface ConsensusOptions {
+  readonly clock: Clock;
   readonly raft: Raft;
   readonly store: LogStore;
   /** The number of this start. It must be durable: command numbers begin with it. */
@@ -40,11 +42,11 @@ export class Consensus {
   readonly #transfers: LeadershipTransfer;
 
   constructor(options: ConsensusOptions) {
-    const clock = (): number => performance.now();
+    const { clock } = options;
     this.#raft = options.raft;
     this.recorder = new TraceRecorder(options.raft);
-    this.#driver = new RaftDriver({ ...options, clock, recorder: this.recorder });
-    this.#proposals = new Proposals((payload) => this.#driver.propose(payload));
+    this.#driver = new RaftDriver({ ...options, recorder: this.recorder });
+    this.#proposals = new Proposals(clock, (payload) => this.#driver.propose(payload));
     this.#changes = new MembershipChanges({
       change: (changes, timeoutMs) => this.#driver.change(changes, timeoutMs),
       clock,

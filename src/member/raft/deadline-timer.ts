@@ -1,19 +1,21 @@
+import type { Clock, Timer } from '../../system/clock.ts';
+
 /**
  * Calls `onDeadline` at the time that was set last. Nearly every message moves that time: a leader postpones its follower's
  * election, for example. Setting a timer costs more than looking at the clock when it fires. So a running timer is replaced
  * only if it would fire too late.
  */
 export class DeadlineTimer {
-  readonly #clock: () => number;
+  readonly #clock: Clock;
   readonly #onDeadline: () => void;
   #dueMs: number | null = null;
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #firesAtMs = 0;
   /** The deadline has passed. `onDeadline` is called at the end of this turn. */
   #isDue = false;
 
-  /** @param clock milliseconds; `set` uses the same clock */
-  constructor(clock: () => number, onDeadline: () => void) {
+  /** @param clock its `awakeMs` is the time of `set` */
+  constructor(clock: Clock, onDeadline: () => void) {
     this.#clock = clock;
     this.#onDeadline = onDeadline;
   }
@@ -27,26 +29,26 @@ export class DeadlineTimer {
 
   stop(): void {
     this.#dueMs = null;
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#timer = null;
   }
 
   #arm(dueMs: number): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#firesAtMs = dueMs;
     // Rounded up, because a timer that fires a fraction of a millisecond early would have to be set again.
-    const delayMs = Math.max(0, Math.ceil(dueMs - this.#clock()));
-    this.#timer = setTimeout(() => this.#onTimer(), delayMs);
+    const delayMs = Math.max(0, Math.ceil(dueMs - this.#clock.awakeMs()));
+    this.#timer = this.#clock.after(delayMs, () => this.#onTimer());
   }
 
   #onTimer(): void {
     this.#timer = null;
     if (this.#dueMs === null) return;
-    if (this.#dueMs > this.#clock()) return this.#arm(this.#dueMs);
+    if (this.#dueMs > this.#clock.awakeMs()) return this.#arm(this.#dueMs);
     // Messages that wait on the sockets come first. A process that was paused must hear its leader before it decides that
     // the leader is silent.
     this.#isDue = true;
-    setImmediate(() => {
+    this.#clock.afterTurn(() => {
       this.#isDue = false;
       if (this.#dueMs !== null) this.#onDeadline();
     });

@@ -1,4 +1,5 @@
 import type { MemberId, TransferOutcome } from '../../raft/types.ts';
+import { delay, type Clock } from '../../system/clock.ts';
 import { ApiError, busyError, noMajorityError, timeoutError } from '../errors.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
 
@@ -7,7 +8,7 @@ type Refusal = Extract<TransferOutcome, { type: 'refused' }>['reason'];
 export interface LeadershipTransferOptions {
   /** Asks the leader once. Rejects with an ApiError if no answer comes in time. */
   readonly transfer: (to: MemberId | null, timeoutMs: number) => Promise<TransferOutcome>;
-  readonly clock: () => number;
+  readonly clock: Clock;
 }
 
 /** The core completes or gives up a transfer within an election timeout. */
@@ -26,19 +27,19 @@ export class LeadershipTransfer {
   /** Resolves with the new leader. `to` null: the voter with the longest log. */
   async run(to: MemberId | null, timeoutMs: number): Promise<MemberId> {
     const { transfer, clock } = this.#options;
-    const deadlineMs = clock() + timeoutMs;
+    const deadlineMs = clock.awakeMs() + timeoutMs;
     let attemptsToElect = 0;
     for (;;) {
-      const outcome = await transfer(to, Math.max(1, deadlineMs - clock()));
+      const outcome = await transfer(to, Math.max(1, deadlineMs - clock.awakeMs()));
       if (outcome.type === 'transferred') return outcome.leader;
       if (outcome.type === 'already') return already(to);
       const { reason } = outcome;
       if (reason === 'timeout') attemptsToElect += 1;
-      const isOver = clock() + retryMs >= deadlineMs;
+      const isOver = clock.awakeMs() + retryMs >= deadlineMs;
       if (isRetryable(reason)) {
         if (isOver) throw lateError(reason, timeoutMs);
       } else if (isOver || reason !== 'timeout' || attemptsToElect === mostAttemptsToElect) throw failedError(reason);
-      await new Promise((resolve) => setTimeout(resolve, retryMs));
+      await delay(this.#options.clock, retryMs);
     }
   }
 }

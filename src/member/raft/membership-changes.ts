@@ -1,5 +1,6 @@
 import { limits } from '../../raft/limits.ts';
 import type { ChangeOutcome, ConfigurationChange } from '../../raft/types.ts';
+import { delay, type Clock } from '../../system/clock.ts';
 import { ApiError, busyError, noMajorityError, timeoutError } from '../errors.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
 
@@ -23,8 +24,7 @@ interface ChangeRequest {
 export interface MembershipChangesOptions {
   /** Asks the leader once. Rejects with an ApiError if no answer comes in time. */
   readonly change: (changes: readonly ConfigurationChange[], timeoutMs: number) => Promise<ChangeOutcome>;
-  /** Milliseconds on a clock that never goes back. */
-  readonly clock: () => number;
+  readonly clock: Clock;
 }
 
 /** The reasons for a retry usually go away within one commit. */
@@ -52,9 +52,9 @@ export class MembershipChanges {
     return new Promise((resolve, reject) => {
       const request: ChangeRequest = {
         changes,
-        deadlineMs: this.#options.clock() + timeoutMs,
+        deadlineMs: this.#options.clock.awakeMs() + timeoutMs,
         settle: (error) => {
-          clearTimeout(timer);
+          timer.cancel();
           request.isSettled = true;
           this.#waiting = this.#waiting.filter((other) => other !== request);
           if (error === null) resolve();
@@ -65,12 +65,12 @@ export class MembershipChanges {
         isSettled: false,
         alone: false,
       };
-      const timer = setTimeout(() => request.settle(this.#lateError(request, timeoutMs)), timeoutMs);
+      const timer = this.#options.clock.after(timeoutMs, () => request.settle(this.#lateError(request, timeoutMs)));
       this.#waiting.push(request);
       if (this.#isRunning) return;
       this.#isRunning = true;
       // Requests of one turn of the event loop share one change.
-      setImmediate(() => void this.#run());
+      this.#options.clock.afterTurn(() => void this.#run());
     });
   }
 
@@ -85,7 +85,7 @@ export class MembershipChanges {
       this.#waiting = this.#waiting.filter((request) => !group.includes(request));
       const mustWait = await this.#ask(group);
       this.#inFlight = [];
-      if (mustWait) await new Promise((resolve) => setTimeout(resolve, retryMs));
+      if (mustWait) await delay(this.#options.clock, retryMs);
     }
     this.#isRunning = false;
   }
@@ -112,7 +112,7 @@ export class MembershipChanges {
     const changes = group.flatMap((request) => request.changes);
     let outcome: ChangeOutcome;
     try {
-      outcome = await this.#options.change(changes, Math.max(1, deadlineMs - this.#options.clock()));
+      outcome = await this.#options.change(changes, Math.max(1, deadlineMs - this.#options.clock.awakeMs()));
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       for (const request of group) request.settle(error);

@@ -1,5 +1,6 @@
 import type { Command, NoEffectReason, Outcome } from '../../notes/types.ts';
 import type { Sequence } from '../../raft/types.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { encodeCommand, type DigestCommand } from './command-codec.ts';
 import { ApiError, timeoutError } from '../errors.ts';
 
@@ -21,13 +22,15 @@ interface Waiter {
 
 /** The commands of this run whose callers wait for a result. */
 export class Proposals {
+  readonly #clock: Clock;
   readonly #propose: (payload: Uint8Array) => Sequence;
   readonly #waiters = new Map<Sequence, Waiter>();
   /** One timer for all waiters. It fires at the first deadline or before. Nearly every command is applied long before its own. */
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #timerAtMs = Infinity;
 
-  constructor(propose: (payload: Uint8Array) => Sequence) {
+  constructor(clock: Clock, propose: (payload: Uint8Array) => Sequence) {
+    this.#clock = clock;
     this.#propose = propose;
   }
 
@@ -48,7 +51,7 @@ export class Proposals {
   #start(command: Command | DigestCommand, settle: Waiter['settle'], timeoutMs: number, what: string): void {
     // The waiter is registered in time: applying needs a durable write, which takes a turn of the event loop.
     const sequence = this.#propose(encodeCommand(command));
-    const deadlineMs = performance.now() + timeoutMs;
+    const deadlineMs = this.#clock.awakeMs() + timeoutMs;
     this.#waiters.set(sequence, { command, settle, what, timeoutMs, deadlineMs });
     this.#wakeBy(deadlineMs);
   }
@@ -93,12 +96,12 @@ export class Proposals {
     if (deadlineMs >= this.#timerAtMs) return;
     this.#clearTimer();
     this.#timerAtMs = deadlineMs;
-    this.#timer = setTimeout(() => this.#onTimer(), Math.max(1, Math.ceil(deadlineMs - performance.now())));
+    this.#timer = this.#clock.after(Math.max(1, Math.ceil(deadlineMs - this.#clock.awakeMs())), () => this.#onTimer());
   }
 
   #onTimer(): void {
     this.#clearTimer();
-    const nowMs = performance.now();
+    const nowMs = this.#clock.awakeMs();
     let nextMs = Infinity;
     for (const [sequence, { settle, what, timeoutMs, deadlineMs }] of this.#waiters) {
       if (deadlineMs > nowMs) {
@@ -112,7 +115,7 @@ export class Proposals {
   }
 
   #clearTimer(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#timer = null;
     this.#timerAtMs = Infinity;
   }

@@ -18,6 +18,7 @@ import {
   type TransferOutcome,
 } from '../../raft/types.ts';
 import type { LogStore } from '../../storage/types.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { ApiError, timeoutError } from '../errors.ts';
 import type { Durations } from '../monitoring/metrics/durations.ts';
 import type { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
@@ -32,8 +33,7 @@ export interface RaftDriverOptions {
   readonly store: LogStore;
   /** The number of this start. It must be durable before the driver exists. */
   readonly session: number;
-  /** Milliseconds on a clock that never goes back. */
-  readonly clock: () => number;
+  readonly clock: Clock;
   readonly network: Pick<Network, 'send'>;
   readonly recorder: Pick<TraceRecorder, 'stepped' | 'sent' | 'stored'>;
   /** Gets the duration of each durable write. */
@@ -59,7 +59,7 @@ export type SnapshotEffect = Extract<Effect, { type: 'install-snapshot' | 'send-
 interface Waiter<T> {
   readonly resolve: (value: T) => void;
   readonly reject: (error: Error) => void;
-  readonly timer: NodeJS.Timeout;
+  readonly timer: Timer;
 }
 
 /**
@@ -112,7 +112,7 @@ export class RaftDriver {
     this.#timer.stop();
     for (const waiters of [this.#changes, this.#transfers, this.#reads]) {
       for (const waiter of waiters.values()) {
-        clearTimeout(waiter.timer);
+        waiter.timer.cancel();
         waiter.reject(reason);
       }
       waiters.clear();
@@ -131,7 +131,7 @@ export class RaftDriver {
     try {
       let wakeAt: number | null = null;
       for (let next = this.#inputs.shift(); next !== undefined; next = this.#inputs.shift()) {
-        const result = this.#options.raft.step(next, this.#options.clock());
+        const result = this.#options.raft.step(next, this.#options.clock.awakeMs());
         wakeAt = result.wakeAt;
         this.#options.recorder.stepped(next, result.effects);
         for (const effect of result.effects) this.#carryOut(effect, replica);
@@ -228,11 +228,11 @@ export class RaftDriver {
       return Promise.reject(new ApiError('not-a-member', 'This member has stopped or left its cluster.'));
     const request = asRequestId(this.#nextRequest++);
     return new Promise<T>((resolve, reject) => {
-      const timer = setTimeout(() => {
+      const timer = this.#options.clock.after(timeoutMs, () => {
         waiters.delete(request);
         this.input({ type: 'forget', request });
         reject(timeoutError(what, timeoutMs));
-      }, timeoutMs);
+      });
       waiters.set(request, { resolve, reject, timer });
       this.input(input(request));
     });
@@ -245,10 +245,10 @@ export class RaftDriver {
         const write = { resetTo, truncateFrom, entries, hardState, mustSync };
         const { store, clock, diskWrites, recorder } = this.#options;
         const lastIndex = entries.at(-1)?.index ?? null;
-        const beganAtMs = clock();
+        const beganAtMs = clock.awakeMs();
         this.#lastWrite = store.write(write).then(
           () => {
-            const tookMs = clock() - beganAtMs;
+            const tookMs = clock.awakeMs() - beganAtMs;
             if (mustSync) diskWrites.add(tookMs);
             if (lastIndex !== null) recorder.stored(lastIndex, tookMs);
             this.#durable(persistId);
@@ -309,6 +309,6 @@ function settle<T>(waiters: Map<RequestId, Waiter<T>>, request: RequestId, value
   const waiter = waiters.get(request);
   if (waiter === undefined) return; // the call timed out
   waiters.delete(request);
-  clearTimeout(waiter.timer);
+  waiter.timer.cancel();
   waiter.resolve(value);
 }

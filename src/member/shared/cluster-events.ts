@@ -1,4 +1,5 @@
 import type { Notice } from '../../api/contract.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import type { ApiError } from '../errors.ts';
 import { Emitter, Throttle } from './emitter.ts';
 import type { MemberEvents } from './member-events.ts';
@@ -13,17 +14,21 @@ export class ClusterEvents {
   /** This member cannot continue, for example because its log cannot be written. The process must end. Emitted once. */
   readonly halted = new Emitter<ApiError>();
 
+  readonly #clock: Clock;
   readonly #member: MemberEvents;
   readonly #stretch: (intervalMs: number) => number;
-  readonly #status = new Throttle(
-    () => this.#stretch(statusIntervalMs),
-    () => this.statusChanged.emit(),
-  );
-  #counters: NodeJS.Timeout | undefined;
+  readonly #status: Throttle;
+  #counters: Timer | undefined;
   #isOver = false;
 
   /** @param stretch lengthens an interval in a large cluster, whose status is long */
-  constructor(member: MemberEvents, stretch = (intervalMs: number): number => intervalMs) {
+  constructor(clock: Clock, member: MemberEvents, stretch = (intervalMs: number): number => intervalMs) {
+    this.#clock = clock;
+    this.#status = new Throttle(
+      clock,
+      () => this.#stretch(statusIntervalMs),
+      () => this.statusChanged.emit(),
+    );
     this.#member = member;
     this.#stretch = stretch;
     this.statusChanged.listen(() => member.updateStatus());
@@ -45,10 +50,10 @@ export class ClusterEvents {
    */
   updateCounters(): void {
     if (this.#isOver) return;
-    this.#counters ??= setTimeout(() => {
+    this.#counters ??= this.#clock.after(this.#stretch(countersDelayMs), () => {
       this.#counters = undefined;
       this.updateStatus();
-    }, this.#stretch(countersDelayMs));
+    });
   }
 
   notice(notice: Notice): void {
@@ -65,6 +70,6 @@ export class ClusterEvents {
   stop(): void {
     this.#isOver = true;
     this.#status.stop();
-    clearTimeout(this.#counters);
+    this.#counters?.cancel();
   }
 }

@@ -1,3 +1,5 @@
+import type { Clock, Timer } from '../../system/clock.ts';
+
 /** Calls all listeners of one event. If a listener throws, the others still run, and the process reports the error. */
 export class Emitter<T> {
   readonly #listeners = new Set<(value: T) => void>();
@@ -22,12 +24,14 @@ export class Emitter<T> {
 
 /** Calls `run` after `ask`, at most once per `intervalMs`. */
 export class Throttle {
+  readonly #clock: Clock;
   readonly #run: () => void;
   readonly #intervalMs: () => number;
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #asked = false;
 
-  constructor(intervalMs: number | (() => number), run: () => void) {
+  constructor(clock: Clock, intervalMs: number | (() => number), run: () => void) {
+    this.#clock = clock;
     this.#intervalMs = typeof intervalMs === 'number' ? () => intervalMs : intervalMs;
     this.#run = run;
   }
@@ -36,11 +40,11 @@ export class Throttle {
     this.#asked = true;
     if (this.#timer !== null) return;
     // A timer combines all changes of the current turn into one event.
-    this.#timer = setTimeout(() => this.#fire(), 0);
+    this.#timer = this.#clock.after(0, () => this.#fire());
   }
 
   stop(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#timer = null;
     this.#asked = false;
   }
@@ -50,7 +54,7 @@ export class Throttle {
     if (!this.#asked) return;
     this.#asked = false;
     // Set the timer first, because `run` may call `ask`.
-    this.#timer = setTimeout(() => this.#fire(), this.#intervalMs());
+    this.#timer = this.#clock.after(this.#intervalMs(), () => this.#fire());
     this.#run();
   }
 }

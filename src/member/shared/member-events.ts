@@ -1,5 +1,6 @@
 import type { Events, Notice } from '../../api/contract.ts';
 import type { NoteId } from '../../notes/types.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { Emitter, Throttle } from './emitter.ts';
 
@@ -27,11 +28,16 @@ export class MemberEvents {
   /** Set this during an import, whose thousands of commits would keep the window drawing the status. */
   isBusy = false;
 
-  readonly #busyStatus = new Throttle(busyStatusIntervalMs, () => this.statusChanged.emit());
-  readonly #status = new Throttle(statusIntervalMs, () => this.statusChanged.emit());
+  readonly #busyStatus: Throttle;
+  readonly #status: Throttle;
   readonly #noticeReaders = new Set<object>();
   /** Notices wait here while nobody reads them, for example while the window is closed. */
   readonly #pendingNotices: Notice[] = [];
+
+  constructor(clock: Clock) {
+    this.#busyStatus = new Throttle(clock, busyStatusIntervalMs, () => this.statusChanged.emit());
+    this.#status = new Throttle(clock, statusIntervalMs, () => this.statusChanged.emit());
+  }
 
   /** Call this after each change of the status. */
   updateStatus(): void {

@@ -1,24 +1,28 @@
-import * as fs from 'node:fs';
-import { promisify } from 'node:util';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { DiskFullError } from '../errors.ts';
 import type { SpaceState } from '../types.ts';
 
 /** Retries writes to a full disk, and reports the disk space for a log or an outbox. */
 export class DiskSpace {
+  readonly #clock: Clock;
   readonly #onSpace: (space: SpaceState) => void;
   readonly #retryAfterMs: number;
   /** Called regularly while the disk is full. May try to reserve space and then `report` the result. */
   onRetry: () => void = () => undefined;
   #isAvailable = true;
   #space: SpaceState = 'ok';
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #wake: (() => void) | null = null;
   #isClosed = false;
 
-  constructor(options: {
-    readonly onSpace?: ((space: SpaceState) => void) | undefined;
-    readonly retryAfterMs?: number | undefined;
-  }) {
+  constructor(
+    clock: Clock,
+    options: {
+      readonly onSpace?: ((space: SpaceState) => void) | undefined;
+      readonly retryAfterMs?: number | undefined;
+    },
+  ) {
+    this.#clock = clock;
     this.#onSpace = options.onSpace ?? (() => undefined);
     this.#retryAfterMs = options.retryAfterMs ?? 1000;
   }
@@ -59,7 +63,7 @@ export class DiskSpace {
   /** Stops all retries. */
   close(): void {
     this.#isClosed = true;
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#wake?.();
   }
 
@@ -76,23 +80,17 @@ export class DiskSpace {
   #update(): void {
     const space: SpaceState = this.#wake !== null ? 'full' : this.#isAvailable ? 'ok' : 'reserve';
     if (!this.#isAvailable && !this.#isClosed) {
-      this.#timer ??= setTimeout(() => {
-        this.#timer = null;
-        this.onRetry();
-        this.#wake?.();
-        this.#update();
-      }, this.#retryAfterMs).unref();
+      this.#timer ??= this.#clock
+        .after(this.#retryAfterMs, () => {
+          this.#timer = null;
+          this.onRetry();
+          this.#wake?.();
+          this.#update();
+        })
+        .unref();
     }
     if (space === this.#space) return;
     this.#space = space;
     this.#onSpace(space);
   }
 }
-
-/** Returns the disk space that this user can still use on the disk of `path`. */
-export async function freeSpace(path: string): Promise<{ readonly freeBytes: number; readonly totalBytes: number }> {
-  const { bavail, blocks, bsize } = await statfs(path);
-  return { freeBytes: bavail * bsize, totalBytes: blocks * bsize };
-}
-
-const statfs = promisify<string, fs.StatsFs>((path, done) => fs.statfs(path, done));

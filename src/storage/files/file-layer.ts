@@ -20,6 +20,8 @@ export interface FileLayer {
   removeTree(path: string): Promise<void>;
   /** Makes the names in a directory durable. */
   syncDirectory(path: string): Promise<void>;
+  /** Returns the disk space that this user can still use on the disk of `path`. */
+  freeSpace(path: string): Promise<{ readonly freeBytes: number; readonly totalBytes: number }>;
 }
 
 /** `create` makes a new file, mode 0600, and rejects with code EEXIST if the name is taken. */
@@ -76,6 +78,10 @@ export const nodeFiles: FileLayer = {
       await close(fd);
     }
   },
+  async freeSpace(path) {
+    const { bavail, blocks, bsize } = await statfs(path);
+    return { freeBytes: bavail * bsize, totalBytes: blocks * bsize };
+  },
 };
 
 const open = promisify(fs.open);
@@ -86,6 +92,7 @@ const fstat = promisify(fs.fstat);
 const ftruncate = promisify(fs.ftruncate);
 const mkdir = promisify(fs.mkdir);
 const readdir = promisify<string, string[]>((path, done) => fs.readdir(path, done));
+const statfs = promisify<string, fs.StatsFs>((path, done) => fs.statfs(path, done));
 const unlink = promisify(fs.unlink);
 const rm = promisify((path: string, options: fs.RmOptions, done: fs.NoParamCallback) => fs.rm(path, options, done));
 /**

@@ -1,3 +1,4 @@
+import type { Clock, Timer } from '../../system/clock.ts';
 import { StorageFailedError } from '../errors.ts';
 
 interface Waiting<T> {
@@ -15,17 +16,19 @@ interface Waiting<T> {
  * failed fsync, the kernel may drop the pages and report success the next time.
  */
 export class GroupCommit<T> {
+  readonly #clock: Clock;
   readonly #path: string;
   readonly #commit: (batch: readonly T[]) => Promise<void>;
   #waiting: Waiting<T>[] = [];
   #urgentCount = 0;
   #running: Promise<void> | null = null;
-  #lateTimer: NodeJS.Timeout | null = null;
+  #lateTimer: Timer | null = null;
   #failure: StorageFailedError | null = null;
   #closing: Promise<void> | null = null;
 
   /** @param commit resolves when the batch is durable. Never called concurrently. */
-  constructor(path: string, commit: (batch: readonly T[]) => Promise<void>) {
+  constructor(clock: Clock, path: string, commit: (batch: readonly T[]) => Promise<void>) {
+    this.#clock = clock;
     this.#path = path;
     this.#commit = commit;
   }
@@ -69,7 +72,7 @@ export class GroupCommit<T> {
   }
 
   async #finish(): Promise<void> {
-    if (this.#lateTimer !== null) clearTimeout(this.#lateTimer);
+    this.#lateTimer?.cancel();
     while (this.#running !== null) await this.#running;
     if (this.#waiting.length > 0) await this.#drain(true);
   }
@@ -82,10 +85,10 @@ export class GroupCommit<T> {
     // Only late items wait, and no earlier item can still fail.
     for (const { settle } of this.#waiting) settle.resolve();
     if (this.#closing !== null || this.#waiting.length === 0) return;
-    this.#lateTimer ??= setTimeout(() => {
+    this.#lateTimer ??= this.#clock.after(lateMs, () => {
       this.#lateTimer = null;
       if (this.#running === null && this.#waiting.length > 0) this.#running = this.#drain(true);
-    }, lateMs);
+    });
     this.#lateTimer.unref();
   }
 

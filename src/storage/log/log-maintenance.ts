@@ -1,3 +1,4 @@
+import type { Clock, Timer } from '../../system/clock.ts';
 import { isDiskFull } from '../errors.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { segmentPath } from './segment-list.ts';
@@ -14,17 +15,19 @@ export interface MaintainedLog {
  * Seals the log shortly after a write and deletes obsolete segments, one task at a time and independent of the writes.
  */
 export class LogMaintenance {
+  readonly #clock: Clock;
   readonly #directory: string;
   readonly #seal: SealFile;
   readonly #files: FileLayer;
   readonly #sealAfterMs: number;
   #log: MaintainedLog | null = null;
   #obsolete: number[] = [];
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #turn: Promise<void> = Promise.resolve();
   #isClosed = false;
 
-  constructor(directory: string, seal: SealFile, files: FileLayer, sealAfterMs: number) {
+  constructor(clock: Clock, directory: string, seal: SealFile, files: FileLayer, sealAfterMs: number) {
+    this.#clock = clock;
     this.#directory = directory;
     this.#seal = seal;
     this.#files = files;
@@ -38,13 +41,15 @@ export class LogMaintenance {
   /** Schedules a seal after a write. Later writes share this seal. */
   sealSoon(): void {
     if (this.#isClosed) return;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = null;
-      // On a full disk, the previous seal remains valid.
-      void this.#enqueue(() => this.#writeSeal()).catch((error: unknown) => {
-        if (!isDiskFull(error)) this.#log?.fail(error);
-      });
-    }, this.#sealAfterMs).unref();
+    this.#timer ??= this.#clock
+      .after(this.#sealAfterMs, () => {
+        this.#timer = null;
+        // On a full disk, the previous seal remains valid.
+        void this.#enqueue(() => this.#writeSeal()).catch((error: unknown) => {
+          if (!isDiskFull(error)) this.#log?.fail(error);
+        });
+      })
+      .unref();
   }
 
   /** Marks segments before the start of the log for deletion. */
@@ -78,7 +83,7 @@ export class LogMaintenance {
   /** Writes a last seal if possible; otherwise the previous one remains valid. Never rejects. */
   async close(): Promise<void> {
     this.#isClosed = true;
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer?.cancel();
     await this.#enqueue(() => this.#writeSeal()).catch(() => undefined);
     await this.#seal.close();
   }

@@ -1,6 +1,7 @@
 import { makeDirectoryDurably, removeTemporaries } from '../files/durable-file.ts';
 import { DiskFullError, LogDamagedError } from '../errors.ts';
 import type { HardState, LogIndex } from '../../raft/types.ts';
+import { systemClock, type Clock } from '../../system/clock.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { GroupCommit } from '../files/group-commit.ts';
@@ -24,6 +25,7 @@ export interface LogStoreOptions {
   /** Disk space to reserve at a time. At least half of it remains for a full disk. */
   readonly spareBytes?: number;
   readonly files?: FileLayer;
+  readonly clock?: Clock;
   readonly onSpace?: (space: SpaceState) => void;
   readonly onSealed?: OnSealed | undefined;
   /** Time between a write and its seal. */
@@ -99,7 +101,8 @@ class SegmentedLogStore implements LogStore {
     options: LogStoreOptions,
     files: FileLayer,
   ): Promise<LogStore> {
-    const space = new DiskSpace(options);
+    const { clock = systemClock } = options;
+    const space = new DiskSpace(clock, options);
     const writerOptions: SegmentWriterOptions = {
       files,
       spareBytes: options.spareBytes ?? 512 * 1024,
@@ -120,7 +123,7 @@ class SegmentedLogStore implements LogStore {
       await files.syncDirectory(directory);
     }
     const seal = await SealFile.open(sealPath(directory), found.seal, files, options.onSealed);
-    const maintenance = new LogMaintenance(directory, seal, files, options.sealAfterMs ?? 200);
+    const maintenance = new LogMaintenance(clock, directory, seal, files, options.sealAfterMs ?? 200);
     const store = new SegmentedLogStore(
       directory,
       found,
@@ -157,7 +160,7 @@ class SegmentedLogStore implements LogStore {
     this.#segments = segments;
     this.#sequence = sequence;
     this.#durable = { last: sequence.last, hardState: sequence.hardState };
-    this.#group = new GroupCommit(directory, (batch) => this.#commit(batch));
+    this.#group = new GroupCommit(options.clock ?? systemClock, directory, (batch) => this.#commit(batch));
     this.#space.onRetry = () => this.#writer.reserveSpace({ always: true });
     this.#maintenance.attach({ currentSeal: () => this.#currentSeal(), fail: (error) => this.#group.fail(error) });
   }

@@ -1,17 +1,16 @@
 import { crc32c } from '../files/crc32c.ts';
 import { errorCode, NewerFormatError, SnapshotDamagedError } from '../errors.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
+import { compressChunk, decompressChunk, threadPoolCompression, type Compression } from './compression.ts';
 import {
   chunkHeaderBytes,
   chunkPlainBytes,
-  compress,
   decodeChunkHeader,
   decodeSnapshotHeader,
   decodeTrailer,
   encodeChunkHeader,
   encodeSnapshotHeader,
   encodeTrailer,
-  decompress,
   snapshotFormatVersion,
   snapshotHeaderBytes,
   trailerBytes,
@@ -24,6 +23,7 @@ export async function writeSnapshotFile(
   { index, term }: LogPosition,
   metadata: Uint8Array,
   data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  compression = threadPoolCompression,
 ): Promise<void> {
   const header = encodeSnapshotHeader({ index, term, metadataBytes: metadata.length });
   let check = crc32c(metadata, crc32c(header));
@@ -32,6 +32,7 @@ export async function writeSnapshotFile(
   let chunks = 0;
   let plainBytes = 0;
   let plainCheck = 0;
+  const compress = (plain: Uint8Array): Promise<Buffer> => compressChunk(compression, plain);
   for await (const [plain, stored] of workAhead(inChunks(data), compress)) {
     check = crc32c(stored, check);
     plainCheck = crc32c(plain, plainCheck);
@@ -81,20 +82,25 @@ export type Scanned =
   | { readonly type: 'whole'; readonly snapshot: StoredSnapshot }
   | { readonly type: 'damaged'; readonly validBytes: number; readonly reason: string };
 
+export interface ScanOptions {
+  /** Also checks that the data can be decompressed, which is only necessary for a file that was just written. */
+  readonly decompress: boolean;
+  readonly compression?: Compression;
+}
+
 /**
- * Reads a file and checks every byte. `decompress` also checks that the data can be decompressed, which is only
- * necessary for a file that was just written.
+ * Reads a file and checks every byte.
  *
  * @throws NewerFormatError
  */
 export async function scanSnapshotFile(
   path: string,
   files: Pick<FileLayer, 'open'>,
-  { decompress: doesDecompress }: { readonly decompress: boolean },
+  { decompress: doesDecompress, compression = threadPoolCompression }: ScanOptions,
 ): Promise<Scanned> {
   const file = await files.open(path, 'read');
   try {
-    return await scan(path, file, doesDecompress);
+    return await scan(path, file, doesDecompress, compression);
   } catch (error) {
     if (errorCode(error) !== 'EIO') throw error;
     return { type: 'damaged', validBytes: 0, reason: 'the disk reports a read error' };
@@ -103,7 +109,7 @@ export async function scanSnapshotFile(
   }
 }
 
-async function scan(path: string, file: OpenFile, doesDecompress: boolean): Promise<Scanned> {
+async function scan(path: string, file: OpenFile, doesDecompress: boolean, compression: Compression): Promise<Scanned> {
   const size = await file.size();
   let at = 0;
   const damaged = (reason: string): Scanned => ({ type: 'damaged', validBytes: at, reason });
@@ -154,7 +160,7 @@ async function scan(path: string, file: OpenFile, doesDecompress: boolean): Prom
     if (stored.length < chunk.storedBytes || check !== chunk.check) return damaged('the checksum of a chunk is wrong');
     if (doesDecompress) {
       // Two chunks are decompressed at the same time.
-      const plain = decompress(stored, chunk.plainBytes);
+      const plain = decompressChunk(compression, stored, chunk.plainBytes);
       plain.catch(() => undefined); // the error is reported by `checkPlain`
       const failure = await checkPlain();
       if (failure !== null) return damaged(failure);
@@ -184,11 +190,13 @@ export async function* readSnapshotData(
   path: string,
   id: SnapshotId,
   files: Pick<FileLayer, 'open'>,
+  compression = threadPoolCompression,
   arrival = completeFile,
 ): AsyncGenerator<Uint8Array> {
   const file = await files.open(path, 'read');
   try {
-    const plainOf = ({ stored, plainBytes }: StoredChunk): Promise<Buffer> => decompress(stored, plainBytes);
+    const plainOf = ({ stored, plainBytes }: StoredChunk): Promise<Buffer> =>
+      decompressChunk(compression, stored, plainBytes);
     for await (const [, plain] of workAhead(storedChunks(path, file, id, arrival), plainOf)) {
       yield plain;
       release(plain);
@@ -278,7 +286,7 @@ async function readAt(file: OpenFile, position: number, length: number): Promise
  * garbage collector otherwise looks through the whole heap after every few dozen megabytes.
  */
 export function release({ buffer, byteLength }: Uint8Array): void {
-  // `decompress` leaves one byte unused.
+  // `decompressChunk` leaves one byte unused.
   if (buffer.byteLength > byteLength + 1) return;
   if ('transfer' in buffer && typeof buffer.transfer === 'function') Reflect.apply(buffer.transfer, buffer, [0]);
 }

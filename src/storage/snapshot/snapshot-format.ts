@@ -13,8 +13,6 @@
  * Chunks are compressed with Brotli at quality 1. Measured on notes with one core: Brotli compresses 101 MB/s to 44 %
  * of the size and decompresses 151 MB/s; deflate at level 1 reaches 42 MB/s, 49 % and 165 MB/s. (Node 18 has no zstd.)
  */
-import { promisify } from 'node:util';
-import * as zlib from 'node:zlib';
 import { isCount } from '../../raft/types.ts';
 import { crc32c } from '../files/crc32c.ts';
 
@@ -121,27 +119,4 @@ export function decodeTrailer(bytes: Buffer): Trailer | null {
     check: bytes.readUInt32LE(24),
     plainCheck: bytes.readUInt32LE(28),
   };
-}
-
-const brotli = promisify<Uint8Array, zlib.BrotliOptions, Buffer>(zlib.brotliCompress);
-const unbrotli = promisify<Uint8Array, zlib.BrotliOptions, Buffer>(zlib.brotliDecompress);
-
-export function compress(plain: Uint8Array): Promise<Buffer> {
-  const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_SIZE_HINT } = zlib.constants;
-  // One large output buffer: otherwise, every 16 KiB of output need a round trip to the thread pool.
-  return brotli(plain, {
-    chunkSize: Math.max(4096, plain.length),
-    params: { [BROTLI_PARAM_QUALITY]: 1, [BROTLI_PARAM_SIZE_HINT]: plain.length },
-  });
-}
-
-/** Rejects if the result does not have `plainBytes` bytes. Never allocates more. */
-export async function decompress(stored: Uint8Array, plainBytes: number): Promise<Buffer> {
-  const plain = await unbrotli(stored, {
-    // Node allocates a second buffer of this size as soon as the first one is full.
-    chunkSize: Math.max(4096, plainBytes + 1),
-    maxOutputLength: Math.max(plainBytes, 1),
-  });
-  if (plain.length !== plainBytes) throw new Error(`a chunk has ${plain.length} instead of ${plainBytes} bytes`);
-  return plain;
 }

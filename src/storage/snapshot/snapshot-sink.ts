@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { DiskFullError, isDiskFull, SnapshotDamagedError } from '../errors.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
+import type { Compression } from './compression.ts';
 import { readSnapshotData, scanSnapshotFile } from './snapshot-file.ts';
 import { maxSnapshotBytes } from './snapshot-format.ts';
 import type { SnapshotId, SnapshotSink, StoredSnapshot } from '../types.ts';
@@ -16,6 +17,7 @@ export async function openSink(
   directory: string,
   id: SnapshotId,
   files: FileLayer,
+  compression: Compression,
   install: Install,
 ): Promise<SnapshotSink> {
   for (const number of [id.index, id.term, id.bytes, id.check]) {
@@ -39,7 +41,7 @@ export async function openSink(
     await file.close();
     throw error;
   }
-  return new PartialFile(path, file, id, offset, files, install);
+  return new PartialFile(path, file, id, offset, files, compression, install);
 }
 
 type Install = (partial: string, verified: StoredSnapshot | null) => Promise<StoredSnapshot>;
@@ -49,6 +51,7 @@ class PartialFile implements SnapshotSink {
   readonly #file: OpenFile;
   readonly #id: SnapshotId;
   readonly #files: FileLayer;
+  readonly #compression: Compression;
   readonly #install: Install;
   #offset: number;
   #unsyncedBytes = 0;
@@ -59,12 +62,21 @@ class PartialFile implements SnapshotSink {
   #damage: SnapshotDamagedError | null = null;
   #closed: Promise<void> | null = null;
 
-  constructor(path: string, file: OpenFile, id: SnapshotId, offset: number, files: FileLayer, install: Install) {
+  constructor(
+    path: string,
+    file: OpenFile,
+    id: SnapshotId,
+    offset: number,
+    files: FileLayer,
+    compression: Compression,
+    install: Install,
+  ) {
     this.#path = path;
     this.#file = file;
     this.#id = id;
     this.#offset = offset;
     this.#files = files;
+    this.#compression = compression;
     this.#install = install;
   }
 
@@ -92,7 +104,7 @@ class PartialFile implements SnapshotSink {
 
   async *data(): AsyncGenerator<Uint8Array> {
     try {
-      yield* readSnapshotData(this.#path, this.#id, this.#files, {
+      yield* readSnapshotData(this.#path, this.#id, this.#files, this.#compression, {
         waitFor: (bytes) => this.#waitFor(bytes),
         verified: (snapshot) => {
           this.#verified = snapshot;

@@ -3,10 +3,17 @@ import { makeDirectoryDurably, removeTemporaries } from '../files/durable-file.t
 import { DiskFullError, isDiskFull, SnapshotDamagedError } from '../errors.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
-import { readSnapshotData, scanSnapshotFile, writeSnapshotFile } from './snapshot-file.ts';
+import { threadPoolCompression, type Compression } from './compression.ts';
+import { readSnapshotData, scanSnapshotFile, writeSnapshotFile, type ScanOptions } from './snapshot-file.ts';
 import { maxMetadataBytes } from './snapshot-format.ts';
 import { openSink } from './snapshot-sink.ts';
 import type { LogPosition, SnapshotId, SnapshotSink, SnapshotSource, SnapshotStore, StoredSnapshot } from '../types.ts';
+
+export interface SnapshotStoreOptions {
+  readonly files?: FileLayer;
+  readonly compression?: Compression;
+  readonly keep?: number;
+}
 
 export interface OpenedSnapshots {
   readonly store: SnapshotStore;
@@ -23,7 +30,7 @@ export interface OpenedSnapshots {
  */
 export async function openSnapshotStore(
   directory: string,
-  { files = nodeFiles, keep = 2 }: { readonly files?: FileLayer; readonly keep?: number } = {},
+  { files = nodeFiles, compression = threadPoolCompression, keep = 2 }: SnapshotStoreOptions = {},
 ): Promise<OpenedSnapshots> {
   await makeDirectoryDurably(directory, files);
   const valid: StoredSnapshot[] = [];
@@ -41,12 +48,13 @@ export async function openSnapshotStore(
   }
   await removeTemporaries(directory, '', files);
   await files.syncDirectory(directory); // a killed process may have skipped this
-  return { store: new DirectorySnapshotStore(directory, files, keep, valid), damaged };
+  return { store: new DirectorySnapshotStore(directory, files, compression, keep, valid), damaged };
 }
 
 class DirectorySnapshotStore implements SnapshotStore {
   readonly #directory: string;
   readonly #files: FileLayer;
+  readonly #compression: Compression;
   readonly #keep: number;
   #snapshots: readonly StoredSnapshot[];
   /** The number of open sources per file. */
@@ -54,9 +62,16 @@ class DirectorySnapshotStore implements SnapshotStore {
   readonly #obsolete = new Set<string>();
   #writes = 0;
 
-  constructor(directory: string, files: FileLayer, keep: number, snapshots: readonly StoredSnapshot[]) {
+  constructor(
+    directory: string,
+    files: FileLayer,
+    compression: Compression,
+    keep: number,
+    snapshots: readonly StoredSnapshot[],
+  ) {
     this.#directory = directory;
     this.#files = files;
+    this.#compression = compression;
     this.#keep = keep;
     this.#snapshots = snapshots;
   }
@@ -81,12 +96,12 @@ class DirectorySnapshotStore implements SnapshotStore {
     try {
       const file = await this.#files.open(temporary, 'create');
       try {
-        await writeSnapshotFile(file, position, metadata, data);
+        await writeSnapshotFile(file, position, metadata, data, this.#compression);
         await file.sync();
       } finally {
         await file.close();
       }
-      const snapshot = await verify(temporary, this.#files, { decompress: true });
+      const snapshot = await verify(temporary, this.#files, { decompress: true, compression: this.#compression });
       await this.#install(temporary, snapshot);
       return snapshot;
     } catch (error) {
@@ -96,7 +111,7 @@ class DirectorySnapshotStore implements SnapshotStore {
   }
 
   read(id: SnapshotId): AsyncIterable<Uint8Array> {
-    return readSnapshotData(this.#pathOf(id), id, this.#files);
+    return readSnapshotData(this.#pathOf(id), id, this.#files, this.#compression);
   }
 
   async source(id: SnapshotId): Promise<SnapshotSource> {
@@ -119,7 +134,7 @@ class DirectorySnapshotStore implements SnapshotStore {
   }
 
   sink(id: SnapshotId): Promise<SnapshotSink> {
-    return openSink(this.#directory, id, this.#files, async (partial, verified) => {
+    return openSink(this.#directory, id, this.#files, this.#compression, async (partial, verified) => {
       const snapshot = verified ?? (await verify(partial, this.#files, { decompress: false }));
       const { index, term, bytes, check } = snapshot.id;
       if (index !== id.index || term !== id.term || bytes !== id.bytes || check !== id.check) {
@@ -169,7 +184,7 @@ class DirectorySnapshotStore implements SnapshotStore {
   }
 }
 
-async function verify(path: string, files: FileLayer, how: { readonly decompress: boolean }): Promise<StoredSnapshot> {
+async function verify(path: string, files: FileLayer, how: ScanOptions): Promise<StoredSnapshot> {
   const scanned = await scanSnapshotFile(path, files, how);
   if (scanned.type === 'whole') return scanned.snapshot;
   throw new SnapshotDamagedError(path, scanned.validBytes, scanned.reason);

@@ -1,44 +1,9 @@
-import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { CheckedCluster } from './checked-cluster.ts';
 import { CrashRunner, type CrashKind } from './crash-runner.ts';
 import { InMemoryNetwork } from './in-memory-network.ts';
 import { SimulatedLaptop } from './simulated-laptop.ts';
 import { seededRandom } from '../../seeded-random.ts';
-
-// The test files of a worker share their modules. The mocks below need fresh modules, and must not affect the next file.
-vi.hoisted(() => vi.resetModules());
-afterAll(() => void vi.resetModules());
-
-// The asynchronous functions run on threads. On a busy machine, a virtual minute passed before they were done.
-vi.mock('node:zlib', async (original) => {
-  const zlib = await original<typeof import('node:zlib')>();
-  type Done = (error: Error | null, result?: Buffer) => void;
-  const synchronously =
-    <Options>(work: (data: Uint8Array, options?: Options) => Buffer) =>
-    (data: Uint8Array, options: Options | Done, done = options as Done): void => {
-      const given = typeof options === 'function' ? undefined : options;
-      queueMicrotask(() => {
-        let result: Buffer;
-        try {
-          result = work(data, given);
-        } catch (error) {
-          return done(error as Error);
-        }
-        done(null, result);
-      });
-    };
-  return {
-    ...zlib,
-    brotliCompress: synchronously(zlib.brotliCompressSync),
-    brotliDecompress: synchronously(zlib.brotliDecompressSync),
-  };
-});
-
-// Fake timers do not replace this module.
-vi.mock('node:timers/promises', () => ({
-  setTimeout: <Value>(ms: number, value: Value) =>
-    new Promise<Value>((resolve) => void setTimeout(() => resolve(value), ms)),
-}));
 
 /** Facts about a run. They prove that the run covers what it should. */
 interface RunFacts {

@@ -6,9 +6,12 @@ import { StartCounters } from '../../../src/member/disk/start-counters.ts';
 import { Lifecycle } from '../../../src/member/lifecycle/lifecycle.ts';
 import { MemberMetrics } from '../../../src/member/monitoring/metrics/member-metrics.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
-import type { DataDirectory } from '../../../src/storage/data-directory.ts';
+import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
 import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
+import { systemClock } from '../../../src/system/clock.ts';
+import { systemRandomness } from '../../../src/system/randomness.ts';
 import { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
+import { synchronousCompression } from '../../storage/support/synchronous-compression.ts';
 import type { InMemoryNetwork } from './in-memory-network.ts';
 import { seededRandom } from '../../seeded-random.ts';
 
@@ -98,10 +101,11 @@ export class SimulatedLaptop {
       onImagesWanted: () => null,
       onRemoved: (peer, removal) => cluster()?.parts.admissions.removalReported(peer, removal),
     });
-    const events = new MemberEvents();
+    const events = new MemberEvents(systemClock);
     const starts = new StartCounters(record, Buffer.from(this.id));
     const metrics = new MemberMetrics();
-    const lifecycle = new Lifecycle({ directory, record, network, events, starts, foundTextStore, metrics }, policies);
+    const parts = { directory, record, network, events, starts, foundTextStore, metrics };
+    const lifecycle = new Lifecycle({ ...parts, clock: systemClock, random: systemRandomness }, policies);
     events.addNoticeReader({}); // later notices are emitted
     events.noticed.listen((notice) => {
       if (notice.type === 'edit-lost') fail(new Error(`an edit was lost: ${JSON.stringify(notice)}`));
@@ -145,16 +149,9 @@ const root = '/data';
 
 function dataDirectory(files: DataDirectory['files']): DataDirectory {
   return {
-    path: root,
-    identityPath: `${root}/identity.key`,
-    memberFilePath: `${root}/member.json`,
-    logPath: `${root}/log`,
-    outboxPath: `${root}/outbox`,
-    snapshotsPath: `${root}/snapshots`,
-    leftPath: `${root}/left`,
-    damagedPath: `${root}/damaged`,
-    attachmentsPath: `${root}/attachments`,
-    foundPath: `${root}/found`,
+    ...pathsIn(root),
+    clock: systemClock,
+    compression: synchronousCompression,
     holder: { pid: 1, host: 'here', startedAtMs: 0 },
     files,
     logSizes,

@@ -7,6 +7,7 @@ import { asLogIndex, asMemberId, asTerm, type Input, type SnapshotMetadata } fro
 import { DiskFullError, SnapshotDamagedError } from '../../../src/storage/errors.ts';
 import { openSnapshotStore } from '../../../src/storage/snapshot/snapshot-store.ts';
 import type { SnapshotId, SnapshotSink, SnapshotStore } from '../../../src/storage/types.ts';
+import { systemClock } from '../../../src/system/clock.ts';
 import { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
 
 const from = asMemberId('12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp');
@@ -44,6 +45,7 @@ function expecting(
   failed: (error: unknown) => void,
 ): Snapshots {
   const snapshots = new Snapshots({
+    clock: systemClock,
     store,
     network: { sendSnapshot: unused },
     raft: unused,

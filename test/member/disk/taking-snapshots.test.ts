@@ -4,6 +4,7 @@ import { Snapshots } from '../../../src/member/disk/snapshots.ts';
 import { StateCapture } from '../../../src/notes/state/state-capture.ts';
 import { asLogIndex, asTerm, type LogIndex } from '../../../src/raft/types.ts';
 import type { SnapshotStore } from '../../../src/storage/types.ts';
+import { systemClock } from '../../../src/system/clock.ts';
 
 const unused = (): never => {
   throw new Error('not used here');
@@ -33,6 +34,7 @@ class Taker {
       sink: unused,
     };
     this.#snapshots = new Snapshots({
+      clock: systemClock,
       store,
       network: { sendSnapshot: unused },
       raft: () => ({

@@ -17,6 +17,8 @@ import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asMemberId, asSequence, asTerm } from '../../../src/raft/types.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { openOutbox } from '../../../src/storage/edit-outbox.ts';
+import { systemClock } from '../../../src/system/clock.ts';
+import { systemRandomness } from '../../../src/system/randomness.ts';
 import { memoryFolder } from '../../memory-folder.ts';
 import { crashBefore } from '../support/crash-before.ts';
 
@@ -80,7 +82,7 @@ function repairOf({ directory, record }: OpenedMember): SelfRepair {
     nearby: () => [],
     askForRepair: () => Promise.reject(new Error('nobody is asked here')),
   };
-  return new SelfRepair({ directory, record, network, events: new MemberEvents() });
+  return new SelfRepair({ clock: systemClock, directory, record, network, events: new MemberEvents(systemClock) });
 }
 
 async function rejoin(member: OpenedMember): Promise<void> {
@@ -92,8 +94,10 @@ async function rejoin(member: OpenedMember): Promise<void> {
 async function leave(member: OpenedMember): Promise<void> {
   const parts = {
     ...member,
+    clock: systemClock,
+    random: systemRandomness,
     network: { announce: () => undefined } as never,
-    events: new MemberEvents(),
+    events: new MemberEvents(systemClock),
     starts: {} as never,
     metrics: {} as never,
     foundTextStore: { put: () => Promise.resolve(true) } as never,
@@ -106,7 +110,7 @@ async function leave(member: OpenedMember): Promise<void> {
 
 /** Finds the kept copy that contains the note with its waiting edit. */
 async function keptCopy({ directory, record }: OpenedMember): Promise<{ cameOver: boolean; name: string } | null> {
-  const copies = new KeptCopies({ directory, record, events: new MemberEvents() });
+  const copies = new KeptCopies({ clock: systemClock, directory, record, events: new MemberEvents(systemClock) });
   try {
     for (const { copy, cameOver, clusterName } of copies.list()) {
       const opened = await copies.open(copy).catch(() => null);
@@ -145,7 +149,7 @@ describe('The files from before a rejoin', () => {
     await withMember(root, rejoin);
     await withMember(root, async (member) => {
       await leave(member);
-      const copies = new KeptCopies({ ...member, events: new MemberEvents() });
+      const copies = new KeptCopies({ clock: systemClock, ...member, events: new MemberEvents(systemClock) });
       expect(copies.list()).toMatchObject([{ cameOver: false }, { cameOver: true, clusterName: 'Field team' }]);
       copies.stop();
       expect(await keptCopy(member)).toEqual({ cameOver: true, name: 'Field team' });

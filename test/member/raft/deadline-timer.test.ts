@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { DeadlineTimer } from '../../../src/member/raft/deadline-timer.ts';
+import { systemClock } from '../../../src/system/clock.ts';
 
 let firedAtMs: number[];
 let timer: DeadlineTimer;
@@ -16,7 +17,7 @@ beforeEach(() => {
     clockReads += 1;
     return clock();
   };
-  timer = new DeadlineTimer(countingClock, () => firedAtMs.push(Date.now()));
+  timer = new DeadlineTimer({ ...systemClock, awakeMs: countingClock }, () => firedAtMs.push(Date.now()));
 });
 afterEach(() => {
   timer.stop();

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Notice } from '../../../src/api/contract.ts';
 import { LeadershipTransfer } from '../../../src/member/raft/leadership-transfer.ts';
 import { asMemberId, type MemberId, type TransferOutcome } from '../../../src/raft/types.ts';
+import { systemClock } from '../../../src/system/clock.ts';
 import { CallError, everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
 import { missingOrDoubled, Writer } from '../support/writer.ts';
 
@@ -15,7 +16,7 @@ function transferWith(...outcomes: TransferOutcome[]): { run: (timeoutMs?: numbe
   let at = 0;
   const transfer = (): Promise<TransferOutcome> =>
     Promise.resolve(outcomes[Math.min(at++, outcomes.length - 1)] ?? refused('not-leader'));
-  const leadershipTransfer = new LeadershipTransfer({ transfer, clock: () => performance.now() });
+  const leadershipTransfer = new LeadershipTransfer({ transfer, clock: systemClock });
   return { run: (timeoutMs = 1_000) => leadershipTransfer.run(bo, timeoutMs) };
 }
 

@@ -3,6 +3,7 @@ import type { LogLine } from '../../../src/api/contract.ts';
 import { ApiError } from '../../../src/member/errors.ts';
 import { MembershipChanges } from '../../../src/member/raft/membership-changes.ts';
 import { asLogIndex, asMemberId, type ChangeOutcome, type ConfigurationChange } from '../../../src/raft/types.ts';
+import { systemClock } from '../../../src/system/clock.ts';
 import { askAt, everyoneVotes, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
 
 const add = (member: string): ConfigurationChange => ({ type: 'add-learner', member: asMemberId(member) });
@@ -30,7 +31,7 @@ class Leader {
           },
         });
       }),
-    clock: () => performance.now(),
+    clock: systemClock,
   });
 
   /** The last request. */

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ApiError } from '../../../src/member/errors.ts';
 import { Proposals, type AppliedCommand } from '../../../src/member/raft/proposals.ts';
 import { asSequence } from '../../../src/raft/types.ts';
+import { systemClock } from '../../../src/system/clock.ts';
 
 const command = { type: 'name-cluster', name: 'Room 4' } as const;
 const applied: AppliedCommand = { index: 7, outcome: { type: 'applied' } };
@@ -13,7 +14,7 @@ beforeEach(() => {
   vi.useFakeTimers();
   let sequence = 0;
   outcomes = [];
-  proposals = new Proposals(() => asSequence(++sequence));
+  proposals = new Proposals(systemClock, () => asSequence(++sequence));
 });
 afterEach(() => {
   proposals.stop(new ApiError('not-a-member', 'stopped'));

@@ -2,6 +2,8 @@ import { Documents, type DocumentsOptions } from '../../../src/member/cluster/ed
 import { MemberEvents } from '../../../src/member/shared/member-events.ts';
 import type { Notice } from '../../../src/api/contract.ts';
 import type { Command } from '../../../src/notes/types.ts';
+import { systemClock } from '../../../src/system/clock.ts';
+import { systemRandomness } from '../../../src/system/randomness.ts';
 
 export interface TestDocumentsOptions extends Pick<DocumentsOptions, 'editor' | 'notes'> {
   readonly outbox: Map<string, Uint8Array>;
@@ -20,13 +22,15 @@ export interface TestDocumentsOptions extends Pick<DocumentsOptions, 'editor' | 
 
 /** Returns the real documents of a member that hears a leader, without a disk and a network. Call `restore` next. */
 export function testDocuments(options: TestDocumentsOptions): Documents {
-  const { editor, notes, outbox, memberEvents = new MemberEvents() } = options;
+  const { editor, notes, outbox, memberEvents = new MemberEvents(systemClock) } = options;
   const write = (change: () => void): Promise<void> => options.write?.(change) ?? Promise.resolve(change());
   const fail = (what: unknown): never => {
     throw new Error(`${editor}: ${String(what)}`);
   };
   const ignore = (): void => undefined;
   const documents = new Documents({
+    clock: systemClock,
+    random: systemRandomness,
     editor,
     notes,
     outbox: {

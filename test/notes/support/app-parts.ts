@@ -11,6 +11,7 @@ import { ApiError } from '../../../src/member/errors.ts';
 import { MemberEvents } from '../../../src/member/shared/member-events.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import type { Command } from '../../../src/notes/types.ts';
+import { systemClock } from '../../../src/system/clock.ts';
 import { testDocuments } from '../../member/support/documents.ts';
 import { note } from './commands.ts';
 import type { Random } from './random.ts';
@@ -64,7 +65,7 @@ export class TestMember {
   /** The waiting reads of the current process. */
   #reads: (() => void)[] = [];
   #savedAppliedIndex: number;
-  readonly events = new MemberEvents();
+  readonly events = new MemberEvents(systemClock);
   notes = new NotesState();
   documents: Documents;
 

@@ -5,6 +5,8 @@ import { SimulatedFile, someSectors } from './simulated-file.ts';
 /** Thrown by every operation after a simulated crash. */
 export class ProcessDied extends Error {}
 
+const totalBytes = 2 ** 38;
+
 interface NameChange {
   readonly directory: string;
   apply(names: Map<string, SimulatedFile | 'directory'>): void;
@@ -104,6 +106,7 @@ export class SimulatedDisk implements FileLayer {
       remove: (path) => unlessDead(() => this.remove(path)),
       removeTree: (path) => unlessDead(() => this.removeTree(path)),
       syncDirectory: (path) => unlessDead(() => this.syncDirectory(path)),
+      freeSpace: () => unlessDead(() => this.freeSpace()),
     };
   }
 
@@ -255,6 +258,10 @@ export class SimulatedDisk implements FileLayer {
       for (const change of this.#unsyncedNames) if (change.directory === path) change.apply(this.#durableNames);
       this.#unsyncedNames = this.#unsyncedNames.filter(({ directory }) => directory !== path);
     });
+  }
+
+  async freeSpace(): ReturnType<FileLayer['freeSpace']> {
+    return { freeBytes: Math.min(this.#spaceBytes, totalBytes), totalBytes };
   }
 
   #openFile(inode: SimulatedFile): OpenFile {

@@ -4,6 +4,7 @@ import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import { tagsAndLinksInSteps } from '../../../notes/markdown/note-contents.ts';
 import { tagKey, titleKey, withParentTags } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
@@ -17,12 +18,16 @@ type NoteVisitor = (note: SearchableNote, entry: IndexEntry) => void;
 
 const maximumTags = 1_000;
 
+export interface NoteIndexOptions extends TextSources {
+  readonly clock: Clock;
+}
+
 /** The tags and links of all notes. A text is read at the first question about it, so starting and typing cost nothing. */
 export class NoteIndex {
-  readonly #options: TextSources;
+  readonly #options: NoteIndexOptions;
   readonly #entries = new WeakMap<Text, IndexEntry>();
 
-  constructor(options: TextSources) {
+  constructor(options: NoteIndexOptions) {
     this.#options = options;
   }
 
@@ -58,7 +63,7 @@ export class NoteIndex {
   }
 
   async #visit(visit: NoteVisitor, notes: readonly SearchableNote[] = localTexts(this.#options)): Promise<void> {
-    await runInSlices(this.#visitInSteps(visit, notes), sliceMs, {});
+    await runInSlices(this.#options.clock, this.#visitInSteps(visit, notes), sliceMs, {});
   }
 
   *#visitInSteps(visit: NoteVisitor, notes: readonly SearchableNote[]): Generator<void, void> {

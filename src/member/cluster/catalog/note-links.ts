@@ -1,4 +1,3 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { Backlink } from '../../../api/notes/notes.ts';
 import { tagsAndLinksInSteps, tagsAndLinksOf } from '../../../notes/markdown/note-contents.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
@@ -9,6 +8,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { linkOwners, outdatedTitles, type NoteTitles } from '../../../notes/text/link-owners.ts';
 import { titleInLink, titleKey, type NoteLink } from '../../../notes/text/tags-and-links.ts';
 import { limits, type Command, type NoteId } from '../../../notes/types.ts';
+import { backgroundDelay, type Clock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -18,6 +18,7 @@ import { localTexts, sliceMs } from './local-texts.ts';
 import type { NoteIndex } from './note-index.ts';
 
 export interface NoteLinksOptions {
+  readonly clock: Clock;
   readonly notes: Pick<NotesState, 'texts' | 'document' | 'deletedNotes' | 'titlesOf' | 'rules'>;
   readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'rename' | 'edit'>;
   readonly noteIndex: Pick<NoteIndex, 'linksTo'>;
@@ -62,10 +63,13 @@ export class NoteLinks {
   async rename(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
     const { notes, documents } = this.#options;
     if (!notes.rules.hasStamps) return this.#renameWithEdits(note, title, timeoutMs);
-    const endMs = performance.now() + timeoutMs;
+    const endMs = this.#options.clock.awakeMs() + timeoutMs;
     const index = await documents.rename(note, title, timeoutMs);
     if (index !== null)
-      await Promise.race([this.#updates.idle(), delay(Math.max(0, endMs - performance.now()), null, { ref: false })]);
+      await Promise.race([
+        this.#updates.idle(),
+        backgroundDelay(this.#options.clock, Math.max(0, endMs - this.#options.clock.awakeMs())),
+      ]);
     return index;
   }
 
@@ -127,7 +131,7 @@ export class NoteLinks {
     const linking = new Set((await noteIndex.linksTo(newTitles, documents)).map(({ note }) => note));
     const commands: LinksCommand[] = [];
     for (const { note, text, version: base } of documents.filter((each) => linking.has(each.note))) {
-      const contents = await runInSlices(tagsAndLinksInSteps(text.toString()), sliceMs, {});
+      const contents = await runInSlices(this.#options.clock, tagsAndLinksInSteps(text.toString()), sliceMs, {});
       for (const spelling of spellingsOf(contents?.links ?? [])) {
         const newTitle = newTitles.get(titleKey(spelling.oldTitle));
         if (newTitle !== undefined)

@@ -2,11 +2,13 @@ import type { SearchHit } from '../../../api/contract.ts';
 import { SearchCache } from '../../../notes/search/search-cache.ts';
 import { searchNotes, type FoundNote } from '../../../notes/search/search-notes.ts';
 import { searchWords, wordRanges } from '../../../notes/search/words.ts';
+import type { Clock, Timer } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { NoteList } from './note-list.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
 export interface NoteSearchOptions extends TextSources {
+  readonly clock: Clock;
   readonly noteList: Pick<NoteList, 'line'>;
 }
 
@@ -21,27 +23,29 @@ export class NoteSearch {
   readonly #texts = new SearchCache(keptCharacters);
   /** The running search of each client. */
   readonly #current = new WeakMap<object, object>();
-  #idle: NodeJS.Timeout | undefined;
+  #idle: Timer | undefined;
 
   constructor(options: NoteSearchOptions) {
     this.#options = options;
   }
 
   stop(): void {
-    clearTimeout(this.#idle);
+    this.#idle?.cancel();
     this.#texts.clear();
   }
 
   /** Returns null if `client` began another search in the meantime. */
   async find(client: object, query: string, limit: number): Promise<readonly SearchHit[] | null> {
-    clearTimeout(this.#idle);
-    this.#idle = setTimeout(() => this.#texts.clear(), idleMs).unref();
+    this.#idle?.cancel();
+    this.#idle = this.#options.clock.after(idleMs, () => this.#texts.clear()).unref();
     const notes = localTexts(this.#options);
     this.#texts.retain(notes);
     const words = searchWords(query);
     const steps = searchNotes(notes, words, limit, this.#texts);
     this.#current.set(client, steps);
-    const found = await runInSlices(steps, sliceMs, { until: () => this.#current.get(client) !== steps });
+    const found = await runInSlices(this.#options.clock, steps, sliceMs, {
+      until: () => this.#current.get(client) !== steps,
+    });
     return found === null ? null : this.#hits(found, words);
   }
 

@@ -53,7 +53,7 @@ export class NoteVersions {
     return {
       index,
       authors: authors.map((member) => ({ member, name: this.#options.directory.nameOf(member) })),
-      atMs: Math.min(edits.at(-1)?.atMs ?? 0, Date.now()),
+      atMs: Math.min(edits.at(-1)?.atMs ?? 0, this.#options.clock.dateMs()),
       what:
         isFirst && before.length === 0
           ? { type: 'began' }
@@ -70,7 +70,7 @@ export class NoteVersions {
   async #listCommitted(note: NoteId): Promise<VersionLine[]> {
     if (this.#options.documents.local(note)?.isNew === true) return [];
     const past = this.#pastOf(note);
-    const nowMs = Date.now();
+    const nowMs = this.#options.clock.dateMs();
     const lines: VersionLine[] = [];
     let oldestText = past.text;
     const each = (step: RevisionStep): void => {
@@ -86,7 +86,7 @@ export class NoteVersions {
       });
       oldestText = step.before;
     };
-    await runInSlices(stepsBack(past), sliceMs, { each });
+    await runInSlices(this.#options.clock, stepsBack(past), sliceMs, { each });
     const first = lines.pop();
     if (first === undefined) return [];
     if (oldestText.length === 0) return [...lines, { ...first, what: { type: 'began' } }];
@@ -107,7 +107,7 @@ export class NoteVersions {
 
   async #readCommitted(note: NoteId, index: number): Promise<string | undefined> {
     let text: string | undefined;
-    await runInSlices(stepsBack(this.#pastOf(note)), sliceMs, {
+    await runInSlices(this.#options.clock, stepsBack(this.#pastOf(note)), sliceMs, {
       each: ({ revision, after, before }) => {
         if (index === revision.index) text = after.toString();
         if (index === revision.index - 1) text = before.toString();

@@ -3,6 +3,7 @@ import type { DigestCapture } from '../../../notes/state/state-digest.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { isMember, membersOf } from '../../../raft/configuration.ts';
 import type { Configuration, MemberId } from '../../../raft/types.ts';
+import { nextTurn, type Clock, type Timer } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { DigestCommand } from '../../raft/command-codec.ts';
@@ -31,6 +32,7 @@ export interface WrongDigest {
 }
 
 export interface DivergenceOptions {
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly policy: DigestPolicy;
   readonly notes: Pick<NotesState, 'captureDigest'>;
@@ -77,9 +79,9 @@ export class Divergence {
   #sinceMark = 0;
   #markUnderWay = false;
   #notBeforeMs = 0;
-  #timer: NodeJS.Timeout | null = null;
+  #timer: Timer | null = null;
   #timerAtMs = Infinity;
-  #undecided: NodeJS.Timeout | null = null;
+  #undecided: Timer | null = null;
   #stopped = false;
 
   constructor(options: DivergenceOptions) {
@@ -88,8 +90,8 @@ export class Divergence {
 
   stop(): void {
     this.#stopped = true;
-    if (this.#timer !== null) clearTimeout(this.#timer);
-    if (this.#undecided !== null) clearTimeout(this.#undecided);
+    this.#timer?.cancel();
+    this.#undecided?.cancel();
   }
 
   agreement(): Agreement {
@@ -172,13 +174,13 @@ export class Divergence {
   markIfDue(): void {
     if (this.#sinceMark === 0 || this.#isReplaying || this.#stopped) return;
     const { everyCommands, everyMs } = this.#options.policy;
-    this.#wakeBy(performance.now() + everyMs);
+    this.#wakeBy(this.#options.clock.awakeMs() + everyMs);
     if (this.#sinceMark >= everyCommands) this.#mark();
   }
 
   #mark(): void {
     const { consensus, policy } = this.#options;
-    const nowMs = performance.now();
+    const nowMs = this.#options.clock.awakeMs();
     if (nowMs < this.#notBeforeMs) return this.#wakeBy(this.#notBeforeMs);
     if (consensus.status().role !== 'leader' || this.#markUnderWay || membersOf(this.#configuration).length < 2) return;
     this.#notBeforeMs = nowMs + policy.atMostEveryMs;
@@ -187,18 +189,17 @@ export class Divergence {
 
   #wakeBy(atMs: number): void {
     if (atMs >= this.#timerAtMs) return;
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#timerAtMs = atMs;
-    this.#timer = setTimeout(
-      () => {
+    this.#timer = this.#options.clock
+      .after(Math.max(1, Math.ceil(atMs - this.#options.clock.awakeMs())), () => {
         this.#timer = null;
         this.#timerAtMs = Infinity;
         if (this.#sinceMark === 0 || this.#stopped) return;
         this.#mark();
-        this.#wakeBy(performance.now() + this.#options.policy.everyMs);
-      },
-      Math.max(1, Math.ceil(atMs - performance.now())),
-    ).unref();
+        this.#wakeBy(this.#options.clock.awakeMs() + this.#options.policy.everyMs);
+      })
+      .unref();
   }
 
   /** Returns false if too many commands wait. The next applied command tries again. */
@@ -238,8 +239,8 @@ export class Divergence {
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) {
       const state = this.#state;
       const steps = next.capture.steps();
-      await new Promise((resolve) => setImmediate(resolve));
-      const digest = await runInSlices(steps, sliceMs, { until: () => this.#stopped });
+      await nextTurn(this.#options.clock);
+      const digest = await runInSlices(this.#options.clock, steps, sliceMs, { until: () => this.#stopped });
       if (digest !== null && state === this.#state) this.#computed(next.mark, digest);
     }
     this.#isComputing = false;
@@ -305,10 +306,12 @@ export class Divergence {
   }
 
   #waitForDecision(mark: number, tally: DigestTally): void {
-    this.#undecided ??= setTimeout(() => {
-      this.#undecided = null;
-      const verdict: DigestVerdict = tally.verdict(this.#configuration);
-      if (verdict.type === 'open') this.#disputed(mark);
-    }, undecidedAfterMs).unref();
+    this.#undecided ??= this.#options.clock
+      .after(undecidedAfterMs, () => {
+        this.#undecided = null;
+        const verdict: DigestVerdict = tally.verdict(this.#configuration);
+        if (verdict.type === 'open') this.#disputed(mark);
+      })
+      .unref();
   }
 }

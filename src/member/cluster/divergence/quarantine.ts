@@ -1,7 +1,7 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import type { Network } from '../../../network/network.ts';
 import { asLogIndex, numberLimit, type MemberId } from '../../../raft/types.ts';
 import type { StoredSnapshot } from '../../../storage/types.ts';
+import { backgroundDelay, type Clock, type Timer } from '../../../system/clock.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { Emitter } from '../../shared/emitter.ts';
@@ -9,6 +9,7 @@ import type { Snapshots } from '../../disk/snapshots.ts';
 import type { Divergence, WrongDigest } from './divergence.ts';
 
 export interface QuarantineOptions {
+  readonly clock: Clock;
   readonly consensus: Pick<Consensus, 'status' | 'transferLeadership'>;
   readonly divergence: Pick<Divergence, 'resumeDiverged' | 'holdersOf' | 'differs'>;
   readonly snapshots: Pick<Snapshots, 'newestIndex' | 'want' | 'transfers' | 'distrust' | 'keepOnly'>;
@@ -39,12 +40,12 @@ export class Quarantine {
   /** Null: the notes are right. */
   #wrong: WrongDigest | null = null;
   #mayReload = false;
-  #reloadSoon: NodeJS.Timeout | null = null;
+  #reloadSoon: Timer | null = null;
   #stopped = false;
   /** Far above the session numbers of a leader's own snapshots, so that the two are never confused. */
   #request = numberLimit / 2;
   #asked: MemberId | null = null;
-  #askAgain: NodeJS.Timeout | null = null;
+  #askAgain: Timer | null = null;
 
   constructor(options: QuarantineOptions) {
     this.#options = options;
@@ -70,15 +71,15 @@ export class Quarantine {
   peerConnected(): void {
     if (this.#mayReload) return this.#reload();
     if (this.#wrong === null || this.#stopped) return;
-    this.#reloadSoon ??= setTimeout(() => {
+    this.#reloadSoon ??= this.#options.clock.after(reportTimeoutMs, () => {
       this.#reloadSoon = null;
       if (this.#options.connected.size > 0) this.selfReported();
-    }, reportTimeoutMs);
+    });
   }
 
   stop(): void {
     this.#stopped = true;
-    if (this.#reloadSoon !== null) clearTimeout(this.#reloadSoon);
+    this.#reloadSoon?.cancel();
     this.#stopAsking();
   }
 
@@ -96,7 +97,7 @@ export class Quarantine {
       if (consensus.status().role === 'leader') {
         await consensus.transferLeadership(null, transferTimeoutMs).catch(() => undefined);
       }
-      await delay(transferAgainAfterMs, undefined, { ref: false });
+      await backgroundDelay(this.#options.clock, transferAgainAfterMs);
     }
   }
 
@@ -117,14 +118,14 @@ export class Quarantine {
       snapshots.want({ ...wanted, from: this.#asked, arrived: (snapshot) => this.#arrived(snapshot) });
       network.send(this.#asked, { type: 'snapshot-wanted', ...wanted, atLeast: asLogIndex(wanted.atLeast) });
     }
-    this.#askAgain = setTimeout(() => {
+    this.#askAgain = this.#options.clock.after(askAgainAfterMs, () => {
       this.#askAgain = null;
       this.#ask(wrong);
-    }, askAgainAfterMs);
+    });
   }
 
   #stopAsking(): void {
-    if (this.#askAgain !== null) clearTimeout(this.#askAgain);
+    this.#askAgain?.cancel();
     this.#askAgain = null;
   }
 

@@ -2,11 +2,13 @@ import type { Network } from '../../../network/network.ts';
 import type { DraftMessage } from '../../../notes/drafts/messages.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { DecodeError } from '../../../wire/checks.ts';
+import type { Clock } from '../../../system/clock.ts';
 import type { Disk } from '../../disk/disk.ts';
 import { decodeDraftMessage, encodeDraftMessage } from './draft-codec.ts';
 import { PartChannel, type PartFrame } from './part-channel.ts';
 
 export interface DraftLinksOptions {
+  readonly clock: Clock;
   readonly network: Pick<Network, 'send'>;
   readonly disk: Pick<Disk, 'status'>;
 }
@@ -53,7 +55,7 @@ export class DraftLinks {
 
   streamOpened(peer: MemberId): void {
     this.streamClosed(peer);
-    const channel = new PartChannel((frame) => this.#options.network.send(peer, frame));
+    const channel = new PartChannel(this.#options.clock, (frame) => this.#options.network.send(peer, frame));
     const link: Link = { channel, state: 'waiting', isOffered: false };
     this.#links.set(peer, link);
     this.#offer(peer, link);

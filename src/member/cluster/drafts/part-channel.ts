@@ -1,5 +1,6 @@
 import { networkLimits, type PeerFrame } from '../../../network/types.ts';
 import { DecodeError } from '../../../wire/checks.ts';
+import type { Clock, Timer } from '../../../system/clock.ts';
 
 export type PartFrame = Extract<PeerFrame, { type: 'draft-part' | 'draft-receipt' }>;
 
@@ -12,6 +13,7 @@ const retryMs = 50;
  * a window of them is unread at a time, so heartbeats never wait long.
  */
 export class PartChannel {
+  readonly #clock: Clock;
   readonly #send: (frame: PartFrame) => boolean;
   /** The unsent rest of each message. */
   readonly #queue = new Set<{ rest: Uint8Array }>();
@@ -21,10 +23,11 @@ export class PartChannel {
   #partsBytes = 0;
   /** The bytes that were read since the last receipt. */
   #readBytes = 0;
-  #retry: NodeJS.Timeout | undefined;
+  #retry: Timer | undefined;
 
   /** @param send returns false if the frame was dropped */
-  constructor(send: (frame: PartFrame) => boolean) {
+  constructor(clock: Clock, send: (frame: PartFrame) => boolean) {
+    this.#clock = clock;
     this.#send = send;
   }
 
@@ -61,14 +64,14 @@ export class PartChannel {
   }
 
   close(): void {
-    clearTimeout(this.#retry);
+    this.#retry?.cancel();
     this.#queue.clear();
   }
 
   #flush(): void {
     if (this.#sendReceipt() && this.#sendParts()) return;
-    clearTimeout(this.#retry);
-    this.#retry = setTimeout(() => this.#flush(), retryMs);
+    this.#retry?.cancel();
+    this.#retry = this.#clock.after(retryMs, () => this.#flush());
   }
 
   /** Returns false if the frame was dropped. Keystrokes are too small to cause a receipt each. */

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../notes/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import type { ApiError } from '../../errors.ts';
 
 interface Waiter {
@@ -10,7 +11,12 @@ interface Waiter {
 
 /** The callers that wait until a majority has their change of a note. */
 export class CommitWaiters {
+  readonly #clock: Clock;
   readonly #waiters = new Map<NoteId, Set<Waiter>>();
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /** Resolves with the log index of a command, or with null after `timeoutMs`. */
   wait(note: NoteId, command: number, timeoutMs: number): Promise<number | null> {
@@ -19,14 +25,14 @@ export class CommitWaiters {
       const waiter: Waiter = {
         command,
         settle: (result) => {
-          clearTimeout(timer);
+          timer.cancel();
           waiters.delete(waiter);
           if (waiters.size === 0) this.#waiters.delete(note);
           if (result instanceof Error) reject(result);
           else resolve(result);
         },
       };
-      const timer = setTimeout(() => waiter.settle(null), timeoutMs);
+      const timer = this.#clock.after(timeoutMs, () => waiter.settle(null));
       this.#waiters.set(note, waiters.add(waiter));
     });
   }

@@ -145,21 +145,21 @@ export class Documents {
   rename(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
     this.#require(title);
     const session = this.#take(note);
-    session.rename(title, Date.now());
+    session.rename(title, this.#options.clock.dateMs());
     return this.#changed(session, timeoutMs);
   }
 
   pin(note: NoteId, pinned: boolean, timeoutMs: number): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
-    session.pin(pinned, Date.now());
+    session.pin(pinned, this.#options.clock.dateMs());
     return this.#changed(session, timeoutMs);
   }
 
   delete(note: NoteId, timeoutMs: number): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
-    session.delete(Date.now());
+    session.delete(this.#options.clock.dateMs());
     this.#driver.report({ type: 'gone', note });
     return this.#changed(session, timeoutMs);
   }
@@ -168,7 +168,7 @@ export class Documents {
   undelete(note: NoteId, timeoutMs: number): Promise<number | null> {
     this.#require();
     const session = accepted(this.#local.includingBin(note));
-    session.restore(Date.now());
+    session.restore(this.#options.clock.dateMs());
     this.#options.noteList.binChanged();
     return this.#changed(session, timeoutMs);
   }
@@ -188,7 +188,7 @@ export class Documents {
     const session = this.#local.session(note);
     if (session === undefined) throw new ApiError('stale-document', 'This note is no longer open here. Open it again.');
     if (session.isDeleted) throw noEffectError('note-deleted');
-    const isTooLong = this.#edited(session, session.push(epoch, version, updates, Date.now()));
+    const isTooLong = this.#edited(session, session.push(epoch, version, updates, this.#options.clock.dateMs()));
     await this.#driver.writer.persist();
     return { refused: isTooLong ? 'too-large' : null };
   }
@@ -198,7 +198,7 @@ export class Documents {
     note: NoteId,
     splices: readonly Splice[],
     commitTimeoutMs: number | null,
-    atMs = Date.now(),
+    atMs = this.#options.clock.dateMs(),
   ): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
@@ -213,7 +213,7 @@ export class Documents {
   revise(note: NoteId, splices: readonly Splice[], timeoutMs: number): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
-    const atMs = Date.now();
+    const atMs = this.#options.clock.dateMs();
     session.beginRevision(atMs);
     this.#edited(session, session.edit(splices, atMs));
     return this.#changed(session, timeoutMs);
@@ -298,7 +298,7 @@ export class Documents {
   /** The session accepted a command whose caller waits only while a majority exists. */
   #changed(session: NoteSession, timeoutMs: number): Promise<number | null> {
     this.#local.changed(session);
-    const hasMajority = this.#options.recovery.lostMajority(Date.now()) === null;
+    const hasMajority = this.#options.recovery.lostMajority(this.#options.clock.dateMs()) === null;
     return this.#persisted(session, hasMajority ? timeoutMs : null);
   }
 

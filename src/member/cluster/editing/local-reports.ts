@@ -1,5 +1,6 @@
 import type { LocalEvent } from '../../../notes/laptop/host.ts';
 import type { NoteId } from '../../../notes/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import { Emitter } from '../../shared/emitter.ts';
@@ -8,6 +9,7 @@ import { CommitWaiters } from './commit-waiters.ts';
 import type { NoteListChanges } from './note-list-changes.ts';
 
 export interface LocalReportsOptions {
+  readonly clock: Clock;
   readonly noteList: Pick<NoteListChanges, 'changed' | 'binChanged'>;
   readonly events: Pick<ClusterEvents, 'notice' | 'updateCounters'>;
   readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;
@@ -15,13 +17,14 @@ export interface LocalReportsOptions {
 
 /** Tells windows, scripts and the other parts of the member what happens to the local notes. */
 export class LocalReports {
-  readonly waiters = new CommitWaiters();
+  readonly waiters: CommitWaiters;
   /** The draft or the waiting changes of a note may have changed. The windows already have the text. */
   readonly noteChanged = new Emitter<NoteId>();
   readonly #options: LocalReportsOptions;
 
   constructor(options: LocalReportsOptions) {
     this.#options = options;
+    this.waiters = new CommitWaiters(options.clock);
   }
 
   report(event: LocalEvent): void {

@@ -3,11 +3,13 @@ import type { Events } from '../../../api/contract.ts';
 import { remoteClientId } from '../../../notes/session/local-document.ts';
 import { DoubleMends, type EditSource } from '../../../notes/text/double-mends.ts';
 import type { NoteId } from '../../../notes/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { Documents, LocalNote } from './documents.ts';
 
 export interface MendWatchOptions {
+  readonly clock: Clock;
   readonly self: string;
   readonly documents: Pick<Documents, 'local' | 'edit'>;
   readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;
@@ -67,7 +69,7 @@ export class MendWatch {
       const remote = event.by === undefined || event.by === this.#options.self ? 'merge' : 'other';
       const own = watched.isRestoring ? 'restore' : 'own';
       const source: EditSource = clientId === remoteClientId ? remote : own;
-      watched.mends.edited(ChangeSet.fromJSON(changes), source, Date.now());
+      watched.mends.edited(ChangeSet.fromJSON(changes), source, this.#options.clock.dateMs());
     }
     watched.version += event.updates.length;
     // The notes must not be changed while they report a change.

@@ -1,4 +1,5 @@
 import type { NoteId } from '../../../notes/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { Emitter, Throttle } from '../../shared/emitter.ts';
 import type { MemberEvents, NoteListChange } from '../../shared/member-events.ts';
 
@@ -12,13 +13,14 @@ const notesPerChange = 500;
 export class NoteListChanges {
   /** Ends with the cluster, unlike the event for clients. */
   readonly reported = new Emitter<NoteListChange>();
-  readonly #throttle = new Throttle(intervalMs, () => this.#report());
+  readonly #throttle: Throttle;
   readonly #binThrottle: Throttle;
   readonly #changed = new Set<NoteId>();
   #replaced = false;
 
-  constructor({ binChanged }: Pick<MemberEvents, 'binChanged'>) {
-    this.#binThrottle = new Throttle(intervalMs, () => binChanged.emit());
+  constructor(clock: Clock, { binChanged }: Pick<MemberEvents, 'binChanged'>) {
+    this.#throttle = new Throttle(clock, intervalMs, () => this.#report());
+    this.#binThrottle = new Throttle(clock, intervalMs, () => binChanged.emit());
   }
 
   changed(note: NoteId): void {

@@ -1,10 +1,12 @@
-import { createHash, randomInt } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import type { DraftMessage } from '../../../notes/drafts/messages.ts';
 import type { LocalEvent, LocalHost } from '../../../notes/laptop/host.ts';
 import { LocalNotes } from '../../../notes/laptop/local-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Command, EditorId, NoteId } from '../../../notes/types.ts';
 import { asMemberId } from '../../../raft/types.ts';
+import type { Timer } from '../../../system/clock.ts';
+import type { Randomness } from '../../../system/randomness.ts';
 import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
@@ -15,6 +17,7 @@ import { WriteLoop, type WriteLoopOptions } from './write-loop.ts';
 
 export type NotesDriverOptions = WriteLoopOptions &
   LocalReportsOptions & {
+    readonly random: Randomness;
     readonly editor: EditorId;
     readonly notes: NotesState;
     readonly consensus: Pick<Consensus, 'propose' | 'withdraw' | 'read'>;
@@ -25,8 +28,6 @@ export type NotesDriverOptions = WriteLoopOptions &
 
 const tickMs = 100;
 const catchUpTimeoutMs = 3_000;
-/** The largest range of `randomInt`. */
-const randomRange = 2 ** 48 - 1;
 
 /** Runs the pure `LocalNotes` on real time, disk and network. */
 export class NotesDriver implements LocalHost {
@@ -34,7 +35,7 @@ export class NotesDriver implements LocalHost {
   readonly writer: WriteLoop;
   readonly reports: LocalReports;
   readonly #options: NotesDriverOptions;
-  #tick: NodeJS.Timeout | undefined;
+  #tick: Timer | undefined;
   /** Resolves when the log has decided all proposals so far, also the withdrawn ones. */
   #decided: Promise<unknown> = Promise.resolve();
   #isStopped = false;
@@ -53,15 +54,15 @@ export class NotesDriver implements LocalHost {
   /** Proposes nothing more. Accepted changes are still written. */
   stop(): void {
     this.#isStopped = true;
-    clearTimeout(this.#tick);
+    this.#tick?.cancel();
   }
 
   now(): number {
-    return Date.now();
+    return this.#options.clock.dateMs();
   }
 
   random(): number {
-    return randomInt(randomRange) / randomRange;
+    return this.#options.random.fraction();
   }
 
   localTime(atMs: number): string {
@@ -86,7 +87,7 @@ export class NotesDriver implements LocalHost {
   }
 
   wantsTick(): void {
-    if (!this.#isStopped) this.#tick = setTimeout(() => this.local.tick(), tickMs).unref();
+    if (!this.#isStopped) this.#tick = this.#options.clock.after(tickMs, () => this.local.tick()).unref();
   }
 
   propose(command: Command): ReturnType<LocalHost['propose']> {

@@ -7,6 +7,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { insertedRanges } from '../../../notes/text/inserted-ranges.ts';
 import { mapSelection, type TextSelection } from '../../../notes/text/selections.ts';
 import type { MemberId } from '../../../raft/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import { Throttle } from '../../shared/emitter.ts';
@@ -14,6 +15,7 @@ import type { MemberEvents } from '../../shared/member-events.ts';
 import type { Documents, LocalNote } from './documents.ts';
 
 export interface PresenceOptions {
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly notes: Pick<NotesState, 'document' | 'history' | 'clock'>;
   readonly documents: Pick<Documents, 'local'>;
@@ -39,11 +41,8 @@ export class Presence {
   readonly #places = new Map<MemberId, NotePlace | null>();
   /** Received places that are not in `#places` yet. */
   readonly #received = new Map<MemberId, NotePlace | null>();
-  readonly #receiving = new Throttle(receiveIntervalMs, () => this.#takeReceived());
-  readonly #sending = new Throttle(
-    () => this.#options.connected.stretch(sendIntervalMs),
-    () => this.#send(),
-  );
+  readonly #receiving: Throttle;
+  readonly #sending: Throttle;
   /** The selection in the window of this laptop, and the connection of that window. */
   #shown: { readonly client: object; readonly selection: NoteSelection } | null = null;
   /** The place of this laptop, as the other members know it. */
@@ -53,6 +52,12 @@ export class Presence {
 
   constructor(options: PresenceOptions) {
     this.#options = options;
+    this.#receiving = new Throttle(options.clock, receiveIntervalMs, () => this.#takeReceived());
+    this.#sending = new Throttle(
+      options.clock,
+      () => this.#options.connected.stretch(sendIntervalMs),
+      () => this.#send(),
+    );
   }
 
   stop(): void {

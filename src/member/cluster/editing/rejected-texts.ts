@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import { setTimeout as delay } from 'node:timers/promises';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import type { FoundTextRecord, FoundTextStore } from '../../../storage/found-text-store.ts';
+import { backgroundDelay, type Clock } from '../../../system/clock.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
@@ -16,6 +16,7 @@ export interface FoundFolder {
 }
 
 export interface RejectedTextsOptions {
+  readonly clock: Clock;
   readonly found: FoundFolder;
   readonly directory: Pick<MemberDirectory, 'clusterName'>;
   readonly events: Pick<ClusterEvents, 'isOver' | 'updateStatus'>;
@@ -38,7 +39,7 @@ export class RejectedTexts {
     const id = createHash('sha256').update(`${note} ${text}`).digest('hex').slice(0, 32);
     await shareAttachments(found.directory.path, found.directory.foundPath, new Set(attachmentsIn(text)));
     const { clusterName } = directory;
-    if (!(await this.#put({ id, note, title, text, isWhole: false, clusterName, atMs: Date.now() })))
+    if (!(await this.#put({ id, note, title, text, isWhole: false, clusterName, atMs: this.#options.clock.dateMs() })))
       console.error(`raftpad: too many texts exist only on this laptop. A rejected edit of ${note} is not kept.`);
     events.updateStatus();
   }
@@ -50,7 +51,7 @@ export class RejectedTexts {
       } catch (error) {
         const isFull = errorCode(error) === 'ENOSPC' || errorCode(error) === 'EDQUOT';
         if (!isFull || this.#options.events.isOver) throw error;
-        await delay(retryMs, undefined, { ref: false });
+        await backgroundDelay(this.#options.clock, retryMs);
       }
     }
   }

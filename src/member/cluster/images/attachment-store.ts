@@ -5,6 +5,7 @@ import { listIfPresent } from '../../../storage/archive.ts';
 import { errorCode, isDiskFull } from '../../../storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../../storage/files/durable-file.ts';
 import { nodeFiles, readWhole, type FileLayer } from '../../../storage/files/file-layer.ts';
+import { systemClock, type Clock, type Timer } from '../../../system/clock.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -27,14 +28,16 @@ export class AttachmentStore {
   readonly changed = new Emitter<string>();
   readonly #folder: string;
   readonly #files: FileLayer;
+  readonly #clock: Clock;
   readonly #entries = new Map<string, StoredAttachment>();
   readonly #writes = new SerialQueue();
   #bytes = 0;
   #loaded: Promise<void> | null = null;
-  #indexTimer: NodeJS.Timeout | null = null;
+  #indexTimer: Timer | null = null;
   #isClosed = false;
 
-  constructor(folder: string, files: FileLayer = nodeFiles) {
+  constructor(folder: string, files: FileLayer = nodeFiles, clock: Clock = systemClock) {
+    this.#clock = clock;
     this.#folder = folder;
     this.#files = files;
   }
@@ -216,13 +219,13 @@ export class AttachmentStore {
   }
 
   #indexChanged(): void {
-    if (!this.#isClosed) this.#indexTimer ??= setTimeout(() => void this.#saveIndex(), indexDelayMs).unref();
+    if (!this.#isClosed) this.#indexTimer ??= this.#clock.after(indexDelayMs, () => void this.#saveIndex()).unref();
   }
 
   #saveIndex(): Promise<void> {
     return this.#writes.run(async () => {
       if (this.#indexTimer === null) return;
-      clearTimeout(this.#indexTimer);
+      this.#indexTimer?.cancel();
       this.#indexTimer = null;
       await writeIndex(this.#folder, this.all(), this.#files).catch((error: unknown) => this.#report(error));
     });

@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import {
   attachmentLimits,
   isImageName,
@@ -8,6 +7,7 @@ import {
   typeOfFile,
 } from '../../../api/attachments/attachments.ts';
 import { orientationOf } from '../../../api/files/photo-blocks.ts';
+import { nextTurn, systemClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 
 export interface Attachment {
@@ -74,7 +74,7 @@ export const hashedBytes = 1024 * 1024;
 export async function hashOf(content: Uint8Array): Promise<string> {
   const hash = createHash('sha256');
   for (let at = 0; at < content.length; at += hashedBytes) {
-    if (at > 0) await nextTurn();
+    if (at > 0) await nextTurn(systemClock);
     hash.update(content.subarray(at, at + hashedBytes));
   }
   return hash.digest('hex');

@@ -1,3 +1,4 @@
+import type { Clock, Timer } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Divergence } from '../divergence/divergence.ts';
 import { ApiError, messageOf } from '../../errors.ts';
@@ -6,6 +7,7 @@ import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import type { ImageUsage } from './image-usage.ts';
 
 export interface ImageCleanupOptions {
+  readonly clock: Clock;
   readonly attachments: AttachmentStore;
   readonly consensus: Pick<Consensus, 'read'>;
   readonly divergence: Pick<Divergence, 'hasDiverged'>;
@@ -21,7 +23,7 @@ const readTimeoutMs = 30_000;
 export class ImageCleanup {
   readonly #options: ImageCleanupOptions;
   readonly #usage: Pick<ImageUsage, 'used'>;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
 
   constructor(options: ImageCleanupOptions, usage: Pick<ImageUsage, 'used'>) {
     this.#options = options;
@@ -29,16 +31,18 @@ export class ImageCleanup {
   }
 
   start(delayMs = firstDelayMs): void {
-    this.#timer = setTimeout(() => {
-      this.start(intervalMs);
-      this.run(Date.now()).catch((error: unknown) => {
-        if (!(error instanceof ApiError)) console.error(`raftpad: unused images were kept: ${messageOf(error)}`);
-      });
-    }, delayMs).unref();
+    this.#timer = this.#options.clock
+      .after(delayMs, () => {
+        this.start(intervalMs);
+        this.run(this.#options.clock.dateMs()).catch((error: unknown) => {
+          if (!(error instanceof ApiError)) console.error(`raftpad: unused images were kept: ${messageOf(error)}`);
+        });
+      })
+      .unref();
   }
 
   stop(): void {
-    clearTimeout(this.#timer);
+    this.#timer?.cancel();
   }
 
   /** Throws ApiError without a majority. No image is deleted then. */

@@ -1,6 +1,7 @@
 import { ProtocolError, UnreachableError } from '../../../network/errors.ts';
 import type { Network } from '../../../network/network.ts';
 import type { MemberId } from '../../../raft/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Attachment } from './identify-image.ts';
 import { messageOf } from '../../errors.ts';
@@ -11,6 +12,7 @@ import type { ImageHolders } from './image-holders.ts';
 import { ImageReceiver } from './image-transfer.ts';
 
 export interface ImageFetcherOptions {
+  readonly clock: Clock;
   readonly attachments: AttachmentStore;
   readonly network: Pick<Network, 'requestImages'>;
   readonly connected: Pick<ConnectedPeers, 'all'>;
@@ -71,7 +73,7 @@ export class ImageFetcher {
 
   async #fetchAllFrom(peer: MemberId): Promise<void> {
     const stream = await this.#options.network.requestImages(peer);
-    const receiver = new ImageReceiver(this.#options.attachments, stream);
+    const receiver = new ImageReceiver(this.#options.clock, this.#options.attachments, stream);
     try {
       for (let offer = this.#next(peer); offer !== null; offer = this.#next(peer)) {
         await this.#fetch(receiver, offer);
@@ -98,7 +100,7 @@ export class ImageFetcher {
     const failures = this.#failures.get(peer) ?? 0;
     this.#failures.set(peer, failures + 1);
     if (failures === 0) this.#report(peer, error);
-    setTimeout(() => this.#release(peer), Math.min(lastRetryMs, firstRetryMs * 2 ** failures)).unref();
+    this.#options.clock.after(Math.min(lastRetryMs, firstRetryMs * 2 ** failures), () => this.#release(peer)).unref();
     this.wake();
   }
 

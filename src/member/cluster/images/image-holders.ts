@@ -2,6 +2,7 @@ import { attachmentLimits, isAttachmentName } from '../../../api/attachments/att
 import type { Network } from '../../../network/network.ts';
 import { networkLimits, type PeerFrame } from '../../../network/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { isWithinLimits, type Attachment } from './identify-image.ts';
 import { Emitter, Throttle } from '../../shared/emitter.ts';
@@ -21,12 +22,19 @@ export class ImageHolders {
   readonly #held = new Map<MemberId, Map<string, Attachment>>();
   /** The changes of this laptop that each connected member does not know yet. */
   readonly #unsent = new Map<MemberId, Set<string>>();
-  readonly #sending = new Throttle(
-    () => this.#stretch(frameIntervalMs),
-    () => this.#send(),
-  );
+  readonly #sending: Throttle;
 
-  constructor(store: AttachmentStore, network: Pick<Network, 'send'>, stretch: (intervalMs: number) => number) {
+  constructor(
+    clock: Clock,
+    store: AttachmentStore,
+    network: Pick<Network, 'send'>,
+    stretch: (intervalMs: number) => number,
+  ) {
+    this.#sending = new Throttle(
+      clock,
+      () => this.#stretch(frameIntervalMs),
+      () => this.#send(),
+    );
     this.#stretch = stretch;
     this.#store = store;
     this.#network = network;

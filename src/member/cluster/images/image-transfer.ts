@@ -4,6 +4,7 @@ import { ProtocolError, UnreachableError } from '../../../network/errors.ts';
 import { networkLimits, type RequestResponder, type RequestStream } from '../../../network/types.ts';
 import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
+import type { Clock } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { identifyAs, type Attachment } from './identify-image.ts';
 
@@ -43,12 +44,14 @@ const patienceMs = 10_000;
 
 /** Fetches images over one stream. */
 export class ImageReceiver {
+  readonly #clock: Clock;
   readonly #store: AttachmentStore;
   readonly #stream: RequestStream;
   #chunkBytes = minChunkBytes;
   #shortestTripMs = Infinity;
 
-  constructor(store: AttachmentStore, stream: RequestStream) {
+  constructor(clock: Clock, store: AttachmentStore, stream: RequestStream) {
+    this.#clock = clock;
     this.#store = store;
     this.#stream = stream;
   }
@@ -75,7 +78,7 @@ export class ImageReceiver {
   }
 
   async #fill(name: string, content: Uint8Array, start: number): Promise<void> {
-    const startedMs = performance.now();
+    const startedMs = this.#clock.awakeMs();
     let [saved, offset] = [start, start];
     const save = async (): Promise<void> => {
       if (offset > saved) await this.#store.writePartial(name, saved, content.subarray(saved, offset));
@@ -84,7 +87,7 @@ export class ImageReceiver {
     try {
       while (offset < content.length) {
         const deadlineMs = startedMs + patienceMs + (offset - start) / minBytesPerMs;
-        if (performance.now() > deadlineMs) throw new UnreachableError('The member sends too slowly.');
+        if (this.#clock.awakeMs() > deadlineMs) throw new UnreachableError('The member sends too slowly.');
         if (offset - saved >= unsavedBytes) await save();
         const chunk = await this.#chunk(name, offset, Math.min(this.#chunkBytes, content.length - offset));
         content.set(chunk, offset);
@@ -97,11 +100,11 @@ export class ImageReceiver {
   }
 
   async #chunk(name: string, offset: number, size: number): Promise<Uint8Array> {
-    const askedMs = performance.now();
+    const askedMs = this.#clock.awakeMs();
     const chunk = await this.#stream.ask(raftpad.ImageRequest.encode({ name, offset, size }), (answer) => answer);
     if (chunk.length === 0) throw new UnreachableError('The member no longer has the image.');
     if (chunk.length !== size) throw new ProtocolError('it sent a part of an image with the wrong length');
-    const tookMs = performance.now() - askedMs;
+    const tookMs = this.#clock.awakeMs() - askedMs;
     this.#shortestTripMs = Math.min(this.#shortestTripMs, tookMs);
     const delayMs = tookMs - this.#shortestTripMs;
     if (delayMs > chunkTargetMs) this.#chunkBytes = Math.max(minChunkBytes, this.#chunkBytes / 2);

@@ -1,10 +1,12 @@
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { EditOutbox } from '../../../storage/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { collectReferences, referencesIn, referencesInHistory, type ReferenceScan } from './references.ts';
 import { localTexts, type TextSources } from '../catalog/local-texts.ts';
 
 export interface ImageUsageOptions {
+  readonly clock: Clock;
   readonly notes: NotesState;
   readonly documents: TextSources['documents'];
   readonly outbox: Pick<EditOutbox, 'entries'>;
@@ -20,12 +22,12 @@ export class ImageUsage {
 
   /** Returns the candidates that the notes show now, those of the last changed note first. */
   shown(candidates: Iterable<string>): Promise<Set<string>> {
-    return collectReferences(this.#scanTexts(), new Set(candidates));
+    return collectReferences(this.#options.clock, this.#scanTexts(), new Set(candidates));
   }
 
   /** Returns the candidates in notes, drafts, waiting edits, revisions and the bin. */
   used(candidates: Iterable<string>): Promise<Set<string>> {
-    return collectReferences(this.#scanEverything(), new Set(candidates));
+    return collectReferences(this.#options.clock, this.#scanEverything(), new Set(candidates));
   }
 
   *#scanTexts(): ReferenceScan {

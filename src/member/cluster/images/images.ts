@@ -46,15 +46,22 @@ export class Images {
   readonly #cleanup: ImageCleanup;
   readonly #reported = new Emitter<void>();
   readonly #unreported = new Set<string>();
-  readonly #reporting = new Throttle(reportIntervalMs, () => this.#report());
+  readonly #reporting: Throttle;
   #configuration = emptyConfiguration;
 
   constructor(options: ImagesOptions) {
-    const { attachments, network, connected, noteListChanges } = options;
+    const { clock, attachments, network, connected, noteListChanges } = options;
     this.#options = options;
-    this.holders = new ImageHolders(attachments, network, (intervalMs) => connected.stretch(intervalMs));
+    this.#reporting = new Throttle(clock, reportIntervalMs, () => this.#report());
+    this.holders = new ImageHolders(clock, attachments, network, (intervalMs) => connected.stretch(intervalMs));
     this.#usage = new ImageUsage(options);
-    this.#missing = new MissingImages(attachments, this.holders, this.#usage, new ImageFetcher(options, this.holders));
+    this.#missing = new MissingImages(
+      clock,
+      attachments,
+      this.holders,
+      this.#usage,
+      new ImageFetcher(options, this.holders),
+    );
     this.#cleanup = new ImageCleanup(options, this.#usage);
     noteListChanges.reported.listen(() => this.#missing.notesChanged());
     for (const source of [attachments, this.holders]) source.changed.listen((name) => this.#lineChanged(name));
@@ -109,11 +116,11 @@ export class Images {
     if (!unsent.some(isOnlyHere)) return;
     await new Promise<void>((resolve) => {
       const end = (): void => {
-        clearTimeout(timer);
+        timer.cancel();
         stopListening();
         resolve();
       };
-      const timer = setTimeout(end, timeoutMs);
+      const timer = this.#options.clock.after(timeoutMs, end);
       const stopListening = this.#reported.listen(() => {
         if (!unsent.some(isOnlyHere)) end();
       });

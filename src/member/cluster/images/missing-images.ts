@@ -1,3 +1,4 @@
+import type { Clock } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { messageOf } from '../../errors.ts';
 import type { ImageFetcher } from './image-fetcher.ts';
@@ -20,13 +21,13 @@ export class MissingImages {
   readonly #candidates = new Set<string>();
   readonly #scans: readonly DelayedScan[];
 
-  constructor(store: AttachmentStore, holders: ImageHolders, usage: ImageUsage, fetcher: ImageFetcher) {
+  constructor(clock: Clock, store: AttachmentStore, holders: ImageHolders, usage: ImageUsage, fetcher: ImageFetcher) {
     this.#store = store;
     this.#holders = holders;
     this.#fetcher = fetcher;
     this.#scans = [
-      new DelayedScan(textDelayMs, async () => this.#fetch(await usage.shown(this.#candidates))),
-      new DelayedScan(historyDelayMs, async () => this.#fetch(await usage.used(this.#candidates))),
+      new DelayedScan(clock, textDelayMs, async () => this.#fetch(await usage.shown(this.#candidates))),
+      new DelayedScan(clock, historyDelayMs, async () => this.#fetch(await usage.used(this.#candidates))),
     ];
     for (const source of [store, holders]) source.changed.listen((name) => this.#imageChanged(name));
   }
@@ -59,11 +60,13 @@ export class MissingImages {
 
 /** Runs a scan some time after `ask`. Runs never overlap. */
 class DelayedScan {
+  readonly #clock: Clock;
   readonly #delayMs: number;
   readonly #scan: () => Promise<void>;
   #state: 'idle' | 'planned' | 'running' | 'outdated' = 'idle';
 
-  constructor(delayMs: number, scan: () => Promise<void>) {
+  constructor(clock: Clock, delayMs: number, scan: () => Promise<void>) {
+    this.#clock = clock;
     this.#delayMs = delayMs;
     this.#scan = scan;
   }
@@ -75,7 +78,7 @@ class DelayedScan {
 
   #plan(): void {
     this.#state = 'planned';
-    setTimeout(() => this.#run(), this.#delayMs).unref();
+    this.#clock.after(this.#delayMs, () => this.#run()).unref();
   }
 
   #run(): void {

@@ -4,6 +4,7 @@ import { attachmentsIn, maxAddressLength } from '../../../api/attachments/attach
 import { earlierPassages, type NotePast } from '../../../notes/revisions/versions.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 
 /** Yields names of attachments after each short step of work. */
@@ -15,9 +16,13 @@ const none: readonly string[] = [];
 const cache = new WeakMap<Text | NotePast['revisions'], readonly string[]>();
 
 /** Runs a scan in slices. With `candidates`, returns only these, and ends as soon as all of them are found. */
-export async function collectReferences(scan: ReferenceScan, candidates?: ReadonlySet<string>): Promise<Set<string>> {
+export async function collectReferences(
+  clock: Clock,
+  scan: ReferenceScan,
+  candidates?: ReadonlySet<string>,
+): Promise<Set<string>> {
   const found = new Set<string>();
-  await runInSlices(scan, sliceMs, {
+  await runInSlices(clock, scan, sliceMs, {
     each: (names) => {
       for (const name of names) if (candidates?.has(name) ?? true) found.add(name);
     },

@@ -11,6 +11,7 @@ import type {
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { isMember } from '../../../raft/configuration.ts';
 import type { ConfigurationEntry, MemberId, SnapshotMetadata } from '../../../raft/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { ConnectedPeers } from './peers/connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from './peers/member-directory.ts';
@@ -29,6 +30,7 @@ import { Readmissions } from './recovery/readmissions.ts';
 import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './joining/signed-admissions.ts';
 
 export interface AdmissionsOptions {
+  readonly clock: Clock;
   readonly identity: ClusterIdentity;
   readonly network: Network;
   readonly notes: NotesState;
@@ -73,7 +75,7 @@ export class Admissions {
     this.#record = new AdmissionRecord(options.notes, options.consensus);
     this.guests = new Guests({ ...options, self, record: this.#record });
     this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
-    this.#readmissions = new Readmissions({ ...options, clock: () => performance.now() });
+    this.#readmissions = new Readmissions(options);
   }
 
   stop(): void {
@@ -136,7 +138,7 @@ export class Admissions {
     const guest = this.guests.find(network.self);
     const isFromHost = guest !== undefined && notes.invite(guest.invite)?.inviter === from;
     if (!(isFromHost ? trusted.isNewRemoval(index) : trusted.isRemovedAccordingTo(from, index))) return;
-    this.removed.emit({ by, atMs: atMs === 0 ? Date.now() : atMs });
+    this.removed.emit({ by, atMs: atMs === 0 ? this.#options.clock.dateMs() : atMs });
   }
 
   /** The signed admissions that prove to `peer` that this laptop is a member. The log of `peer` may be behind. */
@@ -224,13 +226,13 @@ export class Admissions {
     const { network, consensus, trusted, recovery, directory, streams } = this.#options;
     const by = directory.nameOf(requestedBy);
     // The log does not contain the time.
-    trusted.removed(member, { type: 'removed', by, atMs: isReplay ? 0 : Date.now(), index });
+    trusted.removed(member, { type: 'removed', by, atMs: isReplay ? 0 : this.#options.clock.dateMs(), index });
     this.#readmissions.removed(member, requestedBy);
     if (!isReplay && requestedBy === network.self) recovery.settle(member);
     if (member !== network.self) return streams.close(member);
     // A laptop that was admitted again also reads of its earlier removal.
     const isStillMember = isMember(consensus.status().configuration, member);
-    if (trusted.isNewRemoval(index) && !isStillMember) this.removed.emit({ by, atMs: Date.now() });
+    if (trusted.isNewRemoval(index) && !isStillMember) this.removed.emit({ by, atMs: this.#options.clock.dateMs() });
   }
 
   /** Signs admissions in the log. A laptop that is away now can verify them later: see signed-admissions.ts. */

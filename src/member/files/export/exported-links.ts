@@ -1,4 +1,5 @@
 import { ParsedNote } from '../../../notes/markdown/parsed-note.ts';
+import { systemClock } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { referencesIn, type FileReference } from '../shared/references.ts';
 
@@ -10,7 +11,7 @@ const sliceMs = 5;
  */
 export async function withFileLinks(text: string, stemOf: (title: string) => string | undefined): Promise<string> {
   if (!text.includes('[[')) return text;
-  const note = await runInSlices(ParsedNote.inSteps(text), sliceMs, {});
+  const note = await runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
   let result = '';
   let end = 0;
   for (const reference of referencesIn(text, note ?? undefined)) {

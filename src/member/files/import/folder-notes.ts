@@ -6,6 +6,7 @@ import { ParsedNote } from '../../../notes/markdown/parsed-note.ts';
 import { withSuffix } from '../../../notes/text/names.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { limits } from '../../../notes/types.ts';
+import { systemClock } from '../../../system/clock.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { noteInBearAddress } from './apps/bear.ts';
@@ -201,7 +202,7 @@ export class FolderNotes {
 
   async #convert(file: string, parsed: MarkdownFile, destination: AttachmentDestination): Promise<string> {
     const { text } = parsed;
-    const note = await runInSlices(ParsedNote.inSteps(text), sliceMs, {});
+    const note = await runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
     let converted = '';
     let end = 0;
     for (const [index, reference] of referencesIn(text, note ?? undefined).entries()) {

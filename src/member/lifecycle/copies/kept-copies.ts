@@ -21,8 +21,10 @@ import type { SerialQueue } from '../../shared/serial-queue.ts';
 import { noteLine } from '../../cluster/catalog/note-list.ts';
 import { readNotes, type ReadableNotes } from '../../disk/salvage-notes.ts';
 import { savedSessions } from '../../../notes/session/outbox-records.ts';
+import type { Clock, Timer } from '../../../system/clock.ts';
 
 export interface KeptCopiesOptions {
+  readonly clock: Clock;
   readonly directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>;
   readonly record: MemberRecord;
   readonly events: Pick<MemberEvents, 'updateStatus'>;
@@ -38,7 +40,7 @@ export class KeptCopies {
   readonly #options: KeptCopiesOptions;
   /** The copy that was read last, because people usually read several of its notes. */
   #open: { readonly copy: string; readonly notes: Promise<KeptCopyNotes> } | null = null;
-  #cacheTimer: NodeJS.Timeout | null = null;
+  #cacheTimer: Timer | null = null;
   /** Deleted copies that `member.json` may still contain. */
   readonly #deleted = new Set<string>();
   readonly #deleting = new Map<string, Promise<string | null>>();
@@ -94,13 +96,13 @@ export class KeptCopies {
   }
 
   stop(): void {
-    if (this.#cacheTimer !== null) clearTimeout(this.#cacheTimer);
+    this.#cacheTimer?.cancel();
     this.#open = null;
   }
 
   #restartCacheTimer(): void {
-    if (this.#cacheTimer !== null) clearTimeout(this.#cacheTimer);
-    this.#cacheTimer = setTimeout(() => (this.#open = null), cacheMs).unref();
+    this.#cacheTimer?.cancel();
+    this.#cacheTimer = this.#options.clock.after(cacheMs, () => (this.#open = null)).unref();
   }
 
   async #read(record: KeptCopyRecord): Promise<KeptCopyNotes> {

@@ -5,6 +5,7 @@ import { limits } from '../../../notes/types.ts';
 import { wholePairsLength } from '../../../notes/text/unicode.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import type { FoundTextRecord, FoundTextStore } from '../../../storage/found-text-store.ts';
+import type { Clock } from '../../../system/clock.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { AttachmentStore } from '../../cluster/images/attachment-store.ts';
 import { identifyAs } from '../../cluster/images/identify-image.ts';
@@ -13,6 +14,7 @@ import type { MemberEvents } from '../../shared/member-events.ts';
 import { committedIndex } from '../../raft/proposals.ts';
 
 export interface FoundTextsOptions {
+  readonly clock: Clock;
   readonly texts: FoundTextStore;
   readonly directory: Pick<DataDirectory, 'foundPath' | 'files'>;
   readonly events: MemberEvents;
@@ -66,7 +68,7 @@ export class FoundTexts {
     }
     const chosen = title ?? own;
     const fitting = chosen.slice(0, wholePairsLength(chosen, Math.min(limits.titleLength, chosen.length)));
-    const create = { type: 'create-note', note: id, title: fitting, atMs: Date.now() } as const;
+    const create = { type: 'create-note', note: id, title: fitting, atMs: this.#options.clock.dateMs() } as const;
     const created = await cluster.run(create, 'A note', timeoutMs);
     const isThere = created.outcome.type === 'no-effect' && created.outcome.reason === 'note-exists';
     if (!isThere) committedIndex(created);

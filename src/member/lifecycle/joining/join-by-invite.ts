@@ -5,6 +5,8 @@ import type { Invitation, InviteAnswer, KnownMember } from '../../../network/typ
 import { fitName } from '../../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
 import type { MemberId } from '../../../raft/types.ts';
+import type { Clock } from '../../../system/clock.ts';
+import type { Randomness } from '../../../system/randomness.ts';
 import { pause, type Approval } from './join-by-request.ts';
 import { ApiError } from '../../errors.ts';
 import { fingerprint } from '../../shared/names.ts';
@@ -36,18 +38,33 @@ const maxNearby = 8;
 export class JoinByInvite {
   readonly clusterName: string;
   readonly inviter: string;
+  readonly #clock: Clock;
+  readonly #random: Randomness;
   readonly #network: Pick<Network, 'joinByInvite' | 'nearby'>;
   readonly #invitation: Invitation;
   readonly #sinceMs: number;
   readonly #abort = new AbortController();
 
-  constructor(network: Pick<Network, 'joinByInvite' | 'nearby'>, invitation: Invitation, nowMs: number) {
-    const { clusterName, inviter } = invitationLine(invitation, null);
+  constructor(
+    {
+      clock,
+      random,
+      network,
+    }: {
+      readonly clock: Clock;
+      readonly random: Randomness;
+      readonly network: Pick<Network, 'joinByInvite' | 'nearby'>;
+    },
+    invitation: Invitation,
+  ) {
+    const { clusterName, inviter } = invitationLine(invitation, null, clock.dateMs());
     this.clusterName = clusterName;
     this.inviter = inviter;
+    this.#clock = clock;
+    this.#random = random;
     this.#network = network;
     this.#invitation = invitation;
-    this.#sinceMs = nowMs;
+    this.#sinceMs = clock.dateMs();
   }
 
   phase(): Phase {
@@ -66,18 +83,18 @@ export class JoinByInvite {
 
   async run(): Promise<JoinByInviteOutcome> {
     const { signal } = this.#abort;
-    const patientUntilMs = performance.now() + (this.#invitation.isForRoom ? roomPatienceMs : 0);
+    const patientUntilMs = this.#clock.awakeMs() + (this.#invitation.isForRoom ? roomPatienceMs : 0);
     for (let round = 1; ; round += 1) {
       const outcome = await this.#askAll();
       if (signal.aborted) return { type: 'cancelled' };
       if (typeof outcome !== 'string') return { type: 'approved', approval: outcome };
       const isPassing = outcome === 'unreachable' || outcome === 'busy' || outcome === 'no-majority';
-      if (round >= roundsAfter(outcome) && !(isPassing && performance.now() < patientUntilMs)) {
+      if (round >= roundsAfter(outcome) && !(isPassing && this.#clock.awakeMs() < patientUntilMs)) {
         // No member of today knows an invite of the first release, so only its link can tell that it has expired.
-        const isOver = !isFinal(outcome) && invitationLine(this.#invitation, null).expired;
+        const isOver = !isFinal(outcome) && invitationLine(this.#invitation, null, this.#clock.dateMs()).expired;
         return { type: 'failed', reason: isOver ? 'expired' : outcome };
       }
-      await pause(pauseMs * (0.5 + Math.random()), signal);
+      await pause(this.#clock, pauseMs * (0.5 + this.#random.fraction()), signal);
     }
   }
 
@@ -101,7 +118,7 @@ export class JoinByInvite {
   async #ask(member: MemberId, addresses: readonly string[]): Promise<InviteAnswer | null> {
     const attempt = new AbortController();
     const abort = (): void => attempt.abort();
-    const timer = setTimeout(abort, attemptLimitMs);
+    const timer = this.#clock.after(attemptLimitMs, abort);
     this.#abort.signal.addEventListener('abort', abort);
     const held = { ...this.#invitation, featureLevel: supportedFeatureLevel };
     try {
@@ -109,7 +126,7 @@ export class JoinByInvite {
     } catch {
       return null;
     } finally {
-      clearTimeout(timer);
+      timer.cancel();
       this.#abort.signal.removeEventListener('abort', abort);
     }
   }
@@ -180,6 +197,7 @@ export function readInvitation(link: string): Invitation {
 export function invitationLine(
   { clusterId, clusterName, inviter, expiresAtMs }: Invitation,
   ownClusterId: string | null,
+  nowMs: number,
 ): InvitationLine {
   return {
     clusterId,
@@ -187,7 +205,7 @@ export function invitationLine(
     inviter: fitName(inviter.name, fingerprint(inviter.member)),
     inviterFingerprint: fingerprint(inviter.member),
     expiresAtMs: expiresAtMs ?? null,
-    expired: expiresAtMs !== undefined && Date.now() >= expiresAtMs,
+    expired: expiresAtMs !== undefined && nowMs >= expiresAtMs,
     standing: ownClusterId === null ? 'none' : ownClusterId === clusterId ? 'same' : 'other',
   };
 }

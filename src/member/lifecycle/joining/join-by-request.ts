@@ -4,6 +4,8 @@ import type { Network } from '../../../network/network.ts';
 import type { JoinAnswer, NearbyPeer } from '../../../network/types.ts';
 import { fitName } from '../../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
+import type { Clock } from '../../../system/clock.ts';
+import type { Randomness } from '../../../system/randomness.ts';
 import { mostMembers } from '../../cluster/membership/joining/member-limit.ts';
 import { ApiError } from '../../errors.ts';
 import { fingerprint } from '../../shared/names.ts';
@@ -27,6 +29,8 @@ const maxHelloAddresses = 3;
 export class JoinByRequest {
   readonly clusterName: string;
   readonly sinceMs: number;
+  readonly #clock: Clock;
+  readonly #random: Randomness;
   readonly #network: Network;
   readonly #clusterId: string;
   readonly #abort = new AbortController();
@@ -35,17 +39,18 @@ export class JoinByRequest {
   #code: string | null = null;
 
   constructor(
-    network: Network,
+    { clock, random, network }: { readonly clock: Clock; readonly random: Randomness; readonly network: Network },
     via: NearbyPeer,
     cluster: { id: string; name: string },
-    nowMs: number,
     onChange: () => void,
   ) {
+    this.#clock = clock;
+    this.#random = random;
     this.#network = network;
     this.#via = via;
     this.#clusterId = cluster.id;
     this.clusterName = fitName(cluster.name, cluster.id.slice(0, 8));
-    this.sinceMs = nowMs;
+    this.sinceMs = clock.dateMs();
     this.#onChange = onChange;
   }
 
@@ -84,7 +89,7 @@ export class JoinByRequest {
       const limit = reason === 'busy' && !hadCode ? maxAttemptsWhenBusy : maxAttempts;
       if (!canRetry || attempt >= limit) return { type: 'failed', reason };
       // A random pause, so that laptops which were turned away together do not return together.
-      await pause(pauseMs * (0.5 + Math.random()), signal);
+      await pause(this.#clock, pauseMs * (0.5 + this.#random.fraction()), signal);
       this.#chooseNextLaptop();
     }
   }
@@ -118,12 +123,12 @@ function failureIn(answer: JoinAnswer | null): Failure {
   return answer.reason === 'other-epoch' ? 'other-cluster' : answer.reason;
 }
 
-export function pause(ms: number, signal: AbortSignal): Promise<void> {
+export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    const timer = setTimeout(done, ms);
+    const timer = clock.after(ms, done);
     signal.addEventListener('abort', done, { once: true });
     function done(): void {
-      clearTimeout(timer);
+      timer.cancel();
       signal.removeEventListener('abort', done);
       resolve();
     }

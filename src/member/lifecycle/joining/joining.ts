@@ -1,6 +1,8 @@
 import type { InvitationLine, Phase } from '../../../api/contract.ts';
 import type { Network } from '../../../network/network.ts';
 import type { NearbyPeer } from '../../../network/types.ts';
+import type { Clock } from '../../../system/clock.ts';
+import type { Randomness } from '../../../system/randomness.ts';
 import { ApiError } from '../../errors.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { MemberRecord } from '../../shared/member-record.ts';
@@ -23,6 +25,8 @@ export interface ClusterEntry {
 }
 
 export interface JoiningOptions {
+  readonly clock: Clock;
+  readonly random: Randomness;
   readonly record: MemberRecord;
   readonly network: Network;
   readonly events: MemberEvents;
@@ -89,8 +93,8 @@ export class Joining {
   }
 
   #send(via: NearbyPeer, cluster: { readonly id: string; readonly name: string }): void {
-    const { network, events, transitions } = this.#options;
-    const request = new JoinByRequest(network, via, cluster, Date.now(), () => events.updateStatus());
+    const { events, transitions } = this.#options;
+    const request = new JoinByRequest(this.#options, via, cluster, () => events.updateStatus());
     this.#request = request;
     this.#lastFailure = null;
     events.updateStatus();
@@ -125,15 +129,16 @@ export class Joining {
 
   /** Throws ApiError. */
   readInvite(link: string): InvitationLine {
-    return invitationLine(readInvitation(link), this.#options.record.file.cluster?.id ?? null);
+    const { record, clock } = this.#options;
+    return invitationLine(readInvitation(link), record.file.cluster?.id ?? null, clock.dateMs());
   }
 
   /** Resolves when this laptop is a member. Throws ApiError if the attempt fails, and `phase()` shows the failure too. */
   async byInvite(link: string, name: string | undefined): Promise<void> {
-    const { network, events, transitions, entry } = this.#options;
+    const { events, transitions, entry } = this.#options;
     const invitation = readInvitation(link);
     this.#requireIdle(name);
-    const attempt = new JoinByInvite(network, invitation, Date.now());
+    const attempt = new JoinByInvite(this.#options, invitation);
     this.#byInvite = attempt;
     this.#lastFailure = null;
     try {

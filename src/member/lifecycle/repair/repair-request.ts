@@ -2,6 +2,7 @@ import type { RepairStep } from '../../../api/contract.ts';
 import type { Network } from '../../../network/network.ts';
 import type { JoinAnswer, KnownMember, Removed } from '../../../network/types.ts';
 import { fitName } from '../../../notes/text/names.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { type Approval, pause } from '../joining/join-by-request.ts';
 import { fingerprint } from '../../shared/names.ts';
 
@@ -20,6 +21,7 @@ const longestPauseMs = 6_000;
  * determines the notes that this laptop receives.
  */
 export class RepairRequest {
+  readonly #clock: Clock;
   readonly #network: Pick<Network, 'askForRepair' | 'nearby'>;
   readonly #clusterId: string;
   readonly #epoch: number | undefined;
@@ -29,11 +31,13 @@ export class RepairRequest {
   #step: RepairStep;
 
   constructor(
+    clock: Clock,
     network: Pick<Network, 'askForRepair' | 'nearby'>,
     { clusterId, epoch }: { readonly clusterId: string; readonly epoch: number | undefined },
     others: readonly KnownMember[],
     onChange: () => void,
   ) {
+    this.#clock = clock;
     this.#network = network;
     this.#clusterId = clusterId;
     this.#epoch = epoch;
@@ -65,7 +69,7 @@ export class RepairRequest {
         step = nextStep(answer, other, step);
       }
       this.#goTo(step);
-      await pause(pauseMs, this.#abort.signal);
+      await pause(this.#clock, pauseMs, this.#abort.signal);
     }
     return { type: 'cancelled' };
   }
@@ -74,14 +78,14 @@ export class RepairRequest {
   async #ask(other: KnownMember): Promise<JoinAnswer | null> {
     const attempt = new AbortController();
     const giveUp = (): void => attempt.abort();
-    const timer = setTimeout(giveUp, answerLimitMs);
+    const timer = this.#clock.after(answerLimitMs, giveUp);
     this.#abort.signal.addEventListener('abort', giveUp, { once: true });
     try {
       return await this.#network.askForRepair(other, this.#clusterId, attempt.signal, this.#epoch);
     } catch {
       return null;
     } finally {
-      clearTimeout(timer);
+      timer.cancel();
       this.#abort.signal.removeEventListener('abort', giveUp);
     }
   }

@@ -5,6 +5,7 @@ import { asMemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { moveToArchive, unusedDamagedPath, unusedLeftPath } from '../../../storage/archive.ts';
 import type { KeptCopyRecord, MemberAddress, MemberFile, RepairRecord } from '../../../storage/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import { ApiError } from '../../errors.ts';
 import type { Approval } from '../joining/join-by-request.ts';
@@ -15,6 +16,7 @@ import { createEmptyLog } from '../cluster-bootstrap.ts';
 import { RepairRequest, type RepairOutcome } from './repair-request.ts';
 
 export interface SelfRepairOptions {
+  readonly clock: Clock;
   readonly directory: DataDirectory;
   readonly record: MemberRecord;
   readonly network: Pick<Network, 'askForRepair' | 'nearby'>;
@@ -79,7 +81,7 @@ export class SelfRepair {
   /** Records the repair. All files of the cluster must be closed. Call `requestAdmission` next. */
   async begin(damage: Damage, members: readonly MemberAddress[]): Promise<void> {
     const { directory, record } = this.#options;
-    const sinceMs = Date.now();
+    const sinceMs = this.#options.clock.dateMs();
     const keptIn = await unusedDamagedPath(directory, sinceMs);
     await record.save({ repair: { damage, keptIn, sinceMs, members, letIn: false } });
   }
@@ -94,7 +96,7 @@ export class SelfRepair {
       ...(members.find((known) => known.member === member)?.addresses ?? []),
     ];
     const targets = laptops.map(({ member, name }) => ({ member, name, addresses: [...addressesOf(member)] }));
-    const sinceMs = Date.now();
+    const sinceMs = this.#options.clock.dateMs();
     const keptIn = repair?.keptIn ?? (await unusedLeftPath(directory, cluster.id, sinceMs));
     const damage = repair?.damage ?? null;
     const over = { epoch, by, from: cluster.name, decided: false };
@@ -128,7 +130,9 @@ export class SelfRepair {
     const { cluster, repair } = requireRepair(record.file);
     const others = repair.members.map((other) => ({ ...other, member: asMemberId(other.member) }));
     const epoch = repair.over?.epoch ?? record.file.epoch;
-    const request = new RepairRequest(network, { clusterId: cluster.id, epoch }, others, () => events.updateStatus());
+    const request = new RepairRequest(this.#options.clock, network, { clusterId: cluster.id, epoch }, others, () =>
+      events.updateStatus(),
+    );
     this.#request = request;
     events.updateStatus();
     if (repair.damage !== null) await this.#archiveFiles(repair);

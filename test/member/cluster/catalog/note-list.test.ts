@@ -2,12 +2,13 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Events } from '../../../../src/api/contract.ts';
 import { NoteListChanges } from '../../../../src/member/cluster/editing/note-list-changes.ts';
 import { MemberEvents, type NoteListChange } from '../../../../src/member/shared/member-events.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
 
 it('changes are reported in portions, each note once, and a replaced list covers all of them', () => {
   vi.useFakeTimers();
   try {
-    const changes = new NoteListChanges(new MemberEvents());
+    const changes = new NoteListChanges(systemClock, new MemberEvents(systemClock));
     const heard: NoteListChange[] = [];
     changes.reported.listen((change) => heard.push(change));
     for (let round = 0; round < 3; round += 1) for (let i = 0; i < 1_200; i += 1) changes.changed(`note ${i}`);

@@ -2,6 +2,7 @@ import { Text } from '@codemirror/state';
 import { afterEach, expect, it } from 'vitest';
 import type { NoteLine } from '../../../../src/api/contract.ts';
 import { NoteSearch } from '../../../../src/member/cluster/catalog/note-search.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 import { Laptops } from '../../support/harness.ts';
 
 const laptops = new Laptops();
@@ -11,6 +12,7 @@ it('a new search cancels the previous one of the same client, but not those of o
   const text = Text.of(Array.from({ length: 10_000 }, () => 'Check the tents for holes'));
   const notes = Array.from({ length: 20 }, (_, i) => ({ note: `${i}`, title: '', text }));
   const search = new NoteSearch({
+    clock: systemClock,
     notes: { texts: () => notes },
     documents: { local: () => null, arrivingNotes: () => [] },
     noteList: { line: (note) => ({ note, title: '' }) as NoteLine },

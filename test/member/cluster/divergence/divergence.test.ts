@@ -9,6 +9,7 @@ import { Hasher } from '../../../../src/notes/encoding/hash128.ts';
 import { DigestCapture, finished } from '../../../../src/notes/state/state-digest.ts';
 import { asMemberId, type Configuration, type RaftStatus } from '../../../../src/raft/types.ts';
 import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-store.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 import { findUnshare } from '../../../namespace.ts';
 import {
   addressOf,
@@ -39,6 +40,7 @@ function createDivergence(): { divergence: Divergence; notices: Notice[]; propos
   const proposals: DigestCommand[] = [];
   let arrived = (): void => undefined;
   const divergence = new Divergence({
+    clock: systemClock,
     self: ana,
     notes: { captureDigest: notes },
     consensus: {
@@ -160,7 +162,7 @@ async function falsifySnapshot(member: MemberProcess, note: string): Promise<voi
   const { store } = await openSnapshotStore(join(member.dataDirectory, 'snapshots'));
   const newest = store.newest!;
   const { index } = decodeSnapshotMetadata(newest.metadata);
-  const state = await restoreState(store, newest);
+  const state = await restoreState(systemClock, store, newest);
   expect(
     state.apply({ type: 'rename-note', note, title: 'Wrong', sequence: 1 }, { index, member: 'x' }).outcome.type,
   ).toBe('applied');

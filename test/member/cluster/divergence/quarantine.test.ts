@@ -3,6 +3,7 @@ import { Quarantine } from '../../../../src/member/cluster/divergence/quarantine
 import { decodePeerFrame, encodePeerFrame } from '../../../../src/network/codec/frame-codec.ts';
 import type { PeerFrame } from '../../../../src/network/types.ts';
 import { asMemberId, type MemberId, type RaftStatus } from '../../../../src/raft/types.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 
 const bo = asMemberId('bo');
 const chen = asMemberId('chen');
@@ -14,6 +15,7 @@ function quarantineWith(...members: MemberId[]) {
   const requested: MemberId[] = [];
   const frames: PeerFrame[] = [];
   const quarantine = new Quarantine({
+    clock: systemClock,
     consensus: {
       status: () => ({ role: 'follower', leader: null }) as RaftStatus,
       transferLeadership: () => Promise.resolve(bo),

@@ -5,6 +5,7 @@ import { networkLimits, type PeerFrame } from '../../../../src/network/types.ts'
 import type { DraftMessage } from '../../../../src/notes/drafts/messages.ts';
 import { asMemberId } from '../../../../src/raft/types.ts';
 import { DecodeError } from '../../../../src/wire/checks.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 
 const peer = asMemberId(`12D3KooW${'a'.repeat(44)}`);
 const note = 'a'.repeat(32);
@@ -15,6 +16,7 @@ class End {
   readonly sent: PeerFrame[] = [];
   readonly heard: string[] = [];
   readonly links = new DraftLinks({
+    clock: systemClock,
     network: { send: (_to, frame) => this.sent.push(frame) > 0 },
     disk: { status: () => ({ state: 'ok', freeBytes: null }) },
   });

@@ -3,14 +3,15 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { PartChannel, type PartFrame } from '../../../../src/member/cluster/drafts/part-channel.ts';
 import { networkLimits } from '../../../../src/network/types.ts';
 import { DecodeError } from '../../../../src/wire/checks.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 
 const { draftPartBytes, draftWindowBytes, draftMessageBytes } = networkLimits;
 
 /** Two channels whose frames wait until `deliver`. */
 function pair() {
   const stream = { isFull: false, there: [] as PartFrame[], back: [] as PartFrame[] };
-  const sender = new PartChannel((frame) => !stream.isFull && stream.there.push(frame) > 0);
-  const receiver = new PartChannel((frame) => !stream.isFull && stream.back.push(frame) > 0);
+  const sender = new PartChannel(systemClock, (frame) => !stream.isFull && stream.there.push(frame) > 0);
+  const receiver = new PartChannel(systemClock, (frame) => !stream.isFull && stream.back.push(frame) > 0);
   const deliver = (): Uint8Array[] => {
     const messages: Uint8Array[] = [];
     while (stream.there.length + stream.back.length > 0) {

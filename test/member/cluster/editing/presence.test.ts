@@ -7,6 +7,7 @@ import { MemberEvents } from '../../../../src/member/shared/member-events.ts';
 import type { NotePlace, PeerFrame } from '../../../../src/network/types.ts';
 import { NoteSession } from '../../../../src/notes/session/note-session.ts';
 import { asMemberId, type MemberId } from '../../../../src/raft/types.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 import { machineWithNote, note } from '../../../notes/support/commands.ts';
 import { ControlClient, idOf, Laptops, type MemberProcess } from '../../support/harness.ts';
 
@@ -31,8 +32,9 @@ describe('the places of other people', () => {
     };
     const connected = new ConnectedPeers(network, { membershipOf: () => ({ type: 'member' }) });
     for (const peer of peers) connected.add(peer);
-    const memberEvents = new MemberEvents();
+    const memberEvents = new MemberEvents(systemClock);
     const presence = new Presence({
+      clock: systemClock,
       self: asMemberId('me'),
       notes: machine,
       documents: { local: (): LocalNote => session },

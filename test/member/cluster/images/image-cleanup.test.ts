@@ -5,6 +5,7 @@ import { noMajorityError } from '../../../../src/member/errors.ts';
 import { ImageCleanup, type ImageCleanupOptions } from '../../../../src/member/cluster/images/image-cleanup.ts';
 import { ImageUsage } from '../../../../src/member/cluster/images/image-usage.ts';
 import type { ChangeJson } from '../../../../src/notes/types.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 import { machineWithNote, note, type Machine } from '../../../notes/support/commands.ts';
 import { SimulatedDisk } from '../../../storage/support/simulated-disk.ts';
 import { png } from '../../support/images.ts';
@@ -23,6 +24,7 @@ beforeEach(async () => {
   disk = new SimulatedDisk();
   notes = machineWithNote();
   usage = new ImageUsage({
+    clock: systemClock,
     notes,
     documents: { local: () => null, arrivingNotes: () => [] },
     outbox: { entries: () => outbox },
@@ -36,7 +38,13 @@ beforeEach(async () => {
 async function survives(...days: readonly number[]): Promise<boolean> {
   for (const day of days) {
     const attachments = new AttachmentStore('/attachments', disk);
-    const options = { attachments, consensus: { read }, divergence: { hasDiverged: false }, events: { isOver: false } };
+    const options = {
+      clock: systemClock,
+      attachments,
+      consensus: { read },
+      divergence: { hasDiverged: false },
+      events: { isOver: false },
+    };
     await new ImageCleanup(options, usage).run(day * dayMs).finally(() => attachments.close());
   }
   return disk.paths().includes(`/attachments/${image.name}`);

@@ -9,7 +9,8 @@ import { NoteSession } from '../../../../src/notes/session/note-session.ts';
 import type { NotesState } from '../../../../src/notes/state/state-machine.ts';
 import { asLogIndex, asTerm } from '../../../../src/raft/types.ts';
 import { moveToArchive } from '../../../../src/storage/archive.ts';
-import type { DataDirectory } from '../../../../src/storage/data-directory.ts';
+import { pathsIn, type DataDirectory } from '../../../../src/storage/data-directory.ts';
+import { threadPoolCompression } from '../../../../src/storage/snapshot/compression.ts';
 import { hasEarlierFiles } from '../../../../src/storage/earlier-files.ts';
 import { openOutbox } from '../../../../src/storage/edit-outbox.ts';
 import { LogDamagedError } from '../../../../src/storage/errors.ts';
@@ -18,6 +19,7 @@ import { readMemberFile, writeMemberFile } from '../../../../src/storage/identit
 import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-store.ts';
 import type { MemberFile } from '../../../../src/storage/types.ts';
 import { FoundTextStore } from '../../../../src/storage/found-text-store.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 import { short } from '../../../releases/support/content.ts';
 import { expectedOf, fixturePath, type DirectoryName } from '../../../releases/support/fixtures.ts';
 import { seededRandom } from '../../../seeded-random.ts';
@@ -87,7 +89,7 @@ describe('The conversion of a data directory of 3ccad12', () => {
     await start(disk);
     await expect(openCluster(directoryOn(disk))).rejects.toThrow(LogDamagedError);
     const snapshots = await openSnapshotStore('/data/snapshots', { files: disk });
-    const { notes } = await restoreNewest(snapshots, { index: asLogIndex(0), term: asTerm(0) });
+    const { notes } = await restoreNewest(systemClock, snapshots, { index: asLogIndex(0), term: asTerm(0) });
     expect(textsOf(notes, new Map())).toEqual(expectedTexts('alone'));
   });
 
@@ -153,16 +155,9 @@ async function diskWith(name: DirectoryName, seed = 1): Promise<SimulatedDisk> {
 
 function directoryOn(files: SimulatedDisk, path = '/data'): DataDirectory {
   return {
-    path,
-    identityPath: `${path}/identity.key`,
-    memberFilePath: `${path}/member.json`,
-    logPath: `${path}/log`,
-    outboxPath: `${path}/outbox`,
-    snapshotsPath: `${path}/snapshots`,
-    attachmentsPath: `${path}/attachments`,
-    leftPath: `${path}/left`,
-    damagedPath: `${path}/damaged`,
-    foundPath: `${path}/found`,
+    ...pathsIn(path),
+    clock: systemClock,
+    compression: threadPoolCompression,
     holder: { pid: 1, host: 'here', startedAtMs: 0 },
     files,
     logSizes: { spareBytes: 1_024 },

@@ -7,6 +7,7 @@ import { KeptCopies } from '../../../../src/member/lifecycle/copies/kept-copies.
 import { MemberRecord } from '../../../../src/member/shared/member-record.ts';
 import { nodeFiles, type FileLayer } from '../../../../src/storage/files/file-layer.ts';
 import type { MemberFile } from '../../../../src/storage/types.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 import { failure, SimulatedDisk } from '../../../storage/support/simulated-disk.ts';
 import { seededRandom } from '../../../seeded-random.ts';
 
@@ -153,7 +154,12 @@ describe('Deleting a copy', () => {
   it('happens once if it is requested twice, and then the id is unknown', async () => {
     const record = await furnish(place);
     let told = 0;
-    const copies = new KeptCopies({ directory: place, record, events: { updateStatus: () => (told += 1) } });
+    const copies = new KeptCopies({
+      clock: systemClock,
+      directory: place,
+      record,
+      events: { updateStatus: () => (told += 1) },
+    });
     await Promise.all([copies.delete(first), copies.delete(first)]);
     expect(told).toBe(1);
     expect(copies.list().map(({ copy }) => copy)).toEqual([second]);

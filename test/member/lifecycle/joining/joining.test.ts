@@ -5,6 +5,8 @@ import { MemberEvents } from '../../../../src/member/shared/member-events.ts';
 import { SerialQueue } from '../../../../src/member/shared/serial-queue.ts';
 import type { JoinAnswer, NearbyPeer } from '../../../../src/network/types.ts';
 import { asLogIndex, asMemberId, asTerm } from '../../../../src/raft/types.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
+import { systemRandomness } from '../../../../src/system/randomness.ts';
 
 const ana: NearbyPeer = {
   peer: asMemberId('12D3KooWAnaAnaAna'),
@@ -36,7 +38,7 @@ it('An approved laptop stays in the phase `asking` until its disk is ready, and 
   let begun = (): void => undefined;
   const isEntering = new Promise<void>((resolve) => (begun = resolve));
   const isIn = new Promise<void>((resolve) => (entered = resolve));
-  const events = new MemberEvents();
+  const events = new MemberEvents(systemClock);
   events.halted.listen((error) => expect.unreachable(String(error)));
   const entry: ClusterEntry = {
     requireNoCluster: () => undefined,
@@ -47,6 +49,8 @@ it('An approved laptop stays in the phase `asking` until its disk is ready, and 
     },
   };
   const joining = new Joining({
+    clock: systemClock,
+    random: systemRandomness,
     record: {} as never,
     network: network as never,
     events,

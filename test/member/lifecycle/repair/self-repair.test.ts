@@ -10,6 +10,7 @@ import { SelfRepair } from '../../../../src/member/lifecycle/repair/self-repair.
 import type { JoinAnswer, KnownMember, NearbyPeer } from '../../../../src/network/types.ts';
 import { asLogIndex, asMemberId, asTerm } from '../../../../src/raft/types.ts';
 import { openLogStore } from '../../../../src/storage/log/log-store.ts';
+import { systemClock } from '../../../../src/system/clock.ts';
 import { memoryFolder } from '../../../memory-folder.ts';
 import { crashBefore } from '../../support/crash-before.ts';
 
@@ -47,7 +48,7 @@ const own = { clusterId, epoch: undefined };
 describe('A repair request', () => {
   it('asks one member after the other until one agrees', async () => {
     const network = room((member) => (member === bo ? null : approval));
-    const asking = new RepairRequest(network, own, others, () => undefined);
+    const asking = new RepairRequest(systemClock, network, own, others, () => undefined);
     expect(await asking.run()).toEqual({ type: 'approved', approval });
     expect(network.asked).toEqual([bo, chen]);
   });
@@ -58,7 +59,7 @@ describe('A repair request', () => {
       if (count > 2) return approval;
       return { type: 'unavailable', reason: member === bo ? 'no-majority' : 'busy' };
     });
-    const asking: RepairRequest = new RepairRequest(network, own, others, () => steps.push(asking.step));
+    const asking: RepairRequest = new RepairRequest(systemClock, network, own, others, () => steps.push(asking.step));
     expect(asking.step).toEqual({ type: 'looking', known: ['BoBo', 'Chen'] });
     await asking.run();
     expect(steps).toEqual([{ type: 'no-majority', by: 'BoBo' }]);
@@ -67,9 +68,10 @@ describe('A repair request', () => {
   it('accepts a removal only if a majority of the other members confirms it', async () => {
     const removed = { type: 'removed', by: 'Bo', atMs: 1, index: asLogIndex(80) } as const;
     const liar = room((member) => (member === bo ? removed : approval));
-    expect((await new RepairRequest(liar, own, others, () => undefined).run()).type).toBe('approved');
+    expect((await new RepairRequest(systemClock, liar, own, others, () => undefined).run()).type).toBe('approved');
     expect(
       await new RepairRequest(
+        systemClock,
         room(() => removed),
         own,
         others,
@@ -80,7 +82,7 @@ describe('A repair request', () => {
 
   it('ignores answers from another cluster', async () => {
     const network = room((_member, count) => (count === 1 ? { ...approval, clusterId: 'd'.repeat(32) } : approval));
-    await new RepairRequest(network, own, others, () => undefined).run();
+    await new RepairRequest(systemClock, network, own, others, () => undefined).run();
     expect(network.asked).toEqual([bo, chen]);
   });
 
@@ -99,7 +101,7 @@ describe('A repair request', () => {
         return Promise.resolve(answers[epochs.length - 1] ?? { ...approval, epoch: 7 });
       },
     };
-    const asking: RepairRequest = new RepairRequest(network, { clusterId, epoch: 7 }, others, () =>
+    const asking: RepairRequest = new RepairRequest(systemClock, network, { clusterId, epoch: 7 }, others, () =>
       steps.push(asking.step),
     );
     expect(await asking.run()).toEqual({ type: 'approved', approval: { ...approval, epoch: 7 } });
@@ -109,7 +111,7 @@ describe('A repair request', () => {
 
   it('can be cancelled', async () => {
     const network = room(() => null);
-    const asking = new RepairRequest(network, own, others, () => asking.cancel());
+    const asking = new RepairRequest(systemClock, network, own, others, () => asking.cancel());
     expect(await asking.run()).toEqual({ type: 'cancelled' });
   });
 });
@@ -134,10 +136,11 @@ describe('A repair that is interrupted by a crash', () => {
       const died = await crashBefore(dieBefore, () => repair(root), 'names');
       const { directory, record } = await openMember(root, 'Ana');
       const repairing = new SelfRepair({
+        clock: systemClock,
         directory,
         record,
         network: room(() => approval),
-        events: new MemberEvents(),
+        events: new MemberEvents(systemClock),
       });
       let waits = repairing.awaitsAdmission;
       if (!waits) {
@@ -192,7 +195,13 @@ async function makeDamaged(root: string): Promise<void> {
 async function repair(root: string): Promise<void> {
   const { directory, record } = await openMember(root, 'Ana');
   try {
-    const own = new SelfRepair({ directory, record, network: room(() => approval), events: new MemberEvents() });
+    const own = new SelfRepair({
+      clock: systemClock,
+      directory,
+      record,
+      network: room(() => approval),
+      events: new MemberEvents(systemClock),
+    });
     if (!own.awaitsAdmission) {
       const found = await openOrDiagnose(ana, { directory, record });
       if (found.type === 'sound') {

@@ -1,3 +1,5 @@
+import type { Clock, Timer } from '../../../../system/clock.ts';
+
 /** A single laptop waits this long for a second one. */
 const aloneMs = 300;
 /** Longer than the pause of a laptop that was turned away, so that it can return in time. */
@@ -10,17 +12,22 @@ const longestMs = 6_000;
  * and the others after 33 s.
  */
 export class Arrivals {
+  readonly #clock: Clock;
   readonly #waiting: (() => void)[] = [];
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
   #latestMs = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /** Resolves when this laptop and all others that wait may continue. */
   gather(): Promise<void> {
     const isFirst = this.#waiting.length === 0;
-    if (isFirst) this.#latestMs = performance.now() + longestMs;
-    clearTimeout(this.#timer);
-    const waitMs = Math.min(isFirst ? aloneMs : crowdMs, this.#latestMs - performance.now());
-    this.#timer = setTimeout(() => this.#release(), Math.max(0, waitMs));
+    if (isFirst) this.#latestMs = this.#clock.awakeMs() + longestMs;
+    this.#timer?.cancel();
+    const waitMs = Math.min(isFirst ? aloneMs : crowdMs, this.#latestMs - this.#clock.awakeMs());
+    this.#timer = this.#clock.after(Math.max(0, waitMs), () => this.#release());
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 

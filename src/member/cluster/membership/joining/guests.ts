@@ -1,6 +1,7 @@
 import type { Results } from '../../../../api/contract.ts';
 import { isMember, membersOf } from '../../../../raft/configuration.ts';
 import type { MemberId } from '../../../../raft/types.ts';
+import type { Clock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { AdmissionRecord, Guest } from './admission-record.ts';
@@ -11,6 +12,7 @@ const mostFormer = 100;
 const transferTimeoutMs = 1_500;
 
 export interface GuestsOptions {
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly record: AdmissionRecord;
   readonly consensus: Pick<Consensus, 'status' | 'change' | 'transferLeadership'>;
@@ -57,7 +59,7 @@ export class Guests {
   /** Removes the guests of an invite in one change of membership. Throws ApiError. */
   async remove(invite: string, timeoutMs: number): Promise<Results['removeGuests']> {
     const { self, consensus } = this.#options;
-    const deadlineMs = performance.now() + timeoutMs;
+    const deadlineMs = this.#options.clock.awakeMs() + timeoutMs;
     const guests = this.of(invite);
     const staying = this.#neededForMajority(guests);
     const removed = guests.filter((guest) => !staying.includes(guest));
@@ -69,7 +71,7 @@ export class Guests {
       });
     }
     const changes = removed.map((member) => ({ type: 'remove', member }) as const);
-    if (changes.length > 0) await consensus.change(changes, Math.max(1, deadlineMs - performance.now()));
+    if (changes.length > 0) await consensus.change(changes, Math.max(1, deadlineMs - this.#options.clock.awakeMs()));
     return { removed, staying };
   }
 

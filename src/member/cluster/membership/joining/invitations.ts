@@ -1,5 +1,3 @@
-import { randomBytes } from 'node:crypto';
-import os from 'node:os';
 import type { InviteLine, Results } from '../../../../api/contract.ts';
 import { encodeInviteLink } from '../../../../network/invite/invite-link.ts';
 import { inviteBytes, inviteIdOf, inviteKey } from '../../../../network/invite/invite-proof.ts';
@@ -9,6 +7,8 @@ import { isOpen, type Invite } from '../../../../notes/state/invite-table.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { limits as notesLimits } from '../../../../notes/types.ts';
 import type { MemberId } from '../../../../raft/types.ts';
+import type { Clock, Timer } from '../../../../system/clock.ts';
+import type { Randomness } from '../../../../system/randomness.ts';
 import { ApiError } from '../../../errors.ts';
 import { fingerprint } from '../../../shared/names.ts';
 import { Arrivals } from './arrivals.ts';
@@ -19,6 +19,8 @@ import type { Guests } from './guests.ts';
 import type { JoinApprovals } from './join-approvals.ts';
 
 export interface InvitationsOptions {
+  readonly clock: Clock;
+  readonly random: Randomness;
   readonly clusterId: string;
   readonly network: Pick<Network, 'self'>;
   readonly notes: NotesState;
@@ -56,11 +58,12 @@ interface Received {
 export class Invitations implements InviteRegistry {
   readonly #options: InvitationsOptions;
   readonly #received = new Map<string, Received>();
-  readonly #arrivals = new Arrivals();
-  #timer: NodeJS.Timeout | null = null;
+  readonly #arrivals: Arrivals;
+  #timer: Timer | null = null;
 
   constructor(options: InvitationsOptions) {
     this.#options = options;
+    this.#arrivals = new Arrivals(options.clock);
   }
 
   /** To be called when the invites in the log have changed. After a restart, their durations begin anew. */
@@ -69,13 +72,17 @@ export class Invitations implements InviteRegistry {
     for (const id of this.#received.keys()) if (this.#options.notes.invite(id) === null) this.#received.delete(id);
     for (const { id } of open) {
       if (this.#received.has(id)) continue;
-      this.#received.set(id, { awakeMs: performance.now(), uptimeMs: uptimeMs(), atMs: Date.now() });
+      this.#received.set(id, {
+        awakeMs: this.#options.clock.awakeMs(),
+        uptimeMs: this.#options.clock.uptimeMs(),
+        atMs: this.#options.clock.dateMs(),
+      });
     }
     this.#expireLater(open);
   }
 
   stop(): void {
-    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#timer = null;
   }
 
@@ -115,7 +122,7 @@ export class Invitations implements InviteRegistry {
   ): Promise<{ readonly link: string; readonly invite: string; readonly expiresAtMs: number }> {
     const { clusterId, network, notes, consensus, directory, connected } = this.#options;
     if (room) await this.#requireRoomLevel(timeoutMs);
-    const secret = new Uint8Array(randomBytes(inviteBytes.secret));
+    const secret = new Uint8Array(this.#options.random.bytes(inviteBytes.secret));
     const { publicKey } = await inviteKey(secret, clusterId, network.self);
     const invite = Buffer.from(inviteIdOf(publicKey.raw, room)).toString('hex');
     const command = { type: 'create-invite', invite, publicKey: publicKey.raw, durationMs: expiresInMs } as const;
@@ -133,7 +140,7 @@ export class Invitations implements InviteRegistry {
     return {
       link: encodeInviteLink(room ? { ...invitation, isForRoom: true } : invitation, notes.featureLevel),
       invite,
-      expiresAtMs: Date.now() + expiresInMs,
+      expiresAtMs: this.#options.clock.dateMs() + expiresInMs,
     };
   }
 
@@ -168,8 +175,8 @@ export class Invitations implements InviteRegistry {
   /** Ends an invite for a room, and removes its guests. Throws ApiError. */
   async removeGuests(id: string, timeoutMs: number): Promise<Results['removeGuests']> {
     const { network, notes, consensus, guests } = this.#options;
-    const deadlineMs = performance.now() + timeoutMs;
-    const leftMs = (): number => Math.max(1, deadlineMs - performance.now());
+    const deadlineMs = this.#options.clock.awakeMs() + timeoutMs;
+    const leftMs = (): number => Math.max(1, deadlineMs - this.#options.clock.awakeMs());
     await consensus.read(timeoutMs);
     const invite = notes.invite(id);
     if (invite === null || !isForRoom(invite)) throw new ApiError('unknown-invite', 'This is no invite for a room.');
@@ -259,9 +266,9 @@ export class Invitations implements InviteRegistry {
   #leftMs({ id, durationMs }: Invite): number {
     const received = this.#received.get(id);
     if (received === undefined) return durationMs;
-    const awakeMs = performance.now() - received.awakeMs;
+    const awakeMs = this.#options.clock.awakeMs() - received.awakeMs;
     // The uptime includes sleep, but some systems round it to seconds.
-    const upMs = uptimeMs() - received.uptimeMs - 1_000;
+    const upMs = this.#options.clock.uptimeMs() - received.uptimeMs - 1_000;
     return durationMs - Math.max(awakeMs, upMs);
   }
 
@@ -270,7 +277,7 @@ export class Invitations implements InviteRegistry {
     this.stop();
     if (open.length === 0) return;
     const nextMs = Math.min(...open.map((invite) => this.#leftMs(invite)));
-    this.#timer = setTimeout(() => this.#expire(), Math.max(soonestMs, nextMs)).unref();
+    this.#timer = this.#options.clock.after(Math.max(soonestMs, nextMs), () => this.#expire()).unref();
   }
 
   #expire(): void {
@@ -296,8 +303,6 @@ function isForRoom(invite: Invite): boolean {
 }
 
 const refused = (reason: InviteRefusal): Refusal => ({ type: 'refused', reason });
-
-const uptimeMs = (): number => os.uptime() * 1_000;
 
 function reasonOf(error: ApiError): InviteRefusal {
   if (error.code === 'cluster-full') return 'cluster-full';

@@ -4,6 +4,7 @@ import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { fitName } from '../../../../notes/text/names.ts';
 import { membersOf } from '../../../../raft/configuration.ts';
 import { asMemberId, type ConfigurationChange, type MemberId } from '../../../../raft/types.ts';
+import type { Clock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
@@ -17,6 +18,7 @@ import { JoinRequests } from './join-requests.ts';
 import { mostMembers } from './member-limit.ts';
 
 export interface JoinApprovalsOptions {
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly notes: Pick<NotesState, 'register' | 'featureLevel'>;
   readonly consensus: Consensus;
@@ -47,7 +49,7 @@ export class JoinApprovals {
   /** A laptop asks this member. Resolves with the decision of a person. */
   requested(request: JoinRequest, signal: AbortSignal): Promise<JoinAnswer> {
     const { connected } = this.#options;
-    const answer = this.hasRoomFor([request.peer]) ? this.requests.add(request, Date.now()) : null;
+    const answer = this.hasRoomFor([request.peer]) ? this.requests.add(request, this.#options.clock.dateMs()) : null;
     if (answer === null) return Promise.resolve(busy);
     connected.broadcast({ type: 'join-asked', request });
     signal.addEventListener('abort', () => this.#withdraw(request.peer, null), { once: true });
@@ -63,7 +65,7 @@ export class JoinApprovals {
 
   /** A laptop asks another member. */
   requestedElsewhere(request: JoinRequest): void {
-    this.requests.addCopy(withValidName(request), Date.now());
+    this.requests.addCopy(withValidName(request), this.#options.clock.dateMs());
   }
 
   /**
@@ -115,9 +117,9 @@ export class JoinApprovals {
    */
   async admitInvited(newcomer: Omit<JoinRequest, 'via'>, room: string | null, timeoutMs: number): Promise<JoinAnswer> {
     const { self, consensus, trusted, directory } = this.#options;
-    const deadlineMs = performance.now() + timeoutMs;
+    const deadlineMs = this.#options.clock.awakeMs() + timeoutMs;
     await this.#admit([withValidName({ ...newcomer, via: self })], room, timeoutMs);
-    await consensus.read(Math.max(1, deadlineMs - performance.now()));
+    await consensus.read(Math.max(1, deadlineMs - this.#options.clock.awakeMs()));
     const isAdmitted = trusted.isConfigured(newcomer.peer);
     return isAdmitted ? directory.approvalFor(newcomer.peer) : busy;
   }
@@ -153,8 +155,8 @@ export class JoinApprovals {
 
   async #admit(requests: readonly JoinRequest[], room: string | null, timeoutMs: number): Promise<void> {
     const { notes, consensus, trusted, directory, guests } = this.#options;
-    const deadlineMs = performance.now() + timeoutMs;
-    const leftMs = (): number => Math.max(1, deadlineMs - performance.now());
+    const deadlineMs = this.#options.clock.awakeMs() + timeoutMs;
+    const leftMs = (): number => Math.max(1, deadlineMs - this.#options.clock.awakeMs());
     const peers = requests.map(({ peer }) => peer);
     // The leader would refuse a whole change for one laptop too many.
     if (!this.hasRoomFor(peers)) throw fullError(notes.featureLevel);

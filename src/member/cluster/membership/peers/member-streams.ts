@@ -1,5 +1,6 @@
 import type { Network } from '../../../../network/network.ts';
 import type { MemberId } from '../../../../raft/types.ts';
+import type { Clock, Timer } from '../../../../system/clock.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { ClusterEvents } from '../../../shared/cluster-events.ts';
 import { Emitter } from '../../../shared/emitter.ts';
@@ -13,6 +14,7 @@ const lastEntriesMs = 1_000;
 const introductionDelayMs = 2_000;
 
 export interface MemberStreamsOptions {
+  readonly clock: Clock;
   readonly network: Pick<Network, 'self' | 'setMembers' | 'announce'>;
   readonly consensus: Pick<Consensus, 'status'>;
   readonly directory: Pick<MemberDirectory, 'peers' | 'membershipFrame'>;
@@ -26,8 +28,8 @@ export class MemberStreams {
   /** The members or their addresses may have changed. */
   readonly changed = new Emitter<void>();
   readonly #options: MemberStreamsOptions;
-  readonly #closing = new Map<MemberId, NodeJS.Timeout>();
-  #introduction: NodeJS.Timeout | undefined;
+  readonly #closing = new Map<MemberId, Timer>();
+  #introduction: Timer | undefined;
 
   constructor(options: MemberStreamsOptions) {
     this.#options = options;
@@ -47,30 +49,30 @@ export class MemberStreams {
   introduceMembers(): void {
     const { consensus, directory, connected, progress } = this.#options;
     if (!connected.areMany) return connected.broadcast(directory.membershipFrame());
-    clearTimeout(this.#introduction);
-    this.#introduction = setTimeout(() => {
+    this.#introduction?.cancel();
+    this.#introduction = this.#options.clock.after(introductionDelayMs, () => {
       const raft = consensus.status();
       const isBehind = (peer: MemberId): boolean => (progress.matchIndexOf(peer, raft) ?? 0) < raft.configurationIndex;
       connected.broadcast(directory.membershipFrame(), isBehind);
-    }, introductionDelayMs);
+    });
   }
 
   /** Closes the stream of a removed member. */
   close(member: MemberId): void {
     const { network, consensus } = this.#options;
-    clearTimeout(this.#closing.get(member));
+    this.#closing.get(member)?.cancel();
     const close = (): void => {
       this.#closing.delete(member);
       this.update();
     };
     if (consensus.status().leader !== network.self) return close();
-    this.#closing.set(member, setTimeout(close, lastEntriesMs));
+    this.#closing.set(member, this.#options.clock.after(lastEntriesMs, close));
     this.update();
     network.announce();
   }
 
   stop(): void {
-    clearTimeout(this.#introduction);
-    for (const timer of this.#closing.values()) clearTimeout(timer);
+    this.#introduction?.cancel();
+    for (const timer of this.#closing.values()) timer.cancel();
   }
 }

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { PeerFrame } from '../../../../network/types.ts';
 import { membersOf } from '../../../../raft/configuration.ts';
 import { asLogIndex, type MemberId, type RaftStatus } from '../../../../raft/types.ts';
+import type { Clock } from '../../../../system/clock.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { ClusterEvents } from '../../../shared/cluster-events.ts';
 import { Throttle } from '../../../shared/emitter.ts';
@@ -16,19 +17,22 @@ export class ReplicationProgress {
   readonly #consensus: Pick<Consensus, 'status'>;
   readonly #peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'stretch'>;
   readonly #events: Pick<ClusterEvents, 'updateCounters'>;
-  readonly #throttle = new Throttle(
-    () => this.#peers.stretch(intervalMs),
-    () => this.#broadcast(),
-  );
+  readonly #throttle: Throttle;
   /** The last message of a leader, with the term and the commit index of this member at that time. */
   #told = { matches: [] as ProgressFrame['matches'], term: 0, commitIndex: 0 };
   #mustTell = false;
 
   constructor(
+    clock: Clock,
     consensus: Pick<Consensus, 'status'>,
     peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'stretch'>,
     events: Pick<ClusterEvents, 'updateCounters'>,
   ) {
+    this.#throttle = new Throttle(
+      clock,
+      () => this.#peers.stretch(intervalMs),
+      () => this.#broadcast(),
+    );
     this.#consensus = consensus;
     this.#peers = peers;
     this.#events = events;

@@ -1,15 +1,18 @@
 import type { Network } from '../../../../network/network.ts';
+import type { Clock, Timer } from '../../../../system/clock.ts';
 import type { MemberEvents } from '../../../shared/member-events.ts';
 
 const unpluggedMs = 20_000;
 
 /** Disconnects this laptop from all others for 20 s, so that people can watch what the cluster does. */
 export class Unplugging {
+  readonly #clock: Clock;
   readonly #network: Pick<Network, 'setUnplugged'>;
   readonly #events: Pick<MemberEvents, 'updateStatus'>;
-  #current: { readonly untilMs: number; readonly timer: NodeJS.Timeout } | null = null;
+  #current: { readonly untilMs: number; readonly timer: Timer } | null = null;
 
-  constructor(network: Pick<Network, 'setUnplugged'>, events: Pick<MemberEvents, 'updateStatus'>) {
+  constructor(clock: Clock, network: Pick<Network, 'setUnplugged'>, events: Pick<MemberEvents, 'updateStatus'>) {
+    this.#clock = clock;
     this.#network = network;
     this.#events = events;
   }
@@ -22,15 +25,15 @@ export class Unplugging {
   /** Returns `untilMs`. */
   begin(): number {
     if (this.#current !== null) return this.#current.untilMs;
-    const untilMs = Date.now() + unpluggedMs;
-    this.#current = { untilMs, timer: setTimeout(() => this.#end(), unpluggedMs) };
+    const untilMs = this.#clock.dateMs() + unpluggedMs;
+    this.#current = { untilMs, timer: this.#clock.after(unpluggedMs, () => this.#end()) };
     this.#network.setUnplugged(true);
     this.#events.updateStatus();
     return untilMs;
   }
 
   stop(): void {
-    clearTimeout(this.#current?.timer);
+    this.#current?.timer.cancel();
   }
 
   #end(): void {

@@ -8,6 +8,7 @@ import type { Command } from '../../../../notes/types.ts';
 import { isMember, membersOf, quorumOf } from '../../../../raft/configuration.ts';
 import { asMemberId, type MemberId } from '../../../../raft/types.ts';
 import type { RecoveryFacts } from '../../../../storage/types.ts';
+import type { Clock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { Absences } from './absences.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
@@ -17,6 +18,7 @@ import { fingerprint } from '../../../shared/names.ts';
 import { decodeFacts, encodeFacts, type RecoveryPlan } from './recovery-facts.ts';
 
 export interface MajorityRecoveryOptions {
+  readonly clock: Clock;
   readonly identity: ClusterIdentity;
   readonly network: Pick<Network, 'self' | 'nearby'>;
   readonly notes: Pick<NotesState, 'register'>;
@@ -90,7 +92,7 @@ export class MajorityRecovery {
     this.#requireLostMajority(typedName);
     const { self } = network;
     const others = membersOf(consensus.status().configuration).filter((member) => member !== self);
-    return { self, ownName: directory.nameOf(self), nowMs: Date.now(), others, before: this.facts() };
+    return { self, ownName: directory.nameOf(self), nowMs: this.#options.clock.dateMs(), others, before: this.facts() };
   }
 
   #requireLostMajority(typedName: string): void {
@@ -107,7 +109,7 @@ export class MajorityRecovery {
     if (!isMember(configuration, network.self) || lastIndex < (identity.introduction?.configurationIndex ?? 0)) {
       throw refused('This laptop has not received all notes yet, so it must not continue alone.');
     }
-    if (this.lostMajority(Date.now()) === null) {
+    if (this.lostMajority(this.#options.clock.dateMs()) === null) {
       throw refused('Enough laptops are reachable to elect a leader. Wait a moment.');
     }
   }

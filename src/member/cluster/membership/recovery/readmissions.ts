@@ -1,5 +1,6 @@
 import type { JoinAnswer, JoinRequest } from '../../../../network/types.ts';
 import type { MemberId } from '../../../../raft/types.ts';
+import type { Clock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
@@ -13,8 +14,7 @@ export interface ReadmissionsOptions {
   readonly recovery: Pick<MajorityRecovery, 'mayReturn'>;
   readonly directory: Pick<MemberDirectory, 'approvalFor' | 'introduce'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast'>;
-  /** Milliseconds on a clock that never goes back. */
-  readonly clock: () => number;
+  readonly clock: Clock;
 }
 
 /** For each step. Without a majority, the member gets its answer after this time. */
@@ -51,7 +51,7 @@ export class Readmissions {
   async requested(request: JoinRequest): Promise<JoinAnswer> {
     const { peer } = request;
     const admittedAtMs = this.#admittedAtMs.get(peer) ?? -Infinity;
-    if (this.#inProgress.has(peer) || this.#options.clock() - admittedAtMs < leastIntervalMs) return busy;
+    if (this.#inProgress.has(peer) || this.#options.clock.awakeMs() - admittedAtMs < leastIntervalMs) return busy;
     this.#inProgress.add(peer);
     try {
       return await this.#readmit(request);
@@ -78,7 +78,7 @@ export class Readmissions {
   admitted(member: MemberId): void {
     if (!this.#requests.delete(member)) return; // an ordinary admission
     this.#admittedAtMs.delete(member);
-    this.#admittedAtMs.set(member, this.#options.clock());
+    this.#admittedAtMs.set(member, this.#options.clock.awakeMs());
     dropOldest(this.#admittedAtMs);
   }
 
@@ -103,17 +103,19 @@ export class Readmissions {
 
   #isInProgressElsewhere(peer: MemberId, via: MemberId): boolean {
     const request = this.#requests.get(peer);
-    return request !== undefined && request.via !== via && this.#options.clock() - request.atMs < otherAttemptMs;
+    return (
+      request !== undefined && request.via !== via && this.#options.clock.awakeMs() - request.atMs < otherAttemptMs
+    );
   }
 
   #isHalfDone(peer: MemberId): boolean {
     const request = this.#requests.get(peer);
-    return request !== undefined && this.#options.clock() - request.atMs < rememberMs;
+    return request !== undefined && this.#options.clock.awakeMs() - request.atMs < rememberMs;
   }
 
   #remember(peer: MemberId, via: MemberId): void {
     this.#requests.delete(peer);
-    this.#requests.set(peer, { via, atMs: this.#options.clock() });
+    this.#requests.set(peer, { via, atMs: this.#options.clock.awakeMs() });
     dropOldest(this.#requests);
   }
 }

@@ -11,6 +11,8 @@ import { asLogIndex, asMemberId, asTerm, type MemberId, type RaftStatus } from '
 import { newKey } from '../../../../network/support/apps.ts';
 import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
+import { systemClock } from '../../../../../src/system/clock.ts';
+import { systemRandomness } from '../../../../../src/system/randomness.ts';
 
 const clusterId = 'aa'.repeat(16);
 const bo = asMemberId('12D3KooWBo');
@@ -35,6 +37,8 @@ class FakeCluster {
 
   invites(self = this.self): Invitations {
     const options: ConstructorParameters<typeof Invitations>[0] = {
+      clock: systemClock,
+      random: systemRandomness,
       clusterId,
       notes: this.notes,
       network: { self },

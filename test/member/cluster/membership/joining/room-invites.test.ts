@@ -25,6 +25,8 @@ import {
   withoutOldVoters,
 } from '../../../../../src/raft/configuration.ts';
 import { asLogIndex, asMemberId, type ConfigurationChange, type MemberId } from '../../../../../src/raft/types.ts';
+import { systemClock } from '../../../../../src/system/clock.ts';
+import { systemRandomness } from '../../../../../src/system/randomness.ts';
 import { newKey } from '../../../../network/support/apps.ts';
 import { everyoneVotes, idOf, Laptops } from '../../../support/harness.ts';
 
@@ -48,7 +50,7 @@ function hostAt(featureLevel: number) {
   let configuration = { ...emptyConfiguration, voters: [host] as readonly MemberId[] };
   const apply = (command: Command) => notes.apply(command, { index: 1, member: host });
   const queue = new MembershipChanges({
-    clock: () => performance.now(),
+    clock: systemClock,
     change: async (change) => {
       await hooks.beforeChange();
       const index = asLogIndex(changes.push(change));
@@ -61,6 +63,7 @@ function hostAt(featureLevel: number) {
     },
   });
   const parts = {
+    clock: systemClock,
     self: host,
     notes,
     trusted,
@@ -82,7 +85,14 @@ function hostAt(featureLevel: number) {
   } as unknown as JoinApprovalsOptions & { readonly notes: NotesState };
   const guests = new Guests({ ...parts, record: new AdmissionRecord(notes, parts.consensus) });
   const approvals = new JoinApprovals({ ...parts, guests });
-  const invitations = new Invitations({ ...parts, clusterId, network: { self: host }, approvals, guests });
+  const invitations = new Invitations({
+    ...parts,
+    random: systemRandomness,
+    clusterId,
+    network: { self: host },
+    approvals,
+    guests,
+  });
   notes.configured([host]);
   apply({ type: 'introduce-member', member: host, name: 'Ana', addresses: [], featureLevel });
   apply({ type: 'raise-feature-level', level: featureLevel });
@@ -102,7 +112,12 @@ function hostAt(featureLevel: number) {
       hello: () => Promise.resolve({ cluster: { ...cluster, memberCount: members().length, featureLevel } }),
     } as unknown as Network;
     const via = { peer: host, name: 'Ana', addresses: ['/ip4/127.0.0.1/tcp/1'] } as unknown as NearbyPeer;
-    const outcome = await new JoinByRequest(network, via, cluster, 0, () => undefined).run();
+    const outcome = await new JoinByRequest(
+      { clock: systemClock, random: systemRandomness, network },
+      via,
+      cluster,
+      () => undefined,
+    ).run();
     return outcome.type === 'failed' ? outcome.reason : outcome.type;
   };
   const create = async (room: boolean): Promise<string> => (await invitations.create(60_000, timeoutMs, room)).invite;
@@ -217,7 +232,10 @@ describe('the guests of an invite', () => {
           : Promise.resolve({ type: 'approved' } as InviteAnswer);
       },
     } as unknown as Network;
-    const outcome = new JoinByInvite(network, readInvitation(link), 0).run();
+    const outcome = new JoinByInvite(
+      { clock: systemClock, random: systemRandomness, network },
+      readInvitation(link),
+    ).run();
     await vi.runAllTimersAsync().finally(() => vi.useRealTimers());
     expect(await outcome).toMatchObject({ type: 'approved' });
   });

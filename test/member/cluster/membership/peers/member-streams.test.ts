@@ -2,6 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { ConnectedPeers } from '../../../../../src/member/cluster/membership/peers/connected-peers.ts';
 import { MemberStreams } from '../../../../../src/member/cluster/membership/peers/member-streams.ts';
 import { asMemberId, type MemberId, type RaftStatus } from '../../../../../src/raft/types.ts';
+import { systemClock } from '../../../../../src/system/clock.ts';
 
 afterEach(() => void vi.useRealTimers());
 
@@ -16,6 +17,7 @@ function streamsWith(peers: number) {
   for (let peer = 0; peer < peers; peer += 1) connected.add(asMemberId(String(peer)));
   const ignore = (): void => undefined;
   const streams = new MemberStreams({
+    clock: systemClock,
     network: { self: asMemberId('me'), setMembers: ignore, announce: ignore },
     consensus: { status: () => ({ configurationIndex: 7 }) as RaftStatus },
     directory: {

@@ -1,6 +1,7 @@
 import { afterAll, expect, it } from 'vitest';
 import { ReplicationProgress } from '../../../../../src/member/cluster/membership/peers/replication-progress.ts';
 import { asLogIndex, asMemberId, asTerm, type RaftStatus } from '../../../../../src/raft/types.ts';
+import { systemClock } from '../../../../../src/system/clock.ts';
 import { idOf, Laptops, leaderOf, type MemberProcess } from '../../../support/harness.ts';
 import { writeNote } from '../../../support/notes.ts';
 
@@ -44,7 +45,9 @@ it('the figures of an earlier leader count only for entries that were committed'
   const bo = asMemberId('Bo');
   const status = { term: 1, commitIndex: 5, peers: [] } as unknown as RaftStatus;
   const peers = { broadcast: () => undefined, has: () => false, stretch: (ms: number) => ms };
-  const progress = new ReplicationProgress({ status: () => status }, peers, { updateCounters: () => undefined });
+  const progress = new ReplicationProgress(systemClock, { status: () => status }, peers, {
+    updateCounters: () => undefined,
+  });
   progress.received({ type: 'progress', matches: [{ member: bo, matchIndex: asLogIndex(9) }] });
 
   expect(progress.matchIndexOf(bo, status)).toBe(9);

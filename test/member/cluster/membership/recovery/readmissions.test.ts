@@ -9,6 +9,7 @@ import {
   type ConfigurationChange,
   type MemberId,
 } from '../../../../../src/raft/types.ts';
+import { systemClock } from '../../../../../src/system/clock.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');
 const bo = asMemberId('12D3KooWBoBoBo');
@@ -76,7 +77,7 @@ beforeEach(() => {
     recovery: { mayReturn: (peer) => former.has(peer) },
     directory: { approvalFor: () => approval, introduce: () => void steps.push('introduce') },
     connected: { broadcast: () => void steps.push('broadcast') },
-    clock: () => nowMs,
+    clock: { ...systemClock, awakeMs: () => nowMs },
   });
 });
 

@@ -1,0 +1,38 @@
+import { promisify } from 'node:util';
+import * as zlib from 'node:zlib';
+
+/** Runs Brotli. Tests in virtual time run it synchronously, because their clock cannot wait for another thread. */
+export interface Compression {
+  compress(plain: Uint8Array, options: zlib.BrotliOptions): Promise<Buffer>;
+  decompress(stored: Uint8Array, options: zlib.BrotliOptions): Promise<Buffer>;
+}
+
+/** Works on another core, so that heartbeats and keystrokes do not wait. */
+export const threadPoolCompression: Compression = {
+  compress: promisify<Uint8Array, zlib.BrotliOptions, Buffer>(zlib.brotliCompress),
+  decompress: promisify<Uint8Array, zlib.BrotliOptions, Buffer>(zlib.brotliDecompress),
+};
+
+export function compressChunk(compression: Compression, plain: Uint8Array): Promise<Buffer> {
+  const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_SIZE_HINT } = zlib.constants;
+  // One large output buffer: otherwise, every 16 KiB of output need a round trip to the thread pool.
+  return compression.compress(plain, {
+    chunkSize: Math.max(4096, plain.length),
+    params: { [BROTLI_PARAM_QUALITY]: 1, [BROTLI_PARAM_SIZE_HINT]: plain.length },
+  });
+}
+
+/** Rejects if the result does not have `plainBytes` bytes. Never allocates more. */
+export async function decompressChunk(
+  compression: Compression,
+  stored: Uint8Array,
+  plainBytes: number,
+): Promise<Buffer> {
+  const plain = await compression.decompress(stored, {
+    // Node allocates a second buffer of this size as soon as the first one is full.
+    chunkSize: Math.max(4096, plainBytes + 1),
+    maxOutputLength: Math.max(plainBytes, 1),
+  });
+  if (plain.length !== plainBytes) throw new Error(`a chunk has ${plain.length} instead of ${plainBytes} bytes`);
+  return plain;
+}
