@@ -1,0 +1,145 @@
+import type { Method, Notice, Params, Results } from '../../../src/api/contract.ts';
+import type { SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
+import type { Member } from '../../../src/member/member.ts';
+import type { Random } from '../../../src/simulation/shared/random.ts';
+import type { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
+import { disconnectedError, MemberProcess, type ProcessListener } from './member-process.ts';
+import type { MemoryNetwork } from './memory-network.ts';
+import { NoteWindow } from './note-window.ts';
+import { ProcessClock } from './process-clock.ts';
+import type { Trace } from './trace.ts';
+import type { VirtualTime } from './virtual-time.ts';
+
+export interface Surroundings {
+  readonly time: VirtualTime;
+  /** The date at virtual time 0. */
+  readonly firstDateMs: number;
+  readonly network: MemoryNetwork;
+  readonly trace: Trace;
+  readonly snapshots: SnapshotPolicy;
+  readonly awayMs: number;
+}
+
+/** A laptop with its disk, its member and its windows. No method moves the time: pass promises to `VirtualTime.finish`. */
+export class Laptop implements ProcessListener {
+  readonly name: string;
+  readonly disk: SimulatedDisk;
+  /** The notices of all starts. */
+  readonly notices: Notice[] = [];
+  /** The errors with which the member has halted. */
+  readonly halts: Error[] = [];
+  readonly #surroundings: Surroundings;
+  readonly #random: Random;
+  readonly #windows = new Map<string, NoteWindow>();
+  #windowCount = 0;
+  #clock: ProcessClock | null = null;
+  #process: MemberProcess | null = null;
+
+  constructor(name: string, disk: SimulatedDisk, random: Random, surroundings: Surroundings) {
+    this.name = name;
+    this.disk = disk;
+    this.#random = random;
+    this.#surroundings = surroundings;
+  }
+
+  /** The running member, for checks that the API has no call for. */
+  get member(): Member {
+    if (this.#process === null) throw disconnectedError();
+    return this.#process.member;
+  }
+
+  /** True if the member has started and the lid is open. */
+  get isAwake(): boolean {
+    return this.#process !== null && this.#clock?.isAwake === true;
+  }
+
+  async start(): Promise<void> {
+    const { time, firstDateMs } = this.#surroundings;
+    this.#log('starts');
+    const clock = new ProcessClock(time, firstDateMs);
+    this.#clock = clock;
+    const own = { name: this.name, clock, random: this.#random.fork(), disk: this.disk, listener: this };
+    this.#process = await MemberProcess.start({ ...this.#surroundings, ...own });
+    for (const window of this.#windows.values()) void window.session.open();
+  }
+
+  /** Kills the member. The windows stay, and send their text after the next `start`. */
+  crash(): void {
+    this.#log('crashes');
+    this.#endProcess();
+    this.disk.restartProcess();
+    for (const window of this.#windows.values()) window.session.disconnected();
+  }
+
+  /** Ends the member and the windows. The disk loses a random part of its unsynced writes. */
+  cutPower(): void {
+    this.#log('loses power');
+    this.#endProcess();
+    this.disk.cutPower();
+    for (const window of this.#windows.values()) window.session.close();
+    this.#windows.clear();
+  }
+
+  closeLid(): void {
+    this.#log('closes the lid');
+    this.#clock?.sleep();
+  }
+
+  openLid(): void {
+    this.#log('opens the lid');
+    this.#clock?.wake();
+    this.#process?.member.wake();
+  }
+
+  call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]> {
+    return this.#process?.call(method, params) ?? Promise.reject(disconnectedError());
+  }
+
+  /** Returns the window of a note. A note that was deleted and is back gets a new one. */
+  async open(note: string): Promise<NoteWindow> {
+    const existing = this.#windows.get(note);
+    if (existing?.takesKeys === true) return existing;
+    existing?.session.close();
+    this.#windowCount += 1;
+    const window = new NoteWindow(this, note, `${this.name}-${this.#windowCount}`);
+    this.#windows.set(note, window);
+    await window.session.open();
+    return window;
+  }
+
+  /** The window that shows a note, if there is one. */
+  windowOf(note: string): NoteWindow | null {
+    const window = this.#windows.get(note);
+    return window?.takesKeys === true ? window : null;
+  }
+
+  /** True if no window has text that the member has not confirmed. */
+  get hasSettledWindows(): boolean {
+    return [...this.#windows.values()].every((window) => !window.takesKeys || window.session.isSettled);
+  }
+
+  onDocument(event: Parameters<ProcessListener['onDocument']>[0]): void {
+    const window = this.#windows.get(event.note);
+    window?.session.receive(event);
+  }
+
+  onNotice(notice: Notice): void {
+    this.#log(`is told: ${notice.type}`);
+    this.notices.push(notice);
+  }
+
+  onHalt(error: Error): void {
+    this.#log(`halts: ${error.message}`);
+    this.halts.push(error);
+  }
+
+  #endProcess(): void {
+    this.#clock?.end();
+    this.#process?.disconnect();
+    this.#process = null;
+  }
+
+  #log(event: string): void {
+    this.#surroundings.trace.add(`${this.name} ${event}`);
+  }
+}

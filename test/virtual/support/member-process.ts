@@ -1,0 +1,132 @@
+import { generateKeyPairFromSeed, privateKeyToProtobuf } from '@libp2p/crypto/keys';
+import { MemberError } from '../../../renderer/client/rpc.ts';
+import type { Events, EventTopic, Method, Params, Results } from '../../../src/api/contract.ts';
+import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
+import type { SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
+import { eventsTo, handlersFor } from '../../../src/member/handlers.ts';
+import { Member, type MemberOptions } from '../../../src/member/member.ts';
+import type { MemberPorts } from '../../../src/member/ports.ts';
+import { answer, type Client, type Handlers } from '../../../src/member/server/rpc.ts';
+import { MemberRecord } from '../../../src/member/shared/member-record.ts';
+import type { Random } from '../../../src/simulation/shared/random.ts';
+import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
+import { delay } from '../../../src/system/clock.ts';
+import type { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
+import { synchronousCompression } from '../../storage/support/synchronous-compression.ts';
+import { Endpoint } from './endpoint.ts';
+import type { MemoryNetwork } from './memory-network.ts';
+import type { ProcessClock } from './process-clock.ts';
+
+export const dataPath = '/data';
+
+export interface ProcessOptions {
+  readonly name: string;
+  readonly clock: ProcessClock;
+  readonly random: Random;
+  readonly disk: SimulatedDisk;
+  readonly network: MemoryNetwork;
+  readonly snapshots: SnapshotPolicy;
+  readonly awayMs: number;
+  readonly listener: ProcessListener;
+}
+
+export interface ProcessListener {
+  onDocument(event: Events['document']): void;
+  onNotice(notice: Events['notice']): void;
+  onHalt(error: Error): void;
+}
+
+/** A whole member on ports in memory, with one client of its API. */
+export class MemberProcess {
+  readonly member: Member;
+  readonly #clock: ProcessClock;
+  readonly #handlers: Handlers;
+  readonly #client: Client;
+  readonly #openCalls = new Set<(error: Error) => void>();
+
+  static async start(options: ProcessOptions): Promise<MemberProcess> {
+    const process = new MemberProcess(await Member.start(memberOptions(options), portsInMemory(options)), options);
+    await process.call('subscribe', { topics: ['document', 'notice'] });
+    return process;
+  }
+
+  private constructor(member: Member, { clock, listener }: ProcessOptions) {
+    this.member = member;
+    this.#clock = clock;
+    this.#handlers = handlersFor(member);
+    const take = (topic: EventTopic, event: unknown): void => {
+      if (topic === 'document') listener.onDocument(event as Events['document']);
+      if (topic === 'notice') listener.onNotice(event as Events['notice']);
+    };
+    this.#client = {
+      topics: new Set(),
+      openNotes: new Set(),
+      pathOf: (given) => given,
+      notify: (topic, event) => clock.afterTurn(() => take(topic, event)),
+      isBehind: () => false,
+    };
+    eventsTo(member, this.#client);
+    member.events.halted.listen((error) => listener.onHalt(error));
+  }
+
+  /** Requests, results and events each take one turn, so they keep their order as on the message port of a window. */
+  call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]> {
+    return new Promise((resolve, reject) => {
+      this.#openCalls.add(reject);
+      const run = async (): Promise<void> => {
+        const response = (await answer(this.#handlers, this.#client, { jsonrpc: '2.0', id: 1, method, params }))!;
+        this.#clock.afterTurn(() => {
+          this.#openCalls.delete(reject);
+          if ('error' in response) reject(new MemberError(response.error.data.code, response.error.message));
+          else resolve(response.result as Results[M]);
+        });
+      };
+      this.#clock.afterTurn(() => void run());
+    });
+  }
+
+  /** To be called when the process has ended. */
+  disconnect(): void {
+    for (const reject of this.#openCalls) reject(disconnectedError());
+  }
+}
+
+export function disconnectedError(): MemberError {
+  return new MemberError('disconnected', 'The member does not run.');
+}
+
+/** Small, so that a short run also starts new segments. */
+const logSizes = { segmentBytes: 16_384, spareBytes: 2_048 };
+
+function memberOptions({ name, snapshots, awayMs }: ProcessOptions): MemberOptions {
+  const place = { dataDirectory: dataPath, stateDirectory: null, listen: null, mdns: false };
+  return { ...place, defaultName: name, logSizes, snapshots, awayMs, digests: defaultDigestPolicy };
+}
+
+function portsInMemory({ name, clock, random, disk, network }: ProcessOptions): MemberPorts {
+  return {
+    clock,
+    random: {
+      fraction: random.next,
+      bytes: (count) => Buffer.from(Array.from({ length: count }, () => random.below(256))),
+    },
+    createNetwork: async (options) => new Endpoint(network, name, clock, options),
+    openMember: async () => {
+      // Some operations take time, so that a crash can come between two of them, or between one and its result.
+      const files = disk.forThisProcess(() => (random.chance(0.3) ? delay(clock, 1) : Promise.resolve()));
+      await files.makeDirectory(dataPath);
+      await files.syncDirectory('/');
+      const directory: DataDirectory = {
+        ...pathsIn(dataPath),
+        holder: { pid: 1, host: name, startedAtMs: clock.dateMs() },
+        files,
+        clock,
+        compression: synchronousCompression,
+        logSizes,
+        release: () => Promise.resolve(),
+      };
+      const privateKey = privateKeyToProtobuf(await generateKeyPairFromSeed('Ed25519', Buffer.alloc(32, name)));
+      return { directory, privateKey, record: await MemberRecord.open(directory, name) };
+    },
+  };
+}

@@ -1,0 +1,110 @@
+import { encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
+import type { PeerFrame } from '../../../src/network/types.ts';
+import type { MemberId } from '../../../src/raft/types.ts';
+import type { Random } from '../../../src/simulation/shared/random.ts';
+import { StreamEnd, type Host } from './stream.ts';
+import type { Trace } from './trace.ts';
+import type { VirtualTime } from './virtual-time.ts';
+
+export interface NetworkHost extends Host {
+  /** True if the member wants a stream with this peer. */
+  wants(peer: MemberId): boolean;
+}
+
+const checkEveryMs = 100;
+/** The chance that two laptops find each other at one check. */
+const connectChance = 0.4;
+/** A real link closes after five keep-alive intervals without a frame. */
+const longestSilenceMs = 5_500;
+const longestLatencyMs = 4;
+
+/** Connects the members whose laptops share a room. A laptop can be in several rooms, and then reaches the laptops of each. */
+export class MemoryNetwork {
+  snapshotsSent = 0;
+  readonly #time: VirtualTime;
+  readonly #random: Random;
+  readonly #trace: Trace;
+  readonly #hosts = new Map<MemberId, NetworkHost>();
+  /** The names of the laptops in each room. Null: all are in one room. */
+  #rooms: readonly ReadonlySet<string>[] | null = null;
+
+  constructor(time: VirtualTime, random: Random, trace: Trace) {
+    this.#time = time;
+    this.#random = random;
+    this.#trace = trace;
+    this.#check();
+  }
+
+  arrange(rooms: readonly (readonly string[])[]): void {
+    this.#rooms = rooms.map((names) => new Set(names));
+  }
+
+  /** Replaces an earlier process of the same member. */
+  add(host: NetworkHost): void {
+    this.#hosts.set(host.self, host);
+  }
+
+  /** Returns the running process of `peer`, if `from` can reach it now. */
+  reach(from: Host, peer: MemberId): NetworkHost | null {
+    const host = this.#hosts.get(peer);
+    return host !== undefined && this.#canTalk(from, host) ? host : null;
+  }
+
+  send(from: StreamEnd, frame: PeerFrame): void {
+    const bytes = encodePeerFrame(frame);
+    this.#trace.addFrame(bytes);
+    const arrived = from.other.expect(bytes);
+    this.#time.after(this.#latencyMs(), () => {
+      arrived();
+      if (this.#canTalk(from.host, from.peer)) from.other.deliverDueFrames();
+    });
+  }
+
+  /** Resolves after the time that one message takes. */
+  travel(): Promise<void> {
+    return this.#time.delay(this.#latencyMs());
+  }
+
+  #latencyMs(): number {
+    return 1 + this.#random.below(longestLatencyMs);
+  }
+
+  #shareRoom(a: Host, b: Host): boolean {
+    return this.#rooms?.some((room) => room.has(a.name) && room.has(b.name)) ?? true;
+  }
+
+  #canTalk(a: Host, b: Host): boolean {
+    return a.clock.isAwake && b.clock.isAwake && this.#shareRoom(a, b);
+  }
+
+  #check(): void {
+    this.#time.after(checkEveryMs, () => this.#check());
+    for (const host of this.#hosts.values()) {
+      if (!host.clock.isAwake) continue;
+      for (const end of host.streams.values()) this.#checkStream(host, end);
+      for (const peer of this.#hosts.values()) if (host.self < peer.self) this.#tryToConnect(host, peer);
+    }
+  }
+
+  #checkStream(host: NetworkHost, end: StreamEnd): void {
+    if (!host.wants(end.peer.self)) return this.#close(end);
+    if (this.reach(host, end.peer.self) === null) {
+      if (host.clock.awakeMs() - end.heardAtMs > longestSilenceMs) this.#close(end);
+    } else if (end.other.isOpen) {
+      end.heardAtMs = host.clock.awakeMs();
+      end.deliverDueFrames();
+    } else this.#close(end);
+  }
+
+  #close(end: StreamEnd): void {
+    this.#trace.add(`  ${end.host.name} loses the stream with ${end.peer.name}`);
+    end.close();
+  }
+
+  #tryToConnect(a: NetworkHost, b: NetworkHost): void {
+    if (a.streams.has(b.self) || b.streams.has(a.self) || !this.#canTalk(a, b)) return;
+    if (!a.wants(b.self) || !b.wants(a.self) || !this.#random.chance(connectChance)) return;
+    this.#trace.add(`  ${a.name} and ${b.name} open a stream`);
+    StreamEnd.open(a, b);
+  }
+}

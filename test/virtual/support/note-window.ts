@@ -1,0 +1,55 @@
+import { EditorState, type Transaction } from '@codemirror/state';
+import type { Member } from '../../../renderer/client/rpc.ts';
+import { DocumentSession, type Editor } from '../../../renderer/state/sync/document-session.ts';
+import type { Splice } from '../../../src/notes/text/splices.ts';
+
+/** An open note: the app's own `DocumentSession` with an editor that draws nothing. */
+export class NoteWindow implements Editor {
+  readonly session: DocumentSession;
+  state = EditorState.create();
+
+  constructor(member: Member, note: string, clientId: string) {
+    const show = (state: EditorState): Editor => Object.assign(this, { state });
+    this.session = new DocumentSession(
+      { member, note, clientId, onSettled: () => undefined },
+      {
+        makeEditor: (doc, synchronization) => show(EditorState.create({ doc, extensions: [synchronization] })),
+        resumeEditor: show,
+        showPending: () => undefined,
+        onState: () => undefined,
+      },
+    );
+  }
+
+  get text(): string {
+    return this.state.doc.toString();
+  }
+
+  /** The cursor follows the changes of others, as in the app. */
+  get cursor(): number {
+    return this.state.selection.main.head;
+  }
+
+  /** False before the text has arrived, and after the note or the window is gone. */
+  get takesKeys(): boolean {
+    return ['open', 'reopening'].includes(this.session.state.type);
+  }
+
+  update(transactions: readonly Transaction[]): void {
+    this.state = transactions.at(-1)?.state ?? this.state;
+  }
+
+  /** Replaces a range with one key or paste, and puts the cursor behind it. */
+  replace({ from, to, insert }: Splice): void {
+    this.update([this.state.update({ changes: { from, to, insert }, selection: { anchor: from + insert.length } })]);
+    this.session.send();
+  }
+
+  type(letter: string): void {
+    this.replace({ from: this.cursor, to: this.cursor, insert: letter });
+  }
+
+  backspace(): void {
+    this.replace({ from: this.cursor - 1, to: this.cursor, insert: '' });
+  }
+}

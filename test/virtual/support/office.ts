@@ -1,0 +1,187 @@
+import { setImmediate as nextRealTurn } from 'node:timers/promises';
+import type { Notice } from '../../../src/api/contract.ts';
+import { defaultSnapshotPolicy, type SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
+import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { lanTiming, type VoteRule } from '../../../src/raft/types.ts';
+import { Random } from '../../../src/simulation/shared/random.ts';
+import { diskFrom, imageOf, type DiskImage } from './disk-image.ts';
+import { Laptop } from './laptop.ts';
+import { MemoryNetwork } from './memory-network.ts';
+import { Trace } from './trace.ts';
+import { VirtualTime } from './virtual-time.ts';
+
+export interface OfficeOptions {
+  /** One to seven. */
+  readonly laptops: number;
+  readonly seed?: number;
+  /** By default, absent laptops keep their votes. */
+  readonly votes?: VoteRule;
+  readonly awayMs?: number;
+  readonly snapshots?: SnapshotPolicy;
+}
+
+export interface ShownNote {
+  readonly note: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eva', 'Finn', 'Gus'];
+const foundingDateMs = Date.UTC(2026, 2, 14, 8);
+const workDateMs = Date.UTC(2026, 2, 14, 9);
+const restLimitMs = 120_000;
+
+/** Notices that no ordinary day may cause. */
+const alarms: ReadonlySet<Notice['type']> = new Set<Notice['type']>([
+  ...(['edit-lost', 'peer-misbehaves', 'storage-failed', 'repaired', 'set-aside'] as const),
+  ...(['notes-differ', 'own-notes-differ', 'notes-disputed'] as const),
+]);
+
+/**
+ * A group of whole members in one process, with virtual time, and with disks and a network in memory. A seed replays exactly.
+ *
+ *     const office = await Office.open({ laptops: 3 });
+ *     const [ana, bo] = office.laptops;
+ *     const note = await office.createNote('We meet on Monday.');
+ *     office.arrange('AC', 'B');
+ *     (await office.time.finish(bo.open(note))).replace({ from: 11, to: 17, insert: 'Friday' });
+ *     await office.time.pass(6_000);
+ *     const [{ text }] = await office.gather();
+ */
+export class Office {
+  /** The disks of each kind of group right after its founding. Founding takes longer than most runs. */
+  static readonly #foundedGroups = new Map<string, readonly DiskImage[]>();
+
+  readonly time = new VirtualTime();
+  readonly trace = new Trace(this.time);
+  readonly network: MemoryNetwork;
+  /** Ana, Bo, Chen, Dee, Eva, Finn and Gus. */
+  readonly laptops: Laptop[] = [];
+  readonly #random: Random;
+
+  /** Resolves when all laptops are in one room and have a leader. */
+  static async open(options: OfficeOptions): Promise<Office> {
+    const { laptops, seed = 1, votes = 'keep' } = options;
+    const kind = `${laptops} ${votes}`;
+    const images = Office.#foundedGroups.get(kind) ?? (await Office.#found(laptops, votes));
+    Office.#foundedGroups.set(kind, images);
+    const office = new Office(seed);
+    await office.#startLaptops(images, workDateMs, options);
+    await office.#comeToRest();
+    return office;
+  }
+
+  static async #found(laptops: number, votes: VoteRule): Promise<readonly DiskImage[]> {
+    const office = new Office(0);
+    const { time } = office;
+    const emptyDisks = Array.from({ length: laptops }, (): DiskImage => new Map());
+    await office.#startLaptops(emptyDisks, foundingDateMs, { laptops });
+    const [founder, ...guests] = office.laptops as [Laptop, ...Laptop[]];
+    await time.finish(founder.call('create', { clusterName: 'Office', votes }));
+    for (const guest of guests) {
+      const { link } = await time.finish(founder.call('createInvite', {}));
+      await time.finish(guest.call('joinByInvite', { link }));
+      await time.pass(3_000);
+    }
+    await time.pass(3_000);
+    const { parts } = founder.member.lifecycle.requireCluster();
+    if (parts.notes.featureLevel !== supportedFeatureLevel) throw new Error('The group did not reach its level.');
+    return office.laptops.map(({ disk }) => imageOf(disk));
+  }
+
+  private constructor(seed: number) {
+    this.#random = new Random(seed);
+    this.network = new MemoryNetwork(this.time, this.#random.fork(), this.trace);
+  }
+
+  /** Each argument is a room, with the first letters of its laptops: `arrange('AC', 'BD')`. Any other laptop is alone. */
+  arrange(...rooms: readonly string[]): void {
+    this.trace.add(`rooms: ${rooms.join(' | ')}`);
+    this.network.arrange(rooms.map((room) => names.filter((name) => room.includes(name.charAt(0)))));
+  }
+
+  /** Ana creates a note. Resolves when all laptops have it. */
+  async createNote(text: string, title = 'Plan'): Promise<string> {
+    const ana = this.laptops[0]!;
+    const { note } = await this.time.finish(ana.call('notes.create', { title }));
+    const splices = [{ from: 0, to: 0, insert: text }];
+    if (text !== '') await this.time.finish(ana.call('notes.edit', { note, splices, committed: true }));
+    await this.#comeToRest();
+    return note;
+  }
+
+  /** The notices of all laptops. */
+  get notices(): readonly Notice[] {
+    return this.laptops.flatMap((laptop) => laptop.notices);
+  }
+
+  /**
+   * Brings all laptops into one room, waits until nothing changes any more, and returns the notes. All lids must be open.
+   *
+   * @throws if the laptops or their windows differ, or if a member has raised an alarm
+   */
+  async gather(): Promise<readonly ShownNote[]> {
+    this.arrange(names.map((name) => name.charAt(0)).join(''));
+    await this.#comeToRest();
+    const views = await this.time.finish(Promise.all(this.laptops.map(notesOn)));
+    const notes = views[0]!;
+    for (const [position, laptop] of this.laptops.entries()) {
+      const alarm = laptop.notices.find(({ type }) => alarms.has(type));
+      if (alarm !== undefined) throw new Error(`${laptop.name} was told ${JSON.stringify(alarm)}`);
+      if (JSON.stringify(views[position]) !== JSON.stringify(notes))
+        throw new Error(`${laptop.name} has other notes than Ana.`);
+      if (notes.some(({ note, text }) => (laptop.windowOf(note)?.text ?? text) !== text))
+        throw new Error(`A window of ${laptop.name} differs from its note.`);
+    }
+    return notes;
+  }
+
+  /** Ends all processes and windows. */
+  async close(): Promise<void> {
+    for (const laptop of this.laptops) laptop.cutPower();
+    // Node reports unhandled rejections, and vitest hears from its worker, only when the real event loop gets a turn.
+    await nextRealTurn();
+  }
+
+  async #startLaptops(images: readonly DiskImage[], firstDateMs: number, options: OfficeOptions): Promise<void> {
+    const { snapshots = defaultSnapshotPolicy, awayMs = lanTiming.awayMs } = options;
+    const { time, network, trace } = this;
+    const surroundings = { time, firstDateMs, network, trace, snapshots, awayMs };
+    for (const [position, image] of images.entries()) {
+      const disk = await diskFrom(image, this.#random.fork().next);
+      this.laptops.push(new Laptop(names[position]!, disk, this.#random.fork(), surroundings));
+    }
+    await time.finish(Promise.all(this.laptops.map((laptop) => laptop.start())));
+  }
+
+  async #comeToRest(): Promise<void> {
+    const endMs = this.time.nowMs + restLimitMs;
+    for (;;) {
+      await this.time.pass(200);
+      const [halt] = this.laptops.flatMap(({ halts }) => halts);
+      if (halt !== undefined) throw new Error(`A member has halted: ${halt.message}`, { cause: halt });
+      const lastIndex = Math.max(...this.laptops.map((laptop) => partsOf(laptop).consensus.status().lastIndex));
+      const busy = this.laptops.filter((laptop) => !isAtRest(laptop, lastIndex));
+      if (busy.length === 0) return;
+      if (this.time.nowMs > endMs) throw new Error(`No rest: ${busy.map(({ name }) => name).join(', ')}`);
+    }
+  }
+}
+
+function partsOf(laptop: Laptop) {
+  return laptop.member.lifecycle.requireCluster().parts;
+}
+
+function isAtRest(laptop: Laptop, lastIndex: number): boolean {
+  const { consensus, documents } = partsOf(laptop);
+  const { leader, appliedIndex } = consensus.status();
+  const isWaiting = documents.waitingCount() > 0 || documents.waitingNotes().length > 0;
+  return leader !== null && appliedIndex === lastIndex && !isWaiting && laptop.hasSettledWindows;
+}
+
+async function notesOn(laptop: Laptop): Promise<readonly ShownNote[]> {
+  const { notes } = await laptop.call('notes.list', {});
+  const ids = notes.map(({ note }) => note).sort();
+  const read = await Promise.all(ids.map((note) => laptop.call('notes.read', { note, local: true })));
+  return read.map(({ note, title, text }) => ({ note, title, text }));
+}

@@ -1,0 +1,85 @@
+import type { Clock, Timer } from '../../../src/system/clock.ts';
+import type { VirtualTime } from './virtual-time.ts';
+
+/** The clock of one member process in virtual time. Its timers stand still while the lid is closed, and end with the process. */
+export class ProcessClock implements Clock {
+  readonly #time: VirtualTime;
+  readonly #firstDateMs: number;
+  /** The virtual time at which `awakeMs` would have been 0 without any sleep. */
+  #originMs: number;
+  #asleepSinceMs: number | null = null;
+  #waitingForWake: (() => void)[] = [];
+  #hasEnded = false;
+
+  /** @param firstDateMs the date at virtual time 0 */
+  constructor(time: VirtualTime, firstDateMs: number) {
+    this.#time = time;
+    this.#firstDateMs = firstDateMs;
+    this.#originMs = time.nowMs;
+  }
+
+  get isAwake(): boolean {
+    return this.#asleepSinceMs === null && !this.#hasEnded;
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  dateMs(): number {
+    return this.#firstDateMs + this.#time.nowMs;
+  }
+
+  awakeMs(): number {
+    return (this.#asleepSinceMs ?? this.#time.nowMs) - this.#originMs;
+  }
+
+  uptimeMs(): number {
+    return this.#time.nowMs;
+  }
+
+  /** Waits whole milliseconds and at least one, as Node does. */
+  after(delayMs: number, run: () => void): Timer {
+    return this.#at(this.awakeMs() + Math.max(1, Math.floor(delayMs)), run);
+  }
+
+  afterTurn(run: () => void): void {
+    this.#at(this.awakeMs(), run);
+  }
+
+  sleep(): void {
+    this.#asleepSinceMs ??= this.#time.nowMs;
+  }
+
+  wake(): void {
+    this.#originMs = this.#time.nowMs - this.awakeMs();
+    this.#asleepSinceMs = null;
+    for (const resume of this.#waitingForWake.splice(0)) resume();
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+  }
+
+  #at(dueMs: number, run: () => void): Timer {
+    let isCancelled = false;
+    const schedule = (): void => {
+      if (!isCancelled) event = this.#time.after(Math.max(0, dueMs - this.awakeMs()), fire);
+    };
+    const fire = (): void => {
+      if (this.#hasEnded) return;
+      if (this.#asleepSinceMs !== null) this.#waitingForWake.push(schedule);
+      else if (this.awakeMs() < dueMs) schedule();
+      else run();
+    };
+    let event = this.#time.after(dueMs - this.awakeMs(), fire);
+    const timer: Timer = {
+      cancel: () => {
+        isCancelled = true;
+        event.cancel();
+      },
+      unref: () => timer,
+    };
+    return timer;
+  }
+}

@@ -1,0 +1,64 @@
+import { decodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
+import type { MemberId } from '../../../src/raft/types.ts';
+import type { NetworkOptions } from '../../../src/network/types.ts';
+import type { ProcessClock } from './process-clock.ts';
+
+/** One process on the network. */
+export interface Host {
+  readonly self: MemberId;
+  readonly name: string;
+  readonly clock: ProcessClock;
+  readonly options: NetworkOptions;
+  /** The open streams, as this side sees them. The other side may have given one up. */
+  readonly streams: Map<MemberId, StreamEnd>;
+}
+
+/**
+ * One end of a raft stream. Like TCP, a stream loses nothing and keeps the order: frames wait while the laptops cannot reach
+ * each other, and are lost only with the whole stream.
+ */
+export class StreamEnd {
+  readonly host: Host;
+  readonly peer: Host;
+  other!: StreamEnd;
+  /** The last moment at which the other end could answer, in `awakeMs` of this host. */
+  heardAtMs: number;
+  /** Frames on their way to this end. */
+  readonly #arriving: Uint8Array[] = [];
+  /** The number of these frames whose time on the wire is over. */
+  #dueCount = 0;
+
+  static open(a: Host, b: Host): void {
+    const ends = [new StreamEnd(a, b), new StreamEnd(b, a)] as const;
+    [ends[0].other, ends[1].other] = [ends[1], ends[0]];
+    for (const end of ends) end.host.streams.set(end.peer.self, end);
+    for (const end of ends) end.host.options.peers.onPeerConnected(end.peer.self);
+  }
+
+  private constructor(host: Host, peer: Host) {
+    this.host = host;
+    this.peer = peer;
+    this.heardAtMs = host.clock.awakeMs();
+  }
+
+  get isOpen(): boolean {
+    return this.host.streams.get(this.peer.self) === this && !this.host.clock.hasEnded;
+  }
+
+  /** Returns the function to call when the time of this frame on the wire is over. */
+  expect(bytes: Uint8Array): () => void {
+    this.#arriving.push(bytes);
+    return () => void (this.#dueCount += 1);
+  }
+
+  deliverDueFrames(): void {
+    for (; this.#dueCount > 0 && this.isOpen; this.#dueCount--)
+      this.host.options.peers.onFrame(this.peer.self, decodePeerFrame(this.#arriving.shift()!));
+  }
+
+  close(): void {
+    if (!this.isOpen) return;
+    this.host.streams.delete(this.peer.self);
+    this.host.options.peers.onPeerDisconnected(this.peer.self);
+  }
+}

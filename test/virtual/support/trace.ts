@@ -1,0 +1,25 @@
+import { crc32c } from '../../../src/storage/files/crc32c.ts';
+import type { VirtualTime } from './virtual-time.ts';
+
+/** The record of a run: lines for people, and a checksum of all frames with their times. */
+export class Trace {
+  readonly lines: string[] = [];
+  readonly #time: VirtualTime;
+  #checksum = 0;
+
+  constructor(time: VirtualTime) {
+    this.#time = time;
+  }
+
+  get checksum(): number {
+    return this.#checksum;
+  }
+
+  add(line: string): void {
+    this.lines.push(`${(this.#time.nowMs / 1_000).toFixed(3).padStart(8)}  ${line}`);
+  }
+
+  addFrame(bytes: Uint8Array): void {
+    this.#checksum = crc32c(bytes, (this.#checksum + this.#time.nowMs) >>> 0);
+  }
+}
