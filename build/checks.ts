@@ -1,38 +1,43 @@
 /**
  * `npm run lint` and `npm run typecheck`: run the static checks, two at a time, and stop at the first failure. With
- * `--low-priority`, other programs get the processor first.
+ * `quick` or `slow`, either script runs the checks of that test run instead. With `--low-priority`, other programs get the processor
+ * first.
  */
 import os from 'node:os';
 import path from 'node:path';
 import { projectDirectory, runScript, ScriptError } from './project.ts';
 import { runSideBySide, type Job } from './side-by-side.ts';
+import type { RunName } from './test-runs/steps.ts';
 
 interface Check {
   readonly title: string;
   readonly kind: 'lint' | 'typecheck';
+  readonly run: RunName;
   readonly command: string;
 }
 
 /** Sorted by duration, longest first, so that both cores are busy until the end. */
 const checks: readonly Check[] = [
-  { title: 'Rules', kind: 'lint', command: 'eslint .' },
-  { title: 'Formatting', kind: 'lint', command: 'prettier --check .' },
-  { title: 'Types', kind: 'typecheck', command: 'tsc -p .' },
+  { title: 'Rules', kind: 'lint', run: 'slow', command: 'eslint .' },
+  { title: 'Formatting', kind: 'lint', run: 'quick', command: 'prettier --check .' },
+  { title: 'Types', kind: 'typecheck', run: 'quick', command: 'tsc -p .' },
   {
     title: 'Types of the interface',
     kind: 'typecheck',
+    run: 'quick',
     command: 'svelte-check --tsconfig renderer/tsconfig.json --fail-on-warnings',
   },
   {
     title: 'Import rules',
     kind: 'lint',
+    run: 'quick',
     command: 'depcruise --config dependency-cruiser.config.cjs src electron renderer build test',
   },
-  { title: 'Dead code', kind: 'lint', command: 'knip' },
-  { title: 'Names', kind: 'lint', command: 'node build/checks/check-names.ts' },
-  { title: 'Generated files', kind: 'lint', command: 'node build/generate-wire.ts --check' },
-  { title: 'Known vulnerabilities', kind: 'lint', command: 'node build/checks/check-vulnerabilities.ts' },
-  { title: 'Node.js for every platform', kind: 'lint', command: 'node build/checks/check-platforms.ts' },
+  { title: 'Dead code', kind: 'lint', run: 'slow', command: 'knip' },
+  { title: 'Names', kind: 'lint', run: 'slow', command: 'node build/checks/check-names.ts' },
+  { title: 'Generated files', kind: 'lint', run: 'slow', command: 'node build/generate-wire.ts --check' },
+  { title: 'Known vulnerabilities', kind: 'lint', run: 'slow', command: 'node build/checks/check-vulnerabilities.ts' },
+  { title: 'Node.js for every platform', kind: 'lint', run: 'slow', command: 'node build/checks/check-platforms.ts' },
 ];
 
 /** Each TypeScript check needs more than half a gigabyte of memory. */
@@ -46,8 +51,9 @@ function jobOf({ title, command }: Check): Job {
 }
 
 await runScript(() => {
-  const chosen = checks.filter(({ kind }) => process.argv.includes(kind));
-  if (chosen.length === 0) throw new ScriptError('Usage: node build/checks.ts lint|typecheck …');
+  const ofRun = checks.filter(({ run }) => process.argv.includes(run));
+  const chosen = ofRun.length > 0 ? ofRun : checks.filter(({ kind }) => process.argv.includes(kind));
+  if (chosen.length === 0) throw new ScriptError('Usage: node build/checks.ts lint|typecheck|quick|slow …');
   if (process.argv.includes('--low-priority')) os.setPriority(os.constants.priority.PRIORITY_LOW);
   return runSideBySide(chosen.map(jobOf), { atOnce, stopAtFirst: true });
 });

@@ -1,7 +1,8 @@
 import { spawn } from 'node:child_process';
 import os from 'node:os';
 import { projectDirectory, ScriptError } from './project.ts';
-import { skippedStatus } from './skipped.ts';
+import { addToReport } from './test-runs/report.ts';
+import { skippedStatus } from './test-runs/skipped.ts';
 
 export interface Job {
   readonly title: string;
@@ -39,6 +40,7 @@ export async function runSideBySide(
       const report = output.trim() === '' ? heading : `${heading}\n${output.trim()}\n`;
       console.log(report);
       if (status === 0 || status === skippedStatus) continue;
+      addToReport({ type: 'failed', line: `${job.title}: failed with status ${status}` });
       failures.push({ status, output: report });
       if (stopAtFirst) stop.abort();
     }

@@ -9,7 +9,7 @@
  * array, RAFTPAD_MEMBER is the bundle of the member, and RAFTPAD_BROWSER is the browser, if there is one. RAFTPAD_PACKAGED is
  * `true` for a packaged app, and RAFTPAD_IN_BROWSER is `true` if the app is the browser.
  */
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { findBrowser } from './runtime/browser.ts';
 import { buildIfNeeded } from './build.ts';
@@ -17,13 +17,14 @@ import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime
 import { prepareLaunch } from './runtime/launch.ts';
 import { output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { runSideBySide, type Job } from './side-by-side.ts';
-import { reportSkipped, skippedStatus } from './skipped.ts';
+import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
+import { testFiles } from './test-runs/steps.ts';
 import { ensureSystemPackages } from './runtime/system-packages.ts';
 
 type Command = readonly [program: string, ...args: string[]];
 
-/** The tests wait most of the time, so three of them run well on two cores. Only Linux gives each its own focus and clipboard. */
-const filesAtOnce = process.platform === 'linux' ? 3 : 1;
+/** More files at once starve the apps on two cores. Only Linux gives each its own focus and clipboard. */
+const filesAtOnce = process.platform === 'linux' ? 2 : 1;
 
 const editorFiles = [
   'editor',
@@ -68,11 +69,13 @@ await runScript(async () => {
     const [program, ...args] = await isolated([process.execPath, vitest, 'run', ...options, ...chosen]);
     return { title: chosen.join(' '), program, args, environment };
   };
-  if (packaged || passedOn.length > 0) {
+  const isListOfFiles = passedOn.length > 1 && passedOn.every((each) => /^test\/desktop\/[\w-]+\.test\.ts$/.test(each));
+  if (packaged || (passedOn.length > 0 && !isListOfFiles)) {
     const { program, args } = await jobOf(passedOn);
     return run(program, args, { env: environment });
   }
-  const jobs = await Promise.all((inBrowser ? editorFiles : testFiles()).map((file) => jobOf([file])));
+  const allFiles = inBrowser ? editorFiles : testFiles('test/desktop');
+  const jobs = await Promise.all(largestFirst(isListOfFiles ? passedOn : allFiles).map((file) => jobOf([file])));
   return runSideBySide(jobs, { atOnce: filesAtOnce, stopAtFirst: false });
 });
 
@@ -97,14 +100,10 @@ async function electronApp(packaged: boolean): Promise<App> {
   return { executable, args: [...new Set([...forLinux, ...args])] };
 }
 
-/** Sorted by size, largest first, because large files take longest. */
-function testFiles(): string[] {
-  const folder = path.join(projectDirectory, 'test', 'desktop');
-  const size = (name: string): number => statSync(path.join(folder, name)).size;
-  return readdirSync(folder)
-    .filter((name) => name.endsWith('.test.ts'))
-    .sort((a, b) => size(b) - size(a))
-    .map((name) => `test/desktop/${name}`);
+/** Large files take longest, so none of them should start at the end. */
+function largestFirst(files: readonly string[]): string[] {
+  const size = (file: string): number => statSync(path.join(projectDirectory, file)).size;
+  return [...files].sort((a, b) => size(b) - size(a));
 }
 
 /** On Linux, wraps the command so that it runs with its own display, network and mounts. */

@@ -2,7 +2,8 @@
 import path from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import type { Reporter, TestModule } from 'vitest/node';
-import { reportSkipped } from '../build/skipped.ts';
+import { addToReport } from '../build/test-runs/report.ts';
+import { reportSkipped } from '../build/test-runs/skipped.ts';
 
 const isLinux = process.platform === 'linux';
 
@@ -30,6 +31,24 @@ const skippedTests: Reporter = {
   },
 };
 
+/** Tells the summary of a run how long each file took, and what failed. */
+const durationsAndFailures: Reporter = {
+  onTestRunEnd(modules, unhandledErrors): void {
+    const report = (name: string, [error]: readonly { readonly message: string }[] = []): void => {
+      if (error !== undefined)
+        addToReport({ type: 'failed', line: `${name}: ${error.message.split('\n')[0]?.slice(0, 200)}` });
+    };
+    for (const module of modules) {
+      const file = module.relativeModuleId;
+      addToReport({ type: 'file', file, seconds: module.diagnostic().duration / 1000 });
+      report(file, module.errors());
+      for (const suite of module.children.allSuites()) report(`${file} > ${suite.fullName}`, suite.errors());
+      for (const test of module.children.allTests('failed')) report(`${file} > ${test.fullName}`, test.result().errors);
+    }
+    for (const error of unhandledErrors) report('An error outside of the tests', [error]);
+  },
+};
+
 export const sharedOptions = {
   tags: [
     ...needs.map(({ name, isMet, what }) => ({
@@ -39,7 +58,7 @@ export const sharedOptions = {
     })),
     { name: 'electron', description: 'Needs the main process, so a run with --chromium leaves the test out.' },
   ],
-  reporters: ['default', skippedTests],
+  reporters: ['default', skippedTests, durationsAndFailures],
   pool: 'forks',
   // Long limits, here and in each configuration: they only end tests that hang, even on a slow machine.
   expect: { poll: { timeout: 45_000 } },

@@ -71,7 +71,8 @@ jobs:
       - run: npm ci
       # debootstrap checks the packages of Debian with these keys.
       - run: sudo apt-get update && sudo apt-get install --yes debian-archive-keyring
-      - run: sudo env "PATH=$PATH" npm run test:release
+      - run: sudo env "PATH=$PATH" CI=true npm test
+      - run: sudo env "PATH=$PATH" CI=true npm run test:slow
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')

@@ -20,7 +20,7 @@ jobs:
       matrix:
         machine: [ubuntu-24.04, windows-2025, macos-15]
     runs-on: ${{ matrix.machine }}
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -31,7 +31,7 @@ jobs:
           node-version: 22
       - run: npm ci
       - if: runner.os != 'Linux'
-        run: npm test
+        run: npm test && npm run test:slow
         env:
           # The usual folder of Windows has a shortened name, which differs from the paths that the system reports.
           TEMP: ${{ runner.temp }}
@@ -40,6 +40,7 @@ jobs:
         run: |
           sudo apt-get update && sudo apt-get install --yes debian-archive-keyring
           sudo env "PATH=$PATH" CI=true npm test
+          sudo env "PATH=$PATH" CI=true npm run test:slow
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

@@ -8,7 +8,7 @@ import { z } from 'zod';
 import { buildIfNeeded } from '../build.ts';
 import { licencesFile, readLicences } from '../bundles/licences.ts';
 import { projectDirectory, runScript, ScriptError } from '../project.ts';
-import { reportSkipped, skippedStatus } from '../skipped.ts';
+import { reportSkipped, skippedStatus } from '../test-runs/skipped.ts';
 
 const auditSchema = z.object({
   vulnerabilities: z.record(

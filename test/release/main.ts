@@ -14,7 +14,7 @@ import { describeRuntime, findElectronRuntime, type ElectronRuntime } from '../.
 import { buildInstallers, buildUnpacked } from '../../build/installers/installers.ts';
 import { buildDeb, buildRpm, type PackageSource } from '../../build/installers/linux-packages.ts';
 import { projectDirectory, runScript, ScriptError } from '../../build/project.ts';
-import { reportSkipped } from '../../build/skipped.ts';
+import { reportSkipped } from '../../build/test-runs/skipped.ts';
 import { ensureSystemPackages } from '../../build/runtime/system-packages.ts';
 import { runIsolated } from '../lan/support/isolated-run.ts';
 import { debianImage } from './support/debian-image.ts';

@@ -5,6 +5,7 @@ import { Trace } from '../../src/simulation/shared/trace.ts';
 import { defaultOptions, simulate } from './simulation.ts';
 import type { VoteRule } from '../../src/raft/types.ts';
 import type { SimulationResult } from './simulation.ts';
+import { oneSeed } from '../seeded-random.ts';
 
 const core = { Raft, limits, recoverFromLostMajority };
 /** Read before a run replaces the limits. */
@@ -76,7 +77,7 @@ describe('A simulated cluster with all kinds of faults', () => {
   });
 
   it('keeps all guarantees with new random seeds', () => {
-    const first = 1_000_000 + Math.floor(Math.random() * 2 ** 31);
+    const first = 1_000_000 + oneSeed();
     console.log(`new seeds: ${first} to ${first + 29}`);
     for (let seed = first; seed < first + 30; seed += 1) run(seed);
   });

@@ -3,7 +3,7 @@ import { CheckedCluster } from './checked-cluster.ts';
 import { CrashRunner, type CrashKind } from './crash-runner.ts';
 import { InMemoryNetwork } from './in-memory-network.ts';
 import { SimulatedLaptop } from './simulated-laptop.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../seeded-random.ts';
 
 /** Facts about a run. They prove that the run covers what it should. */
 interface RunFacts {
@@ -106,7 +106,7 @@ afterEach(() => void vi.useRealTimers());
 const three = ['Ana', 'Bo', 'Chen'];
 /** The number of disk operations at which each run is repeated with a crash, or `all`. */
 const crashes = process.env['DEATHS'] ?? '5';
-const seed = Number(process.env['SEED'] ?? Date.now() % 1e6);
+const seed = oneSeed();
 
 describe.each(['power cut', 'kill'] as const)('a %s during a disk operation', (kind) => {
   it.each([
@@ -122,7 +122,7 @@ describe.each(['power cut', 'kill'] as const)('a %s during a disk operation', (k
         try {
           await crashAt(at, kind, names, victim, seed + at);
         } catch (error) {
-          throw new Error(`crash at operation ${at} with SEED=${seed}`, { cause: error });
+          throw new Error(`crash at operation ${at} with RAFTPAD_SEED=${seed}`, { cause: error });
         }
       }
     },

@@ -5,7 +5,7 @@ import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { memoryFolder } from '../../memory-folder.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { fixedSeed, seededRandom } from '../../seeded-random.ts';
 import {
   makeMember,
   other,
@@ -23,7 +23,7 @@ import {
  * CI tests a sample. RAFTPAD_DAMAGE=full tests every byte and range.
  */
 const isFull = process.env['RAFTPAD_DAMAGE'] === 'full';
-const seed = Number(process.env['RAFTPAD_SEED'] ?? 20_261_122);
+const seed = fixedSeed(20_261_122);
 const sampledFlips = 25;
 const sampledRanges = isFull ? 400 : 10;
 const sampledPairs = isFull ? 20_000 : 150;

@@ -8,9 +8,10 @@ import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 import { columnsOf } from '../../../src/notes/markdown/table-columns.ts';
 import { randomNote } from './support/random-notes.ts';
 import { comparable, editorText, exportedText } from './support/seen-text.ts';
+import { oneSeed } from '../../seeded-random.ts';
 
 it('the editor, the export, the search and the member read a random note as it was meant', () => {
-  const seed = Number(process.env['RAFTPAD_SEED'] ?? Math.floor(Math.random() * 2 ** 31));
+  const seed = oneSeed();
   fc.assert(
     fc.property(randomNote, ({ source, shown, exported, tags, links }) => {
       expect(comparable(editorText(source))).toBe(comparable(shown));

@@ -3,7 +3,7 @@ import type { SyntaxNodeRef, Tree } from '@lezer/common';
 import { expect, it } from 'vitest';
 import { bodyParser, noteParser as whole } from '../../../src/notes/markdown/grammar/note-parser.ts';
 import { SectionedParser } from '../../../src/notes/markdown/grammar/sectioned-parser.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../seeded-random.ts';
 
 const sectioned = new SectionedParser(bodyParser, 300);
 
@@ -48,7 +48,7 @@ const pieces = [
 ];
 
 it('the tree of a sectioned parse equals a parse of the whole text, after each of many random changes', () => {
-  const seed = Number(process.env['RAFTPAD_SEED'] ?? Math.floor(Math.random() * 2 ** 32));
+  const seed = oneSeed();
   const random = seededRandom(seed);
   const pick = (length: number): number => Math.floor(random() * length);
   let text = '';

@@ -4,12 +4,13 @@ import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { isFence, isHeading, isListItem, isRuler } from '../../../src/notes/merging/words/line-syntax.ts';
 import { rowOf, rowText, splitMarker } from '../../../src/notes/merging/words/line-syntax.ts';
 import { randomNote } from '../markdown/support/random-notes.ts';
+import { fixedSeed } from '../../seeded-random.ts';
 
 const otherSpellings =
   '\n\n* * *\n\n+ a\n+\n\n~~~\na\n~~~\n\n```a``` b\n\n$$a$$\n\n#tag\n\na | b\n:-|-\n[[c|d]] | e\\|f\n\\\\| g';
 
 it('a merge finds the same markers, headings, fences and cells in a line as the grammar', () => {
-  const seed = Number(process.env['RAFTPAD_SEED'] ?? 1);
+  const seed = fixedSeed(1);
   fc.assert(
     fc.property(randomNote, ({ source }) => {
       const text = source + otherSpellings;

@@ -7,9 +7,10 @@ import { randomNote } from '../../notes/markdown/support/random-notes.ts';
 import { editorText } from '../../notes/markdown/support/seen-text.ts';
 import { begin, cardTexts, resolve, say, send, time, write } from './support/commenting.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { fixedSeed } from '../../seeded-random.ts';
 
 stopTheClock();
-const seed = Number(process.env['RAFTPAD_SEED'] ?? 28);
+const seed = fixedSeed(28);
 
 /** In these tests, `⟦` is the start of a passage, and `⟧` its end with a comment. */
 const tail = `==}{>>Ana · ${time} · k3f9x2: Why?<<}`;

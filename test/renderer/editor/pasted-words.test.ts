@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { fixedSeed, seededRandom } from '../../seeded-random.ts';
 
-const firstSeed = Number(process.env['RAFTPAD_SEED'] ?? 1);
+const firstSeed = fixedSeed(1);
 const runs = Number(process.env['RAFTPAD_RUNS'] ?? 300);
 
 const awkward =

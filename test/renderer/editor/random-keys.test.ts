@@ -17,7 +17,7 @@ import { pairsAround, pairsAt, textOf } from '../../../renderer/editor/marks/pai
 import { parsedNoteOf } from '../../../renderer/editor/syntax/markdown-language.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { fixedSeed, seededRandom } from '../../seeded-random.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 import { appendix, NotesToEdit } from './support/notes-to-edit.ts';
 
@@ -31,7 +31,7 @@ const keys = [
 const clipboards = ['word', 'a\nb', '**b** c '];
 
 it('a key changes the shown text only at the cursor, shows no mark, and one undo restores the source', () => {
-  const first = Number(process.env['RAFTPAD_SEED'] ?? 1);
+  const first = fixedSeed(1);
   for (let seed = first; seed < first + Number(process.env['RAFTPAD_NOTES'] ?? 200); seed += 1) {
     const random = seededRandom(seed);
     const notes = new NotesToEdit(random);

@@ -5,7 +5,7 @@ import { salvageLog } from '../../../src/storage/log/log-salvage.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { append, command, hardState, noWrite, plain, plainContents, truncateThenAppend, vote } from './log-helpers.ts';
 import { failure, SimulatedDisk } from '../support/simulated-disk.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../seeded-random.ts';
 
 type Files = ReadonlyMap<string, Uint8Array>;
 interface Damage {
@@ -106,7 +106,7 @@ describe('a closed log', () => {
   });
 
   it('is complete or rejected after any two kinds of damage', async () => {
-    const seed = Number(process.env['SEED'] ?? Math.floor(Math.random() * 2 ** 31));
+    const seed = oneSeed();
     const random = seededRandom(seed);
     for (let round = 0; round < 1500; round += 1) {
       const pair = [0, 1].map((): Damage => {
@@ -117,7 +117,7 @@ describe('a closed log', () => {
       try {
         await outcome(damaged(files, pair), whole);
       } catch (error) {
-        throw new Error(`SEED=${seed}, round ${round}: ${JSON.stringify(pair)}`, { cause: error });
+        throw new Error(`RAFTPAD_SEED=${seed}, round ${round}: ${JSON.stringify(pair)}`, { cause: error });
       }
     }
   });

@@ -8,7 +8,7 @@ import { readRecords } from '../../../src/storage/log/record-reader.ts';
 import { SegmentImage } from '../../../src/storage/log/segment-image.ts';
 import { mask, padOf, segmentHeaderBytes } from '../../../src/storage/log/segment-format.ts';
 import { StoredEntries } from '../../../src/storage/log/stored-entries.ts';
-import { seededRandom } from '../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../seeded-random.ts';
 import { append, command, plain } from './log-helpers.ts';
 
 /** Creates a segment in memory and returns the offsets of its entries. */
@@ -48,7 +48,7 @@ const collectGarbage = runInNewContext('gc') as () => void;
 
 describe('entries that remain in their segments', () => {
   it('behave like an array of entries after any operations', () => {
-    const seed = Math.floor(Math.random() * 2 ** 31);
+    const seed = oneSeed();
     const random = seededRandom(seed);
     const below = (end: number): number => Math.floor(random() * end);
     for (let round = 0; round < 50; round += 1) {

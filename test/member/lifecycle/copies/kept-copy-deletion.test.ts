@@ -9,7 +9,7 @@ import { nodeFiles, type FileLayer } from '../../../../src/storage/files/file-la
 import type { MemberFile } from '../../../../src/storage/types.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { failure, SimulatedDisk } from '../../../storage/support/simulated-disk.ts';
-import { seededRandom } from '../../../seeded-random.ts';
+import { oneSeed, seededRandom } from '../../../seeded-random.ts';
 
 const [first, second] = ['a', 'b'].map((digit) => `${digit.repeat(32)}-20261122T030011Z`) as [string, string];
 const kept = [first, second].map((folder, n) => ({ folder, clusterName: 'Field team', by: 'Ana', atMs: n }));
@@ -171,7 +171,7 @@ describe('Deleting a copy', () => {
 
 describe('A laptop that crashes while it deletes a copy', () => {
   it.each(['kill', 'power cut'])('has all of the copy or nothing after a %s at every disk operation', async (death) => {
-    const seed = Number(process.env['RAFTPAD_SEED'] ?? Math.floor(Math.random() * 2 ** 31));
+    const seed = oneSeed();
     const outcomes = new Set<string>();
     for (let operations = 0; ; operations += 1) {
       const disk = new SimulatedDisk(seededRandom(seed + operations));

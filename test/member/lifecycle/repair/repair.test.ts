@@ -10,6 +10,7 @@ import {
   leaderOf,
   type MemberProcess,
 } from '../../support/harness.ts';
+import { oneSeed } from '../../../seeded-random.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -60,7 +61,7 @@ describe('A member with a damaged log', () => {
     ['in its seal', 'log/seal', flip(() => 20)],
   ];
   // Each run tests two random ones. RAFTPAD_DAMAGE=full tests all.
-  const first = Math.floor(Math.random() * damages.length);
+  const first = oneSeed() % damages.length;
   const drawn = damages.filter((_, at) => at === first || at === (first + 2) % damages.length);
   const chosen = process.env['RAFTPAD_DAMAGE'] === 'full' ? damages : drawn;
   it.each(chosen)('%s receives all data again from the other members', async (_what, file, change) => {

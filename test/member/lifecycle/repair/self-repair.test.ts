@@ -13,6 +13,7 @@ import { openLogStore } from '../../../../src/storage/log/log-store.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { memoryFolder } from '../../../memory-folder.ts';
 import { crashBefore } from '../../support/crash-before.ts';
+import { oneSeed } from '../../../seeded-random.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');
 const bo = asMemberId('12D3KooWBoBoBo');
@@ -130,7 +131,7 @@ describe('A repair that is interrupted by a crash', () => {
     // Tests every second operation. RAFTPAD_DAMAGE=full tests all.
     const step = process.env['RAFTPAD_DAMAGE'] === 'full' ? 1 : 2;
     let outcomes = '';
-    for (let dieBefore = 1 + Math.floor(step * Math.random()); ; dieBefore += step) {
+    for (let dieBefore = 1 + (oneSeed() % step); ; dieBefore += step) {
       rmSync(root, { recursive: true });
       await makeDamaged(root);
       const died = await crashBefore(dieBefore, () => repair(root), 'names');

@@ -1,0 +1,113 @@
+/** The steps of the quick run and of the slow run. Together they contain every test, which `test/build/steps.test.ts` checks. */
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { projectDirectory } from '../project.ts';
+
+export type RunName = 'quick' | 'slow';
+
+export interface Step {
+  readonly title: string;
+  /** A script of `package.json`. */
+  readonly script: string;
+  readonly args?: readonly string[];
+  /** Returns the reason why this machine cannot run the step, or null. */
+  readonly obstacle?: () => string | null;
+}
+
+export interface Stage {
+  /** These steps run one after another. */
+  readonly steps: readonly Step[];
+  /** Runs at the same time as the others. Its output appears in one piece at its end. */
+  readonly beside?: Step;
+}
+
+/** The unit tests that take longest, because they start many members. A new folder belongs to the quick run. */
+const slowUnitFolders = [
+  'test/bench/',
+  'test/crash/',
+  'test/member/cluster/divergence/',
+  'test/member/cluster/images/',
+  'test/member/cluster/membership/',
+  'test/member/disk/',
+  'test/member/lifecycle/',
+  'test/member/monitoring/',
+];
+const updatesFolder = 'test/releases/updates/';
+const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/shared-editing.test.ts'];
+const quickLanFiles = ['test/lan/joining.test.ts'];
+
+export function stagesOf(run: RunName): readonly Stage[] {
+  return run === 'quick' ? quickStages() : slowStages();
+}
+
+const build: Step = { title: 'Build', script: 'build' };
+
+// The unit and LAN tests often wait for timers, and the checks beside them use only the processor time that is left. Nothing runs
+// beside the desktop tests, whose apps need both cores.
+
+function quickStages(): Stage[] {
+  const excluded = [...slowUnitFolders, updatesFolder].map((folder) => `--exclude=${folder}**`);
+  return [
+    { steps: [build] },
+    {
+      steps: [
+        { title: 'Quick unit tests, with the files of earlier releases', script: 'test:unit', args: excluded },
+        { title: 'LAN test of joining', script: 'test:lan', args: quickLanFiles, obstacle: lanObstacle },
+      ],
+      beside: { title: 'Types, format and imports', script: 'typecheck', args: ['quick', '--low-priority'] },
+    },
+    { steps: [{ title: 'Desktop tests of the editor', script: 'test:desktop', args: quickDesktopFiles }] },
+  ];
+}
+
+function slowStages(): Stage[] {
+  const otherLanFiles = testFiles('test/lan/**').filter((file) => !quickLanFiles.includes(file));
+  const otherDesktopFiles = testFiles('test/desktop').filter((file) => !quickDesktopFiles.includes(file));
+  const unitFilters = [...slowUnitFolders, ...seededUnitFiles()];
+  return [
+    { steps: [build] },
+    {
+      steps: [
+        { title: 'Slow unit tests, and all seeded ones with fresh seeds', script: 'test:unit', args: unitFilters },
+        { title: 'Rolling updates from earlier releases', script: 'test:unit', args: [updatesFolder] },
+        { title: 'All other LAN tests', script: 'test:lan', args: otherLanFiles, obstacle: lanObstacle },
+      ],
+      beside: { title: 'ESLint, dead code and the other checks', script: 'lint', args: ['slow', '--low-priority'] },
+    },
+    { steps: [{ title: 'All other desktop tests', script: 'test:desktop', args: otherDesktopFiles }] },
+    {
+      steps: [
+        {
+          title: 'The editor in a current Chromium',
+          script: 'test:desktop',
+          args: ['--chromium', 'test/desktop/editor.test.ts'],
+        },
+        { title: 'Package', script: 'package' },
+        { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
+        { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
+      ],
+    },
+  ];
+}
+
+/** Returns the test files in the folders of a pattern, with `/` on every system. */
+export function testFiles(folders: string): string[] {
+  const files = globSync(`${folders}/*.test.ts`, { cwd: projectDirectory });
+  return files.map((file) => file.replaceAll(path.sep, '/')).sort();
+}
+
+/** Returns the unit tests that take seeds from `test/seeded-random.ts`, directly or through fast-check. */
+function seededUnitFiles(): string[] {
+  const isSeeded = (file: string): boolean =>
+    /\b(seeds|oneSeed)\(|'fast-check'/.test(readFileSync(path.join(projectDirectory, file), 'utf8'));
+  return testFiles('test/**').filter((file) => !/^test\/(desktop|lan|release)\//.test(file) && isSeeded(file));
+}
+
+function lanObstacle(): string | null {
+  return process.platform === 'linux' ? null : 'they need the network namespaces of Linux';
+}
+
+function releaseObstacle(): string | null {
+  if (process.platform !== 'linux' || process.getuid?.() !== 0) return 'they need root on Linux';
+  return process.env['CI'] === 'true' ? null : 'they install packages of the system, and so run only with CI=true';
+}

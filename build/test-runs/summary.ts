@@ -1,0 +1,51 @@
+import type { ReportEntry } from './report.ts';
+import { skippedStatus } from './skipped.ts';
+
+export interface StepOutcome {
+  readonly title: string;
+  readonly status: number;
+  readonly seconds: number;
+}
+
+export interface FinishedRun {
+  readonly steps: readonly StepOutcome[];
+  readonly report: readonly ReportEntry[];
+  readonly seconds: number;
+  /** The titles of the steps that belong to the slow run, after a quick one. */
+  readonly leftOut: readonly string[];
+  /** The value of RAFTPAD_SEED, if it has one. */
+  readonly seed: string | undefined;
+}
+
+const slowestFiles = 20;
+
+export const hasFailed = ({ status }: StepOutcome): boolean => status !== 0 && status !== skippedStatus;
+
+/** Returns the last lines of a run. The failures come last, where a reader looks first, and where CI does not cut them off. */
+export function summaryOf({ steps, report, seconds, leftOut, seed }: FinishedRun): string {
+  const linesOf = (type: 'skipped' | 'failed'): string[] =>
+    report.flatMap((entry) => (entry.type === type ? [entry.line] : []));
+  const files = report.filter((entry) => entry.type === 'file').sort((a, b) => b.seconds - a.seconds);
+  const slowest = files.slice(0, slowestFiles).map((each) => timed(each.seconds, each.file));
+  const ran = steps.filter(({ status }) => status !== skippedStatus);
+  const durations = [...ran.map((each) => timed(each.seconds, each.title)), timed(seconds, 'The whole run')];
+  const failedSteps = steps.filter(hasFailed).map(({ title }) => `The step "${title}" failed.`);
+  const repeat = failedSteps.length > 0 && seed !== undefined ? [`RAFTPAD_SEED=${seed} repeats these seeds.`] : [];
+  const skipped = linesOf('skipped');
+  return [
+    section('The slowest files', slowest),
+    section('Durations', durations),
+    section('Steps, checks and tests that did not run', skipped),
+    section('Left to "npm run test:slow"', leftOut),
+    section('What failed', [...failedSteps, ...linesOf('failed'), ...repeat]),
+    `\n${ran.length - failedSteps.length} passed, ${failedSteps.length} failed, ${skipped.length} skipped`,
+  ].join('');
+}
+
+function section(title: string, lines: readonly string[]): string {
+  return lines.length === 0 ? '' : `\n=== ${title}\n\n${lines.join('\n')}\n`;
+}
+
+function timed(seconds: number, what: string): string {
+  return `${String(Math.round(seconds)).padStart(5)} s  ${what}`;
+}

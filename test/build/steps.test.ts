@@ -1,0 +1,33 @@
+import { execFile } from 'node:child_process';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { expect, it } from 'vitest';
+import { projectDirectory } from '../../build/project.ts';
+import { stagesOf, testFiles, type Step } from '../../build/test-runs/steps.ts';
+
+const configurations: Readonly<Record<string, string>> = {
+  'test:unit': 'vitest.config.ts',
+  'test:lan': 'test/lan/vitest.config.ts',
+  'test:desktop': 'test/desktop/vitest.config.ts',
+  'test:release': 'test/release/vitest.config.ts',
+};
+
+it('the quick run and the slow run together contain every test file', async () => {
+  const steps = [...stagesOf('quick'), ...stagesOf('slow')].flatMap((stage) => stage.steps);
+  const contained = new Set<string>();
+  for (const step of steps) for (const file of await filesOf(step)) contained.add(file);
+  expect([...contained].sort()).toEqual(testFiles('test/**'));
+});
+
+/** Asks Vitest which files it would run in a step. */
+async function filesOf({ script, args = [] }: Step): Promise<string[]> {
+  const configuration = args.includes('--packaged') ? 'test/desktop/packaged/vitest.config.ts' : configurations[script];
+  // A run in Chromium leaves some tests of its files out.
+  if (configuration === undefined || args.includes('--chromium')) return [];
+  const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
+  const chosen = args.filter((each) => each !== '--packaged');
+  const command = [vitest, 'list', ...chosen, '--config', configuration, '--filesOnly', '--json'];
+  const { stdout } = await promisify(execFile)(process.execPath, command, { cwd: projectDirectory });
+  const listed = JSON.parse(stdout) as { file: string }[];
+  return listed.map(({ file }) => path.relative(projectDirectory, file).replaceAll(path.sep, '/'));
+}
