@@ -9,11 +9,13 @@ export const stories: Readonly<Record<string, (log: LogAuthor) => void>> = {
   'random-days-2': (log) => randomDays(log, 2),
   'similar-lines': similarLines,
   'replaced-blocks': replacedBlocks,
+  'blank-lines': blankLines,
   'many-writers': manyWriters,
   'merges-in-parts': mergesInParts,
   'long-lines': longLines,
   bin,
   deletions,
+  corrections,
   'long-histories': longHistories,
 };
 
@@ -73,6 +75,17 @@ function replacedBlocks(log: LogAuthor): void {
       log.check();
     }
   }
+}
+
+/** Empty lines are paired last, from both ends of the gap between two other lines. */
+function blankLines(log: LogAuthor): void {
+  log.raiseLevel();
+  for (let count = 1; count <= 5; count += 1) {
+    const [id, blanks] = [noteId(count), '\n'.repeat(count)];
+    log.create(id, `tent${blanks}\nList\n${blanks}rope`);
+    log.edit('bo', id, wholeText(log, id, `map${blanks}\nList\n${blanks}gas`));
+  }
+  log.check();
 }
 
 /** A clock forgets writers above 256 in a step, and above 512 in a merge. */
@@ -238,6 +251,20 @@ function deletions(log: LogAuthor): void {
       log.edit(random.chance(0.9) ? 'ana' : 'bo', id, change);
     }
     log.check();
+  }
+}
+
+/** A deletion of under 20 characters that is typed over is a correction, and does not belong to the next deletion. */
+function corrections(log: LogAuthor): void {
+  log.raiseLevel();
+  for (const deleted of [1, 19, 20, 21]) {
+    for (const added of [deleted - 1, deleted, 3 * deleted + 19, 3 * deleted + 20, 3 * deleted + 21]) {
+      const id = noteId(100 * deleted + added);
+      log.create(id, 'Minutes of the meeting.\n'.repeat(20));
+      log.edit('ana', id, { from: 0, to: deleted, insert: 'x'.repeat(added) });
+      for (const size of [50, 5, 100]) log.edit('ana', id, { from: 200, to: 200 + size, insert: 'y' });
+      log.check();
+    }
   }
 }
 
