@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
+import { oneSeed } from '../../seeded-random.ts';
 import { attackHonestMembers } from './hostile-attack.ts';
 
 /** Long, because the other tests use the processors too. `npm run torture -- --hostile` allows 3 s. */
 const leaderlessLimitMs = 10_000;
 
 test('honest members survive a hostile one, lose no line, and have a leader soon after its removal', async () => {
-  const seed = Date.now() % 1_000_000;
+  const seed = oneSeed();
   const repeat = `npm run torture -- --hostile --minutes 0.1 --seed ${seed}`;
   console.log(repeat);
   const figures = await attackHonestMembers({ seed, totalMs: 1, roundMs: 10_000, leaderlessMs: 0 }, () => undefined);

@@ -1,4 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
+import { oneSeed } from '../../seeded-random.ts';
 import { Lan } from '../support/lan.ts';
 import { torture } from './torture.ts';
 
@@ -8,7 +9,7 @@ afterEach(() => lan.close());
 test('random faults lose no acknowledged line, and writes continue soon while a majority is connected', async () => {
   lan = await Lan.open();
   const laptops = await lan.clusterWith({ awaySeconds: 3, digestCommands: 100 }, 'Ana', 'Bo', 'Chen', 'Dora', 'Eva');
-  const seed = Date.now() % 1_000_000;
+  const seed = oneSeed();
   const repeat = `npm run torture -- --minutes 0.25 --seed ${seed} --kind anything`;
   const options = { seed, totalMs: 15_000, roundMs: 15_000, kinds: ['anything'] } as const;
   const figures = await torture(lan, laptops, options, () => undefined);

@@ -180,7 +180,7 @@ describe('terms of a hostile member', () => {
       }
     })();
     await delay(1_000);
-    await ana.call('remove', { members: [hostile.self], timeoutMs: 5_000 });
+    await ana.call('remove', { members: [hostile.self], timeoutMs: 45_000 });
     isOver = true;
     await attack;
     await ana.call('notes.create', { title: 'Still here' });

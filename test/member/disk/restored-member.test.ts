@@ -1,6 +1,6 @@
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { readMemberFile } from '../../../src/storage/identity/member-file.ts';
 import { everyoneVotes, Laptops, type MemberProcess } from '../support/harness.ts';
 
@@ -70,9 +70,9 @@ describe('A member with an older copy of its data directory', () => {
   it('continues immediately in a cluster of two, because the other member has every committed entry', async () => {
     const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
     // An even older copy would not know that the cluster has two members.
-    await vi.waitFor(async () =>
-      expect((await readMemberFile(join(bo.dataDirectory, 'member.json')))?.voters).toHaveLength(2),
-    );
+    await expect
+      .poll(async () => (await readMemberFile(join(bo.dataDirectory, 'member.json')))?.voters)
+      .toHaveLength(2);
     await bo.end('SIGKILL');
     const copy = await copyOf(bo);
     const boAgain = await laptops.restart(bo);

@@ -25,17 +25,6 @@ async function notesBy(member: MemberProcess, how: { readonly linearizable?: boo
   return read.map(({ title, text }): [string, string] => [title, text]).sort();
 }
 
-/** Measures how many milliseconds this member needs to commit a write. All steps take longer on a busy machine. */
-export async function usualWriteMs(member: MemberProcess): Promise<number> {
-  const took: number[] = [];
-  for (let n = 0; n < 5; n += 1) {
-    const startedMs = performance.now();
-    await member.call('registers.set', { name: 'usual', value: '' });
-    took.push(performance.now() - startedMs);
-  }
-  return took.sort((a, b) => a - b)[2] ?? 0;
-}
-
 /** Throws unless all members have the same notes. */
 export async function expectSameNotes(members: readonly MemberProcess[]): Promise<void> {
   const states = await Promise.all(

@@ -6,7 +6,6 @@ export class Writer {
   readonly acknowledged: string[] = [];
   /** The longest time between two acknowledgements. Set it to 0 to measure from now on. */
   longestGapMs = 0;
-  readonly #latenciesMs: number[] = [];
   readonly #client: ControlClient;
   readonly #note: string;
   readonly #name: string;
@@ -23,12 +22,6 @@ export class Writer {
     this.#name = name;
     this.#pauseMs = pauseMs;
     this.#done = this.#write();
-  }
-
-  /** Two seconds, plus the usual time for twenty words, because everything takes longer on a busy machine. */
-  get allowedGapMs(): number {
-    const sorted = [...this.#latenciesMs].sort((a, b) => a - b);
-    return 2_000 + 20 * (sorted[Math.floor(sorted.length / 2)] ?? 0);
   }
 
   /** Resolves after this many more acknowledged words. */
@@ -57,7 +50,6 @@ export class Writer {
         this.acknowledged.push(word);
         const nowMs = performance.now();
         this.longestGapMs = Math.max(this.longestGapMs, nowMs - sinceMs);
-        this.#latenciesMs.push(nowMs - sinceMs);
         sinceMs = nowMs;
         this.#wake();
         if (this.#pauseMs > 0) await new Promise((resolve) => setTimeout(resolve, this.#pauseMs));

@@ -130,6 +130,7 @@ test('too many requests to dial back are answered with busy', async () => {
 test('while the network page is open, connected laptops dial back, and the report contains the results', async () => {
   const apps = await startPair();
   const [a, b] = apps;
+  const startedAtMs = performance.now();
   makeMembers(apps);
   await untilConnected(apps);
   a.network.diagnosis.facts();
@@ -140,7 +141,7 @@ test('while the network page is open, connected laptops dial back, and the repor
   const [facts] = peers;
   expect(facts).toMatchObject({ peer: b.self, appVersion: '1.0.0', name: b.info.name, failedAgoMs: null });
   expect(facts?.connection).toMatchObject({ isStream: true });
-  expect(facts?.heardAgoMs).toBeLessThan(5_000);
+  expect(facts?.heardAgoMs).toBeLessThanOrEqual(Math.ceil(performance.now() - startedAtMs));
 });
 
 test('ports below 1024 and invalid ports are rejected', () => {
@@ -161,7 +162,7 @@ test('the report keeps the time of the last message when a member is gone', asyn
   const connectedAtMs = performance.now();
   const factsOfB = () => a.network.diagnosis.facts().peers[0]!;
   const heardAtMs = (): number => performance.now() - factsOfB().heardAgoMs!;
-  await expect.poll(heardAtMs, { timeout: 10_000 }).toBeGreaterThan(connectedAtMs + 500);
+  await expect.poll(heardAtMs).toBeGreaterThan(connectedAtMs + 500);
   await stopApp(b);
   await expect.poll(() => factsOfB().connection).toBeNull();
   expect(heardAtMs()).toBeGreaterThan(connectedAtMs + 400);

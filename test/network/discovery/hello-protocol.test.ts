@@ -1,4 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { helloIntervalMs } from '../../../src/network/discovery/nearby-peers.ts';
 import { BadAddressError, ListenError, UnreachableError } from '../../../src/network/errors.ts';
 import { asLogIndex } from '../../../src/raft/types.ts';
 import { startApp, startPair, stopAllApps, stopApp } from '../support/apps.ts';
@@ -30,18 +31,18 @@ test('after one hello, both peers see each other nearby', async () => {
   expect(a.nearby[0]).toMatchObject({ name: b.info.name, addresses: b.network.addresses() });
 });
 
-test('an announced change of name reaches the peers nearby within a second', async () => {
+test('an announced change of name reaches the peers nearby before the next regular hello', async () => {
   const [a, b] = await startPair();
+  const greetedAtMs = performance.now();
   await a.network.hello(b.network.addresses()[0]!, never);
   for (const [app, other] of [
     [a, b],
     [b, a],
   ] as const) {
     app.info = { ...app.info, name: `renamed ${app.self}` };
-    const startedAtMs = performance.now();
     app.network.announce();
     await other.until(() => other.nearby[0]?.name === app.info.name, 'the new name arrived');
-    expect(performance.now() - startedAtMs).toBeLessThan(1_000);
+    expect(performance.now() - greetedAtMs).toBeLessThan(helloIntervalMs);
   }
 });
 

@@ -92,19 +92,27 @@ test('five members are all connected to each other', async () => {
   await untilConnected(apps);
 });
 
-test('a stopped member is noticed at once, and reconnects when it returns on another port', async () => {
+test('a stopped member is noticed at once', async () => {
+  const [a, b] = await startPair();
+  makeMembers([a, b]);
+  await untilConnected([a, b]);
+  // Without timers, the member cannot count silent intervals. Only the closed connection can tell it.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval'] });
+  const stopping = stopApp(b);
+  await a.until(() => a.disconnected.includes(b.self), 'a misses b').finally(() => vi.useRealTimers());
+  expect(a.network.isConnected(b.self)).toBe(false);
+  expect(a.network.send(b.self, someFrame(1))).toBe(false);
+  await stopping;
+});
+
+test('a stopped member reconnects when it returns on another port', async () => {
   const a = await startApp();
   const privateKey = await newKey();
   const b = await startApp({ privateKey });
   makeMembers([a, b]);
   await untilConnected([a, b]);
-  const stoppedAtMs = performance.now();
-  const stopping = stopApp(b);
+  await stopApp(b);
   await a.until(() => a.disconnected.includes(b.self), 'a misses b');
-  expect(performance.now() - stoppedAtMs).toBeLessThan(300);
-  expect(a.network.isConnected(b.self)).toBe(false);
-  expect(a.network.send(b.self, someFrame(1))).toBe(false);
-  await stopping;
 
   const again = await startApp({ privateKey });
   again.memberships.set(a.self, { type: 'member' });

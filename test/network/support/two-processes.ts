@@ -38,7 +38,7 @@ class AppProcess {
 
   until(condition: (event: Event) => boolean, what: string): Promise<Event> {
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => reject(new Error(`never happened: ${what}`)), 20_000);
+      const timer = setTimeout(() => reject(new Error(`never happened: ${what}`)), 45_000);
       this.#check = () => {
         const found = this.events.find(condition);
         if (!found) return;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { StorageFailedError } from '../../../src/storage/errors.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import type { LogWrite } from '../../../src/storage/types.ts';
-import { append, command, hardState, noWrite, reset, truncateThenAppend, vote } from './log-helpers.ts';
+import { append, command, hardState, noWrite, plain, reset, truncateThenAppend, vote } from './log-helpers.ts';
 import { failure, SimulatedDisk } from '../support/simulated-disk.ts';
 
 describe('waiting writes', () => {
@@ -57,13 +57,17 @@ describe('waiting writes', () => {
   });
 
   it('can include a reset', async () => {
-    const { store } = await openLogStore('/log', { files: new SimulatedDisk() });
+    const disk = new SimulatedDisk();
+    const { store } = await openLogStore('/log', { files: disk });
     await Promise.all([
       store.write(append(command(1, 1, 'a'))),
       store.write(reset(50, 1, command(51, 1, 'b'))),
       store.write(append(command(52, 1, 'c'))),
     ]);
     await store.close();
+    const { base, entries } = (await openLogStore('/log', { files: disk })).restored;
+    expect(base).toMatchObject({ index: 50, term: 1 });
+    expect(plain(entries)).toEqual(plain([command(51, 1, 'b'), command(52, 1, 'c')]));
   });
 });
 

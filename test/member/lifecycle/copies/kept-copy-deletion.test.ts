@@ -121,7 +121,7 @@ describe('Deleting a copy', () => {
     expect(await filesIn(remains!)).toEqual(content);
     expect(foldersOf(record)).toEqual([second]);
     await finishDeletions(place, await MemberRecord.open(place, 'Bo'));
-    await vi.waitFor(async () => expect(await readdir(place.leftPath)).toEqual([second]));
+    await expect.poll(() => readdir(place.leftPath)).toEqual([second]);
   });
 
   it('removes the list entry if the files are gone', async () => {
@@ -187,7 +187,7 @@ describe('A laptop that crashes while it deletes a copy', () => {
       else disk.cutPower();
       const again = await MemberRecord.open(place, 'Bo');
       await finishDeletions(place, again);
-      await vi.waitFor(() => expect(disk.paths().some((path) => path.includes('deleting-'))).toBe(false));
+      await expect.poll(() => disk.paths().some((path) => path.includes('deleting-'))).toBe(false);
       const isListed = foldersOf(again).includes(second);
       const expected = isListed ? before : before.filter((path) => !path.includes(second));
       const hint = `seed ${seed}, died after ${operations} operations`;

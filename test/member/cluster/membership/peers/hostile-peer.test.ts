@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import type { PrivateKey } from '@libp2p/interface';
 import { multiaddr } from '@multiformats/multiaddr';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { commitmentTo } from '../../../../../src/network/join/verification-code.ts';
 import { encodeJoinAsk, encodeJoinReveal } from '../../../../../src/network/codec/frame-codec.ts';
 import { networkLimits, protocols, type PeerFrame } from '../../../../../src/network/types.ts';
@@ -227,9 +227,9 @@ describe('hostile peers', { tags: 'linux' }, () => {
       }
       // A greeting is answered with the removal, and the rest is rejected. The first greeting can fail, because the old connection closes.
       for (const member of members) {
-        const { membership } = await mallory.hello(addressOf(member)).catch(async () => {
-          await delay(1_500);
-          return await mallory.hello(addressOf(member));
+        const { membership } = await vi.waitFor(() => mallory.hello(addressOf(member)), {
+          timeout: 45_000,
+          interval: 1_500,
         });
         expect(membership).toMatchObject({ type: 'removed', by: remover.options.name });
         expect(await mallory.openRaft(addressOf(member))).toBeNull();
