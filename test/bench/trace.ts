@@ -1,5 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { fixedSeed } from '../seeded-random.ts';
 import { rounded } from './figures.ts';
 import { readTrace } from './trace/format.ts';
 import { replay } from './trace/replay.ts';
@@ -9,7 +10,7 @@ import type { BenchOptions, Report } from './types.ts';
 export async function trace({ file }: BenchOptions): Promise<Report> {
   if (file === null) throw new Error('Name the file of a trace: npm run bench -- trace FILE');
   const published = readTrace(file);
-  const seed = Number(process.env['RAFTPAD_SEED'] ?? Math.floor(Math.random() * 2 ** 32));
+  const seed = fixedSeed(Math.floor(Math.random() * 2 ** 32));
   console.error(`RAFTPAD_SEED=${seed} repeats this run.`);
   const heapBefore = usedHeap();
   const result = await replay(published, seed);
