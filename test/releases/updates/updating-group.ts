@@ -80,7 +80,7 @@ export class UpdatingGroup<Name extends string> {
     for (let round = 0; round < 2; round += 1) {
       const { lastIndex } = await clusterOn(await leaderOf(this.running));
       for (const member of this.running)
-        await writeUntil(member, async () => ((await clusterOn(member)).agreement.comparedIndex ?? 0) > lastIndex);
+        await writeUntil(member, async () => (await clusterOn(member)).agreement.comparedIndex > lastIndex);
     }
     expect(this.#started.flatMap(({ notices }) => notices).filter(({ type }) => /differ|lost/.test(type))).toEqual([]);
     for (const member of this.running) {
