@@ -7,6 +7,7 @@ import ts from 'typescript-eslint';
 import { docCommentStart } from './build/checks/doc-comment-rule.js';
 
 const noPromises = 'No promises: a step ends when it returns.';
+const usePorts = 'Use the ports of src/system, so that tests in virtual time can replay a seed.';
 const noEnums = { selector: 'TSEnumDeclaration', message: 'Use a union of literals instead of an enum.' };
 
 // Globals of JavaScript that pure code must not use. Globals of the platform (timers, Buffer, fetch…) need no entry here,
@@ -65,6 +66,21 @@ export default defineConfig(
   {
     files: ['src/{notes,simulation}/**/*.ts'],
     languageOptions: { globals: { TextEncoder: 'readonly', TextDecoder: 'readonly' } },
+  },
+  {
+    files: ['src/member/{cluster,raft,shared}/**/*.ts'],
+    rules: {
+      'no-restricted-globals': [
+        'error',
+        ...['setTimeout', 'setInterval', 'setImmediate', 'performance'].map((name) => ({ name, message: usePorts })),
+      ],
+      'no-restricted-properties': [
+        'error',
+        { object: 'Date', property: 'now', message: usePorts },
+        { object: 'Math', property: 'random', message: usePorts },
+      ],
+      'no-restricted-imports': ['error', { name: 'node:timers/promises', message: usePorts }],
+    },
   },
   { files: ['renderer/**'], languageOptions: { globals: globals.browser } },
   {

@@ -53,6 +53,11 @@ export class Laptop implements ProcessListener {
     return this.#process !== null && this.#clock?.isAwake === true;
   }
 
+  /** True also while the member is away after a crash, because the windows then still take keys. */
+  get isLidOpen(): boolean {
+    return this.#clock?.isAwake === true || this.#clock?.hasEnded === true;
+  }
+
   async start(): Promise<void> {
     const { time, firstDateMs } = this.#surroundings;
     this.#log('starts');

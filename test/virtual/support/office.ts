@@ -138,6 +138,7 @@ export class Office {
 
   /** Ends all processes and windows. */
   async close(): Promise<void> {
+    this.trace.end();
     for (const laptop of this.laptops) laptop.cutPower();
     // Node reports unhandled rejections, and vitest hears from its worker, only when the real event loop gets a turn.
     await nextRealTurn();

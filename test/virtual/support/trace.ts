@@ -6,6 +6,7 @@ export class Trace {
   readonly lines: string[] = [];
   readonly #time: VirtualTime;
   #checksum = 0;
+  #hasEnded = false;
 
   constructor(time: VirtualTime) {
     this.#time = time;
@@ -16,7 +17,12 @@ export class Trace {
   }
 
   add(line: string): void {
-    this.lines.push(`${(this.#time.nowMs / 1_000).toFixed(3).padStart(8)}  ${line}`);
+    if (!this.#hasEnded) this.lines.push(`${(this.#time.nowMs / 1_000).toFixed(3).padStart(8)}  ${line}`);
+  }
+
+  /** Ignores all later lines. */
+  end(): void {
+    this.#hasEnded = true;
   }
 
   addFrame(bytes: Uint8Array): void {

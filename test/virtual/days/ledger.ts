@@ -1,0 +1,77 @@
+import { countOf, readVersions, wordsIn } from '../support/versions.ts';
+
+export interface Audit {
+  readonly problems: readonly string[];
+  /** The number of acknowledged words. */
+  readonly words: number;
+  /** Words that stand more than once outside of second versions, and stray beginnings of words. */
+  readonly repeated: readonly string[];
+}
+
+/** Records what people did to the words of all notes, and compares the end of the day with it. */
+export class Ledger {
+  readonly #people: number;
+  readonly #begun = new Set<string>();
+  readonly #acknowledged = new Set<string>();
+  readonly #deleted = new Set<string>();
+  readonly #unfinished = new Set<string>();
+
+  constructor(people: number) {
+    this.#people = people;
+  }
+
+  begin(words: readonly string[]): void {
+    for (const word of words) this.#begun.add(word);
+  }
+
+  /** The member has said that these words are on its disk. */
+  acknowledge(words: readonly string[]): void {
+    this.begin(words);
+    for (const word of words) this.#acknowledged.add(word);
+  }
+
+  /** A person has seen these words and deleted them, so they may be gone. */
+  delete(words: readonly string[]): void {
+    for (const word of words) this.#deleted.add(word);
+  }
+
+  /** A person stopped while typing or deleting these words, so their beginnings may stay. */
+  interrupt(words: readonly string[]): void {
+    for (const word of words) this.#unfinished.add(word);
+  }
+
+  audit(texts: readonly string[]): Audit {
+    const read = texts.map(readVersions);
+    const plain = wordsIn(read.flatMap((text) => text.plain));
+    const all = [...plain, ...wordsIn(read.flatMap((text) => text.quoted))];
+    const startsOneOf = (words: ReadonlySet<string>, part: string): boolean =>
+      [...words].some((word) => word.startsWith(part));
+    const lost = [...this.#acknowledged].filter((word) => !this.#deleted.has(word) && !all.includes(word));
+    const torn = all.filter((part) => !startsOneOf(this.#begun, part));
+    const isRepeated = (word: string): boolean => countOf(word, plain) > 1 || countOf(word, all) > this.#people + 1;
+    // The first of two versions is plain text, and a merge may mark a half-typed word.
+    const unmarked = wordsIn(texts.flatMap(linesWithoutVersions));
+    const strays = unmarked.filter((part) => !this.#begun.has(part) && !startsOneOf(this.#unfinished, part));
+    return {
+      problems: [
+        ...lost.map((word) => `${word} is lost`),
+        ...torn.map((part) => `${part} is torn`),
+        ...(read.some((text) => text.hasNestedVersions) ? ['versions nest'] : []),
+      ],
+      words: this.#acknowledged.size,
+      repeated: [...[...this.#begun].filter(isRepeated), ...strays.filter((part) => !torn.includes(part))],
+    };
+  }
+}
+
+/** Returns the lines that belong to neither of two versions. */
+function linesWithoutVersions(text: string): string[] {
+  const lines: string[] = [];
+  let isInQuote = false;
+  for (const line of text.split('\n')) {
+    if (!line.startsWith('>')) lines.push(line);
+    else if (!isInQuote) lines.splice(-Number(/\(↑(\d+)\)$/.exec(line)?.[1] ?? 1));
+    isInQuote = line.startsWith('>');
+  }
+  return lines;
+}

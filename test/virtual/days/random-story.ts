@@ -1,0 +1,45 @@
+import { Random } from '../../../src/simulation/shared/random.ts';
+import { hasSameLines } from '../stories/judge.ts';
+import { calmOrder, orders } from '../stories/orders.ts';
+import { playStory } from '../stories/play-story.ts';
+import { textAfter, type Action } from '../stories/story.ts';
+import { wordsIn } from '../support/versions.ts';
+import type { DayResult } from './day-result.ts';
+import { intentionFor } from './intentions.ts';
+import { Ledger } from './ledger.ts';
+import { Words } from './words.ts';
+
+/** Two people make random changes apart. Bo comes back in a random order, whose text must be that of a calm return. */
+export async function playRandomStory(seed: number): Promise<DayResult> {
+  const random = new Random(seed);
+  const words = new Words(random);
+  const ledger = new Ledger(2);
+  const base = words.note();
+  ledger.acknowledge(wordsIn([base]));
+  const [a, b] = [randomActions(base, words, ledger, random), randomActions(base, words, ledger, random)];
+  const order = random.pick(orders.filter((each) => each !== calmOrder));
+  const ending = await playStory({ base, a, b }, order, seed);
+  const audit = ledger.audit([ending.text]);
+  const problems = ending.fault === null ? [...audit.problems] : [ending.fault];
+  const texts = { base, Ana: textAfter(base, a), Bo: textAfter(base, b), result: ending.text };
+  const trace = [...ending.trace, ...Object.entries(texts).map(([name, text]) => `--- ${name}\n${text}`)];
+  if (order.meetsHalfWord !== true && ending.fault === null) {
+    const calm = await playStory({ base, a, b }, calmOrder, seed);
+    if (!hasSameLines(ending.text, calm.text, base)) problems.push(calm.fault ?? 'the calm return gives other lines');
+    trace.push(`--- calm return\n${calm.text}`);
+  }
+  return { ...audit, problems, description: `two sides, ${order.name}`, trace };
+}
+
+function randomActions(base: string, words: Words, ledger: Ledger, random: Random): Action[] {
+  const actions: Action[] = [];
+  for (let left = 1 + random.below(3); left > 0 || textAfter(base, actions) === base;) {
+    const intention = intentionFor(textAfter(base, actions), words, random);
+    if (intention === null) continue;
+    actions.push(...intention.actions);
+    ledger.acknowledge(intention.written);
+    ledger.delete(intention.deleted);
+    left -= 1;
+  }
+  return actions;
+}

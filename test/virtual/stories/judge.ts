@@ -1,0 +1,75 @@
+import { countOf, readVersions, wordsIn } from '../support/versions.ts';
+import type { Order } from './orders.ts';
+import type { Ending } from './play-story.ts';
+import { keysOf, textAfter, type Story } from './story.ts';
+
+export type Verdict =
+  | { readonly type: 'right' }
+  | { readonly type: 'marked' }
+  /** Acceptable, but not the text of the calm return. */
+  | { readonly type: 'other text'; readonly problem: string }
+  | { readonly type: 'needless mark'; readonly problem: string }
+  | { readonly type: 'wrong'; readonly problem: string };
+
+/** Decides if a person would accept the ending. `calm`: the ending of the same story in a calm return. */
+export function judge(story: Story, order: Order, ending: Ending, calm: Ending): Verdict {
+  if (ending.fault !== null) return { type: 'wrong', problem: ending.fault };
+  const isRight = story.right.some((right) => tidy(right) === tidy(ending.text));
+  const damage = isRight ? null : damageIn(story, order, ending);
+  if (damage !== null) return { type: 'wrong', problem: damage };
+  if (order.meetsHalfWord !== true) {
+    if (!isRight && story.mustEndRight === true) return { type: 'needless mark', problem: 'a mark is not needed' };
+    if (!hasSameLines(ending.text, calm.text))
+      return { type: 'other text', problem: `the calm return gives ${JSON.stringify(calm.text)}` };
+  }
+  return { type: isRight ? 'right' : 'marked' };
+}
+
+/** Only the order of two versions, and of new lines, may differ. `base`: its lines must also keep their order. */
+export function hasSameLines(text: string, other: string, base = ''): boolean {
+  const [a, b] = [readVersions(text), readVersions(other)];
+  const sorted = ({ plain, quoted }: typeof a): string =>
+    [...plain, ...quoted]
+      .filter((line) => line !== '')
+      .sort()
+      .join('\n');
+  const isSettled = (line: string): boolean =>
+    line !== '' && base.split('\n').includes(line) && a.plain.includes(line) && b.plain.includes(line);
+  const oldLines = ({ plain }: typeof a): string => plain.filter(isSettled).join('\n');
+  return sorted(a) === sorted(b) && a.secondVersions === b.secondVersions && oldLines(a) === oldLines(b);
+}
+
+/** Checks a text that is not one of the right ones. */
+function damageIn(story: Story, order: Order, { text, isTold }: Ending): string | null {
+  const { plain, quoted, hasNestedVersions } = readVersions(text);
+  if (!isTold) return 'nobody was told';
+  if (hasNestedVersions) return 'versions nest';
+  const lost = story.keep.find((part) => !text.includes(part));
+  if (lost !== undefined) return `${JSON.stringify(lost)} is lost`;
+  const invented = story.never?.find((part) => text.includes(part));
+  if (invented !== undefined) return `nobody wrote ${JSON.stringify(invented)}`;
+  return surplusWord(story, order, wordsIn([...plain, ...quoted]));
+}
+
+/** Two versions contain each word at most as often as the two people had it. A half-typed word can be in a third one. */
+function surplusWord({ base, a, b }: Story, order: Order, words: readonly string[]): string | null {
+  const finished = wordsIn([textAfter(base, a), textAfter(base, b)]);
+  const halfTyped = order.meetsHalfWord === true ? wordsIn(keysOf(base, a).map(({ text }) => text)) : [];
+  const baseWords = wordsIn([base]);
+  for (const word of new Set(words)) {
+    const ifHalfTyped = halfTyped.includes(word) ? Math.max(1, countOf(word, baseWords)) : 0;
+    const mostTimes = Math.max(countOf(word, finished), 2 * countOf(word, baseWords)) + ifHalfTyped;
+    if (mostTimes === 0) return `nobody wrote "${word}"`;
+    if (countOf(word, words) > mostTimes) return `"${word}" is there ${countOf(word, words)} times`;
+  }
+  return null;
+}
+
+/** Spaces that align a table, and the number of empty lines, change no meaning. */
+function tidy(text: string): string {
+  return text
+    .replace(/(?<=\S) +/g, ' ')
+    .replace(/ +$/gm, '')
+    .replace(/\n{3,}/g, '\n\n')
+    .trim();
+}

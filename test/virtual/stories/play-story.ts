@@ -1,0 +1,41 @@
+import type { Laptop } from '../support/laptop.ts';
+import { Office } from '../support/office.ts';
+import type { Order } from './orders.ts';
+import { keysOf, type Story } from './story.ts';
+import { Typist } from './two-sided-day.ts';
+
+export interface Ending {
+  readonly text: string;
+  /** True if somebody got a notice about the merge. */
+  readonly isTold: boolean;
+  /** A fault of the members, such as different notes. `text` is empty then. */
+  readonly fault: string | null;
+  readonly snapshotsSent: number;
+  readonly trace: readonly string[];
+}
+
+/** Ana does the actions `a`, and Bo does `b`. */
+export async function playStory(story: Pick<Story, 'base' | 'a' | 'b'>, order: Order, seed: number): Promise<Ending> {
+  const { base, a, b } = story;
+  const office = await Office.open({ laptops: 5, seed, ...(order.snapshots && { snapshots: order.snapshots }) });
+  const ending = (text: string, fault: string | null): Ending => ({
+    text,
+    fault,
+    isTold: office.notices.some(({ type }) => type === 'two-versions' || type === 'check-merge'),
+    snapshotsSent: office.network.snapshotsSent,
+    trace: [...office.trace.lines],
+  });
+  try {
+    const [anasLaptop, bosLaptop, , deesLaptop] = office.laptops as [Laptop, Laptop, Laptop, Laptop];
+    const note = await office.createNote(base);
+    const ana = new Typist(office, 'Ana', await office.time.finish(anasLaptop.open(note)), keysOf(base, a));
+    const bo = new Typist(office, 'Bo', await office.time.finish(bosLaptop.open(note)), keysOf(base, b));
+    await order.play({ office, ana, bo, bosLaptop, deesLaptop });
+    const notes = await office.gather();
+    return notes.length === 1 ? ending(notes[0]!.text, null) : ending('', `There are ${notes.length} notes.`);
+  } catch (error) {
+    return ending('', String(error));
+  } finally {
+    await office.close();
+  }
+}
