@@ -1,0 +1,32 @@
+import { describe, expect, it } from 'vitest';
+import { oneSeed } from '../seeded-random.ts';
+import { failuresIn, returnsOf, stories } from './stories/all-returns.ts';
+import { calmOrder, orders } from './stories/orders.ts';
+import { playStory } from './stories/play-story.ts';
+
+const seed = oneSeed();
+const otherOrders = orders.filter((order) => order !== calmOrder);
+
+// `stories/main.ts` plays every story in every order, which takes some minutes.
+describe(`each story ends right or marked, with the lines of a calm return (seed ${seed})`, () => {
+  for (const [position, story] of stories.entries()) {
+    const order = otherOrders.at((position + seed) % otherOrders.length)!;
+    it(`${story.name}: calm, and ${order.name}`, async () => {
+      expect(failuresIn(await returnsOf(story, seed, [calmOrder, order]))).toEqual([]);
+    });
+  }
+});
+
+it(`five words in the line of a changed day are merged in every order (seed ${seed})`, async () => {
+  const story = stories.find(({ name }) => name.includes('five words'))!;
+  expect(failuresIn(await returnsOf(story, seed))).toEqual([]);
+});
+
+it.each(orders.filter(({ snapshots }) => snapshots !== undefined))(
+  'the order "$name" sends a snapshot',
+  async (order) => {
+    const { fault, snapshotsSent } = await playStory(stories[0]!, order, 1);
+    expect(fault).toBeNull();
+    expect(snapshotsSent).toBeGreaterThan(0);
+  },
+);
