@@ -29,13 +29,27 @@ const layers = {
     ['shared'],
   ],
   'src/member': [['server', 'files'], ['lifecycle'], ['cluster'], ['disk'], ['raft'], ['monitoring'], ['shared']],
-  'src/member/cluster': [['images'], ['editing', 'divergence'], ['drafts'], ['membership']],
+  'src/member/cluster': [['images'], ['catalog'], ['editing', 'divergence'], ['drafts'], ['membership']],
+  'src/member/files': [['import', 'export', 'mirror'], ['shared']],
   renderer: [['lab-page'], ['screens'], ['state'], ['editor', 'lab'], ['ui'], ['i18n'], ['client']],
+  'renderer/editor': [
+    ['paste', 'tables', 'find', 'outline', 'people'],
+    ['commands'],
+    ['preview', 'comments'],
+    ['marks'],
+    ['syntax'],
+  ],
 };
 
 /** The files of `text/` that the state machine uses. The editor shares some of them. */
 const frozenText =
   '^src/notes/text/(apply-changes|change-json|critic-marks|names|rebase|splices|tags-and-links|unicode)\\.ts$';
+
+/** The files at the root of a module that its folders may import. */
+const sharedFiles = 'types|errors|feature-levels|app\\.css|synchronization';
+
+/** All modules may import the size of a small cluster. */
+const smallCluster = 'raft/small-cluster\\.ts$';
 
 /**
  * The allowed imports. docs/architecture.md explains the modules.
@@ -54,9 +68,13 @@ module.exports = {
     onlyImports('wire', { own: '^src/wire/', packages: 'protons-runtime|uint8arraylist' }),
     onlyImports('notes', { own: '^src/notes/', packages: '@codemirror/state|diff/|@lezer/|yaml/|entities/' }),
     onlyImports('storage', { own: '^src/(storage|system|wire)/', types: '^src/raft/types\\.ts$', packages: '.*' }),
-    onlyImports('network', { own: '^src/(network|wire)/', types: '^src/raft/types\\.ts$', packages: '.*' }),
+    onlyImports('network', {
+      own: `^src/(network/|wire/|${smallCluster})`,
+      types: '^src/raft/types\\.ts$',
+      packages: '.*',
+    }),
     onlyImports('simulation', { own: '^src/(simulation|raft|notes)/', packages: '$' }),
-    onlyImports('api', { own: '^src/api/', packages: 'zod|chardet|crc-32' }),
+    onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
     {
       name: 'state-machine-uses-only-frozen-text',
       comment:
@@ -87,8 +105,10 @@ module.exports = {
       from: { path: '^renderer/' },
       to: {
         path: '^(src|electron|build|test)/',
-        pathNot:
+        pathNot: [
           '^src/(api/|simulation/lab/|notes/markdown/|notes/text/(rebase|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads)\\.ts$)',
+          `^src/${smallCluster}`,
+        ],
       },
     },
     {
@@ -131,6 +151,7 @@ module.exports = {
   ],
   options: {
     doNotFollow: { path: 'node_modules' },
+    preserveSymlinks: true,
     tsPreCompilationDeps: true,
     tsConfig: { fileName: 'tsconfig.json' },
     combinedDependencies: false,
@@ -141,7 +162,7 @@ module.exports = {
   },
 };
 
-/** Files at the root of a module are above its folders, except its types, errors, feature levels and styles. */
+/** Files at the root of a module are above its folders, except `sharedFiles`. */
 function folderOrder(module, levels) {
   return levels.flatMap((level, depth) =>
     level.map((folder) => {
@@ -154,10 +175,7 @@ function folderOrder(module, levels) {
         severity: 'error',
         from: { path: `^${module}/${folder}/` },
         to: {
-          path: [
-            `^${module}/(?!types|errors|feature-levels|app\\.css)[^/]+$`,
-            ...forbidden.map((other) => `^${module}/${other}/`),
-          ],
+          path: [`^${module}/(?!${sharedFiles})[^/]+$`, ...forbidden.map((other) => `^${module}/${other}/`)],
         },
       };
     }),

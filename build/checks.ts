@@ -33,6 +33,7 @@ const checks: readonly Check[] = [
     run: 'quick',
     command: 'depcruise --config dependency-cruiser.config.cjs src electron renderer build test',
   },
+  { title: 'Cycles of folders', kind: 'lint', run: 'quick', command: 'node build/checks/check-folders.ts' },
   { title: 'Dead code', kind: 'lint', run: 'slow', command: 'knip' },
   { title: 'Names', kind: 'lint', run: 'slow', command: 'node build/checks/check-names.ts' },
   { title: 'Generated files', kind: 'lint', run: 'slow', command: 'node build/generate-wire.ts --check' },

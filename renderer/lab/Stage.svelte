@@ -1,6 +1,7 @@
 <!-- The pictures that the practice and the live view share: a sentence, the ring or the diagram, the logs and the time. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { smallClusterSize } from '../../src/raft/small-cluster.ts';
   import type { LabView, PastMessage, RolePeriod } from '../../src/simulation/lab/view/view.ts';
   import Menu from '../ui/menus/Menu.svelte';
   import Segments from '../ui/Segments.svelte';
@@ -14,7 +15,6 @@
   import { shapeOf } from './message-looks.ts';
   import Outcome from './inspector/Outcome.svelte';
   import Ring from './ring/Ring.svelte';
-  import { largestSmallGroup } from './ring-layout.ts';
   import type { Role, Selection } from './inspector/selection.ts';
   import { nameOf, type Words } from './sentence.ts';
 
@@ -71,7 +71,7 @@
 
   const spanMs = $derived(spansMs[zoom] ?? 0);
   const members = $derived(view.members);
-  const isCrowd = $derived(members.length > largestSmallGroup);
+  const isCrowd = $derived(members.length > smallClusterSize);
   const target = $derived(selected?.target ?? null);
   const followed = $derived(rest.history.find((message) => isSame(message, inspected)));
   const requests = $derived(view.requests ?? []);

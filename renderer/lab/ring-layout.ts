@@ -1,3 +1,5 @@
+import { smallClusterSize } from '../../src/raft/small-cluster.ts';
+
 /** Positions in the drawing of the ring, in pixels from its centre. */
 export interface Point {
   readonly x: number;
@@ -23,8 +25,6 @@ export interface RingLayout {
   readonly bulge: number;
 }
 
-/** More members are a crowd, for which the drawings leave out details. */
-export const largestSmallGroup = 9;
 export const labelHeight = 30;
 const labelWidth = 104;
 /** The room around a member for its timer and badges. */
@@ -33,7 +33,7 @@ const margin = 8;
 const freeRadius = 58;
 
 export function ringOf(members: number, width: number, height: number): RingLayout {
-  return members > largestSmallGroup ? crowdOf(members, width, height) : groupOf(members, width, height);
+  return members > smallClusterSize ? crowdOf(members, width, height) : groupOf(members, width, height);
 }
 
 /** Labels are above the upper members and below the lower ones, so that no line crosses them. */

@@ -1,3 +1,4 @@
+import { smallClusterSize } from './small-cluster.ts';
 import { isVoter } from './configuration.ts';
 import { limits } from './limits.ts';
 import type { Core, Leader } from './core.ts';
@@ -12,7 +13,7 @@ import type { Progress } from './progress.ts';
 /** True if this leader sends no entries between its rounds. */
 export function sendsBatches({ log, self }: Core, { peers }: Leader): boolean {
   // A leader that has lost its vote steps down right after the commit, and must report that commit first.
-  return peers.size >= limits.smallCluster && isVoter(log.configuration, self);
+  return peers.size >= smallClusterSize && isVoter(log.configuration, self);
 }
 
 /** Brings the next heartbeat forward if the log has grown or was committed since the last round. */
@@ -21,7 +22,7 @@ export function scheduleBatch(core: Core, leader: Leader): void {
   if (lastIndex === core.log.lastIndex && commitIndex === core.commitIndex) return;
   // A new member must hear from its leader at once.
   const hasNewConfiguration = core.log.configurationIndex > lastIndex;
-  const extraPeers = hasNewConfiguration ? 0 : leader.peers.size + 1 - limits.smallCluster;
+  const extraPeers = hasNewConfiguration ? 0 : leader.peers.size + 1 - smallClusterSize;
   leader.heartbeatDueMs = Math.min(leader.heartbeatDueMs, atMs + extraPeers * limits.batchPausePerPeerMs);
 }
 

@@ -37,8 +37,7 @@ export const limits = {
   waitingReads: 10_000,
   /** Members of a cluster: the laptops in one room, and the largest tested number. */
   members: 40,
-  /** With more members, the leader collects entries; see `batching.ts`. */
-  smallCluster: 9,
+  /** The leader of a large cluster collects entries; see `batching.ts`. */
   batchPausePerPeerMs: 4.5,
   /** Members of a configuration that is received from a peer. */
   configurationMembers: 256,

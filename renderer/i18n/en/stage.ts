@@ -1,6 +1,5 @@
+import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
 import { count, number } from './grammar.ts';
-
-const longestList = 9;
 
 /** The pictures of the practice and of the live view. */
 export const stageEn = {
@@ -76,7 +75,7 @@ export const stageEn = {
     snapshotMembers: 'Group in its notes',
     empty: 'empty',
     names: (names: readonly string[]): string =>
-      names.length > longestList ? `${names.length} laptops` : names.join(', ') || 'none',
+      names.length > smallClusterSize ? `${names.length} laptops` : names.join(', ') || 'none',
     joint: (old: string, next: string): string => `old: ${old}; new: ${next}`,
     withLearners: (voters: string, learners: string): string => `${voters}; without a vote: ${learners}`,
     request: (rpc: string): string => `${rpc}, request`,

@@ -1,6 +1,5 @@
+import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
 import type { stageEn } from '../en/stage.ts';
-
-const longestList = 9;
 
 export const stageZhCN: typeof stageEn = {
   picture: '图示',
@@ -72,7 +71,7 @@ export const stageZhCN: typeof stageEn = {
     configuration: '小组',
     snapshotMembers: '笔记中的小组',
     empty: '空',
-    names: (names) => (names.length > longestList ? `${names.length} 台电脑` : names.join('、') || '无'),
+    names: (names) => (names.length > smallClusterSize ? `${names.length} 台电脑` : names.join('、') || '无'),
     joint: (old, next) => `旧：${old}；新：${next}`,
     withLearners: (voters, learners) => `${voters}；没有投票权：${learners}`,
     request: (rpc) => `${rpc} 请求`,

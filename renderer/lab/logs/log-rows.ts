@@ -1,5 +1,5 @@
+import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
 import { leaderIn, type EntryView, type MemberView } from '../../../src/simulation/lab/view/view.ts';
-import { largestSmallGroup } from '../ring-layout.ts';
 
 /** One row of the logs. It shows the log of its first member. */
 export interface LogRow {
@@ -9,7 +9,7 @@ export interface LogRow {
 
 /** Returns a row for each member. In a crowd, the leader comes first, and followers with equal logs share a row. */
 export function logRows(members: readonly MemberView[]): LogRow[] {
-  if (members.length <= largestSmallGroup) return members.map((shown, member) => ({ members: [member], shown }));
+  if (members.length <= smallClusterSize) return members.map((shown, member) => ({ members: [member], shown }));
   const leader = leaderIn({ members });
   const rows = new Map<string, { members: [number, ...number[]]; shown: MemberView }>();
   members.forEach((shown, member) => {

@@ -1,11 +1,12 @@
 <!-- The members in a ring, with the links and the messages between them. -->
 <script lang="ts">
+  import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
   import { leaderIn, type LabView, type MemberView, type MessageView } from '../../../src/simulation/lab/view/view.ts';
   import Dial from './Dial.svelte';
   import Member from './Member.svelte';
   import { joined, lookOf, shapeOf } from '../message-looks.ts';
   import { clicked, placeIn } from '../pointer.ts';
-  import { along, centreOf, curve, largestSmallGroup, ringOf, type Point } from '../ring-layout.ts';
+  import { along, centreOf, curve, ringOf, type Point } from '../ring-layout.ts';
   import type { Role, Select, Selection } from '../inspector/selection.ts';
   import { nameOf, type Words } from '../sentence.ts';
   import { isCampaigning, tallyOf } from './tally.ts';
@@ -26,7 +27,7 @@
   let height = $state(380);
   const members = $derived(view.members);
   const count = $derived(members.length);
-  const isCrowd = $derived(count > largestSmallGroup);
+  const isCrowd = $derived(count > smallClusterSize);
   const ring = $derived(ringOf(count, width, height));
   const centre = $derived({ x: width / 2, y: centreOf(ring, height) });
   const viewBox = $derived(`${-centre.x} ${-centre.y} ${width} ${height}`);

@@ -1,5 +1,5 @@
+import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
 import type { RolePeriod } from '../../../src/simulation/lab/view/view.ts';
-import { largestSmallGroup } from '../ring-layout.ts';
 
 const mostNamedInCrowd = 5;
 
@@ -8,7 +8,7 @@ const mostNamedInCrowd = 5;
  * the latest leaders, candidates and absent members.
  */
 export function namedMembers(members: number, periods: readonly RolePeriod[]): number[] {
-  if (members <= largestSmallGroup) return Array.from({ length: members }, (_, member) => member);
+  if (members <= smallClusterSize) return Array.from({ length: members }, (_, member) => member);
   const ranks = { leader: 0, candidate: 1, off: 2 };
   const notable = [...periods].sort((a, b) => ranks[a.state] - ranks[b.state] || b.fromMs - a.fromMs);
   return [...new Set([0, ...notable.map(({ member }) => member)])].slice(0, mostNamedInCrowd).sort((a, b) => a - b);

@@ -1,7 +1,7 @@
 <!-- The layout of the live view and of a saved recording: the stage fills the window, and the charts follow. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { largestSmallGroup } from '../../lab/ring-layout.ts';
+  import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
   import Scaled from '../../lab/Scaled.svelte';
   import Chart from './Chart.svelte';
   import type { Playback } from './playback.svelte.ts';
@@ -18,7 +18,7 @@
   let { testId, playback, bar, stage, children }: Props = $props();
   const replay = $derived(playback?.replay);
   const laptops = $derived(playback?.names.size ?? 0);
-  const isCrowd = $derived(laptops > largestSmallGroup);
+  const isCrowd = $derived(laptops > smallClusterSize);
   /** The stage needs more room for a larger ring and more lanes. That of a crowd fits on a projector with 720 lines. */
   const height = $derived(laptops <= 5 ? 610 : isCrowd ? 656 : 690);
   /** The charts change once a second. */

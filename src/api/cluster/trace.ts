@@ -1,3 +1,5 @@
+import { smallClusterSize } from '../../raft/small-cluster.ts';
+
 /**
  * The event `trace`: events of the real members, for the live view of the lab. They contain no note text: the window reads
  * entries from the log of its own member (`log`).
@@ -131,7 +133,7 @@ export const tracedMessageKinds = [
  * Returns the time for which a member of a large cluster collects events, by which all events are later. It then sends 20 answers
  * per second even if everybody watches. 0: the cluster is small, and traces everything at once.
  */
-export const traceDelayMs = (members: number): number => (members > 9 ? 50 * members : 0);
+export const traceDelayMs = (members: number): number => (members > smallClusterSize ? 50 * members : 0);
 
 /** The largest file with a recording of these events. */
 export const maxRecordingBytes = 16_000_000;

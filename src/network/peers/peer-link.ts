@@ -1,4 +1,5 @@
 import type { Connection, Stream } from '@libp2p/interface';
+import { smallClusterSize } from '../../raft/small-cluster.ts';
 import { ProtocolError } from '../errors.ts';
 import { detectNewerVersion, isUnsupported, type VersionMismatch } from '../shared/protocol-versions.ts';
 import { decodePeerFrame, encodePeerFrame } from '../codec/frame-codec.ts';
@@ -53,8 +54,8 @@ const restingKeepAliveMs = 5_000;
 /** After a stream that lived this long, the next attempt starts immediately. */
 const stableAfterMs = 5_000;
 
-/** A cluster of nine has this number of links on each laptop. */
-const fewLinks = 8;
+/** A small cluster has at most this number of links on each laptop. */
+const fewLinks = smallClusterSize - 1;
 /** Each further link spreads the attempts over this much more time. */
 const turnMs = 300;
 /** Replaces `restAfterMs` among many links. */

@@ -1,6 +1,6 @@
+import { smallClusterSize } from '../../../../src/raft/small-cluster.ts';
 import type { MessageView, PastMessage } from '../../../../src/simulation/lab/view/view.ts';
 import { answers } from '../../../lab/message-looks.ts';
-import { largestSmallGroup } from '../../../lab/ring-layout.ts';
 import { isOutOfReach, type ClusterState, type RecordedLine } from './cluster-state.ts';
 import { countUntil } from './search.ts';
 import type { LiveMembers } from './live-view.ts';
@@ -62,7 +62,7 @@ export class Flights {
       if (isCandidate ? asker?.isCandidate !== true : kind === 'pre-vote-request' && asker === undefined) {
         this.#askers.set(term, { from, isCandidate });
       }
-      const poll = kind === 'pre-vote-request' && members.length > largestSmallGroup ? { from, term } : request?.poll;
+      const poll = kind === 'pre-vote-request' && members.length > smallClusterSize ? { from, term } : request?.poll;
       const flight: Flight = {
         atMs,
         from,

@@ -1,6 +1,6 @@
+import { smallClusterSize } from '../../../../raft/small-cluster.ts';
 import type { Network } from '../../../../network/network.ts';
 import type { PeerFrame } from '../../../../network/types.ts';
-import { limits } from '../../../../raft/limits.ts';
 import type { MemberId } from '../../../../raft/types.ts';
 import type { TrustedPeers } from './trusted-peers.ts';
 
@@ -21,7 +21,7 @@ export class ConnectedPeers {
 
   /** True if more laptops are connected than any released version allowed. */
   get areMany(): boolean {
-    return this.#peers.size >= limits.smallCluster;
+    return this.#peers.size >= smallClusterSize;
   }
 
   /**
@@ -29,7 +29,7 @@ export class ConnectedPeers {
    * then stays that of a small cluster.
    */
   stretch(intervalMs: number): number {
-    return intervalMs * Math.max(1, (this.#peers.size + 1) / limits.smallCluster);
+    return intervalMs * Math.max(1, (this.#peers.size + 1) / smallClusterSize);
   }
 
   has(peer: MemberId): boolean {
