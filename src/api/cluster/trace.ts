@@ -1,5 +1,3 @@
-import { smallClusterSize } from '../../raft/small-cluster.ts';
-
 /**
  * The event `trace`: events of the real members, for the live view of the lab. They contain no note text: the window reads
  * entries from the log of its own member (`log`).
@@ -10,6 +8,8 @@ import { smallClusterSize } from '../../raft/small-cluster.ts';
  * A large cluster (see `traceDelayMs`) traces only every tenth command, and the first one after a pause. The next `appended`,
  * `stored` and `committed` include the commands between them.
  */
+import { smallClusterSize } from '../../raft/small-cluster.ts';
+
 export interface TraceBatch {
   /** In order: a message is received after it was sent, and otherwise the time decides. */
   readonly lines: readonly TraceLine[];

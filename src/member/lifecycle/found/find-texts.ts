@@ -6,7 +6,7 @@ import { savedText, savedTitle, unsentText } from '../../../notes/session/saved-
 import { isLogWriter, newestStamp } from '../../../notes/stamps/clock.ts';
 import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
-import type { NoteId } from '../../../notes/types.ts';
+import type { NoteId, NoteSummary } from '../../../notes/types.ts';
 import { asLogIndex } from '../../../raft/types.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import type { FoundTextRecord } from '../../../storage/found-text-store.ts';
@@ -51,41 +51,75 @@ export async function findTexts(
   const log = await orElse(salvageLog(join(folder, 'log')), nothing);
   const { notes } = await readNotes(join(folder, 'snapshots'), log, appliedIndex);
   const facts = present?.facts ?? null;
-  const common = facts === null ? 0 : commonWith(facts, otherLog(notes, log));
-  const texts = present === null ? null : new PresentTexts(present.notes);
+  const commonIndex = facts === null ? 0 : commonWith(facts, otherLog(notes, log));
+  const comparison = present === null ? null : { texts: new PresentTexts(present.notes), commonIndex };
 
-  const found: FoundTextRecord[] = [];
-  const add = (note: NoteId, title: string, text: string, isWhole: boolean): void => {
-    if (text.trim() === '') return;
-    found.push({ id: idOf(folder, note, isWhole), note, title, text, isWhole, clusterName, atMs: nowMs });
-  };
-  for (const { note, title, changedIndex } of notes.notes()) {
-    const edits = kept.get(note) ?? null;
-    kept.delete(note);
-    const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
-    if (opened.type !== 'open') {
-      // The waiting edits need changes that cannot be read any more.
-      add(note, title, unsentText(edits) ?? '', false);
-      continue;
-    }
-    if (opened.lost !== null) add(note, title, opened.lost.text, false);
-    // The cluster that this laptop has left keeps the committed text that a neighbour has sent as a draft.
-    const isWaiting = opened.session.isWaiting && (present !== null || !isCommittedElsewhere(opened.session));
-    const isOwn = isWaiting || (present !== null && changedIndex > common);
-    if (isOwn && texts?.has(opened.session.text) !== true) {
-      add(note, opened.session.title ?? title, opened.session.text.toString(), true);
-    }
-  }
-  for (const [note, edits] of kept) {
-    const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
-    if (present === null && opened.type === 'open' && isCommittedElsewhere(opened.session)) continue;
-    const whole = savedText(edits);
-    if (whole !== null && texts?.has(Text.of(whole.split('\n'))) === true) continue;
-    add(note, savedTitle(edits) ?? '', whole ?? unsentText(edits) ?? '', whole !== null);
-  }
-  return found;
+  const inLog = notes.notes().map((summary) => ({
+    note: summary.note,
+    own: textsOfCommittedNote(notes, summary, kept.get(summary.note) ?? null, comparison),
+  }));
+  const committed = new Set(inLog.map(({ note }) => note));
+  const onlyInOutbox = [...kept]
+    .filter(([note]) => !committed.has(note))
+    .map(([note, edits]) => ({ note, own: textsOfOutboxNote(notes, note, edits, comparison) }));
+  return [...inLog, ...onlyInOutbox].flatMap(({ note, own }) =>
+    own
+      .filter(({ text }) => text.trim() !== '')
+      .map((each) => ({ id: idOf(folder, note, each.isWhole), note, ...each, clusterName, atMs: nowMs })),
+  );
 }
 
+type OwnText = Pick<FoundTextRecord, 'title' | 'text' | 'isWhole'>;
+type SavedEdits = Parameters<typeof unsentText>[0];
+
+/** The cluster that this laptop is in now. */
+interface Comparison {
+  readonly texts: PresentTexts;
+  /** The last entry that both clusters have. */
+  readonly commonIndex: number;
+}
+
+/** A note of the earlier log gives its whole text if only this laptop has it, and the typed text of edits that no longer fit. */
+function textsOfCommittedNote(
+  notes: NotesState,
+  { note, title, changedIndex }: NoteSummary,
+  edits: SavedEdits,
+  present: Comparison | null,
+): OwnText[] {
+  const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
+  // The waiting edits need changes that cannot be read any more.
+  if (opened.type !== 'open') return [{ title, text: unsentText(edits) ?? '', isWhole: false }];
+  const { session, lost } = opened;
+  const texts: OwnText[] = [];
+  if (lost !== null) texts.push({ title, text: lost.text, isWhole: false });
+  if (isOnlyHere(session, changedIndex, present)) {
+    texts.push({ title: session.title ?? title, text: session.text.toString(), isWhole: true });
+  }
+  return texts;
+}
+
+function isOnlyHere(session: NoteSession, changedIndex: number, present: Comparison | null): boolean {
+  if (present === null) return session.isWaiting && !isCommittedElsewhere(session);
+  const isChangedHere = session.isWaiting || changedIndex > present.commonIndex;
+  return isChangedHere && !present.texts.has(session.text);
+}
+
+/** A note that the earlier log lacks gives its whole text if the outbox has that, and otherwise the typed text. */
+function textsOfOutboxNote(
+  notes: NotesState,
+  note: NoteId,
+  edits: NonNullable<SavedEdits>,
+  present: Comparison | null,
+): OwnText[] {
+  const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
+  if (present === null && opened.type === 'open' && isCommittedElsewhere(opened.session)) return [];
+  const title = savedTitle(edits) ?? '';
+  const whole = savedText(edits);
+  if (whole === null) return [{ title, text: unsentText(edits) ?? '', isWhole: false }];
+  return present?.texts.has(Text.of(whole.split('\n'))) === true ? [] : [{ title, text: whole, isWhole: true }];
+}
+
+/** True for a committed text that a neighbour has sent as a draft. The cluster that this laptop has left keeps that text. */
 function isCommittedElsewhere({ draft }: NoteSession): boolean {
   return draft !== null && draft.waiting.isEmpty && isLogWriter(newestStamp(draft.version.clock).writer);
 }
