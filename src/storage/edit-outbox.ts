@@ -92,7 +92,7 @@ function readJournal(path: string, live: LiveEntries, files: FileLayer): Promise
   });
 }
 
-type Change =
+type OutboxChange =
   | { readonly type: 'put'; readonly key: string; readonly value: Uint8Array }
   | { readonly type: 'delete'; readonly key: string };
 
@@ -105,7 +105,7 @@ class LiveEntries {
     return this.#bytes;
   }
 
-  apply(change: Change): void {
+  apply(change: OutboxChange): void {
     const { key } = change;
     this.#bytes -= this.#recordBytes(key);
     this.values.delete(key); // a replaced value moves to the end
@@ -165,7 +165,7 @@ class JournalOutbox implements EditOutbox {
     return this.#closed;
   }
 
-  #submit(change: Change): Promise<void> {
+  #submit(change: OutboxChange): Promise<void> {
     const record = encode(change);
     return this.#group.submit(record, record.length);
   }
@@ -206,7 +206,7 @@ const headBytes = 5;
 const putCode = 1;
 const deleteCode = 2;
 
-function encode(change: Change): Uint8Array {
+function encode(change: OutboxChange): Uint8Array {
   const key = Buffer.from(change.key, 'utf8');
   const head = Buffer.alloc(headBytes);
   head.writeUInt8(change.type === 'put' ? putCode : deleteCode, 0);
@@ -215,7 +215,7 @@ function encode(change: Change): Uint8Array {
 }
 
 /** Returns null if the record is invalid. */
-function decode(record: Uint8Array): Change | null {
+function decode(record: Uint8Array): OutboxChange | null {
   if (record.length < headBytes) return null;
   const bytes = Buffer.from(record.buffer, record.byteOffset, record.byteLength);
   const code = bytes.readUInt8(0);

@@ -5,11 +5,11 @@ import { limits } from '../../notes/types.ts';
 import { fingerprint } from '../shared/names.ts';
 
 type Laptop = NearbyStatus['alone'][number];
-type Cluster = Omit<NearbyStatus['clusters'][number], 'laptops'> & { readonly laptops: Laptop[] };
+type ClusterWithLaptops = Omit<NearbyStatus['clusters'][number], 'laptops'> & { readonly laptops: Laptop[] };
 
 /** Groups the apps on this network by cluster. They chose their names themselves, so `fitName` makes the names valid. */
 export function nearbyStatus(peers: readonly NearbyPeer[]): NearbyStatus {
-  const clusters = new Map<string, Cluster>();
+  const clusters = new Map<string, ClusterWithLaptops>();
   const alone: Laptop[] = [];
   for (const peer of peers) {
     if (peer.cluster === null) {

@@ -3,7 +3,7 @@ import { delay, type Clock } from '../../system/clock.ts';
 import { ApiError, busyError, noMajorityError, timeoutError } from '../errors.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
 
-type Refusal = Extract<TransferOutcome, { type: 'refused' }>['reason'];
+type TransferRefusalReason = Extract<TransferOutcome, { type: 'refused' }>['reason'];
 
 export interface LeadershipTransferOptions {
   /** Asks the leader once. Rejects with an ApiError if no answer comes in time. */
@@ -65,7 +65,7 @@ function lateError(reason: RetryableReason, timeoutMs: number): ApiError {
 }
 
 /** Explains a failed transfer. The old leader continues, or the others elect a new one. */
-function failedError(reason: Exclude<Refusal, RetryableReason>): ApiError {
+function failedError(reason: Exclude<TransferRefusalReason, RetryableReason>): ApiError {
   switch (reason) {
     case 'not-a-voter':
       return new ApiError('not-a-voter', 'That laptop has no vote, so it cannot lead. Nothing was changed.');

@@ -4,7 +4,7 @@ import { delay, type Clock } from '../../system/clock.ts';
 import { ApiError, busyError, noMajorityError, timeoutError } from '../errors.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
 
-type Refusal = Extract<ChangeOutcome, { type: 'refused' }>['reason'];
+type ChangeRefusalReason = Extract<ChangeOutcome, { type: 'refused' }>['reason'];
 
 /** Changes that a caller wants in one step. */
 interface ChangeRequest {
@@ -144,7 +144,7 @@ export class MembershipChanges {
 }
 
 /** Explains a refusal that a retry cannot change. */
-function refusedError(reason: Exclude<Refusal, RetryableReason>): ApiError {
+function refusedError(reason: Exclude<ChangeRefusalReason, RetryableReason>): ApiError {
   switch (reason) {
     case 'last-voter':
       return new ApiError(

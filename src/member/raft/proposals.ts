@@ -10,7 +10,7 @@ export interface AppliedCommand {
   readonly outcome: Outcome;
 }
 
-interface Waiter {
+interface ProposalWaiter {
   readonly command: Command | DigestCommand;
   readonly settle: (result: AppliedCommand | ApiError) => void;
   /** Names the command in the error message of a timeout. */
@@ -24,7 +24,7 @@ interface Waiter {
 export class Proposals {
   readonly #clock: Clock;
   readonly #propose: (payload: Uint8Array) => Sequence;
-  readonly #waiters = new Map<Sequence, Waiter>();
+  readonly #waiters = new Map<Sequence, ProposalWaiter>();
   /** One timer for all waiters. It fires at the first deadline or before. Nearly every command is applied long before its own. */
   #timer: Timer | null = null;
   #timerAtMs = Infinity;
@@ -48,7 +48,7 @@ export class Proposals {
     this.#start(command, settle, Infinity, '');
   }
 
-  #start(command: Command | DigestCommand, settle: Waiter['settle'], timeoutMs: number, what: string): void {
+  #start(command: Command | DigestCommand, settle: ProposalWaiter['settle'], timeoutMs: number, what: string): void {
     // The waiter is registered in time: applying needs a durable write, which takes a turn of the event loop.
     const sequence = this.#propose(encodeCommand(command));
     const deadlineMs = this.#clock.awakeMs() + timeoutMs;

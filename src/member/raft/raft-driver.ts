@@ -53,7 +53,7 @@ export interface Replica {
   stepFailed(error: unknown): void;
 }
 
-type SendEffect = Extract<Effect, { type: 'send' }>;
+type SendMessageEffect = Extract<Effect, { type: 'send' }>;
 export type SnapshotEffect = Extract<Effect, { type: 'install-snapshot' | 'send-snapshot' | 'receive-snapshot' }>;
 
 interface Waiter<T> {
@@ -70,7 +70,7 @@ export class RaftDriver {
   readonly #options: RaftDriverOptions;
   readonly #inputs: Input[] = [];
   /** Messages that wait for a write. */
-  readonly #heldBack: SendEffect[] = [];
+  readonly #heldBack: SendMessageEffect[] = [];
   readonly #changes = new Map<RequestId, Waiter<ChangeOutcome>>();
   readonly #transfers = new Map<RequestId, Waiter<TransferOutcome>>();
   readonly #reads = new Map<RequestId, Waiter<void>>();
@@ -299,7 +299,7 @@ export class RaftDriver {
     this.input({ type: 'persisted', persistId });
   }
 
-  #send({ to, message }: SendEffect): void {
+  #send({ to, message }: SendMessageEffect): void {
     const { network, recorder } = this.#options;
     if (network.send(to, { type: 'raft', message })) recorder.sent(to, message);
   }

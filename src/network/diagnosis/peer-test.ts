@@ -76,7 +76,7 @@ export async function testPeer(target: PeerTestTarget, parts: PeerTestParts, opt
   await new PeerTest(target, parts, options).run();
 }
 
-interface Place {
+interface TestedPlace {
   readonly host: string;
   readonly port: number;
 }
@@ -116,7 +116,7 @@ class PeerTest {
     else connection.abort(new Error('done'));
   }
 
-  #places(open: Connection | null): readonly Place[] {
+  #places(open: Connection | null): readonly TestedPlace[] {
     if ('address' in this.#target) return [placeOf(parseAddress(this.#target.address))].filter(isPlace);
     const { peer } = this.#target;
     // An incoming connection comes from a port on which the peer does not listen.
@@ -130,7 +130,7 @@ class PeerTest {
     return worthDialing([...once.values()].filter((place) => !own.has(textOf(place)))).slice(0, maxAddresses);
   }
 
-  async #dialAll(places: readonly Place[]): Promise<readonly Place[]> {
+  async #dialAll(places: readonly TestedPlace[]): Promise<readonly TestedPlace[]> {
     const dials = places.map(async (place) => {
       const at = this.#step({ type: 'dial', address: textOf(place), result: null });
       const result = await probePort(place, { timeoutMs: dialTimeoutMs, signal: this.#signal });
@@ -142,7 +142,7 @@ class PeerTest {
   }
 
   /** Returns a connection to the expected peer, or null. */
-  async #handshakes(places: readonly Place[]): Promise<Connection | null> {
+  async #handshakes(places: readonly TestedPlace[]): Promise<Connection | null> {
     for (const place of places) {
       const at = this.#step({ type: 'handshake', address: textOf(place), result: null });
       const startedAtMs = performance.now();
@@ -163,7 +163,7 @@ class PeerTest {
   }
 
   /** Dials without the expected PeerId. Otherwise libp2p would not tell which other peer answers. */
-  async #connect({ host, port }: Place): Promise<Connection | null> {
+  async #connect({ host, port }: TestedPlace): Promise<Connection | null> {
     const timed = timeout(this.#signal, handshakeTimeoutMs);
     try {
       return await this.#parts.host.dialDedicated(listenMultiaddr(host, port), timed.signal);
@@ -219,24 +219,24 @@ class PeerTest {
 }
 
 /** Omits loopback addresses of other laptops: here, they lead nowhere or to another app. */
-function worthDialing(places: readonly Place[]): readonly Place[] {
-  const isLoopback = ({ host }: Place): boolean => host.startsWith('127.') || host === '::1';
+function worthDialing(places: readonly TestedPlace[]): readonly TestedPlace[] {
+  const isLoopback = ({ host }: TestedPlace): boolean => host.startsWith('127.') || host === '::1';
   const elsewhere = places.filter((place) => !isLoopback(place));
   const own = new Set(Object.values(networkInterfaces()).flatMap((infos = []) => infos.map(({ address }) => address)));
   const isOnThisLaptop = elsewhere.length === 0 || elsewhere.some(({ host }) => own.has(host));
   return isOnThisLaptop ? places : elsewhere;
 }
 
-function placeOf(address: string): Place | null {
+function placeOf(address: string): TestedPlace | null {
   const [host, tcp] = multiaddr(address).getComponents();
   return host?.value === undefined || tcp?.value === undefined ? null : { host: host.value, port: Number(tcp.value) };
 }
 
-function isPlace(place: Place | null): place is Place {
+function isPlace(place: TestedPlace | null): place is TestedPlace {
   return place !== null;
 }
 
-function textOf(place: Place | null): string {
+function textOf(place: TestedPlace | null): string {
   if (place === null) return '';
   return place.host.includes(':') ? `[${place.host}]:${place.port}` : `${place.host}:${place.port}`;
 }

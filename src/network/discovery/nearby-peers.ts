@@ -1,7 +1,7 @@
 import type { MemberId } from '../../raft/types.ts';
 import type { HelloInfo, NearbyPeer, NetworkObserver } from '../types.ts';
 
-interface Entry {
+interface NearbyEntry {
   peer: NearbyPeer;
   /** The last hello, or the last sign of life of the raft stream, or the end of the last connection. */
   heardAtMs: number;
@@ -18,7 +18,7 @@ const missedHellos = 3;
 
 /** The apps nearby: those that exchanged a hello with this one and have not disappeared. */
 export class NearbyPeers {
-  readonly #entries = new Map<MemberId, Entry>();
+  readonly #entries = new Map<MemberId, NearbyEntry>();
   readonly #observer: Pick<NetworkObserver, 'onNearby'>;
 
   constructor(observer: Pick<NetworkObserver, 'onNearby'>) {

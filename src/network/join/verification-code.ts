@@ -17,14 +17,19 @@ export interface JoinParties {
   /** The member that received the request. */
   readonly member: MemberId;
 }
-type Side = 'asker' | 'member';
+type JoinSide = 'asker' | 'member';
 
 /** Returns the hash that `side` sends before it reveals `nonce`. */
-export function commitmentTo(nonce: Uint8Array, side: Side, { clusterId, asker, member }: JoinParties): Uint8Array {
+export function commitmentTo(nonce: Uint8Array, side: JoinSide, { clusterId, asker, member }: JoinParties): Uint8Array {
   return digest('raftpad join commitment', clusterId, asker, member, side, nonce);
 }
 
-export function isCommittedTo(commitment: Uint8Array, nonce: Uint8Array, side: Side, parties: JoinParties): boolean {
+export function isCommittedTo(
+  commitment: Uint8Array,
+  nonce: Uint8Array,
+  side: JoinSide,
+  parties: JoinParties,
+): boolean {
   const expected = commitmentTo(nonce, side, parties);
   return commitment.byteLength === expected.byteLength && timingSafeEqual(commitment, expected);
 }

@@ -1,7 +1,7 @@
 import { RateLimit } from './rate-limit.ts';
 import type { NetworkObserver } from '../types.ts';
 
-type Notice = Parameters<NetworkObserver['onNotice']>[0];
+type ObservedNotice = Parameters<NetworkObserver['onNotice']>[0];
 
 /** Reports misbehaving peers. Rate-limited, so that a peer cannot flood the window. */
 export class Notices {
@@ -13,7 +13,7 @@ export class Notices {
     this.#observer = observer;
   }
 
-  raise(type: Notice['type'], peer: string, detail: string): void {
+  raise(type: ObservedNotice['type'], peer: string, detail: string): void {
     const nowMs = performance.now();
     if (this.#perPeer.take(`${type} ${peer}`, nowMs) && this.#total.take('', nowMs)) {
       this.#observer.onNotice({ type, peer, detail });

@@ -3,7 +3,7 @@ import type { Uint8ArrayList } from 'uint8arraylist';
 import { ProtocolError, reasonOf, StreamLostError } from '../errors.ts';
 import { FrameDecoder, writeFrame } from './framing.ts';
 
-interface Waiting {
+interface WaitingReader {
   readonly resolve: (frame: Uint8Array) => void;
   readonly reject: (error: ProtocolError | StreamLostError) => void;
 }
@@ -16,7 +16,7 @@ export class FrameConversation {
   readonly #stream: Stream;
   readonly #decoder: FrameDecoder;
   #unread: Uint8Array | null = null;
-  #waiting: Waiting | null = null;
+  #waiting: WaitingReader | null = null;
   #ended: ProtocolError | StreamLostError | null = null;
   #onEnd: (() => void) | null = null;
 

@@ -80,12 +80,12 @@ export function skipUnheardEvents(target: object): void {
   target.safeDispatchEvent = (type, detail) => target.listenerCount(type) === 0 || dispatch(type, detail);
 }
 
-interface Dispatcher {
+interface Libp2pDispatcher {
   safeDispatchEvent: (type: string, detail?: object) => boolean;
   readonly listenerCount: (type: string) => number;
 }
 
-function isDispatcher(target: object): target is Dispatcher {
+function isDispatcher(target: object): target is Libp2pDispatcher {
   return (
     'safeDispatchEvent' in target &&
     typeof target.safeDispatchEvent === 'function' &&

@@ -13,7 +13,7 @@ const shownRequests = 5;
 /** If nothing is sent again, a client gives up after this time. Otherwise, it waits as long as its laptop runs. */
 const patienceMs = 700;
 
-interface Waiting {
+interface WaitingClient {
   readonly request: ClientRequest;
   /** The sequence of a write, or the request ID of a read. */
   readonly key: number;
@@ -23,7 +23,7 @@ interface Waiting {
 export class Clients {
   private readonly cluster: SimulatedCluster;
   private readonly recording: Recording;
-  private readonly waiting = new Set<Waiting>();
+  private readonly waiting = new Set<WaitingClient>();
   private lastId = 0;
 
   constructor(cluster: SimulatedCluster, recording: Recording) {
@@ -76,7 +76,7 @@ export class Clients {
     for (const each of this.waiting) if (each.request.member === member) this.end(each, { state: 'unanswered' });
   }
 
-  private find(member: number, kind: ClientRequest['kind']): Waiting[] {
+  private find(member: number, kind: ClientRequest['kind']): WaitingClient[] {
     return [...this.waiting].filter(({ request }) => request.member === member && request.kind === kind);
   }
 
@@ -101,7 +101,7 @@ export class Clients {
     });
   }
 
-  private end(waiting: Waiting, change: Partial<ClientRequest>): void {
+  private end(waiting: WaitingClient, change: Partial<ClientRequest>): void {
     const { cluster, recording } = this;
     const ended = { ...waiting.request, ...change, endedAtMs: cluster.nowMs };
     this.waiting.delete(waiting);

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../../system/clock.ts';
 import { StorageFailedError } from '../errors.ts';
 
-interface Waiting<T> {
+interface WaitingWrite<T> {
   readonly item: T;
   readonly bytes: number;
   readonly late: boolean;
@@ -19,7 +19,7 @@ export class GroupCommit<T> {
   readonly #clock: Clock;
   readonly #path: string;
   readonly #commit: (batch: readonly T[]) => Promise<void>;
-  #waiting: Waiting<T>[] = [];
+  #waiting: WaitingWrite<T>[] = [];
   #urgentCount = 0;
   #running: Promise<void> | null = null;
   #lateTimer: Timer | null = null;
@@ -109,7 +109,7 @@ export class GroupCommit<T> {
     if (this.#failure === null) this.#start();
   }
 
-  #takeBatch(): Waiting<T>[] {
+  #takeBatch(): WaitingWrite<T>[] {
     let total = 0;
     let count = 0;
     for (const { bytes } of this.#waiting) {

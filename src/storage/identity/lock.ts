@@ -55,7 +55,7 @@ export async function takeLock(directory: string, { waitMs = 0 }: LockOptions = 
   }
 }
 
-type Attempt =
+type LockAttempt =
   | { readonly type: 'taken'; readonly lock: Lock }
   | { readonly type: 'held'; readonly holder: LockRecord }
   | { readonly type: 'contended'; readonly holder: LockRecord };
@@ -79,7 +79,7 @@ const lockRecord = z.object({
 });
 type LockRecord = z.infer<typeof lockRecord>;
 
-async function tryTake(directory: string, path: string): Promise<Attempt> {
+async function tryTake(directory: string, path: string): Promise<LockAttempt> {
   const { ino } = await stat(directory, { bigint: true });
   const inode = String(ino);
   const own: LockRecord = {
@@ -93,7 +93,7 @@ async function tryTake(directory: string, path: string): Promise<Attempt> {
   const exclusive = await openExclusively(`${path}.open`);
   // The other process may not have written its lock yet.
   if (exclusive === 'in use') return { type: 'held', holder: (await readLock(path)) ?? own };
-  let attempt: Attempt | null = null;
+  let attempt: LockAttempt | null = null;
   try {
     const machine = exclusive === null ? null : await hashedMachineId();
     attempt = await replaceDeadLock(directory, path, { ...own, machine }, exclusive);
@@ -109,7 +109,7 @@ async function replaceDeadLock(
   path: string,
   own: LockRecord,
   exclusive: FileHandle | null,
-): Promise<Attempt> {
+): Promise<LockAttempt> {
   const { inode } = own;
   const isHeld = async (holder: LockRecord): Promise<boolean> => {
     if (holder.inode !== inode) return false; // the lock was copied

@@ -2,7 +2,7 @@ import type { NoteId } from '../../../notes/types.ts';
 import type { Clock } from '../../../system/clock.ts';
 import type { ApiError } from '../../errors.ts';
 
-interface Waiter {
+interface CommitWaiter {
   /** The number of the command in the session of its note. */
   readonly command: number;
   /** `result`: the log index of the command; null: the time is over. */
@@ -12,7 +12,7 @@ interface Waiter {
 /** The callers that wait until a majority has their change of a note. */
 export class CommitWaiters {
   readonly #clock: Clock;
-  readonly #waiters = new Map<NoteId, Set<Waiter>>();
+  readonly #waiters = new Map<NoteId, Set<CommitWaiter>>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -22,7 +22,7 @@ export class CommitWaiters {
   wait(note: NoteId, command: number, timeoutMs: number): Promise<number | null> {
     return new Promise((resolve, reject) => {
       const waiters = this.#waiters.get(note) ?? new Set();
-      const waiter: Waiter = {
+      const waiter: CommitWaiter = {
         command,
         settle: (result) => {
           timer.cancel();

@@ -33,8 +33,8 @@ export interface FolderNote {
   readonly dateMs: number | undefined;
 }
 
-type ListedNote = Pick<FolderNote, 'title' | 'folder'> & NoteTimes;
-type Description = ListedNote & Pick<MarkdownFile, 'aliases'>;
+type DatedNote = Pick<FolderNote, 'title' | 'folder'> & NoteTimes;
+type FileDescription = DatedNote & Pick<MarkdownFile, 'aliases'>;
 
 /** `label`: the words for a link that has none. */
 interface LinkTarget {
@@ -54,7 +54,7 @@ export class FolderNotes {
   readonly remarks = new ImportRemarks();
   readonly #context: FileContext;
   readonly #attachments: ImportedAttachments;
-  readonly #notes = new Map<string, ListedNote>();
+  readonly #notes = new Map<string, DatedNote>();
   /** The last number that was added to each title in use. The keys of this map and the next two are title keys. */
   readonly #titleCounts = new Map<string, number>();
   readonly #byTitle = new Map<string, LinkTarget>();
@@ -136,7 +136,7 @@ export class FolderNotes {
     return isNotionTable(file) && this.#context.source.files.has(completeTableOf(file)) ? completeTableOf(file) : file;
   }
 
-  async #describe(file: string): Promise<Description | null> {
+  async #describe(file: string): Promise<FileDescription | null> {
     const parsed = await this.#parse(file, await this.#read(file));
     if (parsed === null) return null;
     const { title, text, folder, aliases = [] } = parsed;
@@ -159,7 +159,7 @@ export class FolderNotes {
     return structuredClone({ title, folder, aliases, updatedMs, createdMs, fileMs });
   }
 
-  #add(file: string, { aliases = [], ...note }: Description): void {
+  #add(file: string, { aliases = [], ...note }: FileDescription): void {
     const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Cs}]/gu, ' ');
     const wanted = withSuffix(oneLine(note.title), '');
     const folder = Array.from(oneLine(posix.basename(note.folder)))

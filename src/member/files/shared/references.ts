@@ -47,9 +47,9 @@ export function referencesIn(text: string, note = ParsedNote.of(text)): FileRefe
   return found.sort((a, b) => a.from - b.from).filter(({ to }, index) => to <= (found[index + 1]?.from ?? to));
 }
 
-type Target = Omit<FileReference, 'from' | 'to' | 'isEmbedded' | 'place'> & { readonly to?: number };
+type ReferenceTarget = Omit<FileReference, 'from' | 'to' | 'isEmbedded' | 'place'> & { readonly to?: number };
 
-function targetOf(node: SyntaxNode, note: ParsedNote): Target | null {
+function targetOf(node: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
   const label = (): string => note.slice(linkTextOf(node).from, node.getChildren('LinkMark')[1]?.from ?? node.from);
   switch (node.name) {
     case 'NoteLink': {
@@ -85,7 +85,12 @@ function targetOf(node: SyntaxNode, note: ParsedNote): Target | null {
   }
 }
 
-function fileAt(syntax: Target['syntax'], address: string, label: string, meant = address): Target | null {
+function fileAt(
+  syntax: ReferenceTarget['syntax'],
+  address: string,
+  label: string,
+  meant = address,
+): ReferenceTarget | null {
   // Logseq writes `[label]([[Page]])`.
   const [path = '', heading = ''] = meant.replace(/^\[\[(.+)\]\]$/, '$1').split('#');
   if (

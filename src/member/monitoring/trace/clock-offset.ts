@@ -1,4 +1,4 @@
-interface Sample {
+interface ClockSample {
   readonly offsetMs: number;
   readonly roundTripMs: number;
 }
@@ -11,7 +11,7 @@ const maxSamples = 8;
  * exchange with the shortest round trip has the smallest error: at most half of that time.
  */
 export class ClockOffset {
-  #samples: readonly Sample[] = [];
+  #samples: readonly ClockSample[] = [];
 
   /** The time by which the peer's clock is ahead. 0: not measured yet. */
   get ms(): number {
@@ -30,8 +30,8 @@ export class ClockOffset {
     this.#samples = [...(isChanged ? [] : this.#samples), { offsetMs, roundTripMs }].slice(-maxSamples);
   }
 
-  get #best(): Sample | null {
-    return this.#samples.reduce<Sample | null>(
+  get #best(): ClockSample | null {
+    return this.#samples.reduce<ClockSample | null>(
       (best, sample) => (best === null || sample.roundTripMs < best.roundTripMs ? sample : best),
       null,
     );

@@ -1,7 +1,7 @@
 import type { RecordedEvent } from './recorded-event.ts';
 
-type Event = RecordedEvent['event'];
-type LogEvent = Extract<Event, { type: 'appended' | 'stored' | 'committed' }>;
+type SampledEvent = RecordedEvent['event'];
+type LogEvent = Extract<SampledEvent, { type: 'appended' | 'stored' | 'committed' }>;
 
 const sampledEvery = 10;
 /** Not a multiple of the interval of heartbeats, so that all members notice a pause at the same heartbeat. */
@@ -24,7 +24,7 @@ export class CommandSample {
    *
    * @param newIndex the first entry that the step appends
    */
-  step(newIndex: number | null, nowMs: number): Event[] {
+  step(newIndex: number | null, nowMs: number): SampledEvent[] {
     const hasPaused = nowMs - this.#grownAtMs >= pauseMs;
     if (newIndex !== null) this.#grownAtMs = nowMs;
     if (newIndex !== null && hasPaused) this.#indexAfterPause = newIndex;
@@ -40,7 +40,7 @@ export class CommandSample {
   }
 
   /** Returns the events to trace instead of this one. */
-  filter(event: Event): Event[] {
+  filter(event: SampledEvent): SampledEvent[] {
     if (event.type === 'sent' || event.type === 'received' || event.type === 'heartbeat') return [event];
     if (event.type === 'stored' || event.type === 'committed') return this.#sample(event, event.index);
     if (event.type !== 'appended' || event.kind !== 'command') return [...this.release(), event];
@@ -51,13 +51,13 @@ export class CommandSample {
   }
 
   /** Returns the held events, and forgets them. */
-  release(): Event[] {
+  release(): SampledEvent[] {
     const events = Object.values(this.#held).filter((event) => event !== null);
     this.#held = { appended: null, stored: null, committed: null };
     return events;
   }
 
-  #sample(event: LogEvent, index: number): Event[] {
+  #sample(event: LogEvent, index: number): SampledEvent[] {
     const isChosen = this.reaches(event.type, index);
     this.#held[event.type] = isChosen ? null : event;
     if (!isChosen) return [];

@@ -9,7 +9,7 @@ import { eventTimeMs, type RecordedEvent } from './recorded-event.ts';
 import { TraceFeed } from './trace-feed.ts';
 import { Confirmations, describeMessage, isHeartbeat } from './traced-message.ts';
 
-type PersistEffect = Extract<Effect, { type: 'persist' }>;
+type TracedWrite = Extract<Effect, { type: 'persist' }>;
 
 /** Shorter than the interval of heartbeats. Commit notices can follow each other within 2 ms. */
 const heartbeatIntervalMs = 100;
@@ -93,7 +93,7 @@ export class TraceRecorder {
   }
 
   #recordStep(input: Input, effects: readonly Effect[]): void {
-    let write = effects.find((effect): effect is PersistEffect => effect.type === 'persist') ?? null;
+    let write = effects.find((effect): effect is TracedWrite => effect.type === 'persist') ?? null;
     this.#publish(this.#sample?.step(write?.entries[0]?.index ?? null, performance.now()) ?? []);
     if (input.type === 'message') this.#received(input.from, input.message);
     if (input.type === 'peer-disconnected') {
@@ -123,7 +123,7 @@ export class TraceRecorder {
     return this.#sample?.reaches(series, describeMessage(message).index) ?? true;
   }
 
-  #logChanged({ truncateFrom, entries }: PersistEffect): void {
+  #logChanged({ truncateFrom, entries }: TracedWrite): void {
     if (truncateFrom !== null) this.#record({ type: 'truncated', from: truncateFrom });
     for (const run of runsOf(entries)) this.#record({ type: 'appended', ...run });
   }

@@ -31,8 +31,8 @@ export interface InvitationsOptions {
   readonly guests: Pick<Guests, 'of' | 'find' | 'remove'>;
 }
 
-type Approval = Extract<JoinAnswer, { type: 'approved' }>;
-type Refusal = { readonly type: 'refused'; readonly reason: InviteRefusal };
+type InviteApproval = Extract<JoinAnswer, { type: 'approved' }>;
+type RefusedInvite = { readonly type: 'refused'; readonly reason: InviteRefusal };
 
 const what = 'The invite';
 /** For each step of an admission. */
@@ -194,7 +194,7 @@ export class Invitations implements InviteRegistry {
     return invite === null ? null : { clusterId: this.#options.clusterId, publicKey: invite.publicKey };
   }
 
-  async admit(inviteId: Uint8Array, newcomer: InvitedNewcomer): Promise<Approval | Refusal> {
+  async admit(inviteId: Uint8Array, newcomer: InvitedNewcomer): Promise<InviteApproval | RefusedInvite> {
     const { notes, consensus } = this.#options;
     try {
       await consensus.read(stepTimeoutMs);
@@ -212,13 +212,13 @@ export class Invitations implements InviteRegistry {
     }
   }
 
-  async #add({ peer, name, addresses }: InvitedNewcomer, room: string | null): Promise<Approval | Refusal> {
+  async #add({ peer, name, addresses }: InvitedNewcomer, room: string | null): Promise<InviteApproval | RefusedInvite> {
     const request = { peer, name, addresses, isRepair: false, code: null };
     const answer = await this.#options.approvals.admitInvited(request, room, admissionTimeoutMs);
     return answer.type === 'approved' ? answer : refused('busy');
   }
 
-  async #admitGuest({ id }: Invite, newcomer: InvitedNewcomer): Promise<Approval | Refusal> {
+  async #admitGuest({ id }: Invite, newcomer: InvitedNewcomer): Promise<InviteApproval | RefusedInvite> {
     const { consensus, guests } = this.#options;
     const { peer } = newcomer;
     await this.#arrivals.gather();
@@ -302,7 +302,7 @@ function isForRoom(invite: Invite): boolean {
   return isRoom;
 }
 
-const refused = (reason: InviteRefusal): Refusal => ({ type: 'refused', reason });
+const refused = (reason: InviteRefusal): RefusedInvite => ({ type: 'refused', reason });
 
 function reasonOf(error: ApiError): InviteRefusal {
   if (error.code === 'cluster-full') return 'cluster-full';
