@@ -1,7 +1,8 @@
 /** Enter and Backspace at the marks of lists, quotes and headings. `marks/keep-marks.ts` looks after the marks within the text. */
 import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
-import { contentOf, frameAt } from '../marks/frames.ts';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { contentOf, frameAt, type Frame } from '../marks/frames.ts';
 import {
   asIndentation,
   blankLineOf,
@@ -29,33 +30,69 @@ const newLine =
     if (state.readOnly) return false;
     const { main } = state.selection;
     const marks = lineMarksAt(state, main.from);
-    const { line, textFrom, box, heading } = marks;
-    const text = state.sliceDoc(textFrom, line.to);
-    const from = Math.max(textFrom, main.empty ? outsideOfPairs(state, main.from) : main.from);
-    const spaces = state.sliceDoc(textFrom, from).search(/\S|$/);
-    if (!main.empty && frameAt(state, from)?.name === 'Table') return insert(view, from, main.to, '');
-    if (isInCode(state, from) || frameAt(state, from)?.name === 'Comment') {
-      return insert(view, from, Math.max(from, main.to), `\n${continuationOf(marks)}${text.slice(0, spaces)}`);
-    }
-    if (main.empty && !isSoft && textFrom > line.from && text.trim() === '' && !heading.startsWith('['))
-      return change(view, withoutMark(state, marks));
-    if (main.empty && from === textFrom && text !== '' && heading + box !== '')
-      return change(view, withLineAbove(marks));
-    const start =
-      isSoft && from > textFrom ? continuationOf(marks) : startOfNextLine(state, marks, Math.max(from, main.to));
-    const underline = from === line.to ? nodeAround(state, from, -1, /^SetextHeading/) : null;
-    if (main.empty && underline !== null) return insert(view, underline.to, underline.to, `\n${start}`);
-    const to = Math.max(from, main.to);
-    const end = to + state.sliceDoc(to, state.doc.lineAt(to).to).search(/\S|$/);
-    // Indented text keeps its indentation, and a line of spaces loses it.
-    if (text.trim() === '') return insert(view, textFrom, end, `\n${start}`);
-    return insert(
-      view,
-      from,
-      end,
-      `\n${start}${marks.marker + heading === '' && spaces < 4 ? text.slice(0, spaces) : ''}`,
-    );
+    const from = Math.max(marks.textFrom, main.empty ? outsideOfPairs(state, main.from) : main.from);
+    const range = { from, to: Math.max(from, main.to) };
+    const frameName = frameAt(state, from)?.name;
+    // A line break would end a table, so the selection only goes.
+    if (!main.empty && frameName === 'Table') return insert(view, from, main.to, '');
+    if (isInCode(state, from) || frameName === 'Comment') return breakLineOfCode(view, marks, range);
+    const ofMarks = main.empty ? enterAtMarks(state, marks, from, isSoft) : null;
+    return ofMarks === null ? breakLineOfText(view, marks, range, isSoft) : change(view, ofMarks);
   };
+
+/**
+ * Code keeps its indentation, and its dashes begin no list.
+ *
+ *     '```⏎  - a‸⏎```' Enter → '```⏎  - a⏎  ‸⏎```'
+ */
+function breakLineOfCode(view: EditorView, marks: LineMarks, { from, to }: SourceRange): boolean {
+  return insert(view, from, to, `\n${continuationOf(marks)}${leadingSpaces(view.state, marks, from)}`);
+}
+
+/**
+ * In an empty item or quote, Enter removes the mark. Before the text of a heading or a task, Enter moves the whole line down.
+ * Returns null in other places.
+ *
+ *     '- a⏎- ‸' Enter → '- a⏎⏎‸'
+ *     '## ‸Plan' Enter → '⏎## ‸Plan'
+ */
+function enterAtMarks(state: EditorState, marks: LineMarks, at: number, isSoft: boolean): TransactionSpec | null {
+  const { line, textFrom, box, heading } = marks;
+  const text = state.sliceDoc(textFrom, line.to);
+  const hasOnlyMarks = textFrom > line.from && text.trim() === '';
+  const isCalloutOrFootnote = heading.startsWith('[');
+  if (hasOnlyMarks && !isSoft && !isCalloutOrFootnote) return withoutMark(state, marks);
+  const isBeforeText = at === textFrom && text !== '';
+  return isBeforeText && heading + box !== '' ? withLineAbove(marks) : null;
+}
+
+/**
+ * The text behind the cursor goes to the next line, without the spaces before it. An underline stays with its heading.
+ *
+ *     '- a‸ b' Enter → '- a⏎- ‸b'
+ *     '- a‸' Shift-Enter → '- a⏎  ‸'
+ *     'Plan‸⏎===' Enter → 'Plan⏎===⏎‸'
+ */
+function breakLineOfText(view: EditorView, marks: LineMarks, { from, to }: SourceRange, isSoft: boolean): boolean {
+  const { state } = view;
+  const { line, textFrom, marker, heading } = marks;
+  const start = isSoft && from > textFrom ? continuationOf(marks) : startOfNextLine(state, marks, to);
+  const underlined = from === line.to ? nodeAround(state, from, -1, /^SetextHeading/) : null;
+  if (state.selection.main.empty && underlined !== null)
+    return insert(view, underlined.to, underlined.to, `\n${start}`);
+  const end = to + state.sliceDoc(to, state.doc.lineAt(to).to).search(/\S|$/);
+  // Indented text keeps its indentation, and a line of spaces loses it.
+  if (state.sliceDoc(textFrom, line.to).trim() === '') return insert(view, textFrom, end, `\n${start}`);
+  const spaces = leadingSpaces(state, marks, from);
+  const keepsSpaces = marker + heading === '' && spaces.length < 4;
+  return insert(view, from, end, `\n${start}${keepsSpaces ? spaces : ''}`);
+}
+
+/** Returns the spaces with which the text of a line begins, up to `end`. */
+function leadingSpaces(state: EditorState, { line, textFrom }: LineMarks, end: number): string {
+  const text = state.sliceDoc(textFrom, Math.min(end, line.to));
+  return text.slice(0, text.search(/\S|$/));
+}
 
 /** Behind the text of an item with sub-items, the new item is the first of these. Otherwise, it would take them away. */
 function startOfNextLine(state: EditorState, marks: LineMarks, end: number): string {
@@ -105,34 +142,67 @@ export const deleteLineMark: Command = (view) => {
   return (marks.marker + marks.heading !== '' || /> ?$/.test(marks.outer)) && change(view, withoutMark(state, marks));
 };
 
-/** Removes a rule beside the cursor, and an empty block of code around it. From outside, the cursor enters a block. */
+/**
+ * Removes a rule beside the cursor, and an empty block of code around it. From outside, the cursor enters a block.
+ *
+ *     '***⏎‸a' Backspace → '⏎‸a'
+ *     '```⏎‸⏎```' Backspace → '‸'
+ *     '```⏎a⏎```⏎‸b' Backspace → '```⏎a‸⏎```⏎b'
+ */
 export const deleteFrame =
   (direction: 1 | -1): Command =>
   (view) => {
     const { state } = view;
     const { empty, head } = state.selection.main;
-    const { line, textFrom } = lineMarksAt(state, head);
-    const beside = direction === 1 ? line.to + 1 : line.from - 1;
-    const isAtEdge = head === (direction === 1 ? line.to : textFrom) && beside >= 0 && beside <= state.doc.length;
+    if (!empty || state.readOnly) return false;
     const own = frameAt(state, head);
-    const frame = own ?? (isAtEdge && !isBlank(line) ? frameAt(state, beside) : null);
-    if (!empty || state.readOnly || frame === null || frame.name === 'Table') return false;
+    const frame = own ?? frameBeside(state, direction);
+    if (frame === null || frame.name === 'Table') return false;
     const content = contentOf(state, frame);
-    const isInContent = content !== null && head >= content.from && head <= content.to;
-    const isEmpty = content === null || content.from === content.to;
-    if (!isInContent && isJustTyped(state, head)) return false;
-    const isAtLanguage =
-      head <= frame.first.to &&
-      /[^\s`~]/.test(state.sliceDoc(...(direction === 1 ? [head, line.to] : [frame.from, head])));
-    if (own !== null && frame.name === 'FencedCode' && isAtLanguage) return false;
-    if (isEmpty) {
-      const changes = state.changes({ from: frame.from, to: frame.last.to });
-      return change(view, { changes, selection: { anchor: changes.mapPos(head) } });
-    }
-    const isEntering = direction === 1 ? head < content.from : head > content.to;
-    if (isEntering) view.dispatch({ selection: { anchor: direction === 1 ? content.from : content.to } });
-    return isEntering;
+    if (isTypingFence(state, content) || (own !== null && deletesLanguage(state, own, direction))) return false;
+    if (content === null || content.from === content.to) return removeFrame(view, frame);
+    return enterFrame(view, content, direction);
   };
+
+/** Returns the frame in the next line, if the cursor is at the edge of a text and the key points at that line. */
+function frameBeside(state: EditorState, direction: 1 | -1): Frame | null {
+  const { head } = state.selection.main;
+  const { line, textFrom } = lineMarksAt(state, head);
+  const [edge, beside] = direction === 1 ? [line.to, line.to + 1] : [textFrom, line.from - 1];
+  if (head !== edge || isBlank(line) || beside < 0 || beside > state.doc.length) return null;
+  return frameAt(state, beside);
+}
+
+function isTypingFence(state: EditorState, content: SourceRange | null): boolean {
+  const { head } = state.selection.main;
+  const isInContent = content !== null && head >= content.from && head <= content.to;
+  return !isInContent && isJustTyped(state, head);
+}
+
+/**
+ * The name of the language is ordinary text.
+ *
+ *     '```js‸⏎⏎```' Backspace → '```j‸⏎⏎```'
+ */
+function deletesLanguage(state: EditorState, frame: Frame, direction: 1 | -1): boolean {
+  const { head } = state.selection.main;
+  if (frame.name !== 'FencedCode' || head > frame.first.to) return false;
+  const ahead = direction === 1 ? state.sliceDoc(head, frame.first.to) : state.sliceDoc(frame.from, head);
+  return /[^\s`~]/.test(ahead);
+}
+
+function removeFrame(view: EditorView, frame: Frame): boolean {
+  const changes = view.state.changes({ from: frame.from, to: frame.last.to });
+  return change(view, { changes, selection: { anchor: changes.mapPos(view.state.selection.main.head) } });
+}
+
+/** Returns false if the cursor is in the content already, or the key points away from it. */
+function enterFrame(view: EditorView, content: SourceRange, direction: 1 | -1): boolean {
+  const { head } = view.state.selection.main;
+  const isEntering = direction === 1 ? head < content.from : head > content.to;
+  if (isEntering) view.dispatch({ selection: { anchor: direction === 1 ? content.from : content.to } });
+  return isEntering;
+}
 
 /** Moves the cursor over the marks beside it to the letter that people want to delete. Returns false, so that the key goes on. */
 export const enterPairs =

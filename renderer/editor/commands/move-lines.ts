@@ -3,7 +3,7 @@ import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { frameAt } from '../marks/frames.ts';
+import { frameAt, type Frame } from '../marks/frames.ts';
 import { endsWithHardBreak } from '../marks/hard-breaks.ts';
 import { asIndentation, blankLineOf, isBlank, itemAround, lineMarksAt, neighbourOf } from '../marks/line-marks.ts';
 import { contains, nodeAround } from '../marks/nodes.ts';
@@ -66,45 +66,84 @@ function needsBlankLine(state: EditorState, lines: SourceRange): boolean {
   return block !== null && contains(lines, wholeLines(state, block));
 }
 
-/** Returns the selected lines and the lines with which they change places. */
-function exchangeOf(state: EditorState, direction: Direction): readonly [own: SourceRange, other: SourceRange] | null {
+/** The moved lines, and the lines with which they change places. */
+type Exchange = readonly [own: SourceRange, other: SourceRange];
+
+/** Returns null if the selected lines cannot move. */
+function exchangeOf(state: EditorState, direction: Direction): Exchange | null {
   const { doc } = state;
   const { from, to } = state.selection.main;
-  const [first, last] = [doc.lineAt(from), doc.lineAt(to > from && to === doc.lineAt(to).from ? to - 1 : to)];
-  const lines = { from: first.from, to: last.to };
-  const beside = ({ from: start, to: end }: SourceRange): Line | null => {
-    const at = direction === 1 ? end + 1 : start - 1;
-    return at < 0 || at > doc.length ? null : doc.lineAt(at);
-  };
+  const endsWithLineBreak = to > from && to === doc.lineAt(to).from;
+  const [first, last] = [doc.lineAt(from), doc.lineAt(endsWithLineBreak ? to - 1 : to)];
   const frame = frameAt(state, from);
   if (frame !== null && frame.first.from < frame.last.from && last.to <= frame.last.to) {
-    const isTable = frame.name === 'Table';
-    const head = isTable ? doc.lineAt(frame.first.to + 1) : frame.first;
-    const body = { from: head.to + 1, to: isTable ? frame.last.to : frame.last.from - 1 };
-    const other = beside(lines);
-    return other !== null && contains(body, lines) && contains(body, other) ? [lines, other] : null;
+    return exchangeInFrame(state, frame, { from: first.from, to: last.to }, direction);
   }
   const items = selectedItems(state, first, last);
-  if (items !== null) {
-    const other = neighbourOf(items[direction === 1 ? 1 : 0], direction);
-    // In `- - a`, the inner item has no line of its own.
-    const isWhole = ({ from: start }: SourceRange): boolean => !/[^\s>]/.test(lineMarksAt(state, start).outer);
-    if (other === null || !isWhole(other) || !isWhole(items[0])) return null;
-    return [wholeLines(state, { from: items[0].from, to: items[1].to }), wholeLines(state, other)];
-  }
+  return items === null ? exchangeOfBlocks(state, first, last, direction) : exchangeOfItems(state, items, direction);
+}
+
+/**
+ * A row stays below the head of its table, and a line of code between its fences.
+ *
+ *     '```⏎a⏎b‸⏎```' Alt-ArrowUp → '```⏎b‸⏎a⏎```'
+ *     '```⏎a‸⏎b⏎```' Alt-ArrowUp → '```⏎a‸⏎b⏎```'
+ */
+function exchangeInFrame(state: EditorState, frame: Frame, lines: SourceRange, direction: Direction): Exchange | null {
+  const isTable = frame.name === 'Table';
+  const head = isTable ? state.doc.lineAt(frame.first.to + 1) : frame.first;
+  const body = { from: head.to + 1, to: isTable ? frame.last.to : frame.last.from - 1 };
+  const other = lineBeside(state, lines, direction);
+  return other !== null && contains(body, lines) && contains(body, other) ? [lines, other] : null;
+}
+
+/**
+ * Items change places with the next item of their list, each with its sub-items.
+ *
+ *     '- a‸⏎  - b⏎- c' Alt-ArrowDown → '- c⏎- a‸⏎  - b'
+ */
+function exchangeOfItems(
+  state: EditorState,
+  [first, last]: readonly [SyntaxNode, SyntaxNode],
+  direction: Direction,
+): Exchange | null {
+  const other = neighbourOf(direction === 1 ? last : first, direction);
+  // In `- - a`, the inner item has no line of its own.
+  const hasOwnLine = ({ from }: SourceRange): boolean => !/[^\s>]/.test(lineMarksAt(state, from).outer);
+  if (other === null || !hasOwnLine(other) || !hasOwnLine(first)) return null;
+  return [wholeLines(state, { from: first.from, to: last.to }), wholeLines(state, other)];
+}
+
+/**
+ * Other lines pass a whole block, and stay in their quote.
+ *
+ *     'a‸⏎```⏎b⏎```' Alt-ArrowDown → '```⏎b⏎```⏎a‸'
+ *     'a⏎> b‸' Alt-ArrowUp → 'a⏎> b‸'
+ */
+function exchangeOfBlocks(state: EditorState, first: Line, last: Line, direction: Direction): Exchange | null {
   const quotes = quotesOf(state, first);
   const own = { from: blockOf(state, first, quotes).from, to: blockOf(state, last, quotes).to };
-  let other = beside(own);
-  while (other !== null && isBlank(other) && needsBlankLine(state, own)) other = beside(other);
-  if (
-    other === null ||
-    !quotesOf(state, other).startsWith(quotes) ||
-    frameAt(state, other.from)?.name === 'FrontMatter'
-  )
-    return null;
+  const other = lineToPass(state, own, direction);
+  if (other === null || !quotesOf(state, other).startsWith(quotes)) return null;
+  // Front matter must stay first in its note, and the title of a callout in its quote.
+  if (frameAt(state, other.from)?.name === 'FrontMatter') return null;
   const isTitle = (line: Line): boolean => quotes !== '' && lineMarksAt(state, line.from).heading.startsWith('[');
+  if (isTitle(first) || isTitle(other)) return null;
   const block = blockOf(state, other, quotes);
-  return isTitle(first) || isTitle(other) || (block.from <= own.to && block.to >= own.from) ? null : [own, block];
+  const overlaps = block.from <= own.to && block.to >= own.from;
+  return overlaps ? null : [own, block];
+}
+
+/** A block that needs a blank line does not change places with one. */
+function lineToPass(state: EditorState, own: SourceRange, direction: Direction): Line | null {
+  let line = lineBeside(state, own, direction);
+  while (line !== null && isBlank(line) && needsBlankLine(state, own)) line = lineBeside(state, line, direction);
+  return line;
+}
+
+function lineBeside({ doc }: EditorState, { from, to }: SourceRange, direction: Direction): Line | null {
+  const at = direction === 1 ? to + 1 : from - 1;
+  return at < 0 || at > doc.length ? null : doc.lineAt(at);
 }
 
 /** The first and the last selected item of one list. */

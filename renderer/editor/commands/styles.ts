@@ -4,7 +4,7 @@ import type { Command } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ignoringComments } from '../comments/bare-copy.ts';
 import { contains, isInCode, without } from '../marks/nodes.ts';
-import { chainAt, marksOf, outsideOfPairs, pairsAround, pairsAt, styleOf, textOf } from '../marks/pairs.ts';
+import { adjoiningPairsAt, marksOf, outsideOfPairs, pairsAround, pairsAt, styleOf, textOf } from '../marks/pairs.ts';
 import { Rewrite } from '../marks/rewrite.ts';
 import { setStyles, typingState } from '../marks/typing-state.ts';
 import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';
@@ -59,7 +59,7 @@ function toggleIn(state: EditorState, range: SourceRange, style: string): Transa
       from: Math.min(text.from, styled[0]?.from ?? Infinity),
       to: Math.max(text.to, ...styled.map(({ to }) => to)),
     };
-    return { text, styled, all, pairs: chainAt(state, all) };
+    return { text, styled, all, pairs: adjoiningPairsAt(state, all) };
   });
   const isRemoved = texts.every(({ text, styled, pairs }) =>
     without(text, [...styled, ...pairs.flatMap(marksOf)]).every(

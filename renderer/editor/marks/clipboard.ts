@@ -10,6 +10,9 @@ import { Rewrite } from './rewrite.ts';
 /**
  * Returns the selection as Markdown of its own. A pair that the selection cuts gets its missing mark, and several lines begin
  * with the marks of the first one. A text within one pair, such as a word of code, comes without marks.
+ *
+ *     '‸a **b‸c** ' Copy End Paste → 'a **bc** a **b**‸'
+ *     '`a‸b‸` ' Copy End Paste → '`ab` b‸'
  */
 export function copiedText(state: EditorState): string {
   const { main } = state.selection;
@@ -18,7 +21,7 @@ export function copiedText(state: EditorState): string {
   let from = hasLines && main.from <= first.textFrom ? first.line.from : main.from;
   let to = hasLines && main.to <= last.textFrom && main.to < last.line.to ? last.line.from : main.to;
   const cutAt = (at: number): Pair[] =>
-    pairsAround(state, at).filter((pair) => pair.kind !== 'sign' && !contains(pair, main));
+    pairsAround(state, at).filter((pair) => pair.kind !== 'symbol' && !contains(pair, main));
   const [opened, closed] = [cutAt(from), cutAt(to)];
   if (opened.length + closed.length === 0) return state.sliceDoc(from, to);
   for (const pair of opened) from = clamp(from, textOf(pair));

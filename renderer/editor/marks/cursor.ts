@@ -9,7 +9,7 @@ import { frameAt, textsOfLine } from './frames.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { clamp } from './nodes.ts';
 
-/** The level of a heading is visible at the cursor, and can be edited. */
+/** Returns the ranges of a line in which the cursor may be. The level of a heading is visible at the cursor, and can be edited. */
 function placesIn(state: EditorState, line: Line): SourceRange[] {
   const frame = frameAt(state, line.from);
   if (frame?.name === 'Table') return textsOfLine(state, frame, line);
@@ -17,32 +17,51 @@ function placesIn(state: EditorState, line: Line): SourceRange[] {
   return [{ from: textFrom - heading.length, to: line.to }];
 }
 
+/**
+ * Moves a cursor that has arrived within marks to a text.
+ *
+ *     'a⏎- ‸b' ArrowLeft → 'a‸⏎- b'
+ *     '| a‸ | b |⏎|-|-|' ArrowRight → '| a | ‸b |⏎|-|-|'
+ */
 export const cursorInText: Extension = EditorState.transactionFilter.of((transaction) => {
   const { startState: state, selection, docChanged } = transaction;
   if (docChanged || selection === undefined || !selection.main.empty || !transaction.isUserEvent('select'))
     return transaction;
-  const { doc } = state;
-  const { head } = selection.main;
-  const line = doc.lineAt(head);
-  const places = placesIn(state, line);
-  if (places.some(({ from, to }) => from <= head && head <= to)) return transaction;
-  const { head: previous, empty } = state.selection.main;
-  const before = places.filter(({ to }) => to < head).at(-1)?.to;
-  const after = places.find(({ from }) => from > head)?.from;
-  let anchor = before === undefined || (after !== undefined && after - head < head - before) ? after : before;
-  // The cursor was at the edge already, so an arrow key takes it to the next text.
-  const isLeaving = empty && !transaction.isUserEvent('select.pointer') && (previous === before || previous === after);
-  if (isLeaving || anchor === undefined) {
-    anchor = head > previous ? (after ?? edgeOf(state, line, 1)) : (before ?? edgeOf(state, line, -1));
-  }
-  const cursor = EditorSelection.cursor(
-    anchor ?? previous,
-    anchor === before ? -1 : 1,
-    undefined,
-    selection.main.goalColumn,
-  );
+  const { head, goalColumn } = selection.main;
+  const gap = gapAround(state, head);
+  if (gap === null) return transaction;
+  const anchor = placeOutside(state, gap, head, transaction.isUserEvent('select.pointer'));
+  const side = anchor === gap.before ? -1 : 1;
+  const cursor = EditorSelection.cursor(anchor ?? state.selection.main.head, side, undefined, goalColumn);
   return [transaction, { selection: EditorSelection.create([cursor]) }];
 });
+
+/** The marks between two texts of a line: the end of the text before them, and the start of the text after them. */
+interface Gap {
+  readonly before: number | undefined;
+  readonly after: number | undefined;
+}
+
+/** Returns null if the position is in a text. */
+function gapAround(state: EditorState, position: number): Gap | null {
+  const places = placesIn(state, state.doc.lineAt(position));
+  if (places.some(({ from, to }) => from <= position && position <= to)) return null;
+  return {
+    before: places.filter(({ to }) => to < position).at(-1)?.to,
+    after: places.find(({ from }) => from > position)?.from,
+  };
+}
+
+/** A click goes to the nearer text. An arrow key from the edge of a text passes the gap, also into another line. */
+function placeOutside(state: EditorState, { before, after }: Gap, head: number, isClick: boolean): number | undefined {
+  const { head: previous, empty } = state.selection.main;
+  const isAfterNearer = before === undefined || (after !== undefined && after - head < head - before);
+  const nearest = isAfterNearer ? after : before;
+  const isLeaving = empty && !isClick && (previous === before || previous === after);
+  if (!isLeaving && nearest !== undefined) return nearest;
+  const line = state.doc.lineAt(head);
+  return head > previous ? (after ?? edgeOf(state, line, 1)) : (before ?? edgeOf(state, line, -1));
+}
 
 /** The nearest place in the lines below or above. */
 function edgeOf(state: EditorState, line: Line, direction: 1 | -1): number | undefined {
@@ -62,7 +81,12 @@ function textAt(state: EditorState, position: number): (SourceRange & { readonly
   return textFrom === line.from ? null : { from: textFrom, to: line.to, isCell: false };
 }
 
-/** In a wrapped line, the first press stops at the wrap. */
+/**
+ * Home and End stop at the edge of the text or the cell. In a wrapped line, the first press stops at the wrap.
+ *
+ *     '- [ ] a‸' Home → '- [ ] ‸a'
+ *     '| ‸ab | c |⏎|-|-|' End → '| ab‸ | c |⏎|-|-|'
+ */
 const toEdge =
   (isForward: boolean, extend: boolean): Command =>
   (view) => {

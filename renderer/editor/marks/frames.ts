@@ -74,7 +74,12 @@ export function coversFrame(state: EditorState, frame: Frame, range: SourceRange
   return contains(range, { from, to: cellsOf(state, frame.last).at(-1)?.to ?? frame.to });
 }
 
-/** The parts of a range that can go without harm to the frame: texts, and whole rows below the head of a table. `isReplaced`: the first row stays for the new text. */
+/**
+ * The parts of a range that can go without harm to the frame: texts, and whole rows below the head of a table.
+ * `isReplaced`: the first row stays for the new text.
+ *
+ *     '|a|b|⏎|-|-|⏎|c‸d|e‸f|' Backspace → '|a|b|⏎|-|-|⏎|c‸|f|'
+ */
 export function removableOfFrame(
   state: EditorState,
   frame: Frame,

@@ -7,6 +7,8 @@ import { isJustTyped } from './typing-state.ts';
 /**
  * Other apps end a line with a backslash, which is hidden only while the paragraph goes on. A key that would reveal the backslash
  * removes it, because each line break counts here anyway.
+ *
+ *     'a\⏎b‸' Backspace → 'a⏎‸'
  */
 export const dropHardBreaks: Extension = EditorState.transactionFilter.of((transaction) => {
   const { startState, changes } = transaction;

@@ -8,6 +8,8 @@ import { marksOf, textOf, type Pair } from './pairs.ts';
 /**
  * Splits a selection into the texts of its lines and cells. Marks around a bullet, a box or a bar would destroy the list or the
  * table, and a selection includes such hidden text easily.
+ *
+ *     '‸- a⏎- b‸' Mod-b → '- **‸a**⏎- **b‸**'
  */
 export function inlineTexts(state: EditorState, range: SourceRange): SourceRange[] {
   const texts = linesBetween(state, range.from, range.to).flatMap((line) => {
@@ -19,7 +21,11 @@ export function inlineTexts(state: EditorState, range: SourceRange): SourceRange
   return within(range, texts).filter(({ from, to }) => state.sliceDoc(from, to).trim() !== '');
 }
 
-/** Splits a text so that marks around each part do not cross those of other pairs. */
+/**
+ * Splits a text so that marks around each part do not cross those of other pairs.
+ *
+ *     '‸a [b‸c](x.org)' Mod-b → '**‸a** [**b‸**c](x.org)'
+ */
 export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
   const { from, to } = range;
   for (const pair of pairs) {
@@ -37,7 +43,11 @@ export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceR
   return [range];
 }
 
-/** Code and formulas can only be marked as a whole. */
+/**
+ * Code and formulas can only be marked as a whole.
+ *
+ *     '`a‸b‸c`' Mod-b → '**‸`abc`‸**'
+ */
 export function withWholeUnits(range: SourceRange, pairs: readonly Pair[]): SourceRange {
   const cutAt = (at: number): Pair | undefined =>
     pairs.find(({ kind, from, to }) => kind !== 'style' && kind !== 'wrapper' && from < at && at < to);

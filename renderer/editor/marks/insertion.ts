@@ -1,4 +1,4 @@
-/** Fits typed or pasted text into the line where it arrives. */
+/** Fits typed or pasted text into the line where it arrives. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { cellsOf } from './table-cells.ts';
@@ -26,7 +26,12 @@ export function insertionOf(state: EditorState, at: number, text: string, isPast
   return (isCode ? null : pastedMarker(marks, at, text)) ?? { at, text: indented(text, continuationOf(marks)) };
 }
 
-/** A bar would begin a new cell, and a line break would end the table. */
+/**
+ * A bar would begin a new cell, and a line break would end the table.
+ *
+ *     '|a|⏎|-|⏎|b‸|' "|" → '|a|⏎|-|⏎|b\|‸|'
+ *     '|a|⏎|-|⏎|b‸|' Paste:"c⏎d" → '|a|⏎|-|⏎|bc d‸|'
+ */
 function intoTable(state: EditorState, frame: Frame, at: number, text: string): Insertion {
   const line = state.doc.lineAt(at);
   const cells = cellsOf(state, line.number === frame.first.number + 1 ? frame.first : line);
@@ -41,11 +46,18 @@ function intoTable(state: EditorState, frame: Frame, at: number, text: string): 
   return { at: isInCell ? at : clamp(at, cell), text: isEscaped ? text : oneLine.replace(/(?<!\\)\|/g, '\\|') };
 }
 
-/** Text at a fence gets a line of its own. Front matter must stay at the start of the note, and an underline at its heading. */
+/**
+ * Text at a fence gets a line of its own. Front matter must stay at the start of the note, and an underline at its heading.
+ *
+ *     '‸```⏎a⏎```' "b" → 'b‸⏎```⏎a⏎```'
+ *     '```⏎a⏎```‸' "b" → '```⏎a⏎```⏎b‸'
+ */
 function intoFrame(state: EditorState, frame: Frame, at: number, text: string): Insertion {
   const indentation = continuationOf(lineMarksAt(state, frame.from));
   const lineBreak = `\n${indentation}`;
-  if (at <= frame.from && frame.name !== 'FrontMatter' && frame.name !== 'HeaderMark') {
+  const inNewLine = text.startsWith('\n') ? text : lineBreak + text;
+  const allowsLineAbove = frame.name !== 'FrontMatter' && frame.name !== 'HeaderMark';
+  if (at <= frame.from && allowsLineAbove) {
     return { at: frame.from, text, after: /\n[\s>]*$/.test(text) ? '' : lineBreak };
   }
   const line = state.doc.lineAt(at);
@@ -56,13 +68,19 @@ function intoFrame(state: EditorState, frame: Frame, at: number, text: string): 
   // A line break would make code of the name of the language.
   const isBehindName = frame.name === 'FencedCode' && line.from === frame.first.from && text.startsWith('\n');
   if (own !== undefined && at < frame.to) return { at: isBehindName ? own.to : clamp(at, own), text };
-  if (at === frame.first.to && at < frame.to) return { at, text: text.startsWith('\n') ? text : lineBreak + text };
+  // The line has nothing but a fence. Text behind the first fence begins the content, and text within a fence joins the content.
+  if (at === frame.first.to && at < frame.to) return { at, text: inNewLine };
   const content = contentOf(state, frame);
   if (content !== null && at > frame.from && at < frame.to) return { at: clamp(at, content), text };
-  return { at: frame.last.to, text: text.startsWith('\n') ? text : lineBreak + text };
+  return { at: frame.last.to, text: inNewLine };
 }
 
-/** People type a marker out of habit, although Enter has written one. The typed marker replaces that one. */
+/**
+ * People type a marker out of habit, although Enter has written one. The typed marker replaces that one.
+ *
+ *     '- ‸' "* " → '* ‸'
+ *     '- [ ] ‸' "[x] " → '- [x] ‸'
+ */
 function typedMarker(state: EditorState, marks: LineMarks, at: number, text: string): Insertion | null {
   const { marker, box, heading, textFrom } = marks;
   if (text !== ' ' || marker === '' || heading !== '' || at - textFrom > 10) return null;
@@ -73,32 +91,77 @@ function typedMarker(state: EditorState, marks: LineMarks, at: number, text: str
   return isMarker ? { at, text, replaces: { from: boxFrom - marker.length, to: textFrom } } : null;
 }
 
-/** Pasted items become neighbours of the item at the cursor. */
+/** Fits a text that begins with the mark of a heading or an item. Returns null if the text needs no such care. */
 function pastedMarker(marks: LineMarks, at: number, text: string): Insertion | null {
-  const { line, outer, marker, box, heading, textFrom } = marks;
-  const pastedHeading = /^#{1,6} /.exec(text)?.[0];
-  if (pastedHeading !== undefined && heading !== '' && at === textFrom && !text.endsWith('\n')) {
-    return { at, text: indented(text.slice(pastedHeading.length), continuationOf(marks)) };
+  const { line, marker, heading, textFrom } = marks;
+  const headingMark = /^#{1,6} /.exec(text)?.[0];
+  const isItem = itemStart.test(text);
+  const isAtStart = at === textFrom;
+  const isWholeLines = text.endsWith('\n');
+  if (headingMark !== undefined && heading !== '' && isAtStart && !isWholeLines) {
+    return headingIntoHeading(marks, text.slice(headingMark.length));
   }
-  const [start, pastedMarker = '', pastedBox] = itemStart.exec(text) ?? [];
-  const indentation = asIndentation(outer);
-  const isBlock = start !== undefined || pastedHeading !== undefined;
-  if (isBlock && at === textFrom && at < line.to && text.endsWith('\n')) {
-    return { at: line.from, text: indentation + indented(text.slice(0, -1), indentation) + '\n' };
-  }
-  if (start === undefined) return null;
-  const hasLines = text.trimEnd().includes('\n');
-  const items = text.replace(new RegExp(`^ {0,${start.search(/\S/)}}`, 'gm'), '');
-  if (at > textFrom || heading !== '') {
-    return hasLines || marker !== '' ? { at, text: `\n${indentation}${indented(items.trimEnd(), indentation)}` } : null;
-  }
-  if (marker === '') return null;
-  const rest = indented(items.trimEnd().slice(start.trimStart().length), indentation);
-  const replaces = { from: line.from + outer.length, to: textFrom };
-  return { at, text: (hasLines ? pastedMarker : marker) + (pastedBox ?? box) + rest, replaces };
+  if ((isItem || headingMark !== undefined) && isAtStart && at < line.to && isWholeLines)
+    return linesAbove(marks, text);
+  if (!isItem) return null;
+  if (at > textFrom || heading !== '') return itemsBelow(marks, at, text);
+  return marker === '' ? null : itemsIntoItem(marks, at, text);
 }
 
-/** A text that begins with a blank line is meant to stand apart. */
+/**
+ * A heading keeps its own level.
+ *
+ *     '## ‸' Paste:"# a" → '## a‸'
+ */
+function headingIntoHeading(marks: LineMarks, title: string): Insertion {
+  return { at: marks.textFrom, text: indented(title, continuationOf(marks)) };
+}
+
+/**
+ * Whole lines that are pasted before a text go above its line.
+ *
+ *     '- ‸b' Paste:"- a⏎" → '- a⏎‸- b'
+ */
+function linesAbove({ line, outer }: LineMarks, text: string): Insertion {
+  const indentation = asIndentation(outer);
+  return { at: line.from, text: `${indentation}${indented(text.slice(0, -1), indentation)}\n` };
+}
+
+/**
+ * Items that are pasted behind a text begin a new line. A single item within a paragraph is ordinary text.
+ *
+ *     '- a‸' Paste:"- b" → '- a⏎- b‸'
+ *     'a ‸' Paste:"- b" → 'a - b‸'
+ */
+function itemsBelow({ outer, marker }: LineMarks, at: number, text: string): Insertion | null {
+  if (marker === '' && !hasSeveralLines(text)) return null;
+  const indentation = asIndentation(outer);
+  return { at, text: `\n${indentation}${indented(atMargin(text), indentation)}` };
+}
+
+/**
+ * At the start of an item, a single pasted item takes the marker of that item. Several items bring their own.
+ *
+ *     '1. ‸' Paste:"- a" → '1. a‸'
+ *     '1. ‸' Paste:"- a⏎- b" → '- a⏎- b‸'
+ */
+function itemsIntoItem({ line, outer, marker, box, textFrom }: LineMarks, at: number, text: string): Insertion {
+  const [start = '', ownMarker = '', ownBox] = itemStart.exec(text) ?? [];
+  const rest = indented(atMargin(text).slice(start.trimStart().length), asIndentation(outer));
+  const replaces = { from: line.from + outer.length, to: textFrom };
+  return { at, text: (hasSeveralLines(text) ? ownMarker : marker) + (ownBox ?? box) + rest, replaces };
+}
+
+const hasSeveralLines = (text: string): boolean => text.trimEnd().includes('\n');
+
+/** Removes the indentation of the first line from all lines, and the white space at the end. */
+const atMargin = (text: string): string => text.replace(new RegExp(`^ {0,${text.search(/\S/)}}`, 'gm'), '').trimEnd();
+
+/**
+ * Keeps all lines of a text in the quote or item. A text that begins with a blank line is meant to stand apart.
+ *
+ *     '> ‸' Paste:"a⏎b" → '> a⏎> b‸'
+ */
 function indented(text: string, indentation: string): string {
   return indentation === '' || text.startsWith('\n\n') ? text : text.replaceAll('\n', `\n${indentation}`);
 }

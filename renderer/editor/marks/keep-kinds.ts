@@ -2,6 +2,11 @@
  * In Markdown, the kind of a line depends on the lines above it. A letter above a rule makes a heading, text behind a table is a
  * row, and an item without its parent is code. So a key that would change the kind of the next line also adds a blank line, or
  * takes away the indentation, if the parser agrees that this helps. The underline of a heading goes with the heading.
+ * `keep-marks.ts` explains the examples.
+ *
+ *     '‸⏎---' "a" → 'a‸⏎⏎---'
+ *     '‸- a⏎‸    - b' Backspace → '- ‸b'
+ *     'a‸⏎===' Backspace → '‸'
  */
 import { EditorState, Transaction } from '@codemirror/state';
 import type { ChangeDesc, ChangeSpec, Extension, Line, TransactionSpec } from '@codemirror/state';
@@ -28,13 +33,7 @@ export const keepKinds: Extension = EditorState.transactionFilter.of((transactio
   for (const line of linesAfterChanges(transaction)) {
     const isKept = checkOf(transaction, line);
     if (isKept(state, mapping)) continue;
-    const underline = underlineOf(startState, line);
-    const repair =
-      underline === null
-        ? repairsOf(startState, line, state, mapping).find((each) =>
-            isKept(each.state, mapping.composeDesc(each.changes)),
-          )
-        : withoutLine(state, mapping.mapPos(underline.from, 1));
+    const repair = repairOf(startState, line, state, mapping, isKept);
     if (repair === undefined) {
       failures += 1;
       if (failures === maxFailures) break;
@@ -50,32 +49,61 @@ export const keepKinds: Extension = EditorState.transactionFilter.of((transactio
   return { selection: transaction.newSelection, scrollIntoView: true };
 });
 
-/** The first line with text behind each change, and the next ones if these may have other parents. Their marks have stayed. */
+/** Tests if a line still has its kind in a later state. `mapping` leads from the text before the key to that state. */
+type KindCheck = (state: EditorState, mapping: ChangeDesc) => boolean;
+
+/** Returns the first change that gives a line its kind back. An underline that has lost its heading goes. */
+function repairOf(
+  before: EditorState,
+  line: Line,
+  state: EditorState,
+  mapping: ChangeDesc,
+  isKept: KindCheck,
+): Transaction | undefined {
+  const underline = underlineOf(before, line);
+  if (underline !== null) return withoutLine(state, mapping.mapPos(underline.from, 1));
+  return repairsOf(before, line, state, mapping).find((each) => isKept(each.state, mapping.composeDesc(each.changes)));
+}
+
+/** A replaced range, and the number of lines of the new text. */
+type ChangedRange = SourceRange & { readonly lines: number };
+
+/** A command with more changes knows the kinds of its lines, so only the lines below all changes count. */
+const mostSeparateChanges = 4;
+
+/** Returns the lines whose kind may have changed, in order. They are lines of the text before the transaction. */
 function linesAfterChanges(transaction: Transaction): Line[] {
+  const ranges: ChangedRange[] = [];
+  transaction.changes.iterChanges((from, to, _from, _to, { lines }) => ranges.push({ from, to, lines }));
+  const asOne = ranges.slice(-1).map((last) => ({ ...last, from: ranges[0]?.from ?? last.from }));
+  const lines = (ranges.length > mostSeparateChanges ? asOne : ranges).flatMap((range) =>
+    linesAfter(transaction, range),
+  );
+  const byNumber = new Map(lines.map((line) => [line.number, line]));
+  return [...byNumber.values()].sort((one, other) => one.from - other.from);
+}
+
+/** Returns the first line with text behind a change, and the next ones if these may now be in other items or quotes. */
+function linesAfter(transaction: Transaction, { from, to, lines }: ChangedRange): Line[] {
   const { startState, changes } = transaction;
   const { doc } = startState;
-  const ranges: (SourceRange & { readonly lines: number })[] = [];
-  changes.iterChanges((from, to, _from, _to, { lines }) => ranges.push({ from, to, lines }));
-  const found = new Map<number, Line>();
-  // A command that changes many lines knows their kinds, so only the lines below them count.
-  const all = ranges.slice(-1).map((last) => ({ ...last, from: ranges[0]?.from ?? last.from }));
-  for (const { from, to, lines } of ranges.length > 4 ? all : ranges) {
-    const { line: first, marker, textFrom } = lineMarksAt(startState, to);
-    const isTypedInItem = from === to && marker !== '';
-    let isAffected = lines > 1 || (from <= textFrom && !isTypedInItem);
-    let isFirst = true;
-    const last = Math.min(doc.lines, first.number + reach);
-    for (let { number } = first; number <= last && (isFirst || isAffected); number += 1) {
-      const line = doc.line(number);
-      if (line.to <= to || isBlank(line)) continue;
-      if (hasItsMarks(transaction, line, to)) found.set(number, line);
-      else if (line.from <= to) continue;
-      // Below a blank line, a line without indentation ends all items and quotes.
-      isAffected &&= isFirst || /^\s/.test(line.text) || doc.line(number - 1).length > 0;
-      isFirst &&= changes.touchesRange(line.from, line.to) !== false;
-    }
+  const { line: first, marker, textFrom } = lineMarksAt(startState, to);
+  const isTypedInItem = from === to && marker !== '';
+  // New lines, and changed marks of a line, can begin or end an item or a quote.
+  let mayChangeParents = lines > 1 || (from <= textFrom && !isTypedInItem);
+  let needsFirstLine = true;
+  const found: Line[] = [];
+  const last = Math.min(doc.lines, first.number + reach);
+  for (let { number } = first; number <= last && (needsFirstLine || mayChangeParents); number += 1) {
+    const line = doc.line(number);
+    if (line.to <= to || isBlank(line)) continue;
+    if (hasItsMarks(transaction, line, to)) found.push(line);
+    else if (line.from <= to) continue;
+    // Below a blank line, a line without indentation ends all items and quotes.
+    mayChangeParents &&= needsFirstLine || /^\s/.test(line.text) || doc.line(number - 1).length > 0;
+    needsFirstLine &&= changes.touchesRange(line.from, line.to) !== false;
   }
-  return [...found.values()].sort((one, other) => one.from - other.from);
+  return found;
 }
 
 /** True if the marks of a line lie behind `position` and are still there after the transaction. */
@@ -92,7 +120,7 @@ function hasItsMarks({ startState, changes, newDoc }: Transaction, line: Line, p
 }
 
 /** Returns a test of whether a line before the transaction has the same kind in a later state. */
-function checkOf(transaction: Transaction, line: Line): (state: EditorState, mapping: ChangeDesc) => boolean {
+function checkOf(transaction: Transaction, line: Line): KindCheck {
   const { startState } = transaction;
   // Deleting the blank line above a paragraph is the first step to join the paragraph to the item above.
   const mayJoin = /^delete\.(?:back|for)ward$/.test(transaction.annotation(Transaction.userEvent) ?? '');
@@ -132,7 +160,10 @@ function blockOf(state: EditorState, { from, text }: Line): ReturnType<typeof no
   return nodeAround(state, from + text.trimEnd().length, -1, isFenced ? fenced : blocks);
 }
 
-/** `isStrict`: a line without marks also differs if it continues an item or a quote. */
+/**
+ * Describes the kind of a line as a text, for comparing only.
+ * `isStrict`: a line without marks also differs if it continues an item or a quote.
+ */
 function kindOf(state: EditorState, line: Line, isStrict: boolean): string {
   const { marker } = lineMarksAt(state, line.from);
   const block = blockOf(state, line);

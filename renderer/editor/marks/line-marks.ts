@@ -4,6 +4,7 @@ import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { nodeAround } from './nodes.ts';
 
+/** In `> - [x] done`, `outer` is `> `, `marker` is `- ` and `box` is `[x] `. */
 export interface LineMarks {
   readonly line: Line;
   /** The marks of the quotes and items around the innermost item. Without an item, all marks before a heading. */

@@ -10,9 +10,9 @@ import { parsedNoteOf } from '../syntax/markdown-language.ts';
  * - `wrapper`: a link, a comment or a pair of tags. Like a style, it can contain other pairs.
  * - `code`: contains no other pairs.
  * - `unit`: like code, but two halves of it would mean something else. A formula is an example.
- * - `sign`: has no text, such as `\*`, `<br>` or `[^1]`. All of it is `open`.
+ * - `symbol`: has no text, such as `\*`, `<br>` or `[^1]`. All of it is `open`.
  */
-type PairKind = 'style' | 'wrapper' | 'code' | 'unit' | 'sign';
+type PairKind = 'style' | 'wrapper' | 'code' | 'unit' | 'symbol';
 
 export interface Pair extends SourceRange {
   readonly kind: PairKind;
@@ -40,10 +40,10 @@ const kinds: Readonly<Record<string, PairKind>> = {
   ImageReference: 'unit',
   BlockFormula: 'unit',
   InlineFootnote: 'unit',
-  FootnoteReference: 'sign',
-  Escape: 'sign',
-  Entity: 'sign',
-  LineBreak: 'sign',
+  FootnoteReference: 'symbol',
+  Escape: 'symbol',
+  Entity: 'symbol',
+  LineBreak: 'symbol',
 };
 
 export const textOf = ({ from, to, open, close }: Pair): SourceRange => ({
@@ -71,7 +71,7 @@ export const pairsAround = (state: EditorState, at: number): Pair[] =>
   pairsAt(state, { from: at, to: at }).filter(({ from, to }) => from < at && at < to);
 
 /** Returns the pairs that touch a range or each other. If one of them loses its marks, the next one has a letter beside it. */
-export function chainAt(state: EditorState, range: SourceRange): Pair[] {
+export function adjoiningPairsAt(state: EditorState, range: SourceRange): Pair[] {
   for (;;) {
     const pairs = pairsAt(state, range);
     const from = Math.min(range.from, pairs[0]?.from ?? Infinity);
@@ -95,7 +95,7 @@ export function pairsIn(note: ParsedNote, range: SourceRange): Pair[] {
       const marks = kind === undefined ? [] : hiddenMarksOf(node, note);
       const [first, last] = [marks[0], marks.at(-1)];
       if (kind === undefined || first === undefined || last === undefined) return;
-      if (kind === 'sign') pairs.push({ kind, from, to, open: note.textOf(node), close: '' });
+      if (kind === 'symbol') pairs.push({ kind, from, to, open: note.textOf(node), close: '' });
       else if (name === 'InlineFootnote') pairs.push({ kind, from, to, open: '^[', close: ']' });
       else if (name !== 'BlockFormula' || !note.textOf(node).includes('\n')) {
         const [open, close] = [note.textOf(first), note.textOf(last)];
@@ -128,7 +128,7 @@ export function addressOf(pair: Pair): SourceRange | null {
 export function outsideOfPairs(state: EditorState, position: number): number {
   for (const pair of pairsAround(state, position).reverse()) {
     const text = textOf(pair);
-    if (position <= text.from && pair.kind !== 'sign') position = pair.from;
+    if (position <= text.from && pair.kind !== 'symbol') position = pair.from;
     else if (position >= text.to || pair.kind === 'unit') position = pair.to;
   }
   return position;

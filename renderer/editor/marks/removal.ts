@@ -1,4 +1,7 @@
-/** Decides which lines, and which marks of lines and frames, go when a range is deleted or replaced. */
+/**
+ * Decides which lines, and which marks of lines and frames, go when a range is deleted or replaced.
+ * `keep-marks.ts` explains the examples.
+ */
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { contentOf, coversFrame, frameAt, removableOfFrame, type Frame } from './frames.ts';
@@ -20,7 +23,11 @@ export function removalOf(state: EditorState, range: SourceRange, isReplaced: bo
   return removalOfLines(state, { from, to }, isReplaced);
 }
 
-/** A frame stays in lines of its own. */
+/**
+ * A frame that the range covers only in part keeps its marks, in lines of their own.
+ *
+ *     'a‸b⏎```⏎c‸d⏎```' Backspace → 'a‸⏎```⏎d⏎```'
+ */
 function removalAround(state: EditorState, frame: Frame, range: SourceRange, isReplaced: boolean): SourceRange[] {
   const { from, to } = range;
   const { first, last } = frame;
@@ -30,35 +37,55 @@ function removalAround(state: EditorState, frame: Frame, range: SourceRange, isR
     const start = to === state.doc.lineAt(to).to ? Math.max(from, lineMarksAt(state, from).textFrom) : from;
     return removalOfLines(state, { from: start, to }, isReplaced);
   }
-  const parts = removableOfFrame(state, frame, range, isReplaced);
-  if (from < first.from) {
-    const { line, textFrom } = lineMarksAt(state, from);
-    if (from <= textFrom && !isReplaced) parts.unshift({ from: line.from, to: first.from });
-    else parts.unshift(...removalOf(state, { from, to: first.from - 1 }, isReplaced));
-  }
-  if (to > last.to) {
-    // Without its blank line, a table would take in the text below.
-    const next = state.doc.lineAt(last.to + 1);
-    const start = frame.name === 'Table' && isBlank(next) && to > next.to ? next.to + 1 : next.from;
-    const rest = removalOf(state, { from: start, to }, false);
-    const isWholeLines = rest[0]?.from === start && rest[0].to === state.doc.lineAt(to).to;
-    parts.push(...(isWholeLines ? [{ from: last.to, to: rest[0]?.to ?? to }] : rest));
-  }
-  return parts;
+  return [
+    ...(from < first.from ? removalAbove(state, frame, from, isReplaced) : []),
+    ...removableOfFrame(state, frame, range, isReplaced),
+    ...(to > last.to ? removalBelow(state, frame, to) : []),
+  ];
 }
 
-/** Text that stays keeps the marks of its line. If text of the first and the last line stays, the first line wins. */
+/** The line break before a frame goes only together with a whole line. */
+function removalAbove(state: EditorState, { first }: Frame, from: number, isReplaced: boolean): SourceRange[] {
+  const { line, textFrom } = lineMarksAt(state, from);
+  if (from <= textFrom && !isReplaced) return [{ from: line.from, to: first.from }];
+  return removalOf(state, { from, to: first.from - 1 }, isReplaced);
+}
+
+/** The line break behind a frame goes only together with whole lines. */
+function removalBelow(state: EditorState, { name, last }: Frame, to: number): SourceRange[] {
+  // Without its blank line, a table would take in the text below.
+  const next = state.doc.lineAt(last.to + 1);
+  const from = name === 'Table' && isBlank(next) && to > next.to ? next.to + 1 : next.from;
+  const parts = removalOf(state, { from, to }, false);
+  const [first] = parts;
+  const isWholeLines = first?.from === from && first.to === state.doc.lineAt(to).to;
+  return isWholeLines ? [{ from: last.to, to: first.to }] : parts;
+}
+
+/**
+ * Text that stays keeps the marks of its line. If text of the first and the last line stays, the first line wins.
+ *
+ *     '# a‸b⏎- c‸d' Backspace → '# a‸d'
+ *     '# ‸ab⏎- c‸d' Backspace → '- ‸d'
+ *     '# ‸ab⏎- c‸d' "e" → '# e‸d'
+ */
 function removalOfLines(state: EditorState, { from, to }: SourceRange, isReplaced: boolean): SourceRange[] {
   const [first, last] = [lineMarksAt(state, from), lineMarksAt(state, to)];
   const start = Math.max(from, first.textFrom);
   const end = Math.max(to, last.textFrom);
-  const hasFirstMarks = from === first.line.from && from < to;
-  if (to === last.line.to && (to > last.line.from || last.line.length === 0))
-    return [{ from: hasFirstMarks ? from : start, to }];
+  const includesFirstMarks = from === first.line.from && from < to;
+
+  // Nothing of the last line stays.
+  if (to === last.line.to) return [{ from: includesFirstMarks ? from : start, to }];
+  // Text of the first line stays.
   if (from > first.textFrom || first.line.from === last.line.from) return [{ from: start, to: end }];
-  const hasLastMarks = last.textFrom > last.line.from;
-  if (isReplaced) return [{ from: start, to: hasLastMarks && to <= last.textFrom ? last.line.from - 1 : end }];
-  if (!hasFirstMarks && last.marker + last.heading === '') return [{ from: start, to: end }];
+  // New text gets the marks of the first line. A last line with marks, whose text is not selected, stays a line of its own.
+  if (isReplaced) {
+    const isLastUntouched = last.textFrom > last.line.from && to <= last.textFrom;
+    return [{ from: start, to: isLastUntouched ? last.line.from - 1 : end }];
+  }
+  // Only text of the last line stays. That text keeps its own marker or heading, and otherwise takes the unselected first marks.
+  if (!includesFirstMarks && last.marker + last.heading === '') return [{ from: start, to: end }];
   return [
     { from: first.line.from, to: last.line.from },
     { from: last.textFrom, to: end },

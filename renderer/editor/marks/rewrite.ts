@@ -7,13 +7,16 @@ import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
 /** Each attempt parses the text again. */
 const repairAttempts = 6;
 
-/** A change of the text in several steps, which follows the pairs of marks around it and keeps them whole. */
+/**
+ * A change of the text in several steps, which follows the pairs of marks around it and keeps them whole.
+ * `keep-marks.ts` explains the examples.
+ */
 export class Rewrite {
   doc: Text;
   cursor: number;
   pairs: readonly Pair[];
-  /** The styles that the cursor has left only because Markdown allows no space at their edge. */
-  readonly leftStyles: string[] = [];
+  /** The cursor has left these styles only because Markdown allows no space at their edge. The next letter gets them. */
+  readonly pendingStyles: string[] = [];
   readonly #start: EditorState;
   #changes: ChangeSet;
 
@@ -75,7 +78,11 @@ export class Rewrite {
     this.pairs = [...this.pairs, ...pairs.map((range) => ({ kind, open, close, ...range }))];
   }
 
-  /** Closes the pairs around `gap` before it, and opens them again behind it. */
+  /**
+   * Closes the pairs around `gap` before it, and opens them again behind it.
+   *
+   *     '**a‸b**' Enter → '**a**⏎**‸b**'
+   */
   split(gap: SourceRange): void {
     for (;;) {
       const [pair] = this.pairs
@@ -113,7 +120,11 @@ export class Rewrite {
     while (this.#removeEmpty() || this.#moveSpaceOut() || this.#joinNeighbours());
   }
 
-  /** Writes `[label]` as `[text][label]` if its text has changed, or if a bracket behind it would become a part of it. */
+  /**
+   * Writes `[label]` as `[text][label]` if its text has changed, or if a bracket behind it would become a part of it.
+   *
+   *     '[hu‸t]⏎⏎[hut]: x.org' "r" → '[hur‸t][hut]⏎⏎[hut]: x.org'
+   */
   keepLabels(): void {
     for (;;) {
       const pair = this.pairs.find((each) => this.#losesLabel(each));
@@ -159,7 +170,11 @@ export class Rewrite {
     );
   }
 
-  /** Puts a space before a pair that a bare address would take in, and between a word and the `!` of an embedded note. */
+  /**
+   * Puts a space before a pair that a bare address would take in, and between a word and the `!` of an embedded note.
+   *
+   *     'a ‸![[b]]' Backspace → 'a‸ ![[b]]'
+   */
   #keepApart(state: EditorState): boolean {
     const joined = this.pairs.filter(({ from, open }) => {
       const isEmbedded = open.startsWith('![[') && /[a-z\d]/i.test(state.sliceDoc(Math.max(0, from - 1), from));
@@ -169,6 +184,7 @@ export class Rewrite {
     return joined.length > 0;
   }
 
+  /** Returns the styles, and the addresses in angle brackets, whose marks the parser reads as text. */
   #refusedStyles(state: EditorState): Pair[] {
     const styles = this.pairs.filter(({ kind, open }) => kind === 'style' || open === '<');
     return styles.filter((pair) => {
@@ -181,22 +197,33 @@ export class Rewrite {
     });
   }
 
-  /** A mark is refused between a word and punctuation. An underscore is refused beside any word. */
+  /**
+   * The parser refuses a mark between a word and punctuation, and an underscore beside any word. Moves the word in, or else the
+   * punctuation out. Returns false if neither applies.
+   *
+   *     'a ‸**(b)**' Backspace → '**a‸(b)**'
+   */
   #moveMark(pair: Pair, way: 'grow' | 'shrink'): boolean {
     const text = textOf(pair);
     const inner = this.doc.sliceString(text.from, text.to);
-    const before = lengthOf(/[\p{L}\p{N}\p{M}]*$/u, this.doc.sliceString(Math.max(0, pair.from - 100), pair.from));
-    const after = lengthOf(/^[\p{L}\p{N}\p{M}]*/u, this.doc.sliceString(pair.to, pair.to + 100));
-    const [first, last] = [lengthOf(/^[^\p{L}\p{N}]/u, inner), lengthOf(/[^\p{L}\p{N}]$/u, inner)];
+    // These four are lengths.
+    const wordBefore = lengthOf(/[\p{L}\p{N}\p{M}]*$/u, this.doc.sliceString(Math.max(0, pair.from - 100), pair.from));
+    const wordAfter = lengthOf(/^[\p{L}\p{N}\p{M}]*/u, this.doc.sliceString(pair.to, pair.to + 100));
+    const [firstPunctuation, lastPunctuation] = [
+      lengthOf(/^[^\p{L}\p{N}]/u, inner),
+      lengthOf(/[^\p{L}\p{N}]$/u, inner),
+    ];
     const isUnderscore = pair.open.startsWith('_');
-    if (way === 'grow' && before > 0 && (first > 0 || isUnderscore)) {
-      this.move({ from: pair.from - before, to: pair.from }, text.from);
-    } else if (way === 'grow' && after > 0 && (last > 0 || isUnderscore)) {
-      this.move({ from: pair.to, to: pair.to + after }, text.to);
-    } else if (before > 0 && first > 0 && !this.#isMark(text.from)) {
-      this.move({ from: text.from, to: text.from + first }, pair.from);
-    } else if (after > 0 && last > 0 && !this.#isMark(text.to - 1)) {
-      this.move({ from: text.to - last, to: text.to }, pair.to);
+    const isStartRefused = wordBefore > 0 && (firstPunctuation > 0 || isUnderscore);
+    const isEndRefused = wordAfter > 0 && (lastPunctuation > 0 || isUnderscore);
+    if (way === 'grow' && isStartRefused) {
+      this.move({ from: pair.from - wordBefore, to: pair.from }, text.from);
+    } else if (way === 'grow' && isEndRefused) {
+      this.move({ from: pair.to, to: pair.to + wordAfter }, text.to);
+    } else if (wordBefore > 0 && firstPunctuation > 0 && !this.#isMark(text.from)) {
+      this.move({ from: text.from, to: text.from + firstPunctuation }, pair.from);
+    } else if (wordAfter > 0 && lastPunctuation > 0 && !this.#isMark(text.to - 1)) {
+      this.move({ from: text.to - lastPunctuation, to: text.to }, pair.to);
     } else return false;
     return true;
   }
@@ -205,17 +232,28 @@ export class Rewrite {
     return this.pairs.flatMap(marksOf).some(({ from, to }) => from <= at && at < to);
   }
 
+  /**
+   * The marks go with the last of their text.
+   *
+   *     'a `b‸` c' Backspace → 'a ‸ c'
+   */
   #removeEmpty(): boolean {
     const empty = this.pairs.filter((pair) => {
       const { from, to } = textOf(pair);
       // A picture needs no caption.
       const isEmpty = from === to || (pair.kind === 'unit' && this.doc.sliceString(from, to).trim() === '');
-      return isEmpty && pair.kind !== 'sign' && !pair.close.includes('](attachments/');
+      return isEmpty && pair.kind !== 'symbol' && !pair.close.includes('](attachments/');
     });
     if (empty.length > 0) this.unwrap(empty);
     return empty.length > 0;
   }
 
+  /**
+   * Markdown allows no space on the inner side of a style's mark.
+   *
+   *     '**a‸**' " " → '**a** ‸'
+   *     '**a b‸**' Backspace → '**a** ‸'
+   */
   #moveSpaceOut(): boolean {
     for (const pair of this.pairs) {
       const style = styleOf(pair);
@@ -224,12 +262,12 @@ export class Rewrite {
       const text = this.doc.sliceString(from, to);
       const [leading, trailing] = [text.length - text.trimStart().length, text.length - text.trimEnd().length];
       if (trailing > 0) {
-        if (this.cursor > to - trailing && this.cursor <= to) this.leftStyles.push(style);
+        if (this.cursor > to - trailing && this.cursor <= to) this.pendingStyles.push(style);
         this.move({ from: to - trailing, to }, pair.to);
       } else if (leading > 0) {
         const isAtStart = this.cursor === from;
         this.move({ from, to: from + leading }, pair.from);
-        if (isAtStart) this.leftStyles.push(style);
+        if (isAtStart) this.pendingStyles.push(style);
         if (isAtStart) this.cursor = pair.from;
       } else continue;
       return true;
@@ -237,6 +275,11 @@ export class Rewrite {
     return false;
   }
 
+  /**
+   * Two equal pairs without a gap become one.
+   *
+   *     '**a** ‸**b**' Backspace → '**a‸b**'
+   */
   #joinNeighbours(): boolean {
     const byStart = new Map(this.pairs.map((pair) => [pair.from, pair]));
     for (const first of this.pairs) {

@@ -3,7 +3,7 @@ import { StateEffect, StateField, Transaction } from '@codemirror/state';
 import type { EditorState } from '@codemirror/state';
 
 interface Typing {
-  /** The marks of the styles that the next letter gets. Markdown has no bold text that is empty or ends with a space. */
+  /** The pending styles, which the next letter gets, by their marks. Markdown has no bold text that is empty or ends with a space. */
   readonly styles: readonly string[];
   /** The number of characters before the cursor that were typed in a row, and not rewritten. */
   readonly typed: number;
@@ -25,7 +25,12 @@ export const typingState = StateField.define<Typing>({
   },
 });
 
-/** A person who has just typed a mark is writing Markdown, and the keys leave that mark alone. */
+/**
+ * A person who has just typed a mark is writing Markdown, and the keys leave that mark alone.
+ *
+ *     '‸' "**a**" Backspace → '**a*‸'
+ *     '**a**‸' Backspace → '‸'
+ */
 export function isJustTyped(state: EditorState, position: number): boolean {
   const { empty, head } = state.selection.main;
   return empty && position === head && state.field(typingState).typed > 0;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { editorKeys } from '../../../renderer/editor/marks/editor-keys.ts';
 import { insertBlock, quote } from '../../../renderer/editor/commands/formatting.ts';
 import { linkTo } from '../../../renderer/editor/commands/link-commands.ts';
-import { roomForComposition } from '../../../renderer/editor/marks/keep-marks.ts';
+import { roomForComposition } from '../../../renderer/editor/marks/composition.ts';
 import { progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
 import { completeAddress } from '../../../renderer/editor/syntax/addresses.ts';
 import { runTableCommand, tableCommandsAt } from '../../../renderer/editor/tables/table-commands.ts';

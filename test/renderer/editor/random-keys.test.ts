@@ -80,7 +80,7 @@ function isException(state: EditorState, key: string, clipboard: string): boolea
   // Front matter ends as soon as its text is no YAML.
   if (frame?.name === 'FrontMatter') return true;
   // Half of `\,` or `<br>` stands for all of it.
-  if ([...pairs, ...pairsAround(state, to)].some(({ kind }) => kind === 'sign')) return true;
+  if ([...pairs, ...pairsAround(state, to)].some(({ kind }) => kind === 'symbol')) return true;
   if (key !== 'Paste' && !key.startsWith('"')) return false;
   // Text goes into an address, the language of code, the type of a callout or the label of a footnote.
   const { heading, textFrom } = lineMarksAt(state, from);
@@ -134,7 +134,7 @@ function lettersOf(state: EditorState): Letter[] {
     const pair = pairs.filter((each) => contains(each, letter)).at(-1);
     // The brackets of an inline footnote are marks, although they are visible. A sign is one letter.
     if (pair?.open === '^[' && !contains(textOf(pair), letter)) return [];
-    if (pair?.kind !== 'sign') return letter;
+    if (pair?.kind !== 'symbol') return letter;
     return shown.positionOf(pair.from) === index ? { text, from: pair.from, to: pair.to } : [];
   });
 }

@@ -1,0 +1,25 @@
+import { Transaction } from '@codemirror/state';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+
+/** The change that a key asks for, before any rule: `text` replaces the range. */
+export interface KeyEdit extends SourceRange {
+  readonly text: string;
+  /** The user event of CodeMirror, such as `input.type` or `delete.backward`. */
+  readonly event: string;
+}
+
+/** Commands that change marks on purpose have other events. An input method would lose its word if its text moved. */
+const textEvents = /^(?:input(?:\.type|\.paste|\.drop)?|delete\.\w+)$/;
+
+/** Returns null unless a key has replaced one range. */
+export function editOf(transaction: Transaction): KeyEdit | null {
+  const event = transaction.annotation(Transaction.userEvent) ?? '';
+  if (!transaction.docChanged || !textEvents.test(event)) return null;
+  const edits: KeyEdit[] = [];
+  transaction.changes.iterChanges((from, to, _from, _to, text) =>
+    edits.push({ from, to, text: text.toString(), event }),
+  );
+  return edits.length === 1 ? (edits[0] ?? null) : null;
+}
+
+export const hasLineBreak = (text: string): boolean => text.includes('\n') || text === '<br>';

@@ -1,0 +1,49 @@
+/** Spaces before the text of a line have a meaning in Markdown. `keep-marks.ts` explains the examples. */
+import type { EditorState } from '@codemirror/state';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { frameAt } from './frames.ts';
+import { itemAround, lineMarksAt } from './line-marks.ts';
+import { nodeAround } from './nodes.ts';
+import type { Rewrite } from './rewrite.ts';
+
+/**
+ * A further space behind a marker would raise the indentation that the later lines of the item need. So the space goes.
+ *
+ *     '- a‸ b⏎  - c' Backspace → '- ‸b⏎  - c'
+ */
+export function keepIndentation(state: EditorState, rewrite: Rewrite, position: number): void {
+  const { line, marker, box, textFrom } = lineMarksAt(state, position);
+  if (marker === '' || box !== '') return;
+  const hadSpace = line.text[textFrom - line.from] === ' ';
+  const hasLaterLines = (itemAround(state, line)?.to ?? 0) > line.to;
+  if (hadSpace || !hasLaterLines) return;
+  const spaces = spacesBeforeText(rewrite, textFrom);
+  if (spaces !== null) rewrite.change(spaces);
+}
+
+/** One more space makes a line a block of code. */
+const mostSpaces = 3;
+
+/**
+ * A paragraph keeps at most three spaces before its first word, so that it does not become code.
+ *
+ *     'a‸     b' Backspace → '‸   b'
+ */
+export function keepParagraph(state: EditorState, rewrite: Rewrite, range: SourceRange): void {
+  const { line, marker, textFrom } = lineMarksAt(state, range.from);
+  const spaces = spacesBeforeText(rewrite, textFrom);
+  if (spaces === null || spaces.to - spaces.from <= mostSpaces) return;
+  if (marker !== '' || frameAt(state, range.from) !== null) return;
+  const beginsParagraph = [line, state.doc.lineAt(range.to)].some(({ from, text }) => {
+    const paragraph = nodeAround(state, from + text.trimEnd().length, -1, /^(?:Paragraph|Setext)/);
+    return paragraph !== null && paragraph.from >= line.from;
+  });
+  if (beginsParagraph) rewrite.change({ from: spaces.from + mostSpaces, to: spaces.to });
+}
+
+/** Returns the spaces with which a text begins after the rewrite. Null: there are none, or the marks of the line have changed. */
+function spacesBeforeText({ changes, doc }: Rewrite, textFrom: number): SourceRange | null {
+  const from = changes.mapPos(textFrom, -1);
+  const count = doc.sliceString(from, doc.lineAt(from).to).search(/\S/);
+  return count > 0 && changes.touchesRange(textFrom - 1) === false ? { from, to: from + count } : null;
+}

@@ -1,0 +1,33 @@
+/** Runs the examples in the comments of the editor. `renderer/editor/marks/keep-marks.ts` explains their form. */
+import { globSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { Keyboard, stopTheClock } from './support/keyboard.ts';
+
+stopTheClock();
+
+const folder = path.join(import.meta.dirname, '../../../renderer/editor');
+
+/** Takes each line with a cursor and an arrow, so that an example in a wrong form fails instead of being left out. */
+const examples = globSync('**/*.ts', { cwd: folder }).flatMap((file) =>
+  readFileSync(path.join(folder, file), 'utf8')
+    .split('\n')
+    .filter((line) => line.includes('‸') && line.includes('→'))
+    .map((line) => [file, line.replace(/^\s*\*\s*/, '')] as const),
+);
+
+describe('the examples in the comments of the editor', () => {
+  it('are found', () => {
+    expect(examples.length).toBeGreaterThan(0);
+  });
+
+  it.each(examples)('%s: %s', (_file, example) => {
+    const [, before, keys, after] = /^'(.*?)' (.*) → '(.*)'$/s.exec(example.replaceAll('⏎', '\n'))!;
+    const keyboard = Keyboard.at(before!);
+    for (const [key, pasted] of keys!.matchAll(/Paste:"([^"]*)"|"[^"]*"|\S+/g)) {
+      if (pasted !== undefined) keyboard.clipboard = pasted;
+      keyboard.press(pasted === undefined ? key : 'Paste');
+    }
+    expect(keyboard.text).toBe(after);
+  });
+});
