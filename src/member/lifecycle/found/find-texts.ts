@@ -70,7 +70,6 @@ export async function findTexts(
 }
 
 type OwnText = Pick<FoundTextRecord, 'title' | 'text' | 'isWhole'>;
-type SavedEdits = Parameters<typeof unsentText>[0];
 
 /** The cluster that this laptop is in now. */
 interface Comparison {
@@ -83,7 +82,7 @@ interface Comparison {
 function textsOfCommittedNote(
   notes: NotesState,
   { note, title, changedIndex }: NoteSummary,
-  edits: SavedEdits,
+  edits: unknown,
   present: Comparison | null,
 ): OwnText[] {
   const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
@@ -105,12 +104,7 @@ function isOnlyHere(session: NoteSession, changedIndex: number, present: Compari
 }
 
 /** A note that the earlier log lacks gives its whole text if the outbox has that, and otherwise the typed text. */
-function textsOfOutboxNote(
-  notes: NotesState,
-  note: NoteId,
-  edits: NonNullable<SavedEdits>,
-  present: Comparison | null,
-): OwnText[] {
+function textsOfOutboxNote(notes: NotesState, note: NoteId, edits: unknown, present: Comparison | null): OwnText[] {
   const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
   if (present === null && opened.type === 'open' && isCommittedElsewhere(opened.session)) return [];
   const title = savedTitle(edits) ?? '';
