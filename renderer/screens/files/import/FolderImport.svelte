@@ -142,18 +142,4 @@
     font-weight: 600;
     overflow-wrap: anywhere;
   }
-  progress {
-    appearance: none;
-    width: 100%;
-    height: 4px;
-    border-radius: 2px;
-    background: var(--line);
-    overflow: hidden;
-  }
-  progress::-webkit-progress-bar {
-    background: none;
-  }
-  progress::-webkit-progress-value {
-    background: var(--accent);
-  }
 </style>

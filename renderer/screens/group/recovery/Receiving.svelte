@@ -34,20 +34,8 @@
     color: var(--warn);
   }
   progress {
-    appearance: none;
     display: block;
-    width: 100%;
-    height: 4px;
     margin-top: 10px;
     border: 0;
-    border-radius: 2px;
-    background: var(--line);
-    overflow: hidden;
-  }
-  progress::-webkit-progress-bar {
-    background: none;
-  }
-  progress::-webkit-progress-value {
-    background: var(--accent);
   }
 </style>
