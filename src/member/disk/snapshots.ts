@@ -20,10 +20,10 @@ import { backgroundDelay, nextTurn, type Clock } from '../../system/clock.ts';
 import { Emitter } from '../shared/emitter.ts';
 import { decodeSnapshotMetadata, encodeSnapshotMetadata, interruptible, StateRestoration } from './restore-state.ts';
 
-type SendSnapshotEffect = Extract<Effect, { type: 'send-snapshot' }>;
+type SnapshotOrder = Extract<Effect, { type: 'send-snapshot' }>;
 type ReceiveEffect = Extract<Effect, { type: 'receive-snapshot' }>;
 
-type Sent = Pick<SendSnapshotEffect, 'to' | 'session'> & { readonly snapshot: LogPosition };
+type Sent = Pick<SnapshotOrder, 'to' | 'session'> & { readonly snapshot: LogPosition };
 
 /** A snapshot that this member requests from another one, because its own notes are wrong. */
 export interface WantedSnapshot {
@@ -176,7 +176,7 @@ export class Snapshots {
   // Sending
 
   /** Executes the core's effect. Reports a failure to the core. */
-  send(effect: SendSnapshotEffect): void {
+  send(effect: SnapshotOrder): void {
     const { to, term, session } = effect;
     this.#sending.get(to)?.abort();
     const sending = new AbortController();

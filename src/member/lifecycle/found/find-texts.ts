@@ -69,7 +69,7 @@ export async function findTexts(
   );
 }
 
-type OwnText = Pick<FoundTextRecord, 'title' | 'text' | 'isWhole'>;
+type TextOfNote = Pick<FoundTextRecord, 'title' | 'text' | 'isWhole'>;
 
 /** The cluster that this laptop is in now. */
 interface Comparison {
@@ -84,12 +84,12 @@ function textsOfCommittedNote(
   { note, title, changedIndex }: NoteSummary,
   edits: unknown,
   present: Comparison | null,
-): OwnText[] {
+): TextOfNote[] {
   const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
   // The waiting edits need changes that cannot be read any more.
   if (opened.type !== 'open') return [{ title, text: unsentText(edits) ?? '', isWhole: false }];
   const { session, lost } = opened;
-  const texts: OwnText[] = [];
+  const texts: TextOfNote[] = [];
   if (lost !== null) texts.push({ title, text: lost.text, isWhole: false });
   if (isOnlyHere(session, changedIndex, present)) {
     texts.push({ title: session.title ?? title, text: session.text.toString(), isWhole: true });
@@ -104,7 +104,7 @@ function isOnlyHere(session: NoteSession, changedIndex: number, present: Compari
 }
 
 /** A note that the earlier log lacks gives its whole text if the outbox has that, and otherwise the typed text. */
-function textsOfOutboxNote(notes: NotesState, note: NoteId, edits: unknown, present: Comparison | null): OwnText[] {
+function textsOfOutboxNote(notes: NotesState, note: NoteId, edits: unknown, present: Comparison | null): TextOfNote[] {
   const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: edits });
   if (present === null && opened.type === 'open' && isCommittedElsewhere(opened.session)) return [];
   const title = savedTitle(edits) ?? '';
