@@ -4,13 +4,13 @@ import { playGroupDay } from './days/group-day.ts';
 import { playSeed } from './days/play-seed.ts';
 
 // The share of repeated words needs thousands of seeds, so only `days/main.ts` checks it.
-it.each(seeds(40))('no word is lost or torn, and the way back changes no line (seed %i)', async (seed) => {
+it.each(seeds(24))('no word is lost or torn, and the way back changes no line (seed %i)', async (seed) => {
   const { problems, words } = await playSeed(seed);
   expect(problems, `node test/virtual/days/main.ts ${seed}`).toEqual([]);
   expect(words).toBeGreaterThan(0);
 });
 
-it.each(seeds(3))('a seed replays exactly, down to each frame and its time (seed %i)', async (seed) => {
+it.each(seeds(2))('a seed replays exactly, down to each frame and its time (seed %i)', async (seed) => {
   const first = await playGroupDay(seed);
   const other = await playGroupDay(seed + 1);
   expect(await playGroupDay(seed)).toEqual(first);

@@ -58,13 +58,12 @@ async function work(place: Workplace, random: Random): Promise<void> {
 
 async function changeRooms(office: Office, endMs: number, random: Random): Promise<void> {
   while (office.time.nowMs < endMs) {
-    const rooms = Array.from({ length: 1 + random.below(3) }, () => '');
+    const rooms = Array.from({ length: 1 + random.below(3) }, (): string[] => []);
     for (const { name } of office.laptops) {
       // A laptop in the doorway reaches two rooms.
-      for (let count = random.chance(0.15) ? 2 : 1; count > 0; count--)
-        rooms[random.below(rooms.length)] += name.charAt(0);
+      for (let count = random.chance(0.15) ? 2 : 1; count > 0; count--) random.pick(rooms).push(name.charAt(0));
     }
-    office.arrange(...rooms);
+    office.arrange(...rooms.map((room) => [...new Set(room)].join('')));
     await office.time.delay(Math.min(endMs - office.time.nowMs, 1_000 + random.below(13_000)));
   }
 }

@@ -1,8 +1,8 @@
 /**
  * Plays random days through whole members.
  *
- *     node test/virtual/days/main.ts 1 5000     a range of seeds
- *     node test/virtual/days/main.ts 17         one seed, with its trace
+ *     npm run days -- 1 5000     a range of seeds
+ *     npm run days -- 17         one seed, with its trace
  */
 import { mostRepeatedShare, playSeed } from './play-seed.ts';
 

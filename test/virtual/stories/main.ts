@@ -1,7 +1,7 @@
 /**
  * Plays the stories through whole members, and prints each failure and a table.
  *
- *     node test/virtual/stories/main.ts [--story PART_OF_NAME] [--order PART_OF_NAME] [--seed 1] [--trace]
+ *     npm run stories -- [--story PART_OF_NAME] [--order PART_OF_NAME] [--seed 1] [--trace]
  */
 import { parseArgs } from 'node:util';
 import { failuresIn, returnsOf, stories } from './all-returns.ts';

@@ -225,7 +225,7 @@ export class AttachmentStore {
   #saveIndex(): Promise<void> {
     return this.#writes.run(async () => {
       if (this.#indexTimer === null) return;
-      this.#indexTimer?.cancel();
+      this.#indexTimer.cancel();
       this.#indexTimer = null;
       await writeIndex(this.#folder, this.all(), this.#files).catch((error: unknown) => this.#report(error));
     });
