@@ -1,11 +1,11 @@
 import { createNetwork } from '../network/libp2p-network.ts';
-import { systemClock, type Clock } from '../system/clock.ts';
+import { systemClock, type LaptopClock } from '../system/clock.ts';
 import { systemRandomness, type Randomness } from '../system/randomness.ts';
 import { openMember } from './lifecycle/open-member.ts';
 
 /** The world outside of a member. Tests in virtual time replace all of it, so that several members run in one process. */
 export interface MemberPorts {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly random: Randomness;
   /** The returned directory brings the ports of storage: files, compression and a clock. */
   readonly openMember: typeof openMember;

@@ -1,6 +1,6 @@
 import { chmod, mkdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { systemClock, type Clock } from '../system/clock.ts';
+import { systemClock, type LaptopClock } from '../system/clock.ts';
 import { removeTemporaries } from './files/durable-file.ts';
 import { DataDirectoryUnsafeError, errorCode } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
@@ -27,7 +27,7 @@ export interface DataDirectory {
   readonly foundPath: string;
   readonly holder: LockHolder;
   readonly files: FileLayer;
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly compression: Compression;
   readonly logSizes: Pick<LogStoreOptions, 'segmentBytes' | 'spareBytes'>;
   /** Releases the lock. Close the stores first. Can be called repeatedly. */

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { systemClock, type Clock } from '../system/clock.ts';
+import { systemClock, type LaptopClock } from '../system/clock.ts';
 import { makeDirectoryDurably, removeTemporaries } from './files/durable-file.ts';
 import { isDiskFull, OutboxDamagedError } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
@@ -12,7 +12,7 @@ import type { EditOutbox, SpaceState } from './types.ts';
 
 export interface OutboxOptions {
   readonly files?: FileLayer;
-  readonly clock?: Clock;
+  readonly clock?: LaptopClock;
   /** The journal is rewritten when obsolete records take this much, and more than half of the file. */
   readonly compactAtDeadBytes?: number;
   readonly onSpace?: (space: SpaceState) => void;
@@ -130,7 +130,7 @@ class JournalOutbox implements EditOutbox {
   #closed: Promise<void> | null = null;
 
   constructor(
-    clock: Clock,
+    clock: LaptopClock,
     path: string,
     live: LiveEntries,
     writer: JournalWriter,

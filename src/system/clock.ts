@@ -1,7 +1,7 @@
 import os from 'node:os';
 
 /** The time and the timers of one laptop. Tests in virtual time give each member a clock of their own. */
-export interface Clock {
+export interface LaptopClock {
   /** Milliseconds since 1970. The value jumps when the system corrects its time. */
   dateMs(): number;
   /** Milliseconds that never go back. They may stand still while the laptop sleeps. */
@@ -19,7 +19,7 @@ export interface Timer {
   unref(): Timer;
 }
 
-export const systemClock: Clock = {
+export const systemClock: LaptopClock = {
   dateMs: () => Date.now(),
   awakeMs: () => performance.now(),
   uptimeMs: () => os.uptime() * 1_000,
@@ -27,17 +27,17 @@ export const systemClock: Clock = {
   afterTurn: (run) => void setImmediate(run),
 };
 
-export function delay(clock: Clock, delayMs: number): Promise<void> {
+export function delay(clock: LaptopClock, delayMs: number): Promise<void> {
   return new Promise((resolve) => clock.after(delayMs, resolve));
 }
 
 /** Like `delay`, but the process may end meanwhile. */
-export function backgroundDelay(clock: Clock, delayMs: number): Promise<void> {
+export function backgroundDelay(clock: LaptopClock, delayMs: number): Promise<void> {
   return new Promise((resolve) => clock.after(delayMs, resolve).unref());
 }
 
 /** Resolves after all events that are already waiting. */
-export function nextTurn(clock: Clock): Promise<void> {
+export function nextTurn(clock: LaptopClock): Promise<void> {
   return new Promise((resolve) => clock.afterTurn(resolve));
 }
 

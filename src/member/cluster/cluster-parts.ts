@@ -2,7 +2,7 @@ import type { Network } from '../../network/network.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { Raft } from '../../raft/raft.ts';
 import { lanTiming } from '../../raft/types.ts';
-import { backgroundDelay, type Clock } from '../../system/clock.ts';
+import { backgroundDelay, type LaptopClock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { Admissions } from './membership/admissions.ts';
 import { Invitations } from './membership/joining/invitations.ts';
@@ -44,7 +44,7 @@ import { DiskQuorum } from './disk-quorum.ts';
 import { GracefulShutdown } from './graceful-shutdown.ts';
 
 export interface ClusterOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly random: Randomness;
   readonly identity: ClusterIdentity;
   /** The number of this start. */

@@ -1,6 +1,6 @@
 import { quorumOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { backgroundDelay, type Clock, type Timer } from '../../system/clock.ts';
+import { backgroundDelay, type LaptopClock, type Timer } from '../../system/clock.ts';
 import type { ConnectedPeers } from './membership/peers/connected-peers.ts';
 import type { Consensus } from '../raft/consensus.ts';
 
@@ -20,14 +20,14 @@ const pollMs = 10;
  * timeout. `src/raft/voter-presence.ts` has the rules; this class asks for them and waits.
  */
 export class GracefulShutdown {
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #self: MemberId;
   readonly #consensus: Pick<Consensus, 'status' | 'input'>;
   readonly #connected: Pick<ConnectedPeers, 'has'>;
   #wakeTimer: Timer | null = null;
 
   constructor(
-    clock: Clock,
+    clock: LaptopClock,
     self: MemberId,
     consensus: Pick<Consensus, 'status' | 'input'>,
     connected: Pick<ConnectedPeers, 'has'>,

@@ -2,7 +2,7 @@ import type { DiskStatus } from '../../api/contract.ts';
 import { errorCode } from '../../storage/errors.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
 import type { SpaceState } from '../../storage/types.ts';
-import type { Clock, Timer } from '../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../system/clock.ts';
 import { Emitter } from '../shared/emitter.ts';
 import { ApiError } from '../errors.ts';
 
@@ -22,7 +22,7 @@ export class Disk {
   readonly changed = new Emitter<void>();
   /** The data directory. */
   readonly path: string;
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #files: Pick<FileLayer, 'freeSpace'>;
   #log: SpaceState = 'ok';
   #outbox: SpaceState = 'ok';
@@ -31,7 +31,7 @@ export class Disk {
   #timer: Timer | null = null;
   #stopped = false;
 
-  constructor(clock: Clock, files: Pick<FileLayer, 'freeSpace'>, path: string) {
+  constructor(clock: LaptopClock, files: Pick<FileLayer, 'freeSpace'>, path: string) {
     this.#files = files;
     this.#clock = clock;
     this.path = path;

@@ -9,7 +9,7 @@ import type { OpenedSnapshots } from '../../storage/snapshot/snapshot-store.ts';
 import type { LogPosition, SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
 import { DecodeError, decoding } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { nextTurn, type Clock } from '../../system/clock.ts';
+import { nextTurn, type LaptopClock } from '../../system/clock.ts';
 
 /** The state that a member starts from. The log contains all later changes. */
 export interface RestoredState {
@@ -41,7 +41,7 @@ export class SnapshotMissingError extends Error {
  * @throws SnapshotMissingError, SnapshotError (the snapshot has a newer format)
  */
 export async function restoreNewest(
-  clock: Clock,
+  clock: LaptopClock,
   { store, damaged }: OpenedSnapshots,
   base: LogPosition,
 ): Promise<RestoredState> {
@@ -65,13 +65,13 @@ function isDamage(error: unknown): boolean {
 }
 
 /** Throws SnapshotDamagedError or SnapshotError. */
-export function restoreState(clock: Clock, store: SnapshotStore, snapshot: StoredSnapshot): Promise<NotesState> {
+export function restoreState(clock: LaptopClock, store: SnapshotStore, snapshot: StoredSnapshot): Promise<NotesState> {
   return restoreStateFrom(clock, store.read(snapshot.id));
 }
 
 /** Restores a state from its bytes, and lets other work run in between. Throws SnapshotError, and errors of `pieces`. */
 export async function restoreStateFrom(
-  clock: Clock,
+  clock: LaptopClock,
   pieces: AsyncIterable<Uint8Array>,
   { origin, progress }: { readonly origin?: SnapshotOrigin; readonly progress?: (bytes: number) => void } = {},
 ): Promise<NotesState> {
@@ -95,7 +95,7 @@ export class StateRestoration {
   readonly state: Promise<NotesState>;
   #failure: { readonly error: unknown } | null = null;
 
-  constructor(clock: Clock, data: AsyncIterable<Uint8Array>) {
+  constructor(clock: LaptopClock, data: AsyncIterable<Uint8Array>) {
     this.state = restoreStateFrom(clock, data);
     this.state.catch((error: unknown) => (this.#failure = { error }));
   }
@@ -107,7 +107,7 @@ export class StateRestoration {
 }
 
 /** Lets other work run after each chunk, because encoding one chunk takes as long as handling many messages. */
-export async function* interruptible(clock: Clock, chunks: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* interruptible(clock: LaptopClock, chunks: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for (const chunk of chunks) {
     yield chunk;
     await nextTurn(clock);

@@ -3,7 +3,7 @@ import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { FoundTextStore } from '../../storage/found-text-store.ts';
-import type { Clock } from '../../system/clock.ts';
+import type { LaptopClock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { AttachmentStore } from '../cluster/images/attachment-store.ts';
 import { Cluster } from '../cluster/cluster.ts';
@@ -23,7 +23,7 @@ import type { StartCounters } from '../disk/start-counters.ts';
 
 /** The parts of a member that exist with or without a cluster. */
 export interface MemberParts {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly random: Randomness;
   readonly directory: DataDirectory;
   readonly record: MemberRecord;

@@ -5,7 +5,7 @@ import { membersOf } from '../../raft/configuration.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
 import { readWhole } from '../../storage/files/file-layer.ts';
-import type { Clock } from '../../system/clock.ts';
+import type { LaptopClock } from '../../system/clock.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import { messageOf } from '../errors.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
@@ -25,14 +25,14 @@ type Sightings = z.infer<typeof sightings>;
  * member: a laptop that returns from a long journey must not take everybody else for gone.
  */
 export class LastSeen {
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #directory: Pick<DataDirectory, 'path' | 'files'>;
   readonly #writes = new SerialQueue();
   #sightings: Sightings = {};
   #savedAtMs = 0;
   #stopWatching = (): void => undefined;
 
-  constructor(clock: Clock, directory: Pick<DataDirectory, 'path' | 'files'>) {
+  constructor(clock: LaptopClock, directory: Pick<DataDirectory, 'path' | 'files'>) {
     this.#clock = clock;
     this.#directory = directory;
   }

@@ -11,7 +11,7 @@ import type {
   SnapshotMetadata,
 } from '../../raft/types.ts';
 import type { LogStore } from '../../storage/types.ts';
-import type { Clock } from '../../system/clock.ts';
+import type { LaptopClock } from '../../system/clock.ts';
 import type { ApiError } from '../errors.ts';
 import type { Durations } from '../monitoring/metrics/durations.ts';
 import { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
@@ -22,7 +22,7 @@ import { Proposals, type AppliedCommand } from './proposals.ts';
 import { RaftDriver, type Replica } from './raft-driver.ts';
 
 export interface ConsensusOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly raft: Raft;
   readonly store: LogStore;
   /** The number of this start. It must be durable: command numbers begin with it. */

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../system/clock.ts';
 
 /**
  * Calls `onDeadline` at the time that was set last. Nearly every message moves that time: a leader postpones its follower's
@@ -6,7 +6,7 @@ import type { Clock, Timer } from '../../system/clock.ts';
  * only if it would fire too late.
  */
 export class DeadlineTimer {
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #onDeadline: () => void;
   #dueMs: number | null = null;
   #timer: Timer | null = null;
@@ -15,7 +15,7 @@ export class DeadlineTimer {
   #isDue = false;
 
   /** @param clock its `awakeMs` is the time of `set` */
-  constructor(clock: Clock, onDeadline: () => void) {
+  constructor(clock: LaptopClock, onDeadline: () => void) {
     this.#clock = clock;
     this.#onDeadline = onDeadline;
   }

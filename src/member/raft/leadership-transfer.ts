@@ -1,5 +1,5 @@
 import type { MemberId, TransferOutcome } from '../../raft/types.ts';
-import { delay, type Clock } from '../../system/clock.ts';
+import { delay, type LaptopClock } from '../../system/clock.ts';
 import { ApiError, busyError, noMajorityError, timeoutError } from '../errors.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
 
@@ -8,7 +8,7 @@ type TransferRefusalReason = Extract<TransferOutcome, { type: 'refused' }>['reas
 export interface LeadershipTransferOptions {
   /** Asks the leader once. Rejects with an ApiError if no answer comes in time. */
   readonly transfer: (to: MemberId | null, timeoutMs: number) => Promise<TransferOutcome>;
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
 }
 
 /** The core completes or gives up a transfer within an election timeout. */

@@ -1,6 +1,6 @@
 import type { Command, NoEffectReason, Outcome } from '../../notes/types.ts';
 import type { Sequence } from '../../raft/types.ts';
-import type { Clock, Timer } from '../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../system/clock.ts';
 import { encodeCommand, type DigestCommand } from './command-codec.ts';
 import { ApiError, timeoutError } from '../errors.ts';
 
@@ -22,14 +22,14 @@ interface ProposalWaiter {
 
 /** The commands of this run whose callers wait for a result. */
 export class Proposals {
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #propose: (payload: Uint8Array) => Sequence;
   readonly #waiters = new Map<Sequence, ProposalWaiter>();
   /** One timer for all waiters. It fires at the first deadline or before. Nearly every command is applied long before its own. */
   #timer: Timer | null = null;
   #timerAtMs = Infinity;
 
-  constructor(clock: Clock, propose: (payload: Uint8Array) => Sequence) {
+  constructor(clock: LaptopClock, propose: (payload: Uint8Array) => Sequence) {
     this.#clock = clock;
     this.#propose = propose;
   }

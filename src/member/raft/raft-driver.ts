@@ -18,7 +18,7 @@ import {
   type TransferOutcome,
 } from '../../raft/types.ts';
 import type { LogStore } from '../../storage/types.ts';
-import type { Clock, Timer } from '../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../system/clock.ts';
 import { ApiError, timeoutError } from '../errors.ts';
 import type { Durations } from '../monitoring/metrics/durations.ts';
 import type { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
@@ -33,7 +33,7 @@ export interface RaftDriverOptions {
   readonly store: LogStore;
   /** The number of this start. It must be durable before the driver exists. */
   readonly session: number;
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly network: Pick<Network, 'send'>;
   readonly recorder: Pick<TraceRecorder, 'stepped' | 'sent' | 'stored'>;
   /** Gets the duration of each durable write. */

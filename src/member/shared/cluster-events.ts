@@ -1,5 +1,5 @@
 import type { Notice } from '../../api/contract.ts';
-import type { Clock, Timer } from '../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../system/clock.ts';
 import type { ApiError } from '../errors.ts';
 import { Emitter, Throttle } from './emitter.ts';
 import type { MemberEvents } from './member-events.ts';
@@ -14,7 +14,7 @@ export class ClusterEvents {
   /** This member cannot continue, for example because its log cannot be written. The process must end. Emitted once. */
   readonly halted = new Emitter<ApiError>();
 
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #member: MemberEvents;
   readonly #stretch: (intervalMs: number) => number;
   readonly #status: Throttle;
@@ -22,7 +22,7 @@ export class ClusterEvents {
   #isOver = false;
 
   /** @param stretch lengthens an interval in a large cluster, whose status is long */
-  constructor(clock: Clock, member: MemberEvents, stretch = (intervalMs: number): number => intervalMs) {
+  constructor(clock: LaptopClock, member: MemberEvents, stretch = (intervalMs: number): number => intervalMs) {
     this.#clock = clock;
     this.#status = new Throttle(
       clock,

@@ -1,6 +1,6 @@
 import type { Events, Notice } from '../../api/contract.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { Clock } from '../../system/clock.ts';
+import type { LaptopClock } from '../../system/clock.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { Emitter, Throttle } from './emitter.ts';
 
@@ -34,7 +34,7 @@ export class MemberEvents {
   /** Notices wait here while nobody reads them, for example while the window is closed. */
   readonly #pendingNotices: Notice[] = [];
 
-  constructor(clock: Clock) {
+  constructor(clock: LaptopClock) {
     this.#busyStatus = new Throttle(clock, busyStatusIntervalMs, () => this.statusChanged.emit());
     this.#status = new Throttle(clock, statusIntervalMs, () => this.statusChanged.emit());
   }

@@ -1,11 +1,11 @@
-import { nextTurn, type Clock } from '../../system/clock.ts';
+import { nextTurn, type LaptopClock } from '../../system/clock.ts';
 
 /**
  * Runs `steps` and pauses after each `sliceMs`, so that heartbeats and keystrokes do not wait. Returns the result of `steps`,
  * or null if `until` was true before a step.
  */
 export async function runInSlices<Step, Result>(
-  clock: Clock,
+  clock: LaptopClock,
   steps: Iterator<Step, Result>,
   sliceMs: number,
   { each, until }: { readonly each?: (step: Step) => void; readonly until?: () => boolean },

@@ -1,7 +1,7 @@
 import { makeDirectoryDurably, removeTemporaries } from '../files/durable-file.ts';
 import { DiskFullError, LogDamagedError } from '../errors.ts';
 import type { HardState, LogIndex } from '../../raft/types.ts';
-import { systemClock, type Clock } from '../../system/clock.ts';
+import { systemClock, type LaptopClock } from '../../system/clock.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { GroupCommit } from '../files/group-commit.ts';
@@ -25,7 +25,7 @@ export interface LogStoreOptions {
   /** Disk space to reserve at a time. At least half of it remains for a full disk. */
   readonly spareBytes?: number;
   readonly files?: FileLayer;
-  readonly clock?: Clock;
+  readonly clock?: LaptopClock;
   readonly onSpace?: (space: SpaceState) => void;
   readonly onSealed?: OnSealed | undefined;
   /** Time between a write and its seal. */

@@ -1,8 +1,8 @@
-import type { Clock, Timer } from '../../../src/system/clock.ts';
+import type { LaptopClock, Timer } from '../../../src/system/clock.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
 /** The clock of one member process in virtual time. Its timers stand still while the lid is closed, and end with the process. */
-export class ProcessClock implements Clock {
+export class ProcessClock implements LaptopClock {
   readonly #time: VirtualTime;
   readonly #firstDateMs: number;
   /** The virtual time at which `awakeMs` would have been 0 without any sleep. */

@@ -4,7 +4,7 @@ import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import { tagsAndLinksInSteps } from '../../../notes/markdown/note-contents.ts';
 import { tagKey, titleKey, withParentTags } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
@@ -19,7 +19,7 @@ type NoteVisitor = (note: SearchableNote, entry: IndexEntry) => void;
 const maximumTags = 1_000;
 
 export interface NoteIndexOptions extends TextSources {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
 }
 
 /** The tags and links of all notes. A text is read at the first question about it, so starting and typing cost nothing. */

@@ -8,7 +8,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { linkOwners, outdatedTitles, type NoteTitles } from '../../../notes/text/link-owners.ts';
 import { titleInLink, titleKey, type NoteLink } from '../../../notes/text/tags-and-links.ts';
 import { limits, type Command, type NoteId } from '../../../notes/types.ts';
-import { backgroundDelay, type Clock } from '../../../system/clock.ts';
+import { backgroundDelay, type LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -18,7 +18,7 @@ import { localTexts, sliceMs } from './local-texts.ts';
 import type { NoteIndex } from './note-index.ts';
 
 export interface NoteLinksOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly notes: Pick<NotesState, 'texts' | 'document' | 'deletedNotes' | 'titlesOf' | 'rules'>;
   readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'rename' | 'edit'>;
   readonly noteIndex: Pick<NoteIndex, 'linksTo'>;

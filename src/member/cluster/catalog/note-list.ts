@@ -5,14 +5,14 @@ import { previewOf } from '../../../notes/state/note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId, NoteSummary } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
-import { systemClock, type Clock } from '../../../system/clock.ts';
+import { systemClock, type LaptopClock } from '../../../system/clock.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { commentHashes } from './comment-hashes.ts';
 import type { Documents } from '../editing/documents.ts';
 
 export interface NoteListOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly self: MemberId;
   readonly notes: NotesState;
   readonly documents: Documents;

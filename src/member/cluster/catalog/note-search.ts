@@ -2,13 +2,13 @@ import type { SearchHit } from '../../../api/contract.ts';
 import { SearchCache } from '../../../notes/search/search-cache.ts';
 import { searchNotes, type FoundNote } from '../../../notes/search/search-notes.ts';
 import { searchWords, wordRanges } from '../../../notes/search/words.ts';
-import type { Clock, Timer } from '../../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { NoteList } from './note-list.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
 export interface NoteSearchOptions extends TextSources {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly noteList: Pick<NoteList, 'line'>;
 }
 

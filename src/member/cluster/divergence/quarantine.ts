@@ -1,7 +1,7 @@
 import type { Network } from '../../../network/network.ts';
 import { asLogIndex, numberLimit, type MemberId } from '../../../raft/types.ts';
 import type { StoredSnapshot } from '../../../storage/types.ts';
-import { backgroundDelay, type Clock, type Timer } from '../../../system/clock.ts';
+import { backgroundDelay, type LaptopClock, type Timer } from '../../../system/clock.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { Emitter } from '../../shared/emitter.ts';
@@ -9,7 +9,7 @@ import type { Snapshots } from '../../disk/snapshots.ts';
 import type { Divergence, WrongDigest } from './divergence.ts';
 
 export interface QuarantineOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly consensus: Pick<Consensus, 'status' | 'transferLeadership'>;
   readonly divergence: Pick<Divergence, 'resumeDiverged' | 'holdersOf' | 'differs'>;
   readonly snapshots: Pick<Snapshots, 'newestIndex' | 'want' | 'transfers' | 'distrust' | 'keepOnly'>;

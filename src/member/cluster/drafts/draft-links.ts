@@ -2,13 +2,13 @@ import type { Network } from '../../../network/network.ts';
 import type { DraftMessage } from '../../../notes/drafts/messages.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import { DecodeError } from '../../../wire/checks.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import type { Disk } from '../../disk/disk.ts';
 import { decodeDraftMessage, encodeDraftMessage } from './draft-codec.ts';
 import { PartChannel, type PartFrame } from './part-channel.ts';
 
 export interface DraftLinksOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly network: Pick<Network, 'send'>;
   readonly disk: Pick<Disk, 'status'>;
 }

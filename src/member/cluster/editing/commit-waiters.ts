@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../notes/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import type { ApiError } from '../../errors.ts';
 
 interface CommitWaiter {
@@ -11,10 +11,10 @@ interface CommitWaiter {
 
 /** The callers that wait until a majority has their change of a note. */
 export class CommitWaiters {
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #waiters = new Map<NoteId, Set<CommitWaiter>>();
 
-  constructor(clock: Clock) {
+  constructor(clock: LaptopClock) {
     this.#clock = clock;
   }
 

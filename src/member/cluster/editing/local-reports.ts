@@ -1,6 +1,6 @@
 import type { LocalEvent } from '../../../notes/laptop/host.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import { Emitter } from '../../shared/emitter.ts';
@@ -9,7 +9,7 @@ import { CommitWaiters } from './commit-waiters.ts';
 import type { NoteListChanges } from './note-list-changes.ts';
 
 export interface LocalReportsOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly noteList: Pick<NoteListChanges, 'changed' | 'binChanged'>;
   readonly events: Pick<ClusterEvents, 'notice' | 'updateCounters'>;
   readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;

@@ -3,13 +3,13 @@ import type { Events } from '../../../api/contract.ts';
 import { remoteClientId } from '../../../notes/session/local-document.ts';
 import { DoubleMends, type EditSource } from '../../../notes/text/double-mends.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { Documents, LocalNote } from './documents.ts';
 
 export interface MendWatchOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly self: string;
   readonly documents: Pick<Documents, 'local' | 'edit'>;
   readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;

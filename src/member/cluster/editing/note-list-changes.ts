@@ -1,5 +1,5 @@
 import type { NoteId } from '../../../notes/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { Emitter, Throttle } from '../../shared/emitter.ts';
 import type { MemberEvents, NoteListChange } from '../../shared/member-events.ts';
 
@@ -18,7 +18,7 @@ export class NoteListChanges {
   readonly #changed = new Set<NoteId>();
   #replaced = false;
 
-  constructor(clock: Clock, { binChanged }: Pick<MemberEvents, 'binChanged'>) {
+  constructor(clock: LaptopClock, { binChanged }: Pick<MemberEvents, 'binChanged'>) {
     this.#throttle = new Throttle(clock, intervalMs, () => this.#report());
     this.#binThrottle = new Throttle(clock, intervalMs, () => binChanged.emit());
   }

@@ -7,7 +7,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { insertedRanges } from '../../../notes/text/inserted-ranges.ts';
 import { mapSelection, type TextSelection } from '../../../notes/text/selections.ts';
 import type { MemberId } from '../../../raft/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import { Throttle } from '../../shared/emitter.ts';
@@ -15,7 +15,7 @@ import type { MemberEvents } from '../../shared/member-events.ts';
 import type { Documents, LocalNote } from './documents.ts';
 
 export interface PresenceOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly self: MemberId;
   readonly notes: Pick<NotesState, 'document' | 'history' | 'clock'>;
   readonly documents: Pick<Documents, 'local'>;

@@ -4,7 +4,7 @@ import type { NoteId } from '../../../notes/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import type { FoundTextRecord, FoundTextStore } from '../../../storage/found-text-store.ts';
-import { backgroundDelay, type Clock } from '../../../system/clock.ts';
+import { backgroundDelay, type LaptopClock } from '../../../system/clock.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
@@ -16,7 +16,7 @@ export interface FoundFolder {
 }
 
 export interface RejectedTextsOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly found: FoundFolder;
   readonly directory: Pick<MemberDirectory, 'clusterName'>;
   readonly events: Pick<ClusterEvents, 'isOver' | 'updateStatus'>;

@@ -5,7 +5,7 @@ import { listIfPresent } from '../../../storage/archive.ts';
 import { errorCode, isDiskFull } from '../../../storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../../storage/files/durable-file.ts';
 import { nodeFiles, readWhole, type FileLayer } from '../../../storage/files/file-layer.ts';
-import { systemClock, type Clock, type Timer } from '../../../system/clock.ts';
+import { systemClock, type LaptopClock, type Timer } from '../../../system/clock.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -28,7 +28,7 @@ export class AttachmentStore {
   readonly changed = new Emitter<string>();
   readonly #folder: string;
   readonly #files: FileLayer;
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #entries = new Map<string, StoredAttachment>();
   readonly #writes = new SerialQueue();
   #bytes = 0;
@@ -36,7 +36,7 @@ export class AttachmentStore {
   #indexTimer: Timer | null = null;
   #isClosed = false;
 
-  constructor(folder: string, files: FileLayer = nodeFiles, clock: Clock = systemClock) {
+  constructor(folder: string, files: FileLayer = nodeFiles, clock: LaptopClock = systemClock) {
     this.#clock = clock;
     this.#folder = folder;
     this.#files = files;

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Divergence } from '../divergence/divergence.ts';
 import { ApiError, messageOf } from '../../errors.ts';
@@ -7,7 +7,7 @@ import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import type { ImageUsage } from './image-usage.ts';
 
 export interface ImageCleanupOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly attachments: AttachmentStore;
   readonly consensus: Pick<Consensus, 'read'>;
   readonly divergence: Pick<Divergence, 'hasDiverged'>;

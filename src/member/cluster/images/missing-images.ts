@@ -1,4 +1,4 @@
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { messageOf } from '../../errors.ts';
 import type { ImageFetcher } from './image-fetcher.ts';
@@ -21,7 +21,13 @@ export class MissingImages {
   readonly #candidates = new Set<string>();
   readonly #scans: readonly DelayedScan[];
 
-  constructor(clock: Clock, store: AttachmentStore, holders: ImageHolders, usage: ImageUsage, fetcher: ImageFetcher) {
+  constructor(
+    clock: LaptopClock,
+    store: AttachmentStore,
+    holders: ImageHolders,
+    usage: ImageUsage,
+    fetcher: ImageFetcher,
+  ) {
     this.#store = store;
     this.#holders = holders;
     this.#fetcher = fetcher;
@@ -60,12 +66,12 @@ export class MissingImages {
 
 /** Runs a scan some time after `ask`. Runs never overlap. */
 class DelayedScan {
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #delayMs: number;
   readonly #scan: () => Promise<void>;
   #state: 'idle' | 'planned' | 'running' | 'outdated' = 'idle';
 
-  constructor(clock: Clock, delayMs: number, scan: () => Promise<void>) {
+  constructor(clock: LaptopClock, delayMs: number, scan: () => Promise<void>) {
     this.#clock = clock;
     this.#delayMs = delayMs;
     this.#scan = scan;

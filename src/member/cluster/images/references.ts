@@ -4,7 +4,7 @@ import { attachmentsIn, maxAddressLength } from '../../../api/attachments/attach
 import { earlierPassages, type NotePast } from '../../../notes/revisions/versions.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 
 /** Yields names of attachments after each short step of work. */
@@ -17,7 +17,7 @@ const cache = new WeakMap<Text | NotePast['revisions'], readonly string[]>();
 
 /** Runs a scan in slices. With `candidates`, returns only these, and ends as soon as all of them are found. */
 export async function collectReferences(
-  clock: Clock,
+  clock: LaptopClock,
   scan: ReferenceScan,
   candidates?: ReadonlySet<string>,
 ): Promise<Set<string>> {

@@ -11,7 +11,7 @@ import type {
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { isMember } from '../../../raft/configuration.ts';
 import type { ConfigurationEntry, MemberId, SnapshotMetadata } from '../../../raft/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { ConnectedPeers } from './peers/connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from './peers/member-directory.ts';
@@ -30,7 +30,7 @@ import { Readmissions } from './recovery/readmissions.ts';
 import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './joining/signed-admissions.ts';
 
 export interface AdmissionsOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly identity: ClusterIdentity;
   readonly network: Network;
   readonly notes: NotesState;

@@ -21,10 +21,10 @@ import type { SerialQueue } from '../../shared/serial-queue.ts';
 import { noteLine } from '../../cluster/catalog/note-list.ts';
 import { readNotes, type ReadableNotes } from '../../disk/salvage-notes.ts';
 import { savedSessions } from '../../../notes/session/outbox-records.ts';
-import type { Clock, Timer } from '../../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../../system/clock.ts';
 
 export interface KeptCopiesOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>;
   readonly record: MemberRecord;
   readonly events: Pick<MemberEvents, 'updateStatus'>;

@@ -5,7 +5,7 @@ import { limits } from '../../../notes/types.ts';
 import { wholePairsLength } from '../../../notes/text/unicode.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import type { FoundTextRecord, FoundTextStore } from '../../../storage/found-text-store.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { AttachmentStore } from '../../cluster/images/attachment-store.ts';
 import { identifyAs } from '../../cluster/images/identify-image.ts';
@@ -14,7 +14,7 @@ import type { MemberEvents } from '../../shared/member-events.ts';
 import { committedIndex } from '../../raft/proposals.ts';
 
 export interface FoundTextsOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly texts: FoundTextStore;
   readonly directory: Pick<DataDirectory, 'foundPath' | 'files'>;
   readonly events: MemberEvents;

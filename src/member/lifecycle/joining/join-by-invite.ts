@@ -5,7 +5,7 @@ import type { Invitation, InviteAnswer, KnownMember } from '../../../network/typ
 import { fitName } from '../../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
 import type { MemberId } from '../../../raft/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
 import { pause, type Approval } from './join-by-request.ts';
 import { ApiError } from '../../errors.ts';
@@ -38,7 +38,7 @@ const maxNearby = 8;
 export class JoinByInvite {
   readonly clusterName: string;
   readonly inviter: string;
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #random: Randomness;
   readonly #network: Pick<Network, 'joinByInvite' | 'nearby'>;
   readonly #invitation: Invitation;
@@ -51,7 +51,7 @@ export class JoinByInvite {
       random,
       network,
     }: {
-      readonly clock: Clock;
+      readonly clock: LaptopClock;
       readonly random: Randomness;
       readonly network: Pick<Network, 'joinByInvite' | 'nearby'>;
     },

@@ -4,7 +4,7 @@ import type { Network } from '../../../network/network.ts';
 import type { JoinAnswer, NearbyPeer } from '../../../network/types.ts';
 import { fitName } from '../../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
 import { mostMembers } from '../../cluster/membership/joining/member-limit.ts';
 import { ApiError } from '../../errors.ts';
@@ -29,7 +29,7 @@ const maxHelloAddresses = 3;
 export class JoinByRequest {
   readonly clusterName: string;
   readonly sinceMs: number;
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #random: Randomness;
   readonly #network: Network;
   readonly #clusterId: string;
@@ -39,7 +39,7 @@ export class JoinByRequest {
   #code: string | null = null;
 
   constructor(
-    { clock, random, network }: { readonly clock: Clock; readonly random: Randomness; readonly network: Network },
+    { clock, random, network }: { readonly clock: LaptopClock; readonly random: Randomness; readonly network: Network },
     via: NearbyPeer,
     cluster: { id: string; name: string },
     onChange: () => void,
@@ -123,7 +123,7 @@ function failureIn(answer: JoinAnswer | null): Failure {
   return answer.reason === 'other-epoch' ? 'other-cluster' : answer.reason;
 }
 
-export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
+export function pause(clock: LaptopClock, ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const timer = clock.after(ms, done);
     signal.addEventListener('abort', done, { once: true });

@@ -1,7 +1,7 @@
 import type { InvitationLine, Phase } from '../../../api/contract.ts';
 import type { Network } from '../../../network/network.ts';
 import type { NearbyPeer } from '../../../network/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
 import { ApiError } from '../../errors.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
@@ -25,7 +25,7 @@ export interface ClusterEntry {
 }
 
 export interface JoiningOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly random: Randomness;
   readonly record: MemberRecord;
   readonly network: Network;

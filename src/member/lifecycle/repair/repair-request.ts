@@ -2,7 +2,7 @@ import type { RepairStep } from '../../../api/contract.ts';
 import type { Network } from '../../../network/network.ts';
 import type { JoinAnswer, KnownMember, Removed } from '../../../network/types.ts';
 import { fitName } from '../../../notes/text/names.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { type Approval, pause } from '../joining/join-by-request.ts';
 import { fingerprint } from '../../shared/names.ts';
 
@@ -21,7 +21,7 @@ const longestPauseMs = 6_000;
  * determines the notes that this laptop receives.
  */
 export class RepairRequest {
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #network: Pick<Network, 'askForRepair' | 'nearby'>;
   readonly #clusterId: string;
   readonly #epoch: number | undefined;
@@ -31,7 +31,7 @@ export class RepairRequest {
   #step: RepairStep;
 
   constructor(
-    clock: Clock,
+    clock: LaptopClock,
     network: Pick<Network, 'askForRepair' | 'nearby'>,
     { clusterId, epoch }: { readonly clusterId: string; readonly epoch: number | undefined },
     others: readonly KnownMember[],

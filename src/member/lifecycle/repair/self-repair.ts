@@ -5,7 +5,7 @@ import { asMemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { moveToArchive, unusedDamagedPath, unusedLeftPath } from '../../../storage/archive.ts';
 import type { KeptCopyRecord, MemberAddress, MemberFile, RepairRecord } from '../../../storage/types.ts';
-import type { Clock } from '../../../system/clock.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import { ApiError } from '../../errors.ts';
 import type { Approval } from '../joining/join-by-request.ts';
@@ -16,7 +16,7 @@ import { createEmptyLog } from '../cluster-bootstrap.ts';
 import { RepairRequest, type RepairOutcome } from './repair-request.ts';
 
 export interface SelfRepairOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly directory: DataDirectory;
   readonly record: MemberRecord;
   readonly network: Pick<Network, 'askForRepair' | 'nearby'>;

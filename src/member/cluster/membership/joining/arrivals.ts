@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../../../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../../../system/clock.ts';
 
 /** A single laptop waits this long for a second one. */
 const aloneMs = 300;
@@ -12,12 +12,12 @@ const longestMs = 6_000;
  * and the others after 33 s.
  */
 export class Arrivals {
-  readonly #clock: Clock;
+  readonly #clock: LaptopClock;
   readonly #waiting: (() => void)[] = [];
   #timer: Timer | undefined;
   #latestMs = 0;
 
-  constructor(clock: Clock) {
+  constructor(clock: LaptopClock) {
     this.#clock = clock;
   }
 

@@ -1,7 +1,7 @@
 import type { Results } from '../../../../api/contract.ts';
 import { isMember, membersOf } from '../../../../raft/configuration.ts';
 import type { MemberId } from '../../../../raft/types.ts';
-import type { Clock } from '../../../../system/clock.ts';
+import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { AdmissionRecord, Guest } from './admission-record.ts';
@@ -12,7 +12,7 @@ const mostFormer = 100;
 const transferTimeoutMs = 1_500;
 
 export interface GuestsOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly self: MemberId;
   readonly record: AdmissionRecord;
   readonly consensus: Pick<Consensus, 'status' | 'change' | 'transferLeadership'>;

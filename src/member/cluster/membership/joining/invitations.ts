@@ -7,7 +7,7 @@ import { isOpen, type Invite } from '../../../../notes/state/invite-table.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { limits as notesLimits } from '../../../../notes/types.ts';
 import type { MemberId } from '../../../../raft/types.ts';
-import type { Clock, Timer } from '../../../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../../../system/clock.ts';
 import type { Randomness } from '../../../../system/randomness.ts';
 import { ApiError } from '../../../errors.ts';
 import { fingerprint } from '../../../shared/names.ts';
@@ -19,7 +19,7 @@ import type { Guests } from './guests.ts';
 import type { JoinApprovals } from './join-approvals.ts';
 
 export interface InvitationsOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly random: Randomness;
   readonly clusterId: string;
   readonly network: Pick<Network, 'self'>;

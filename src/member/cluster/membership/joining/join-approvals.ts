@@ -4,7 +4,7 @@ import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { fitName } from '../../../../notes/text/names.ts';
 import { membersOf } from '../../../../raft/configuration.ts';
 import { asMemberId, type ConfigurationChange, type MemberId } from '../../../../raft/types.ts';
-import type { Clock } from '../../../../system/clock.ts';
+import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
@@ -18,7 +18,7 @@ import { JoinRequests } from './join-requests.ts';
 import { mostMembers } from './member-limit.ts';
 
 export interface JoinApprovalsOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly self: MemberId;
   readonly notes: Pick<NotesState, 'register' | 'featureLevel'>;
   readonly consensus: Consensus;

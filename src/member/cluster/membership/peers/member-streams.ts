@@ -1,6 +1,6 @@
 import type { Network } from '../../../../network/network.ts';
 import type { MemberId } from '../../../../raft/types.ts';
-import type { Clock, Timer } from '../../../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../../../system/clock.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { ClusterEvents } from '../../../shared/cluster-events.ts';
 import { Emitter } from '../../../shared/emitter.ts';
@@ -14,7 +14,7 @@ const lastEntriesMs = 1_000;
 const introductionDelayMs = 2_000;
 
 export interface MemberStreamsOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly network: Pick<Network, 'self' | 'setMembers' | 'announce'>;
   readonly consensus: Pick<Consensus, 'status'>;
   readonly directory: Pick<MemberDirectory, 'peers' | 'membershipFrame'>;

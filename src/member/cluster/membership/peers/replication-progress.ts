@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { PeerFrame } from '../../../../network/types.ts';
 import { membersOf } from '../../../../raft/configuration.ts';
 import { asLogIndex, type MemberId, type RaftStatus } from '../../../../raft/types.ts';
-import type { Clock } from '../../../../system/clock.ts';
+import type { LaptopClock } from '../../../../system/clock.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { ClusterEvents } from '../../../shared/cluster-events.ts';
 import { Throttle } from '../../../shared/emitter.ts';
@@ -23,7 +23,7 @@ export class ReplicationProgress {
   #mustTell = false;
 
   constructor(
-    clock: Clock,
+    clock: LaptopClock,
     consensus: Pick<Consensus, 'status'>,
     peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'stretch'>,
     events: Pick<ClusterEvents, 'updateCounters'>,

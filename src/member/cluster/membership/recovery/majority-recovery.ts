@@ -8,7 +8,7 @@ import type { Command } from '../../../../notes/types.ts';
 import { isMember, membersOf, quorumOf } from '../../../../raft/configuration.ts';
 import { asMemberId, type MemberId } from '../../../../raft/types.ts';
 import type { RecoveryFacts } from '../../../../storage/types.ts';
-import type { Clock } from '../../../../system/clock.ts';
+import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { Absences } from './absences.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
@@ -18,7 +18,7 @@ import { fingerprint } from '../../../shared/names.ts';
 import { decodeFacts, encodeFacts, type RecoveryPlan } from './recovery-facts.ts';
 
 export interface MajorityRecoveryOptions {
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
   readonly identity: ClusterIdentity;
   readonly network: Pick<Network, 'self' | 'nearby'>;
   readonly notes: Pick<NotesState, 'register'>;

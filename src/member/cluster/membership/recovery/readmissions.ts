@@ -1,6 +1,6 @@
 import type { JoinAnswer, JoinRequest } from '../../../../network/types.ts';
 import type { MemberId } from '../../../../raft/types.ts';
-import type { Clock } from '../../../../system/clock.ts';
+import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
@@ -14,7 +14,7 @@ export interface ReadmissionsOptions {
   readonly recovery: Pick<MajorityRecovery, 'mayReturn'>;
   readonly directory: Pick<MemberDirectory, 'approvalFor' | 'introduce'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast'>;
-  readonly clock: Clock;
+  readonly clock: LaptopClock;
 }
 
 /** For each step. Without a majority, the member gets its answer after this time. */
