@@ -3,13 +3,13 @@ import { isLogWriter, newestStamp, type Clock, type Stamp } from '../stamps/cloc
 import { derivedId, type LineId, type StampedLine } from '../stamps/lines.ts';
 import { mergeVersions } from '../stamps/merge.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
-import { alignColumns } from './columns.ts';
+import { alignColumns } from './lines/columns.ts';
 import { findingsOfKind, type MergeFinding } from '../stamps/findings.ts';
-import { pairMoves } from './moves.ts';
-import { arrangeGaps, doubtStrays, followMoves, parentsOnSides } from './new-lines.ts';
-import { changedPassages } from './passages.ts';
-import { align, type LinePlace } from './places.ts';
-import { settlePassage, type Signer } from './settle-passage.ts';
+import { pairMoves } from './lines/moves.ts';
+import { arrangeGaps, doubtStrays, followMoves, parentsOnSides } from './lines/new-lines.ts';
+import { changedPassages } from './passages/passages.ts';
+import { align, type LinePlace } from './places/places.ts';
+import { settlePassage, type Signer } from './passages/settle-passage.ts';
 import { Effort } from './words/effort.ts';
 
 export interface FineMerge {

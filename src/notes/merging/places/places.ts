@@ -1,11 +1,11 @@
 /** The lines of both sides in the order of the merge. Each rule of the finer merge works on this list. */
-import type { Stamp } from '../stamps/clock.ts';
-import type { EarlierLine } from '../stamps/earlier-lines.ts';
-import { sameEdit, type LineId, type StampedLine } from '../stamps/lines.ts';
-import { alignLines, type AlignedLine } from '../stamps/merge.ts';
-import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
+import type { Stamp } from '../../stamps/clock.ts';
+import type { EarlierLine } from '../../stamps/earlier-lines.ts';
+import { sameEdit, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import { alignLines, type AlignedLine } from '../../stamps/merge.ts';
+import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
 import { Bases } from './bases.ts';
-import type { Both } from './words/merge-words.ts';
+import type { Both } from '../words/merge-words.ts';
 
 export type Side = 0 | 1;
 export const sides = [0, 1] as const;

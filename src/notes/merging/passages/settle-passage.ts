@@ -1,13 +1,13 @@
-import { isLogWriter, type Stamp } from '../stamps/clock.ts';
-import { derivedId, type EditName, type StampedLine } from '../stamps/lines.ts';
-import { mayHaveCriticMarks, withoutCriticMarks } from '../text/critic-marks.ts';
-import { quoteVersion, type VersionAuthor } from '../text/second-version.ts';
+import { isLogWriter, type Stamp } from '../../stamps/clock.ts';
+import { derivedId, type EditName, type StampedLine } from '../../stamps/lines.ts';
+import { mayHaveCriticMarks, withoutCriticMarks } from '../../text/critic-marks.ts';
+import { quoteVersion, type VersionAuthor } from '../../text/second-version.ts';
 import { withComments } from './comments.ts';
 import type { Passage } from './passages.ts';
-import { otherSide, vacate } from './places.ts';
-import type { Effort } from './words/effort.ts';
-import { mergeLine } from './words/merge-line.ts';
-import { agreed, continuation, type Both, type MergedText } from './words/merge-words.ts';
+import { otherSide, vacate } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { mergeLine } from '../words/merge-line.ts';
+import { agreed, continuation, type Both, type MergedText } from '../words/merge-words.ts';
 
 /** Returns the name and time for the heading of a second version. */
 export type Signer = (edit: EditName) => VersionAuthor;

@@ -2,15 +2,15 @@
  * Comments take no part in the merge of words, so they never cause two versions. Their marks are taken out of the texts, merged as a
  * set, and put into each version of the result.
  */
-import { numbering, threadsOf } from '../text/comment-threads.ts';
-import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../text/critic-marks.ts';
-import { groupBy } from './group-by.ts';
-import { otherSide, type Side } from './places.ts';
-import type { Effort } from './words/effort.ts';
-import { splitMarker } from './words/line-syntax.ts';
-import type { Both, MergedText } from './words/merge-words.ts';
-import { tokensOf } from './words/tokens.ts';
-import { wordChanges } from './words/word-changes.ts';
+import { numbering, threadsOf } from '../../text/comment-threads.ts';
+import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../../text/critic-marks.ts';
+import { groupBy } from '../places/group-by.ts';
+import { otherSide, type Side } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { splitMarker } from '../words/line-syntax.ts';
+import type { Both, MergedText } from '../words/merge-words.ts';
+import { tokensOf } from '../words/tokens.ts';
+import { wordChanges } from '../words/word-changes.ts';
 
 interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
   /** The same for this mark in each text that has it. */

@@ -1,10 +1,10 @@
 /** If a side has split or joined lines, these lines are merged as one text. */
-import type { StampedLine } from '../stamps/lines.ts';
-import { newLine, otherSide, sides, type AlignedLines, type LinePlace, type Side } from './places.ts';
-import type { Effort } from './words/effort.ts';
-import { isBlank } from './words/line-syntax.ts';
-import type { Both } from './words/merge-words.ts';
-import { WordBag } from './words/word-bag.ts';
+import type { StampedLine } from '../../stamps/lines.ts';
+import { newLine, otherSide, sides, type AlignedLines, type LinePlace, type Side } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { isBlank } from '../words/line-syntax.ts';
+import type { Both } from '../words/merge-words.ts';
+import { WordBag } from '../words/word-bag.ts';
 
 /** Lines that both sides changed. Mostly, each side has one. */
 export interface Passage {

@@ -1,9 +1,9 @@
-import { hasSeen, sameStamp, type Stamp } from '../stamps/clock.ts';
-import type { EarlierLine } from '../stamps/earlier-lines.ts';
-import { sameEdit, type LineId, type StampedLine } from '../stamps/lines.ts';
-import type { StampedNote } from '../stamps/stamped-note.ts';
+import { hasSeen, sameStamp, type Stamp } from '../../stamps/clock.ts';
+import type { EarlierLine } from '../../stamps/earlier-lines.ts';
+import { sameEdit, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import type { StampedNote } from '../../stamps/stamped-note.ts';
 import { groupBy } from './group-by.ts';
-import type { Both } from './words/merge-words.ts';
+import type { Both } from '../words/merge-words.ts';
 
 /** Finds the text from which both sides changed a line, among the earlier texts that they keep. */
 export class Bases {

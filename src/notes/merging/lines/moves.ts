@@ -1,12 +1,12 @@
 /** A move is a deletion and an insertion. Pairing them by text lets the other side's change or deletion apply at the new place. */
-import type { EarlierLine } from '../stamps/earlier-lines.ts';
-import { sameEdit, type EditName } from '../stamps/lines.ts';
-import { groupBy } from './group-by.ts';
-import { newLine, otherSide, sides, vacate, type AlignedLines, type LinePlace, type Side } from './places.ts';
-import type { Effort } from './words/effort.ts';
-import { splitMarker } from './words/line-syntax.ts';
-import { saysSomething } from './words/merge-line.ts';
-import { WordBag } from './words/word-bag.ts';
+import type { EarlierLine } from '../../stamps/earlier-lines.ts';
+import { sameEdit, type EditName } from '../../stamps/lines.ts';
+import { groupBy } from '../places/group-by.ts';
+import { newLine, otherSide, sides, vacate, type AlignedLines, type LinePlace, type Side } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { splitMarker } from '../words/line-syntax.ts';
+import { saysSomething } from '../words/merge-line.ts';
+import { WordBag } from '../words/word-bag.ts';
 
 /** The share of their words that two lines must have in common. */
 const leastLikeness = 0.6;

@@ -1,9 +1,9 @@
 /** Puts new lines where their authors meant them to be. */
-import type { Stamp } from '../stamps/clock.ts';
-import { groupBy } from './group-by.ts';
-import { newLine, otherSide, sides, type AlignedLines, type LinePlace } from './places.ts';
-import { isBlank, isFence, isHeading, isListItem, parentsOf } from './words/line-syntax.ts';
-import { saysSomething } from './words/merge-line.ts';
+import type { Stamp } from '../../stamps/clock.ts';
+import { groupBy } from '../places/group-by.ts';
+import { newLine, otherSide, sides, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { isBlank, isFence, isHeading, isListItem, parentsOf } from '../words/line-syntax.ts';
+import { saysSomething } from '../words/merge-line.ts';
 
 /** For each side, the parent of each of its lines. See `parentsOf`. */
 export type Parents = readonly ReadonlyMap<LinePlace, LinePlace | undefined>[];

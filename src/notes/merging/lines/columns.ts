@@ -1,6 +1,6 @@
 /** If a side has added, removed or moved columns, the rows of the other side get the new columns before they are merged. */
-import { otherSide, sides, vacate, type AlignedLines, type LinePlace, type Side } from './places.ts';
-import { isRuler, rowOf, rowText } from './words/line-syntax.ts';
+import { otherSide, sides, vacate, type AlignedLines, type LinePlace, type Side } from '../places/places.ts';
+import { isRuler, rowOf, rowText } from '../words/line-syntax.ts';
 
 /** The index of a column in the base, or the name of a new one. */
 type Column = number | string;
