@@ -28,11 +28,14 @@ const secondLine = Decoration.line({ class: 'cm-second-version' });
 function decorate(view: EditorView, words: VersionWords): DecorationSet {
   const { doc } = view.state;
   const ranges: Range<Decoration>[] = [];
-  for (const { from, heading, second } of visibleVersions(view)) {
+  for (const { from, firstTo, heading, second } of visibleVersions(view)) {
     ranges.push(Decoration.widget({ widget: new Buttons(words), side: 1 }).range(heading.to));
     const last = Math.min(heading.number + second.length, doc.lineAt(view.viewport.to).number);
-    for (let { number } = doc.lineAt(Math.max(from, view.viewport.from)); number <= last; number += 1)
-      ranges.push((number < heading.number ? firstLine : secondLine).range(doc.line(number).from));
+    for (let { number } = doc.lineAt(Math.max(from, view.viewport.from)); number <= last; number += 1) {
+      const line = doc.line(number);
+      if (number >= heading.number) ranges.push(secondLine.range(line.from));
+      else if (line.from <= firstTo) ranges.push(firstLine.range(line.from));
+    }
   }
   return Decoration.set(ranges, true);
 }

@@ -1,16 +1,30 @@
-/** The merge that a laptop makes as a step of its own. The state machine does not use it, so it can improve in any release. */
+/**
+ * The merge that a laptop makes as a step of its own. The state machine does not use it, so it can improve in any release.
+ * docs/merge-rules.md lists the rules. Each folder uses only those below it:
+ *
+ *     lines/      rules about whole lines: moves, columns, equal and new lines
+ *     passages/   the texts that both sides changed, and their second versions
+ *     places/     each line with its text on both sides, and its base
+ *     words/      the merge of two texts by word and by cell
+ */
 import { isLogWriter, newestStamp, type Clock, type Stamp } from '../stamps/clock.ts';
+import { joinEarlier } from '../stamps/earlier-lines.ts';
+import { findingsOfKind, type MergeFinding } from '../stamps/findings.ts';
 import { derivedId, type LineId, type StampedLine } from '../stamps/lines.ts';
 import { mergeVersions } from '../stamps/merge.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { alignColumns } from './lines/columns.ts';
-import { findingsOfKind, type MergeFinding } from '../stamps/findings.ts';
+import { doubtDisplacedLines } from './lines/doubts.ts';
+import { takeBackEarlyMerges } from './lines/early-merges.ts';
 import { pairMoves } from './lines/moves.ts';
-import { arrangeGaps, doubtStrays, followMoves, parentsOnSides } from './lines/new-lines.ts';
-import { changedPassages } from './passages/passages.ts';
-import { align, type LinePlace } from './places/places.ts';
-import { settlePassage, type Signer } from './passages/settle-passage.ts';
+import { arrangeGaps, followMoves } from './lines/new-lines.ts';
+import { keepRestoredTextOnce } from './lines/restored-text.ts';
+import { withoutRepeatedQuotes } from './passages/quotes.ts';
+import { settlePassages, type Signer } from './passages/settle-passage.ts';
+import { align } from './places/align.ts';
+import { parentsOnSides, type AlignedLines, type LinePlace } from './places/places.ts';
 import { Effort } from './words/effort.ts';
+import { sides } from './words/sides.ts';
 
 export interface FineMerge {
   readonly note: StampedNote;
@@ -24,24 +38,38 @@ const mostLines = 50_000;
 export function mergeFinely(theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp, sign: Signer): FineMerge {
   if (Math.max(theirs.text.lines, own.text.lines) > mostLines)
     return { note: mergeVersions(theirs, own, nextStamp), findings: [] };
-  let places: readonly LinePlace[] = [];
+  let alignment: AlignedLines | undefined;
   const note = mergeVersions(theirs, own, nextStamp, (a, b, stamp) => {
-    const alignment = align(comesFirst(a.clock, b.clock) ? [a, b] : [b, a], stamp);
-    const effort = new Effort();
-    const moved = pairMoves(alignment, effort);
-    const parents = parentsOnSides(alignment);
-    alignColumns(alignment);
-    for (const passage of changedPassages(alignment, effort)) settlePassage(passage, stamp, sign, effort);
-    arrangeGaps(alignment);
-    followMoves(alignment, moved, parents);
-    doubtStrays(alignment, parents);
-    ({ places } = alignment);
-    return withUniqueIds(
-      places.flatMap(({ result }) => result),
-      stamp,
-    );
+    alignment = align(comesFirst(a.clock, b.clock) ? [a, b] : [b, a], stamp);
+    applyRules(alignment, sign);
+    return resultOf(alignment);
   });
-  return { note, findings: [...findingsIn(places, 'two-versions'), ...findingsIn(places, 'doubt')] };
+  // One version covers the other, so nothing was merged.
+  if (alignment === undefined) return { note, findings: [] };
+  const { places, histories } = alignment;
+  const replacedInLog = sides.flatMap((side) => histories.replacedInLog(side));
+  return {
+    note: replacedInLog.length === 0 ? note : { ...note, earlier: joinEarlier(replacedInLog, note.earlier) },
+    findings: [...findingsIn(places, 'two-versions'), ...findingsIn(places, 'doubt')],
+  };
+}
+
+function applyRules(alignment: AlignedLines, sign: Signer): void {
+  const effort = new Effort();
+  takeBackEarlyMerges(alignment, effort);
+  const moved = pairMoves(alignment, effort);
+  const parents = parentsOnSides(alignment);
+  alignColumns(alignment);
+  settlePassages(alignment, sign, effort);
+  keepRestoredTextOnce(alignment, parents, effort);
+  arrangeGaps(alignment);
+  followMoves(alignment, moved, parents);
+  doubtDisplacedLines(alignment, parents);
+}
+
+function resultOf({ places, histories, stamp }: AlignedLines): StampedLine[] {
+  const lines = places.flatMap(({ result, appended }) => [...result, ...appended]);
+  return withUniqueIds(withoutRepeatedQuotes(lines, stamp, histories), stamp);
 }
 
 /**

@@ -9,7 +9,7 @@ import { LineRuns } from './line-runs.ts';
 import { derivedId, firstIdOf, runOf } from './lines.ts';
 import type { EditName, LineId, Stamped, StampedLine } from './lines.ts';
 import { pairTexts } from './pair-lines.ts';
-import { joinRepeated, repeatedEdit } from './repeated-edits.ts';
+import { isRepeated, joinRepeated, repeatedEdit } from './repeated-edits.ts';
 import { linesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
 
@@ -97,7 +97,7 @@ function stepOf(
     const heirs = new Map(pairs.map(([i, j]) => [i, lines[j]]));
     for (const [i, line] of old.entries()) {
       const heir = heirs.get(i);
-      if (heir === undefined || (heir !== line && isWorthKeeping(line, heir)))
+      if (heir === undefined || (heir !== line && (isWorthKeeping(line, heir) || isRepeated(note.repeated, line))))
         replaced.push({ ...line, above: old[i - 1]?.id ?? idAbove(note.runs, from), until: stamp, replacedBy: edit });
     }
   }

@@ -6,7 +6,8 @@
  *     > We meet at eight.
  *     (an empty line, which ends the quote)
  *
- * If the first version has several lines, the heading ends with their number: `(↑3)`.
+ * If the first version has several lines, the heading ends with their number: `(↑3)`. A third version is another quote
+ * directly below. All these quotes have the same first version.
  */
 import type { Line, Text } from '@codemirror/state';
 import type { Splice } from './splices.ts';
@@ -23,6 +24,10 @@ export interface VersionAuthor {
 export interface TwoVersions {
   /** The start of the first version. */
   readonly from: number;
+  /** The end of the first version. */
+  readonly firstTo: number;
+  /** The quotes between the first version and this one, with a line break before each line. */
+  readonly quotesAbove: string;
   readonly heading: Line;
   /** The end of the quote, or of the empty line after it. */
   readonly to: number;
@@ -35,6 +40,10 @@ export type VersionChoice = 'first' | 'second' | 'both';
 export function quoteVersion(lines: readonly string[], { name, time }: VersionAuthor, firstLines: number): string[] {
   const heading = `**${name.trim()} · ${time}**${firstLines === 1 ? '' : ` (↑${firstLines})`}`;
   return [...[heading, ...lines].map((line) => quoteMark + line), ''];
+}
+
+export function isVersionHeading(line: string): boolean {
+  return headingPattern.test(line);
 }
 
 /** Returns the versions around a line, or null if the line is not the heading of a second version. */
@@ -50,11 +59,27 @@ export function versionsAt(text: Text, heading: Line): TwoVersions | null {
     if (!isQuoted) break;
     second.push(line.text.replace(/^> ?/, ''));
   }
-  return { from: text.line(Math.max(1, heading.number - Number(match[1] ?? 1))).from, heading, to, second };
+  let top = heading.number;
+  for (let above = headingAbove(text, top); above !== null; above = headingAbove(text, top)) top = above;
+  const from = text.line(Math.max(1, top - Number(match[1] ?? 1))).from;
+  const firstTo = Math.max(0, text.line(top).from - 1);
+  return { from, firstTo, quotesAbove: text.sliceString(firstTo, Math.max(0, heading.from - 1)), heading, to, second };
 }
 
-/** The second version is inserted again, so it also stays if someone else keeps the first one at the same moment. */
-export function keepVersion({ from, heading, to, second }: TwoVersions, choice: VersionChoice): Splice {
+/** Returns the number of the heading whose quote ends directly above a line, or null. */
+function headingAbove(text: Text, below: number): number | null {
+  const isEmptyAbove = below > 1 && text.line(below - 1).text === '';
+  for (let number = below - (isEmptyAbove ? 2 : 1); number >= 1; number -= 1) {
+    const line = text.line(number).text;
+    if (isVersionHeading(line)) return number;
+    if (!line.startsWith('>')) break;
+  }
+  return null;
+}
+
+/** The second version is inserted again, so it also stays if someone else keeps the first one at the same moment. Other quotes stay. */
+export function keepVersion({ from, quotesAbove, heading, to, second }: TwoVersions, choice: VersionChoice): Splice {
   if (choice === 'first') return { from: Math.max(0, heading.from - 1), to, insert: '' };
-  return { from: choice === 'second' ? from : heading.from, to, insert: second.join('\n') };
+  const belowFirst = heading.from - quotesAbove.length;
+  return { from: choice === 'second' ? from : belowFirst, to, insert: second.join('\n') + quotesAbove };
 }

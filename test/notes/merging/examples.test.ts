@@ -35,8 +35,8 @@ examples('changes at different places of a line both apply', [
   ['words after a replaced word', 'We meet at nine', ['{nine>ten}'], ['nine{> sharp}'], 'We meet at ten sharp', true],
   ['Chinese', '我们九点在门口集合。小博带帐篷。周日回来。', ['{九>十}'], ['周{日>一}'], '我们十点在门口集合。小博带帐篷。周一回来。'],
   ['Japanese', '九時に駅で会います。日曜日に帰ります。', ['{駅>公園}'], ['{日>月}曜'], '九時に公園で会います。月曜日に帰ります。'],
-  ['a tick and more words', '- [ ] Book the bus', ['[{ >x}]'], ['bus{> for 14}'], '- [x] Book the bus for 14'],
-  ['a tick and another first word', '- [ ] Book the bus', ['[{ >x}]'], ['{Book>Cancel}'], '- [x] Cancel the bus'],
+  ['a tick and more words', '- [ ] Book the bus', ['[{ >x}]'], ['bus{> for 14}'], '- [x] Book the bus for 14', true],
+  ['a tick and another first word', '- [ ] Book the bus', ['[{ >x}]'], ['{Book>Cancel}'], '- [x] Cancel the bus', true],
   ['a tick and an indent', '- a\n- [ ] Pack', ['[{ >x}]'], ['a\n{>  }'], '- a\n  - [x] Pack'],
   ['a tick and another number', '1. [ ] Pack', ['[{ >x}]'], ['{1>2}'], '2. [x] Pack'],
   ['a heading and another word', 'Our plan', ['{>## }Our'], ['{plan>trip}'], '## Our trip'],
@@ -55,11 +55,11 @@ examples('two insertions at one place', [
   ['are a choice if they fill one gap', 'Time: ', [' {>ten}'], [' {>eight}'], two('Time: ten', 'Time: eight')],
   ['are a choice in Chinese too', '集合时间是', ['是{>十点}'], ['是{>八点}'], two('集合时间是十点', '集合时间是八点')],
   ['stay whole in Chinese', '带帐篷。', ['。{>小安做饭。}'], ['。{>小博开车。}'], '带帐篷。小博开车。小安做饭。'],
-  ['count once if one continues the other', 'Bring tea', ['tea{> and mi}'], ['tea{> and milk}'], 'Bring tea and milk', true],
-  ['count once if both finish a word', 'Bring the mi', ['mi{>l}'], ['mi{>lk}'], 'Bring the milk', true],
-  ['stay both if they are different numbers', 'Rooms', ['s{> 10}'], ['s{> 100}'], 'Rooms 10 100', true],
+  ['are a choice if one begins like the other', 'Bring tea', ['tea{> and mi}'], ['tea{> and milk}'], two('Bring tea and mi', 'Bring tea and milk')],
+  ['are a choice if both continue a word', 'Bring the mi', ['mi{>l}'], ['mi{>lk}'], two('Bring the mil', 'Bring the milk')],
+  ['are a choice if they are different numbers', 'Rooms', ['s{> 10}'], ['s{> 100}'], two('Rooms 10', 'Rooms 100')],
   ['keep the end of the sentence last', 'We meet', ['meet{>. Bring tea}'], ['meet{> at ten}'], 'We meet at ten. Bring tea'],
-  ['in an empty task are two tasks', '- [ ] ', ['] {>Pack}'], ['] {>Cook}'], '- [ ] Cook\n- [ ] Pack'],
+  ['in an empty task are two tasks', '- [ ] ', ['] {>Pack}'], ['] {>Cook}'], '- [ ] Pack\n- [ ] Cook'],
 ]);
 
 // prettier-ignore
@@ -94,11 +94,12 @@ examples('deleted and moved lines', [
   ['a change keeps an emptied item', '- Pay 1200\n- Pack', ['{Pay 1200>}'], ['12{00>50}'], '- Pay 1250\n- Pack'],
   ['a moved task gets its tick', tasks, payFirst, ['[{ >x}] Pay'], '- [x] Pay the farm\n- [ ] Buy milk\n- [ ] Book the bus\n'],
   ['a task that the draft moved gets its tick', tasks, ['[{ >x}] Pay'], payFirst, '- [x] Pay the farm\n- [ ] Buy milk\n- [ ] Book the bus\n'],
-  ['a moved and ticked task gets new words', tasks, [...payFirst, '[{ >x}] Pay'], ['farm{> today}'], '- [x] Pay the farm today\n- [ ] Buy milk\n- [ ] Book the bus\n'],
-  ['a moved and reworded task gets its tick', tasks, [...payFirst, '{Pay>Call}'], ['[{ >x}] Pay'], '- [x] Call the farm\n- [ ] Buy milk\n- [ ] Book the bus\n', true],
+  ['a moved and ticked task gets new words', tasks, [...payFirst, '[{ >x}] Pay'], ['farm{> today}'], '- [x] Pay the farm today\n- [ ] Buy milk\n- [ ] Book the bus\n', true],
+  ['a moved and reworded task gets new words', tasks, [...payFirst, '{Pay>Call}'], ['farm{> today}'], '- [ ] Call the farm today\n- [ ] Buy milk\n- [ ] Book the bus\n', true],
+  ['a moved and reworded task does not get the tick', tasks, [...payFirst, '{Pay>Call}'], ['[{ >x}] Pay'], '- [ ] Call the farm\n- [ ] Buy milk\n- [ ] Book the bus\n- [x] Pay the farm\n', true],
   ['a cut that leaves an empty line', 'Top\nPay the farm', ['{Pay the farm>}', '{>Pay the farm\n}Top'], ['farm{> today}'], 'Pay the farm today\nTop\n'],
-  ['a moved task is deleted', tasks, payFirst, ['{- [ ] Pay the farm\n>}'], '- [ ] Buy milk\n- [ ] Book the bus\n'],
-  ['a task that the draft moved is deleted', tasks, ['{- [ ] Pay the farm\n>}'], payFirst, '- [ ] Buy milk\n- [ ] Book the bus\n'],
+  ['a deletion does not follow a move', tasks, payFirst, ['{- [ ] Pay the farm\n>}'], '- [ ] Pay the farm\n- [ ] Buy milk\n- [ ] Book the bus\n', true],
+  ['a deletion does not follow the move of a draft', tasks, ['{- [ ] Pay the farm\n>}'], payFirst, '- [ ] Pay the farm\n- [ ] Buy milk\n- [ ] Book the bus\n', true],
   ['a task that both moved is there once', tasks, payFirst, payFirst, '- [ ] Pay the farm\n- [ ] Buy milk\n- [ ] Book the bus\n'],
   ['a line of the same pattern is no move', 'Day 1 at the office\nDay 2 at the office\nEnd', ['{Day 1 at the office\n>}', 'End{>\nDay 3 at the office}'], ['1 at the office{> (Eva)}'], 'Day 1 at the office (Eva)\nDay 2 at the office\nEnd\nDay 3 at the office', true],
   ['a new item follows its moved section', '# Food\n- tea\n# Gear\n- tent\n# End', ['{# Food\n- tea\n>}', '{># Food\n- tea\n}# End'], ['tea{>\n- milk}'], '# Gear\n- tent\n# Food\n- tea\n- milk\n# End'],
@@ -124,9 +125,9 @@ examples('split and joined paragraphs', [
 
 // prettier-ignore
 examples('new lines at one place', [
-  ['equal lines count once', 'List', ['t{>\nmilk}'], ['t{>\nmilk}'], 'List\nmilk'],
-  ['an equal item counts once', '- tea', ['a{>\n- milk}'], ['a{>\n- eggs\n- milk\n\nEnd}'], '- tea\n- eggs\n- milk\n\nEnd'],
-  ['an equal heading counts once', 'Top', ['p{>\n\n## Notes\n- one}'], ['p{>\n\n## Notes\n\ntwo}'], 'Top\n\n## Notes\n- one\n\ntwo'],
+  ['equal lines count once', 'List', ['t{>\nmilk}'], ['t{>\nmilk}'], 'List\nmilk', true],
+  ['an equal item counts once', '- tea', ['a{>\n- milk}'], ['a{>\n- eggs\n- milk\n\nEnd}'], '- tea\n- eggs\n- milk\n\nEnd', true],
+  ['an equal heading counts once', 'Top', ['p{>\n\n## Notes\n- one}'], ['p{>\n\n## Notes\n\ntwo}'], 'Top\n\n## Notes\n- one\n\ntwo', true],
   ['an item stays in front of a new section', '# Food\n- tea', ['tea{>\n\n# Gear\n- milk}'], ['tea{>\n- milk}'], '# Food\n- tea\n- milk\n\n# Gear\n- milk'],
   ['blocks of code stay whole', 'Top', ['p{>\n```\na\n```}'], ['p{>\n```\nb\n```\n# End}'], 'Top\n```\na\n```\n```\nb\n```\n# End'],
 ]);
@@ -139,8 +140,8 @@ const withPaid = ['who,paid,owes', '---,---,---', 'Ana,5,12', 'Bo,0,30'];
 
 // prettier-ignore
 examples('tables', [
-  ['different cells of a row', costs, ['{Ana>Eva}'], ['{12>15}'], costs.replace('Ana | 12', 'Eva | 15')],
-  ['the same cell', costs, ['{30>31}'], ['{30>32}', '{Bo>Eva}'], costs.replace('| Bo | 30 |', two('| Eva | 31 |', '| Eva | 32 |'))],
+  ['different cells of a row', table('bus,12,open'), ['{open>paid}'], ['{12>15}'], table('bus,15,paid')],
+  ['the same cell', costs, ['{30>31}'], ['{30>32}'], costs.replace('| Bo | 30 |', two('| Bo | 31 |', '| Bo | 32 |'))],
   ['the same empty cell', table('a,b', '-,-', 'x,'), ['x | {>1}'], ['x | {>2}'], `${table('a,b', '-,-')}\n${two('| x | 1 |', '| x | 2 |')}`],
   ['spaces that align a column', costs, ['12{>   }'], ['{12>15}'], costs.replace('12', '15')],
   ['two changes of the ruler', costs, ['{--->-----}'], ['{--->:--:}'], costs.replace('---', ':--:')],

@@ -142,8 +142,11 @@ function randomEdit(random: Random, note: StampedNote, word: () => string): Chan
   return ChangeSet.of(random.pick(edits)(), text.length);
 }
 
-/** Rare cases: rival or old bases, an empty result, a line that two merges quote, and a column that leaves the head but not a row. */
-const rareSeeds = [2754292258, 2477904421, 3736281919, 2067286622, 205225363, 839810829];
+/**
+ * Rare cases: rival or old bases, an empty result, a line that two merges quote, a column that leaves the head but not a row, and
+ * earlier merges that must not be taken back: on both sides at once, or of a joined line.
+ */
+const rareSeeds = [2754292258, 2477904421, 3736281919, 2067286622, 205225363, 839810829, 496, 1018];
 
 it('random edits of three laptops lose no word and glue none, whoever merges', () => {
   let current = 0;

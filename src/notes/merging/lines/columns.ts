@@ -1,50 +1,80 @@
-/** If a side has added, removed or moved columns, the rows of the other side get the new columns before they are merged. */
-import { otherSide, sides, vacate, type AlignedLines, type LinePlace, type Side } from '../places/places.ts';
-import { isRuler, rowOf, rowText } from '../words/line-syntax.ts';
+/**
+ * If a side has added, removed or moved columns, the rows of the other side get the new columns before they are merged.
+ *
+ *     base              side 0                   side 1            result
+ *     | who | owes |    | who | paid | owes |    | who | owes |    | who | paid | owes |
+ *     | Bo | 30 |       | Bo | 0 | 30 |          | Bo | 35 |       | Bo | 0 | 35 |
+ *                                                | Dee | 70 |      | Dee |  | 70 |
+ */
+import type { Stamp } from '../../stamps/clock.ts';
+import { textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { cellsOf, isRuler, rowOf, rowText } from '../words/line-syntax.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 
 /** The index of a column in the base, or the name of a new one. */
 type Column = number | string;
+
+/** The columns of one table. With the example above: base 0, 1; side 0 and merged 0, “paid”, 1. */
+interface Layout {
+  readonly base: readonly Column[];
+  readonly ofSides: Both<readonly Column[]>;
+  readonly merged: readonly Column[];
+}
 
 const mostColumns = 64;
 const sampledRows = 20;
 
 export function alignColumns({ orders, stamp }: AlignedLines): void {
-  const tables = [tablesOf(orders[0], 0), tablesOf(orders[1], 1)] as const;
+  const tables = forBoth((side) => tablesOf(orders[side], side));
   for (const [head, firstRows] of tables[0]) {
     const secondRows = tables[1].get(head);
-    if (secondRows === undefined || head.base === null || !head.isChanged.includes(true)) continue;
-    const rows = new Set([...firstRows, ...secondRows]);
-    const base = cellsOf(head.base).map((_, i) => i);
-    if (base.length > mostColumns || head.lines.some((line) => cellsOf(line?.text ?? '').length > mostColumns))
-      continue;
-    const [first, second] = sides.map((side) => columnsOf(head, [...rows], side));
-    if (first === undefined || second === undefined || [first, second].every((each) => isSame(each, base))) continue;
-    const merged = mergeColumns(base, first, second);
-    const inTable = [new Set(firstRows), new Set(secondRows)];
+    if (secondRows === undefined) continue;
+    const rowsOn = [new Set(firstRows), new Set(secondRows)] as const;
+    const rows = [...new Set([...firstRows, ...secondRows])];
+    const layout = changedLayout(head, rows);
+    if (layout === null) continue;
     for (const row of rows) {
-      if (!row.isChanged.includes(true)) continue;
-      const oldCells = cellsOf(row.base ?? '');
-      const oldBase = row.base;
-      const removed = row.lines.map((line) => removedCells(oldCells, cellsOf(line?.text ?? '')));
-      row.base &&= reshape(row.base, base, merged, oldCells, base)?.text ?? row.base;
-      for (const side of sides) {
-        const [line, columns] = [row.lines[side], side === 0 ? first : second];
-        if (line === null || !row.isChanged[side] || inTable[side]?.has(row) === false) continue;
-        const reshaped = reshape(line.text, columns, merged, removed[otherSide(side)] ?? [], base);
-        if (reshaped?.hasLeftovers ?? true) row.finding = 'doubt';
-        if (reshaped === null) continue;
-        row.lines[side] = { ...line, text: reshaped.text };
-        if (row.isChanged[otherSide(side)]) continue;
-        const hasOnlyNewShape =
-          !isSame(columns, base) &&
-          !row.hasOldBase &&
-          line.text !== oldBase &&
-          isSame(cellsOf(reshaped.text), cellsOf(row.base ?? ''));
-        if (hasOnlyNewShape && row.lines[otherSide(side)] === null) vacate(row);
-        else if (reshaped.text !== line.text) row.result = [{ ...line, text: reshaped.text, stamp }];
-      }
+      const changers = sides.filter((side) => row.isChanged[side] && rowsOn[side].has(row));
+      if (row.isChanged.includes(true)) alignRow(row, changers, layout, stamp);
     }
   }
+}
+
+/** Returns null if both sides have the columns of the base, or if the table is too wide. */
+function changedLayout(head: LinePlace, rows: readonly LinePlace[]): Layout | null {
+  if (head.base === null || !head.isChanged.includes(true)) return null;
+  if ([head.base, textOn(head, 0), textOn(head, 1)].some((text) => cellsOf(text).length > mostColumns)) return null;
+  const base = cellsOf(head.base).map((_, i) => i);
+  const ofSides = forBoth((side) => columnsOf(head, rows, side));
+  if (ofSides.every((columns) => isSame(columns, base))) return null;
+  return { base, ofSides, merged: mergeColumns(base, ofSides[0], ofSides[1]) };
+}
+
+/** Gives the merged columns to the base of a row, and to its text on the sides that changed it. */
+function alignRow(row: LinePlace, changers: readonly Side[], layout: Layout, stamp: Stamp): void {
+  const oldBase = row.base;
+  const oldCells = cellsOf(oldBase ?? '');
+  const removed = forBoth((side) => removedCells(oldCells, cellsOf(textOn(row, side))));
+  if (oldBase !== null) row.base = reshape(oldBase, layout.base, layout, oldCells)?.text ?? oldBase;
+  for (const side of changers) {
+    const line = row.lines[side];
+    if (line === null) continue;
+    const reshaped = reshape(line.text, layout.ofSides[side], layout, removed[otherSide(side)]);
+    if (reshaped === null || reshaped.hasLeftovers) row.finding = 'doubt';
+    if (reshaped === null) continue;
+    row.lines[side] = { ...line, text: reshaped.text };
+    // A row that both sides changed is merged later, cell by cell.
+    if (row.isChanged[otherSide(side)]) continue;
+    const isDeleted = row.lines[otherSide(side)] === null;
+    if (isDeleted && line.text !== oldBase && hasOnlyNewColumns(row, side, layout)) vacate(row);
+    else if (reshaped.text !== line.text) row.result = [{ ...line, text: reshaped.text, stamp }];
+  }
+}
+
+/** An empty cell in a new column is no change that keeps a deleted row. */
+function hasOnlyNewColumns(row: LinePlace, side: Side, { base, ofSides }: Layout): boolean {
+  if (isSame(ofSides[side], base) || row.baseDoubts.isOutdated) return false;
+  return isSame(cellsOf(textOn(row, side)), cellsOf(row.base ?? ''));
 }
 
 /** Returns the rows of each table of one side, by its head. The head is the first row. */
@@ -59,7 +89,7 @@ function tablesOf(order: readonly LinePlace[], side: Side): Map<LinePlace, LineP
   return tables;
 }
 
-/** Recognises a column by its name, else by its cells, else by its position between known columns. */
+/** Recognises a column by its name, else by its cells, else by its position if the number of columns is unchanged. */
 function columnsOf(head: LinePlace, rows: readonly LinePlace[], side: Side): Column[] {
   const [old, names] = [cellsOf(head.base ?? ''), cellsOf(head.lines[side]?.text ?? '')];
   const samples = rows
@@ -70,12 +100,12 @@ function columnsOf(head: LinePlace, rows: readonly LinePlace[], side: Side): Col
     2 * samples.filter(([before, after]) => before[i] !== '' && before[i] === after[j]).length > samples.length;
   const hasSameName = (i: number, j: number): boolean => old[i] === names[j];
   const columns: (number | null)[] = names.map(() => null);
-  const followsSame = (i: number, j: number): boolean => old.length === names.length && i === j;
+  const hasSamePosition = (i: number, j: number): boolean => old.length === names.length && i === j;
   const rules = [
     (i: number, j: number) => hasSameName(i, j) && hasSameCells(i, j),
     hasSameName,
     hasSameCells,
-    followsSame,
+    hasSamePosition,
   ];
   for (const isSameColumn of rules)
     for (const j of names.keys())
@@ -104,15 +134,15 @@ function mergeColumns(base: readonly Column[], first: readonly Column[], second:
 }
 
 /**
- * Returns a row with the columns `to`, or null if its cells do not fit the columns `from`. A new value in a column that the other
- * side has removed stays behind the last column.
+ * Returns a row with the merged columns, or null if its cells do not fit the columns `from`. A new value in a removed column
+ * is a *leftover*, and stays behind the last column: without the middle column, `| Dee | 9 | 70 |` becomes `| Dee | 70 | 9 |`.
+ * `oldCells`: the values that were removed with their column.
  */
 function reshape(
   line: string,
   from: readonly Column[],
-  to: readonly Column[],
+  { base, merged: to }: Layout,
   oldCells: readonly string[],
-  base: readonly Column[],
 ): { readonly text: string; readonly hasLeftovers: boolean } | null {
   if (isSame(from, to)) return { text: line, hasLeftovers: false };
   const row = rowOf(line);
@@ -130,10 +160,6 @@ function reshape(
 function removedCells(before: readonly string[], after: readonly string[]): string[] {
   const count = (cells: readonly string[], cell: string): number => cells.filter((each) => each === cell).length;
   return before.slice(0, mostColumns).map((cell) => (count(after, cell) < count(before, cell) ? cell : ''));
-}
-
-function cellsOf(line: string): string[] {
-  return rowOf(line)?.cells.map((cell) => cell.trim()) ?? [];
 }
 
 function isSame(a: readonly Column[], b: readonly Column[]): boolean {

@@ -1,148 +1,149 @@
-/** A move is a deletion and an insertion. Pairing them by text lets the other side's change or deletion apply at the new place. */
-import type { EarlierLine } from '../../stamps/earlier-lines.ts';
-import { sameEdit, type EditName } from '../../stamps/lines.ts';
-import { groupBy } from '../places/group-by.ts';
-import { newLine, otherSide, sides, vacate, type AlignedLines, type LinePlace, type Side } from '../places/places.ts';
+/**
+ * A move is a deletion and an insertion. Pairing them by text lets the other side's change apply at the new place:
+ *
+ *     base            the mover       the other side    result
+ *     - [ ] Pack      - [ ] Pay       - [ ] Pack        - [x] Pay
+ *     - [ ] Pay       - [ ] Pack      - [x] Pay         - [ ] Pack
+ *
+ * A deletion does not follow a move, because a line that was written anew looks the same.
+ */
+import { sameEdit } from '../../stamps/lines.ts';
+import type { LineHistories } from '../places/line-histories.ts';
+import { isPasted } from '../places/origins.ts';
+import { haveSameParent, parentsOnSides, textOn, vacate } from '../places/places.ts';
+import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
-import { splitMarker } from '../words/line-syntax.ts';
-import { saysSomething } from '../words/merge-line.ts';
-import { WordBag } from '../words/word-bag.ts';
+import { isReplaced } from '../words/likeness.ts';
+import { isRow, saysSomething, splitMarker } from '../words/line-syntax.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { findAgain, type FoundLine } from './find-again.ts';
 
-/** The share of their words that two lines must have in common. */
-const leastLikeness = 0.6;
-const mostCandidates = 60;
+interface Move {
+  readonly from: LinePlace;
+  readonly to: LinePlace;
+  readonly mover: Side;
+  readonly base: string;
+  /** The line that comes along from `from` has changed, and nobody has read it in its new form or place. */
+  readonly isDoubtful: boolean;
+}
 
 /** Returns the new places of the moved lines. Afterwards, each of them has the lines of both sides. */
 export function pairMoves(alignment: AlignedLines, effort: Effort): Set<LinePlace> {
-  const moved = new Set<LinePlace>();
-  const destinations = sides.map((mover) => {
-    const gone = alignment.places.filter((place) => isGone(place, mover));
-    return findAgain<LinePlace | EarlierLine>(
-      [...gone, ...alignment.deletedByBoth],
-      alignment.orders[mover],
-      mover,
-      effort,
-    );
+  const { places, orders, deletedByBoth, histories } = alignment;
+  const parents = parentsOnSides(alignment);
+  const left = forBoth((mover) =>
+    places.filter((place) => hasLeft(place, mover)).map((place) => ({ place, text: place.base ?? '' })),
+  );
+  const destinations = forBoth((mover) => findAgain([...left[mover], ...deletedByBoth], orders[mover], mover, effort));
+  const ofOneSide = sides.flatMap((mover) =>
+    left[mover].flatMap(
+      (old) => moveOfOneSide(old.place, destinations[mover].get(old), mover, parents, histories) ?? [],
+    ),
+  );
+  const ofBothSides = deletedByBoth.flatMap((old) => {
+    const both = forBoth((side) => destinations[side].get(old));
+    doubtPastedLines(old.text, both);
+    return moveOfBothSides(old.text, both, parents) ?? [];
   });
-  const replaced = sides.map(() => new Map<LinePlace, LinePlace>());
-  const move = (from: LinePlace, { place, isCertain }: Destination, side: Side, base: string | null): void => {
-    const [line, pasted] = [from.lines[side], place.lines[otherSide(side)]];
-    place.lines[side] = line && pasted && { ...line, id: pasted.id };
-    place.isChanged[side] = from.isChanged[side];
-    place.base = base;
-    place.hasOldBase = from.hasOldBase;
-    place.rivalBases = from.rivalBases;
-    if (!isCertain && from.isChanged[side]) place.finding = 'doubt';
-    const emptied = from.lines[otherSide(side)];
-    vacate(from);
-    if (emptied !== null) from.result = [{ ...emptied, stamp: alignment.stamp }];
-    replaced[side]?.set(from, place);
-    moved.add(place);
-  };
-  for (const mover of sides)
-    for (const [from, to] of destinations[mover] ?? [])
-      if ('owner' in from) move(from, to, otherSide(mover), from.base);
-  for (const line of alignment.deletedByBoth) {
-    const [first, second] = destinations.map((found) => found.get(line));
-    if (first && second && first.isCertain && second.isCertain) move(second.place, first, 1, line.text);
-  }
-  for (const mover of sides) {
-    const isDeleted = deletionTest(alignment, mover);
-    for (const [from, { place }] of destinations[mover] ?? [])
-      if (!('owner' in from) && isDeleted(from, place)) vacate(place);
-  }
-  for (const [side, order] of alignment.orders.entries())
-    for (const [i, place] of order.entries()) order[i] = replaced[side]?.get(place) ?? place;
-  return moved;
+  return applyMoves([...ofOneSide, ...ofBothSides], alignment);
 }
 
-/** A person who cuts the text of a line may leave the empty line behind. */
-function isGone({ lines, base }: LinePlace, side: Side): boolean {
-  const [own, other] = [lines[side], lines[otherSide(side)]];
-  if (base === null || own?.text === base || !saysSomething(base)) return false;
-  return own === null || (!saysSomething(own.text) && saysSomething(other?.text ?? ''));
+/** Returns true if the base has left a line on one side: the line is deleted, emptied by a cut, or holds something else now. */
+function hasLeft(place: LinePlace, side: Side): boolean {
+  const { base, lines } = place;
+  if (base === null || lines[side]?.text === base || !saysSomething(base)) return false;
+  if (!saysSomething(textOn(place, otherSide(side)))) return false;
+  const text = textOn(place, side);
+  return !saysSomething(text) || (place.isChanged[otherSide(side)] && isReplaced(base, text));
 }
 
-/** Returns a test for a line that `mover` has moved and the other side has deleted, and does not have elsewhere. */
-function deletionTest({ notes }: AlignedLines, mover: Side): (line: EarlierLine, place: LinePlace) => boolean {
-  const other = otherSide(mover);
-  const texts = new Set(notes[other].text.iterLines());
-  const deleters = notes.map(({ earlier }) => new Map(earlier.map(({ id, replacedBy }) => [id, replacedBy])));
-  // An unanswered cut that was made again has deleted the line on both sides, and the pasted line must stay.
-  const isDoubtful = (edit: EditName | null | undefined): boolean =>
-    edit === null ||
-    (edit !== undefined && notes.some(({ repeated }) => repeated.some((each) => sameEdit(each.edit, edit))));
-  return ({ id, text }, place) => {
-    const pasted = newLine(place, mover);
-    const isByOne = deleters[other]?.get(id)?.editor === pasted?.edit?.editor;
-    return pasted?.text === text && !texts.has(text) && !isByOne && !deleters.some((each) => isDoubtful(each.get(id)));
-  };
-}
-
-interface Destination {
-  readonly place: LinePlace;
-  /** The new line has all words of the old one. */
-  readonly isCertain: boolean;
-}
-
-/** Finds the lines that are gone from a side among its new lines: first by equal text, then by similar words. */
-function findAgain<Gone extends LinePlace | EarlierLine>(
-  gone: readonly Gone[],
-  order: readonly LinePlace[],
+/** Returns null if the new line is rather another line with the same words. Then both lines stay. */
+function moveOfOneSide(
+  from: LinePlace,
+  destination: FoundLine | undefined,
   mover: Side,
-  effort: Effort,
-): Map<Gone, Destination> {
-  const found = new Map<Gone, Destination>();
-  const textOf = (each: LinePlace | EarlierLine): string => ('owner' in each ? (each.base ?? '') : each.text);
-  const free = new Set(order.filter((place) => saysSomething(newLine(place, mover)?.text ?? '')));
-  const pair = (from: Gone, place: LinePlace | undefined, isCertain: boolean): void => {
-    if (place !== undefined && !found.has(from) && free.delete(place)) found.set(from, { place, isCertain });
-  };
-  for (const keyOf of [(text: string) => text, (text: string) => splitMarker(text).body]) {
-    const byKey = groupBy([...free].reverse(), ({ lines }) => keyOf(lines[mover]?.text ?? ''));
-    for (const from of gone) if (!found.has(from)) pair(from, byKey.get(keyOf(textOf(from)))?.pop(), true);
-  }
-  if (free.size === 0 || found.size === gone.length) return found;
-  const similar = similarLines(order, mover, free, effort);
-  const matches = gone.flatMap((from) =>
-    found.has(from) ? [] : similar(textOf(from)).map((match) => ({ from, ...match })),
-  );
-  for (const { from, place, isCertain } of matches.sort((a, b) => b.likeness - a.likeness))
-    pair(from, place, isCertain);
-  return found;
+  parents: Both<Parents>,
+  histories: LineHistories,
+): Move | null {
+  if (destination === undefined) return null;
+  const { place: to, hasAllWords } = destination;
+  const [base, changed] = [from.base ?? '', textOn(from, otherSide(mover))];
+  const move = { from, to, mover, base, isDoubtful: false };
+  if (!from.isChanged[otherSide(mover)]) return move;
+  // The other side's `- beer` in the place of `- milk` must not take a `- milk` that was written anew.
+  if (isReplaced(base, changed)) return null;
+  const hasSameParent = haveSameParent(mover === 0 ? [to, from] : [from, to], parents);
+  const changesTick = boxOf(changed) !== boxOf(base);
+  // A new task that is typed in front of an old one can take over its line. Only the whole old text counts as moved then.
+  if (saysSomething(textOn(from, mover))) return hasAllWords && hasSameParent ? { ...move, isDoubtful: true } : null;
+  // The tick of `Call Omar about the van` does not belong to `Call Tilda about the van`, nor a value to a similar row.
+  if (!hasAllWords && (changesTick || isRow(base))) return null;
+  // Monday's tick does not belong to the same task that was typed again for Thursday.
+  const isTyped = isTypedAgain(to, mover, base) && !wasCarried(from, to, mover, histories);
+  if (isTyped && (changesTick || !hasSameParent)) return null;
+  return { ...move, isDoubtful: !hasAllWords || (changesTick && !hasSameParent) };
 }
 
-/** Returns a search for the free line that is most like a text. In a list of similar lines, an old line may be as close. */
-function similarLines(
-  order: readonly LinePlace[],
-  side: Side,
-  free: ReadonlySet<LinePlace>,
-  effort: Effort,
-): (text: string) => (Destination & { readonly likeness: number })[] {
-  const lines = order.map((place) => ({ place, words: WordBag.of(place.lines[side]?.text ?? '') }));
-  const byWord = groupBy(
-    lines.flatMap((line) => line.words.distinct().map((word) => ({ word, line }))),
-    ({ word }) => word,
-  );
-  return (text) => {
-    const words = WordBag.of(text);
-    const rarest = words
-      .distinct()
-      .map((word) => byWord.get(word) ?? [])
-      .filter(({ length }) => length > 0 && length <= mostCandidates);
-    const candidates = new Set(
-      rarest
-        .sort((a, b) => a.length - b.length)
-        .slice(0, 3)
-        .flat()
-        .map(({ line }) => line),
-    );
-    if (!effort.spend(candidates.size * words.size)) return [];
-    const [best, next] = Array.from(candidates, ({ place, words: other }) => {
-      const shared = words.shared(other);
-      return { place, likeness: (2 * shared) / (words.size + other.size), isCertain: shared === words.size };
-    }).sort((a, b) => b.likeness - a.likeness);
-    const isClear = best !== undefined && best.likeness >= leastLikeness && best.likeness > (next?.likeness ?? 0);
-    return isClear && free.has(best.place) ? [best] : [];
-  };
+/**
+ * A line that both sides moved stands once, where side 0 put it. If one side typed it again under another heading, it is a line of
+ * its own.
+ */
+function moveOfBothSides(
+  base: string,
+  [first, second]: Both<FoundLine | undefined>,
+  parents: Both<Parents>,
+): Move | null {
+  if (first?.hasAllWords !== true || second?.hasAllWords !== true) return null;
+  const hasSameParent = haveSameParent([first.place, second.place], parents);
+  const isTyped = isTypedAgain(first.place, 0, base) || isTypedAgain(second.place, 1, base);
+  if (isTyped && !hasSameParent) return null;
+  return { from: second.place, to: first.place, mover: 0, base, isDoubtful: isTyped || !hasSameParent };
+}
+
+/** Both sides deleted a line, and one pasted it elsewhere. It stays, but it may be a moved line that the other side wanted gone. */
+function doubtPastedLines(base: string, destinations: Both<FoundLine | undefined>): void {
+  for (const side of sides) {
+    const place = destinations[side]?.place;
+    if (place === undefined || destinations[otherSide(side)] !== undefined) continue;
+    if (textOn(place, side) === base && !isTypedAgain(place, side, base)) place.finding = 'doubt';
+  }
+}
+
+function boxOf(line: string): string {
+  return splitMarker(line).marker[2];
+}
+
+function isTypedAgain({ lines }: LinePlace, side: Side, base: string): boolean {
+  const line = lines[side];
+  return line?.text === base && !isPasted(line);
+}
+
+/** Returns true if the new line names an edit of the old one, because an earlier merge has carried that edit there. */
+function wasCarried(from: LinePlace, to: LinePlace, side: Side, histories: LineHistories): boolean {
+  return histories.textsOf(from.id, side).some(({ edit }) => sameEdit(edit, to.lines[side]?.edit ?? null));
+}
+
+/** Carries the line of the side that did not move it to the new place, also in the order of that side. */
+function applyMoves(moves: readonly Move[], { orders, stamp }: AlignedLines): Set<LinePlace> {
+  const newPlaces = forBoth(() => new Map<LinePlace, LinePlace>());
+  for (const { from, to, mover, base, isDoubtful } of moves) {
+    const side = otherSide(mover);
+    const [carried, leftBehind] = [from.lines[side], from.lines[mover]];
+    if (carried === null) continue;
+    to.lines[side] = { ...carried, id: to.id };
+    to.isChanged[side] = from.isChanged[side];
+    to.base = base;
+    to.baseDoubts = from.baseDoubts;
+    if (isDoubtful) to.finding = 'doubt';
+    vacate(from);
+    if (leftBehind !== null) {
+      // The emptied or reused line of the mover is now a new line of that side.
+      [from.lines[mover], from.isChanged[mover], from.base] = [leftBehind, true, null];
+      from.result = [{ ...leftBehind, stamp }];
+    }
+    newPlaces[side].set(from, to);
+  }
+  for (const side of sides)
+    for (const [i, place] of orders[side].entries()) orders[side][i] = newPlaces[side].get(place) ?? place;
+  return new Set(newPlaces.flatMap((each) => [...each.values()]));
 }

@@ -1,131 +1,167 @@
-/** Puts new lines where their authors meant them to be. */
+/** Puts new lines where their authors meant them to be. A *gap* is the space between two lines that both sides have. */
 import type { Stamp } from '../../stamps/clock.ts';
+import { isVersionHeading } from '../../text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';
-import { newLine, otherSide, sides, type AlignedLines, type LinePlace } from '../places/places.ts';
-import { isBlank, isFence, isHeading, isListItem, parentsOf } from '../words/line-syntax.ts';
-import { saysSomething } from '../words/merge-line.ts';
+import { newLine, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
+import { isBlank, isFence, isHeading, isListItem, parentsOf, saysSomething } from '../words/line-syntax.ts';
+import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { keepOnce, mayBeTwoAmounts } from './equal-lines.ts';
 
-/** For each side, the parent of each of its lines. See `parentsOf`. */
-export type Parents = readonly ReadonlyMap<LinePlace, LinePlace | undefined>[];
+/** The lines that one side has in a gap. */
+type Run = LinePlace[];
 
-export function parentsOnSides({ orders }: AlignedLines): Parents {
-  return sides.map((side) => parentsIn(orders[side], ({ lines }) => lines[side]?.text ?? ''));
-}
-
-/** Orders the lines that both sides added at one place, and keeps equal ones once. */
+/** Orders the lines that both sides added in one gap, and handles equal ones. */
 export function arrangeGaps(alignment: AlignedLines): void {
-  const places: LinePlace[][] = [];
+  const parts: LinePlace[][] = [];
   let gap: LinePlace[] = [];
   for (const place of alignment.places) {
     if (place.owner === null) {
-      places.push(arrange(gap, alignment.stamp), [place]);
+      parts.push(arrange(gap, alignment.stamp), [place]);
       gap = [];
-    } else if (place.result.length > 0) gap.push(place);
+    } else if (place.result.length > 0 || place.appended.length > 0) gap.push(place);
   }
-  alignment.places = [...places, arrange(gap, alignment.stamp)].flat();
+  alignment.places = [...parts, arrange(gap, alignment.stamp)].flat();
 }
 
-/** New lines follow the line above them if the other side has moved that line together with their parent. */
-export function followMoves(alignment: AlignedLines, moved: ReadonlySet<LinePlace>, parents: Parents): void {
-  const leaders = new Map<LinePlace, LinePlace>();
-  for (const side of sides) {
-    const wasMoved = (place: LinePlace | undefined): boolean =>
-      place?.owner === otherSide(side) && moved.has(place) && place.result.length > 0;
-    let [leader, blanks]: [LinePlace | undefined, LinePlace[]] = [undefined, []];
-    for (const place of alignment.orders[side]) {
-      const isNew = newLine(place, side) !== null;
-      if (isBlank(place.lines[side]?.text ?? '')) {
-        if (isNew) blanks.push(place);
-        continue;
-      }
-      if (isNew && leader !== undefined && wasMoved(parents[side]?.get(place)))
-        for (const follower of [...blanks, place]) leaders.set(follower, leader);
-      else leader = wasMoved(place) ? place : undefined;
-      blanks = [];
-    }
-  }
+/**
+ * New lines follow the line above them if the other side has moved that line together with their parent. If one side moves
+ * `# Food` and `- tea`, and the other adds `- milk` below the tea, the milk is still below the tea.
+ */
+export function followMoves(alignment: AlignedLines, moved: ReadonlySet<LinePlace>, parents: Both<Parents>): void {
+  const leaders = new Map(sides.flatMap((side) => leadersOn(side, alignment.orders[side], moved, parents[side])));
   const followers = groupBy(leaders.keys(), (place) => leaders.get(place));
   alignment.places = alignment.places.flatMap((place) =>
     leaders.has(place) ? [] : [place, ...(followers.get(place) ?? [])],
   );
 }
 
-/** Doubts a new line that has got another parent, and a changed line that the other side has deleted. */
-export function doubtStrays({ places }: AlignedLines, parents: Parents): void {
-  const kept = places.filter(({ result }) => result.length > 0);
-  const now = parentsIn(kept, textOf);
-  const doubted = new Set<LinePlace | undefined>();
-  for (const place of kept) {
-    const { owner } = place;
-    if (owner === null || !place.lines.includes(null) || !saysSomething(textOf(place))) continue;
-    const [before, after] = [parents[owner]?.get(place), now.get(place)];
-    const hasFirstHeading = before === undefined && after !== undefined && isHeading(textOf(after));
-    const isTwin = before !== undefined && after !== undefined && textOf(after) === before.lines[owner]?.text;
-    if (place.base === null && (before === after || hasFirstHeading || isTwin)) continue;
-    // One finding is enough for the lines below one parent.
-    if (!doubted.has(after)) place.finding ??= 'doubt';
-    doubted.add(after);
+/** Returns each new line of a side that must follow a moved line, with that line. A quote always follows its first version. */
+function leadersOn(
+  side: Side,
+  order: readonly LinePlace[],
+  moved: ReadonlySet<LinePlace>,
+  parents: Parents,
+): Both<LinePlace>[] {
+  const wasMoved = (place: LinePlace | undefined): boolean =>
+    place?.owner === otherSide(side) && moved.has(place) && place.result.length > 0;
+  const pairs: Both<LinePlace>[] = [];
+  let leader: LinePlace | undefined;
+  /** New empty lines follow only together with the next new line. */
+  let blanks: LinePlace[] = [];
+  let isInQuote = false;
+  for (const place of order) {
+    const [text, isNew] = [textOn(place, side), newLine(place, side) !== null];
+    const belongsToQuote: boolean = isVersionHeading(text) || (isInQuote && (text === '' || text.startsWith('>')));
+    isInQuote = belongsToQuote && text !== '';
+    if (isBlank(text) && !belongsToQuote) {
+      if (isNew) blanks.push(place);
+      continue;
+    }
+    if (isNew && leader !== undefined && (belongsToQuote || wasMoved(parents.get(place)))) {
+      for (const follower of [...blanks, place]) pairs.push([follower, leader]);
+    } else leader = wasMoved(place) ? place : undefined;
+    blanks = [];
   }
+  return pairs;
 }
 
+/**
+ * Quotes stay below their first version. Then come the equal lines at the start of both runs, then the items and rows that continue
+ * the list above, then new paragraphs, and a new section last:
+ *
+ *     base     side 0    side 1    result
+ *     - tea    - tea     - tea     - tea
+ *              # Gear    - milk    - milk
+ *                                  # Gear
+ */
 function arrange(gap: LinePlace[], stamp: Stamp): LinePlace[] {
   const runs = [...groupBy(gap, ({ owner }) => owner).values()].sort((a, b) => b.length - a.length);
-  const [first, second] = runs;
-  if (first === undefined || second === undefined) return gap;
-  // Another merge may keep the twin instead. The new stamp protects the kept line from that deletion.
-  const keepOnce = (kept: LinePlace, twin: LinePlace | undefined): void => {
-    if (twin === undefined) return;
-    kept.result = kept.result.map((line) => ({ ...line, stamp }));
-    twin.result = [];
-  };
-  const common = first.splice(0, equalStart(first, second));
-  for (const [i, place] of common.entries()) keepOnce(place, second[i]);
-  second.splice(0, common.length);
-  // Items and rows continue the list above, so they come before new paragraphs. A new section comes last.
-  const [items, otherItems] = [takeItems(first), takeItems(second)];
-  const twins = groupBy(plainItems(otherItems), textOf);
-  for (const place of plainItems(items)) keepOnce(place, twins.get(textOf(place))?.pop());
-  const rank = (run: readonly LinePlace[]): number =>
-    2 * Number(run.map(textOf).some(isHeading)) + Number(run.slice(0, 1).map(textOf).some(isBlank));
-  return [common, items, otherItems, ...runs.sort((a, b) => rank(a) - rank(b))].flat();
+  const [longer, shorter] = runs;
+  if (longer === undefined || shorter === undefined) return gap;
+  const quotes = runs.flatMap(takeQuotes);
+  const start = takeEqualStart(longer, shorter, stamp);
+  const items = [takeItems(longer), takeItems(shorter)] as const;
+  keepEqualItemsOnce(items, stamp);
+  doubtEqualLines([...items[0], ...longer], [...items[1], ...shorter]);
+  return [quotes, start, ...items, ...runs.sort((a, b) => rankOf(a) - rankOf(b))].flat();
 }
 
-/** Returns the number of equal new lines at the start. They end neither within a block of code nor with an empty line. */
-function equalStart(longer: readonly LinePlace[], shorter: readonly LinePlace[]): number {
-  const [a, b] = [longer.map(newText), shorter.map(newText)];
-  let count = b.findIndex((text, i) => text === null || text !== a[i]);
-  if (count < 0) return b.length;
-  const fences = b.slice(0, count).flatMap((text, i) => (isFence(text ?? '') ? [i] : []));
+function rankOf(run: Run): number {
+  const texts = run.map(resultText);
+  return 2 * Number(texts.some(isHeading)) + Number(texts.slice(0, 1).some(isBlank));
+}
+
+/** Removes the quotes of second versions from the start of a run, and returns them. */
+function takeQuotes(run: Run): LinePlace[] {
+  const texts = run.map(resultText);
+  let end = 0;
+  while (isVersionHeading(texts[end] ?? '')) {
+    while (texts[end]?.startsWith('>') === true) end += 1;
+    if (texts[end] === '') end += 1;
+  }
+  return run.splice(0, end);
+}
+
+/** Removes the equal new lines from the start of both runs, and returns them once. One notice is enough for them. */
+function takeEqualStart(first: Run, second: Run, stamp: Stamp): LinePlace[] {
+  const count = equalStartLength(first, second);
+  const [kept, twins] = [first.splice(0, count), second.splice(0, count)];
+  const firstWithWords = kept.find((place) => saysSomething(resultText(place)));
+  for (const [i, place] of kept.entries()) {
+    const twin = twins[i];
+    if (twin !== undefined) keepOnce(place, twin, twin.owner ?? 0, stamp, place === firstWithWords);
+  }
+  return kept;
+}
+
+/** The equal start ends neither within a block of code nor with an empty line, unless it is a whole run. */
+function equalStartLength(first: Run, second: Run): number {
+  const isSame = (place: LinePlace, twin: LinePlace | undefined): boolean =>
+    twin !== undefined &&
+    isOneNewLine(place) &&
+    isOneNewLine(twin) &&
+    resultText(place) === resultText(twin) &&
+    !mayBeTwoAmounts(place, twin);
+  let count = second.findIndex((place, i) => !isSame(place, first[i]));
+  if (count < 0) return second.length;
+  const texts = second.slice(0, count).map(resultText);
+  const fences = texts.flatMap((text, i) => (isFence(text) ? [i] : []));
   if (fences.length % 2 === 1) count = fences.at(-1) ?? 0;
-  while (count > 0 && isBlank(b[count - 1] ?? '')) count -= 1;
+  while (count > 0 && isBlank(texts[count - 1] ?? '')) count -= 1;
   return count;
 }
 
 /** Removes the list items or rows from the start of a run, and returns them. */
-function takeItems(run: LinePlace[]): LinePlace[] {
-  const end = run.map(textOf).findIndex((text) => (!isListItem(text) && !/^[|\s]/.test(text)) || isBlank(text));
+function takeItems(run: Run): LinePlace[] {
+  const continuesList = (text: string): boolean => !isBlank(text) && (isListItem(text) || /^[|\s]/.test(text));
+  const end = run.findIndex((place) => !continuesList(resultText(place)));
   return run.splice(0, end < 0 ? run.length : end);
 }
 
-/** Equal lines under different parents, or with different children, are different lines. */
-function plainItems(items: readonly LinePlace[]): LinePlace[] {
-  const parents = parentsOf(items.map(textOf));
+function keepEqualItemsOnce([first, second]: Both<Run>, stamp: Stamp): void {
+  const twins = groupBy(plainItems(second), resultText);
+  for (const place of plainItems(first)) {
+    const twin = twins.get(resultText(place))?.pop();
+    if (twin !== undefined && !mayBeTwoAmounts(place, twin)) keepOnce(place, twin, twin.owner ?? 0, stamp);
+  }
+}
+
+/** Tells the authors about the first line that stays twice under the same parent. */
+function doubtEqualLines(first: Run, second: Run): void {
+  const texts = new Set(plainItems(second).map(resultText));
+  const repeated = plainItems(first).find((place) => texts.has(resultText(place)));
+  if (repeated !== undefined) repeated.finding ??= 'doubt';
+}
+
+/** Returns the new lines without a new parent and without children. Other equal lines are different lines. */
+function plainItems(run: Run): LinePlace[] {
+  const parents = parentsOf(run.map(resultText));
   const withChildren = new Set(parents);
-  return items.filter((place, i) => parents[i] === -1 && !withChildren.has(i) && saysSomething(newText(place) ?? ''));
+  return run.filter(
+    (place, i) => parents[i] === -1 && !withChildren.has(i) && isOneNewLine(place) && saysSomething(resultText(place)),
+  );
 }
 
-function newText(place: LinePlace): string | null {
-  return place.base === null ? textOf(place) : null;
-}
-
-function parentsIn(
-  places: readonly LinePlace[],
-  text: (place: LinePlace) => string,
-): Map<LinePlace, LinePlace | undefined> {
-  const parents = parentsOf(places.map(text));
-  return new Map(places.map((place, i) => [place, places[parents[i] ?? -1]]));
-}
-
-function textOf({ result }: LinePlace): string {
-  return result[0]?.text ?? '';
+function isOneNewLine({ base, result }: LinePlace): boolean {
+  return base === null && result.length === 1;
 }

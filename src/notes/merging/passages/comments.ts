@@ -1,14 +1,15 @@
 /**
  * Comments take no part in the merge of words, so they never cause two versions. Their marks are taken out of the texts, merged as a
- * set, and put into each version of the result.
+ * set, and put into each version of the result. If one side comments on “nine” and the other changes it to “ten”, the result
+ * has the comment on “ten”.
  */
 import { numbering, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../../text/critic-marks.ts';
 import { groupBy } from '../places/group-by.ts';
-import { otherSide, type Side } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
 import { splitMarker } from '../words/line-syntax.ts';
-import type { Both, MergedText } from '../words/merge-words.ts';
+import type { MergedText } from '../words/merged-text.ts';
+import { otherSide, type Both, type Side } from '../words/sides.ts';
 import { tokensOf } from '../words/tokens.ts';
 import { wordChanges } from '../words/word-changes.ts';
 
@@ -60,7 +61,7 @@ function placedMarks(text: string): PlacedMark[] {
   });
 }
 
-/** Returns a function that finds the place of a mark in `after`. A passage takes in the words that replace its edge. */
+/** Returns a function that finds the place of a mark in `after`. A commented range takes in the words that replace its edge. */
 function positionsIn(after: string, before: string, effort: Effort): (mark: PlacedMark) => number {
   const tokens = tokensOf(before);
   const offsets = [0];
@@ -98,7 +99,7 @@ function arranged(marks: readonly PlacedMark[], old: ReadonlySet<string>): Place
     const gathered = [...starts.filter((start) => start.at >= at), ...tail].map((mark) => ({ ...mark, at }));
     return [...starts.filter((start) => start.at < at).map((start) => [start]), gathered];
   });
-  // One passage ends before the next one starts.
+  // One commented range ends before the next one starts.
   const place = (group: readonly PlacedMark[]): number =>
     2 * (group[0]?.at ?? 0) + Number(group.at(-1)?.type === 'start');
   return groups.sort((a, b) => place(a) - place(b)).flat();

@@ -1,12 +1,20 @@
-/** If a side has split or joined lines, these lines are merged as one text. */
+/**
+ * A *passage* is a text that both sides changed. Mostly, it is one line. If words have gone from one line to another, in a split
+ * or a join, these lines are one passage, so that no sentence is repeated:
+ *
+ *     base                     side 0            side 1                   result
+ *     We leave. We eat soup.   We leave.         We leave. We eat rice.   We leave.
+ *                              ## Food                                    ## Food
+ *                              We eat soup.                               We eat rice.
+ */
 import type { StampedLine } from '../../stamps/lines.ts';
-import { newLine, otherSide, sides, type AlignedLines, type LinePlace, type Side } from '../places/places.ts';
+import { newLine, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
 import { isBlank } from '../words/line-syntax.ts';
-import type { Both } from '../words/merge-words.ts';
-import { WordBag } from '../words/word-bag.ts';
+import { forBoth, sides, type Both, type Side } from '../words/sides.ts';
+import { wordsOf } from '../words/tokens.ts';
+import { mostLinesInPassage, WordFlows } from './word-flows.ts';
 
-/** Lines that both sides changed. Mostly, each side has one. */
 export interface Passage {
   /** The place that gets the result. */
   readonly host: LinePlace;
@@ -15,66 +23,101 @@ export interface Passage {
   readonly lines: Both<readonly StampedLine[]>;
 }
 
-const mostLines = 100;
-
-export function changedPassages({ places, orders }: AlignedLines, effort: Effort): Passage[] {
-  const indexes = orders.map((order) => new Map(order.map((place, i) => [place, i])));
+/** `quoted`: the lines of second versions. They repeat the words of a line, so they are never part of a split or join. */
+export function changedPassages(alignment: AlignedLines, quoted: ReadonlySet<LinePlace>, effort: Effort): Passage[] {
+  const flows = new WordFlows(alignment, quoted, effort);
   const taken = new Set<LinePlace>();
+  const passages: Passage[] = [];
+  for (const start of flows.places) {
+    if (taken.has(start) || !isTouchedByBoth(start)) continue;
+    const linked = flows.linkedWith(start);
+    const wide = linked.length > 1 ? passageOfLines(linked, flows) : null;
+    const isFree = wide?.places.every((place) => !taken.has(place) && !quoted.has(place)) === true;
+    const passage = isFree ? wide : passageOfLine(start);
+    if (passage === null) continue;
+    for (const place of passage.places) taken.add(place);
+    passages.push(passage);
+  }
+  return passages;
+}
 
-  /** Returns the places around `host` on one side whose texts consist of `words`, with the empty lines between them. */
-  const partsAround = (
-    host: LinePlace,
-    side: Side,
-    words: WordBag,
-    textOf: (place: LinePlace) => string | null,
-  ): LinePlace[] =>
-    [-1, 1].flatMap((direction) => {
-      const parts: LinePlace[] = [];
-      let count = 0;
-      for (
-        let i = (indexes[side]?.get(host) ?? 0) + direction;
-        words.size > 0 && parts.length < mostLines;
-        i += direction
-      ) {
-        const place = orders[side][i];
-        const text = place === undefined || taken.has(place) ? null : textOf(place);
-        if (place === undefined || text === null || !effort.spend(text.length)) break;
-        parts.push(place);
-        if (isBlank(text)) continue;
-        const part = WordBag.of(text);
-        if (3 * part.shared(words) < 2 * Math.min(part.size, words.size) || part.size === 0) break;
-        count = parts.length;
-        if (!effort.spend(words.size)) break;
-        words = words.without(part);
-      }
-      return parts.slice(0, count);
-    });
+/** Returns true if each side has changed or deleted the line. */
+function isTouchedByBoth({ lines, isChanged, base }: LinePlace): boolean {
+  return sides.every((side) => (lines[side] === null ? base !== null : isChanged[side]));
+}
 
-  const partsOf = (host: LinePlace, side: Side): LinePlace[] => {
-    const other = otherSide(side);
-    const hasLoneNeighbour = sides.some((each) =>
-      [-1, 1].some((step) => orders[each][(indexes[each]?.get(host) ?? 0) + step]?.lines.includes(null)),
-    );
-    if (host.base === null || !host.isChanged[side] || !hasLoneNeighbour) return [];
-    const [before, after] = [WordBag.of(host.base), WordBag.of(host.lines[side]?.text ?? '')];
-    const splitOff = partsAround(host, side, before.without(after), (place) => newLine(place, side)?.text ?? null);
-    const joined = partsAround(host, other, after.without(before), ({ lines, base }) => (lines[side] ? null : base));
-    return [...splitOff, ...joined];
-  };
+function passageOfLine(host: LinePlace): Passage | null {
+  const [first, second] = host.lines;
+  return first && second && { host, places: [host], base: host.base, lines: [[first], [second]] };
+}
 
-  return places.flatMap((host): Passage[] => {
-    if (host.lines.includes(null) || !host.isChanged.includes(true)) return [];
-    const all = [...new Set([host, ...sides.flatMap((side) => partsOf(host, side))])];
-    if (!sides.every((side) => all.some(({ isChanged }) => isChanged[side]))) return [];
-    for (const place of all) taken.add(place);
-    const inOrder = (side: Side): LinePlace[] =>
-      all
-        .filter(({ lines }) => lines[side])
-        .sort((a, b) => (indexes[side]?.get(a) ?? 0) - (indexes[side]?.get(b) ?? 0));
-    const linesOf = (side: Side): StampedLine[] => inOrder(side).flatMap(({ lines }) => lines[side] ?? []);
-    const upTo = (side: Side): LinePlace[] => inOrder(side).slice(0, inOrder(side).indexOf(host));
-    const from = (side: Side): LinePlace[] => inOrder(side).slice(inOrder(side).indexOf(host) + 1);
-    const bases = [...sides.flatMap(upTo), host, ...sides.flatMap(from)].flatMap(({ base }) => base ?? []);
-    return [{ host, places: all, base: host.base === null ? null : bases.join('\n'), lines: [linesOf(0), linesOf(1)] }];
+/** Returns null if a side has deleted all these lines, or if they do not stand together. */
+function passageOfLines(linked: readonly LinePlace[], flows: WordFlows): Passage | null {
+  const places = withLinesBetween(linked, flows);
+  if (places === null) return null;
+  const inOrder = forBoth((side) => flows.sorted(places, side));
+  const lines = forBoth((side) => inOrder[side].flatMap((place) => place.lines[side] ?? []));
+  const host = linked.find((place) => !place.lines.includes(null)) ?? inOrder[0][0];
+  if (host === undefined || lines.some((own) => own.every(({ text }) => isBlank(text)))) return null;
+  return { host, places, base: baseOf(places, inOrder), lines };
+}
+
+/** Adds what either side has between the linked lines, such as empty lines and headings. */
+function withLinesBetween(linked: readonly LinePlace[], flows: WordFlows): LinePlace[] | null {
+  const places = new Set(linked);
+  for (let size = 0; size < places.size;) {
+    size = places.size;
+    for (const side of sides) for (const place of flows.span([...places], side)) places.add(place);
+    if (places.size > mostLinesInPassage) return null;
+  }
+  const isNew = (place: LinePlace): boolean => sides.some((side) => newLine(place, side) !== null);
+  return [...places].every((place) => place.base !== null || isNew(place)) ? [...places] : null;
+}
+
+/** Puts the bases of the old lines together, with the empty lines that a side still has between them. */
+function baseOf(places: readonly LinePlace[], inOrder: Both<readonly LinePlace[]>): string {
+  const old = places.filter(({ base }) => base !== null && !isBlank(base)).sort(byOldOrder(inOrder));
+  const lines = old.flatMap((place, i) => {
+    const next = old[i + 1];
+    return [place.base ?? '', ...(next === undefined ? [] : emptyLinesBetween(place, next, inOrder))];
   });
+  return lines.join('\n');
+}
+
+function emptyLinesBetween(above: LinePlace, below: LinePlace, inOrder: Both<readonly LinePlace[]>): string[] {
+  const leadingEmptyLines = (places: readonly LinePlace[]): string[] => {
+    const bases = places.flatMap(({ base }) => base ?? []);
+    const end = bases.findIndex((base) => !isBlank(base));
+    return end < 0 ? bases : bases.slice(0, end);
+  };
+  const following = (order: readonly LinePlace[], place: LinePlace): string[] =>
+    order.includes(place) ? leadingEmptyLines(order.slice(order.indexOf(place) + 1)) : [];
+  const candidates = inOrder.flatMap((order) => [following(order, above), following([...order].reverse(), below)]);
+  return candidates.find(({ length }) => length > 0) ?? [];
+}
+
+/** If no side has both of two old lines, a side has joined them. Then the order of their words in that side's text decides. */
+function byOldOrder(inOrder: Both<readonly LinePlace[]>): (a: LinePlace, b: LinePlace) => number {
+  const wordsOn = (side: Side): string[] => inOrder[side].flatMap((place) => wordsOf(textOn(place, side)));
+  const texts = forBoth((side) => ` ${wordsOn(side).join(' ')} `);
+  return (a, b) => {
+    const order = inOrder.find((each) => each.includes(a) && each.includes(b));
+    if (order !== undefined) return order.indexOf(a) - order.indexOf(b);
+    const [best] = texts
+      .map((text) => [findWords(a.base ?? '', text), findWords(b.base ?? '', text)] as const)
+      .sort((x, y) => y[0].count + y[1].count - x[0].count - x[1].count);
+    return best === undefined ? 0 : best[0].position - best[1].position;
+  };
+}
+
+/** Finds up to four consecutive words of a line in a text whose words have single spaces around them. */
+function findWords(line: string, text: string): { readonly count: number; readonly position: number } {
+  const words = wordsOf(line).slice(0, 50);
+  for (let count = Math.min(4, words.length); count > 0; count -= 1) {
+    for (let start = 0; start + count <= words.length; start += 1) {
+      const position = text.indexOf(` ${words.slice(start, start + count).join(' ')} `);
+      if (position >= 0) return { count, position };
+    }
+  }
+  return { count: 0, position: 0 };
 }

@@ -1,100 +1,163 @@
+/** Turns the merged texts of each passage into lines: one text, two entries, or two versions. */
 import { isLogWriter, type Stamp } from '../../stamps/clock.ts';
-import { derivedId, type EditName, type StampedLine } from '../../stamps/lines.ts';
-import { mayHaveCriticMarks, withoutCriticMarks } from '../../text/critic-marks.ts';
-import { quoteVersion, type VersionAuthor } from '../../text/second-version.ts';
-import { withComments } from './comments.ts';
-import type { Passage } from './passages.ts';
-import { otherSide, vacate } from '../places/places.ts';
+import { derivedId, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import { quoteMark, quoteVersion, type VersionAuthor } from '../../text/second-version.ts';
+import { groupBy } from '../places/group-by.ts';
+import { newLine, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
-import { mergeLine } from '../words/merge-line.ts';
-import { agreed, continuation, type Both, type MergedText } from '../words/merge-words.ts';
+import { isRuler } from '../words/line-syntax.ts';
+import { isAgreed } from '../words/merged-text.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mergePassage, textOf } from './merge-passage.ts';
+import { changedPassages, type Passage } from './passages.ts';
+import { quotesIn, unquoted, type Quote } from './quotes.ts';
 
 /** Returns the name and time for the heading of a second version. */
 export type Signer = (edit: EditName) => VersionAuthor;
 
-/** Gives the host of a passage its merged lines, in two versions if some changes contradict each other. */
-export function settlePassage(passage: Passage, stamp: Stamp, sign: Signer, effort: Effort): void {
-  const { host, lines } = passage;
-  const { versions, sharesSentence } = mergeTexts(passage, effort);
-  const [first, second] = isQuotedFirst(lastChanged(lines[0]), lastChanged(lines[1]))
-    ? ([1, 0] as const)
-    : ([0, 1] as const);
-  const [kept, quoted] = [lastChanged(lines[first]), lastChanged(lines[second])];
-  if (kept === undefined || quoted === undefined) return;
-  const addedId = (n: number): number => derivedId(quoted.id, quoted.stamp.writer, quoted.stamp.step) + n;
-  const [texts, others] = [versions[first].split('\n'), versions[second].split('\n')];
-  const isAgreed = versions[0] === versions[1];
-  const model = [lines[first], lines[second]].find(({ length }) => length === texts.length) ?? lines[first].slice(0, 1);
-  const edit = (isAgreed && versions[0] !== textOf(lines[first]) ? quoted : kept).edit;
-  const result = texts.map((text, i): StampedLine => ({ id: model[i]?.id ?? addedId(i), text, stamp, edit }));
-  if (!isAgreed) {
-    const { start, end } = equalEnds(texts, others);
-    const differing = others.slice(start, others.length - end);
-    const quote =
-      quoted.edit === null ? differing : quoteVersion(differing, sign(quoted.edit), texts.length - start - end);
-    result.splice(
-      texts.length - end,
-      0,
-      ...quote.map((text, i) => ({ id: addedId(texts.length + i), text, stamp, edit: quoted.edit })),
-    );
+/** A quote that a side has from an earlier merge. */
+interface OldQuote extends Quote<LinePlace> {
+  readonly side: Side;
+}
+
+interface Context {
+  readonly stamp: Stamp;
+  readonly sign: Signer;
+  readonly effort: Effort;
+  readonly tableHeads: ReadonlySet<LinePlace>;
+  /** The quotes to whose first or second version a place belongs. */
+  readonly quotesAt: (place: LinePlace) => OldQuote[];
+}
+
+export function settlePassages(alignment: AlignedLines, sign: Signer, effort: Effort): void {
+  const { orders, stamp } = alignment;
+  const quotes = sides.flatMap((side) =>
+    quotesIn(orders[side], (place) => textOn(place, side)).map((quote) => ({ ...quote, side })),
+  );
+  const members = quotes.flatMap((quote) => [...quote.first, ...quote.second].map((place) => ({ place, quote })));
+  const byPlace = groupBy(members, ({ place }) => place);
+  const quotesAt = (place: LinePlace): OldQuote[] => byPlace.get(place)?.map(({ quote }) => quote) ?? [];
+  const context = { stamp, sign, effort, tableHeads: tableHeadsIn(orders[0]), quotesAt };
+  for (const passage of changedPassages(alignment, new Set(quotes.flatMap(({ all }) => all)), effort)) {
+    updateUnseenQuotes(passage, context);
+    settle(passage, context);
   }
+}
+
+/** Returns the ID from which a merge counts the lines that it adds for `line`. It does not depend on who merges. */
+export function firstAddedId({ id, stamp }: StampedLine): LineId {
+  return derivedId(id, stamp.writer, stamp.step);
+}
+
+function settle(passage: Passage, context: Context): void {
+  const { host, lines } = passage;
+  const newest = forBoth((side) => lastChanged(lines[side]));
+  const merged = mergePassage(passage, context.tableHeads.has(host), context.effort);
+  const first = sideThatComesFirst(newest);
+  const [kept, other] = [newest[first], newest[otherSide(first)]];
+  if (kept === undefined || other === undefined) return;
+  const [texts, otherTexts] = [merged.versions[first].split('\n'), merged.versions[otherSide(first)].split('\n')];
+
+  let nextId = firstAddedId(other) + texts.length;
+  const added = (text: string): StampedLine => ({ id: nextId++, text, stamp: context.stamp, edit: other.edit });
+  const quote = (version: readonly string[], firstLines: number): StampedLine[] =>
+    (other.edit === null ? version : quoteVersion(version, context.sign(other.edit), firstLines)).map(added);
+  // The lines keep the IDs of a side that has as many, so that later keystrokes find their lines.
+  const model =
+    [lines[first], lines[otherSide(first)]].find(({ length }) => length === texts.length) ?? lines[first].slice(0, 1);
+  const { edit } = isAgreed(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
+  let result = texts.map((text, i): StampedLine => ({
+    id: model[i]?.id ?? firstAddedId(other) + i,
+    text,
+    stamp: context.stamp,
+    edit,
+  }));
+
+  const isChoice = !isAgreed(merged) && merged.areTwoEntries !== true;
+  if (isChoice) {
+    const enclosing = versionAround(passage, otherTexts, context);
+    if (enclosing === null) result = withQuotes(result, otherTexts, quote);
+    else enclosing.quote.all.at(-1)?.appended.push(...quote(enclosing.texts, enclosing.quote.first.length));
+  } else if (!isAgreed(merged)) result.push(...otherTexts.map(added));
+
   for (const place of passage.places) if (place !== host) vacate(place);
+  [host.lines[first], host.lines[otherSide(first)]] = [kept, other];
   host.result = result;
-  if (!isAgreed) host.finding = 'two-versions';
-  else if (sharesSentence) host.finding = 'doubt';
+  if (isChoice) host.finding = 'two-versions';
+  else if (merged.needsReading) host.finding = 'doubt';
 }
 
-function mergeTexts(passage: Passage, effort: Effort): MergedText {
-  const texts: Both<string> = [textOf(passage.lines[0]), textOf(passage.lines[1])];
-  const bare: Both<string> = [withoutCriticMarks(texts[0]), withoutCriticMarks(texts[1])];
-  const merged = mergeFromBase(passage, bare, effort) ?? mergeWithoutBase(bare);
-  return texts.some(mayHaveCriticMarks) ? withComments(merged, passage.base, texts, effort) : merged;
+/** Quotes only the lines that differ, each below its counterpart. The other lines of a split paragraph stand once. */
+function withQuotes(
+  lines: readonly StampedLine[],
+  others: readonly string[],
+  quote: (version: readonly string[], firstLines: number) => StampedLine[],
+): StampedLine[] {
+  if (lines.length === others.length)
+    return lines.flatMap((line, i) => (line.text === others[i] ? [line] : [line, ...quote(others.slice(i, i + 1), 1)]));
+  // At least one line of each version stays between the equal ends.
+  const most = Math.min(lines.length, others.length) - 1;
+  let [start, end] = [0, 0];
+  while (start < most && lines[start]?.text === others[start]) start += 1;
+  while (start + end < most && lines.at(-1 - end)?.text === others.at(-1 - end)) end += 1;
+  const below = lines.length - end;
+  return [
+    ...lines.slice(0, below),
+    ...quote(others.slice(start, others.length - end), below - start),
+    ...lines.slice(below),
+  ];
 }
 
-function mergeWithoutBase(texts: Both<string>): MergedText {
-  const longer = continuation(texts);
-  return longer === null ? { versions: texts, sharesSentence: false } : agreed(longer);
+/**
+ * A new quote must not stand within a version. If the passage lies in a quote, or in a first version of several lines, returns that
+ * quote, and that whole version with `texts` for the passage.
+ */
+function versionAround(
+  { host, places }: Passage,
+  texts: readonly string[],
+  { quotesAt }: Context,
+): { readonly quote: OldQuote; readonly texts: string[] } | null {
+  const isStillQuoted = texts.every((text) => text.startsWith('>'));
+  for (const quote of quotesAt(host)) {
+    const isInSecond = quote.second.includes(host);
+    if (isInSecond ? !isStillQuoted : quote.first.length === 1) continue;
+    const version = (isInSecond ? quote.second : quote.first).flatMap((place) => {
+      if (place === host) return texts;
+      return places.includes(place) ? [] : [textOn(place, quote.side)];
+    });
+    return { quote, texts: isInSecond ? version.map(unquoted) : version };
+  }
+  return null;
 }
 
-/** Returns null if the passage has no base that can be trusted. */
-function mergeFromBase({ host, base, places }: Passage, texts: Both<string>, effort: Effort): MergedText | null {
-  if (base === null) return null;
-  const merged = mergeLine(withoutCriticMarks(base), texts, effort);
-  const { linkUpdate } = host;
-  if (linkUpdate !== null && places.every((place) => place === host || !place.isChanged[linkUpdate]))
-    return agreed(merged.versions[otherSide(linkUpdate)]);
-  // With an old base, words that both sides have would count as two insertions.
-  if (merged.sharesSentence && places.some(({ hasOldBase }) => hasOldBase)) return null;
-  // With the wrong one of two bases, words that a side has put into another line would count as deleted.
-  const agrees = (rival: string): boolean =>
-    places.length === 1 &&
-    effort.spend(texts[0].length + texts[1].length) &&
-    mergeLine(withoutCriticMarks(rival), texts, effort).versions.every(
-      (version, side) => version === merged.versions[side],
-    );
-  return places.every(({ rivalBases }) => rivalBases.every(agrees)) ? merged : null;
+/**
+ * Chen changed “We” to “All”, and did not know that the line has two versions, “at ten” and “at eight”. The quote gets this change
+ * too, so that no choice drops it.
+ */
+function updateUnseenQuotes(passage: Passage, { quotesAt, effort, stamp }: Context): void {
+  const { host, places, lines } = passage;
+  for (const { first, second, side } of quotesAt(host)) {
+    const [place] = second;
+    const line = place === undefined ? null : newLine(place, side);
+    if (place === undefined || line === null || [places, first, second].some(({ length }) => length > 1)) continue;
+    const versions = forBoth((each) => (each === side ? [{ ...line, text: unquoted(line.text) }] : lines[each]));
+    const text = quoteMark + mergePassage({ ...passage, lines: versions }, false, effort).versions[side];
+    if (text !== line.text && !text.includes('\n')) place.result = [{ ...line, text, stamp }];
+  }
 }
 
 /** The committed version stays in place, or else the earlier one. */
-function isQuotedFirst(a: StampedLine | undefined, b: StampedLine | undefined): boolean {
+function sideThatComesFirst([a, b]: Both<StampedLine | undefined>): Side {
   const rank = (line: StampedLine | undefined): number =>
     line?.edit && !isLogWriter(line.stamp.writer) ? line.edit.atMs + 1 : 0;
-  return rank(a) === rank(b) ? (a?.text ?? '') > (b?.text ?? '') : rank(a) > rank(b);
+  const isSecondFirst = rank(a) === rank(b) ? (a?.text ?? '') > (b?.text ?? '') : rank(a) > rank(b);
+  return isSecondFirst ? 1 : 0;
 }
 
 function lastChanged(lines: readonly StampedLine[]): StampedLine | undefined {
   return [...lines].sort((a, b) => (b.edit?.atMs ?? 0) - (a.edit?.atMs ?? 0))[0];
 }
 
-/** Leaves at least one line of each version between the ends. */
-function equalEnds(a: readonly string[], b: readonly string[]): { readonly start: number; readonly end: number } {
-  const most = Math.min(a.length, b.length) - 1;
-  let [start, end] = [0, 0];
-  while (start < most && a[start] === b[start]) start += 1;
-  while (start + end < most && a.at(-1 - end) === b.at(-1 - end)) end += 1;
-  return { start, end };
-}
-
-function textOf(lines: readonly StampedLine[]): string {
-  return lines.map(({ text }) => text).join('\n');
+function tableHeadsIn(order: readonly LinePlace[]): Set<LinePlace> {
+  return new Set(order.filter((_, i) => isRuler(order[i + 1]?.lines[0]?.text ?? '')));
 }

@@ -3,6 +3,7 @@
  * compares the results with the grammar.
  */
 import { barsIn } from '../../markdown/grammar/tables.ts';
+import { hasWords } from './tokens.ts';
 
 /** The start of a line, such as `  - [ ] `. Each part may be empty. */
 export type Marker = readonly [indent: string, bullet: string, box: string];
@@ -19,6 +20,15 @@ export function splitMarker(line: string): { readonly marker: Marker; readonly b
 
 export function isBlank(line: string): boolean {
   return line.trim() === '';
+}
+
+/** Returns false for a line without words behind its marker, such as `- [ ] ` or `| | |`. */
+export function saysSomething(line: string): boolean {
+  return hasWords(splitMarker(line).body);
+}
+
+export function isTicked(line: string): boolean {
+  return /x/i.test(splitMarker(line).marker[2]);
 }
 
 export function isHeading(line: string): boolean {
@@ -54,6 +64,17 @@ export function rowOf(line: string): TableRow | null {
   return { start, cells, end };
 }
 
+/** Returns true for a row with both outer bars. */
+export function isRow(line: string): boolean {
+  const text = line.trim();
+  return text.startsWith('|') && text.endsWith('|');
+}
+
+/** Returns the texts of a row's cells, without their spaces. */
+export function cellsOf(line: string): string[] {
+  return rowOf(line)?.cells.map((cell) => cell.trim()) ?? [];
+}
+
 export function rowText({ start, cells, end }: TableRow): string {
   return start + cells.join('|') + end;
 }
@@ -64,8 +85,8 @@ export function isRuler(line: string): boolean {
 }
 
 /**
- * Returns the index of the line that gives each line its meaning, or -1: the start of its code block, the head of its table, the
- * item above it in a nested list, or else its heading.
+ * The *parent* of a line gives it its meaning: the start of its code block, the head of its table, the item above it in a nested
+ * list, or else its heading. Returns the index of each line's parent, or -1: for `# Trip`, `- Pack`, `  - tent`, that is -1, 0, 1.
  */
 export function parentsOf(lines: readonly string[]): number[] {
   let [heading, fence, table] = [-1, -1, -1];

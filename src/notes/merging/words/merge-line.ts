@@ -1,40 +1,51 @@
 /** Merges two versions of a line: its marker part by part, a row cell by cell, and the rest by word. */
 import type { Effort } from './effort.ts';
-import { isBlank, isRuler, rowOf, rowText, splitMarker, type Marker, type TableRow } from './line-syntax.ts';
-import { agreed, continuation, mergeWords, type Both, type MergedText } from './merge-words.ts';
-import { hasWords } from './tokens.ts';
+import { withoutLeftoverLines } from './line-breaks.ts';
+import {
+  isBlank,
+  isRuler,
+  rowOf,
+  rowText,
+  saysSomething,
+  splitMarker,
+  type Marker,
+  type TableRow,
+} from './line-syntax.ts';
+import { mergeWords } from './merge-words.ts';
+import { agreed, isAgreed, unmerged, type MergedText } from './merged-text.ts';
+import { forBoth, type Both, type Side } from './sides.ts';
 
 /** The texts have several lines if a side has split or joined lines. */
 export function mergeLine(base: string, texts: Both<string>, effort: Effort): MergedText {
   if (texts[0] === texts[1] || texts[1] === base) return agreed(texts[0]);
   if (texts[0] === base) return agreed(texts[1]);
   const merged = mergeRow(base, texts, effort) ?? mergeText(base, texts, effort);
-  if (saysSomething(base)) {
-    // To empty a line is to delete it, and a change wins over a deletion.
-    const [kept, ...more] = texts.filter(saysSomething);
-    return kept !== undefined && more.length === 0 ? agreed(kept) : merged;
-  }
-  const isOneRow = rowOf(base) !== null && merged.versions[0] === merged.versions[1];
-  if (isOneRow || !texts.every(saysSomething)) return merged;
-  // Two people who fill one empty item write two items.
-  return agreed(continuation(texts) ?? [...texts].sort().join('\n'));
+  if (!saysSomething(base)) return texts.every(saysSomething) ? filledByBoth(base, texts, merged) : merged;
+  // To empty a line is to delete it, and a change wins over a deletion: `- ` and `- Pay 1250` give `- Pay 1250`.
+  const [kept, ...more] = texts.filter(saysSomething);
+  return kept !== undefined && more.length === 0 ? agreed(kept) : merged;
 }
 
-export function saysSomething(line: string): boolean {
-  return hasWords(splitMarker(line).body);
+/**
+ * Two people who fill one empty item write two items, even if one begins like the other: `- egg` and `- eggplant`. Different
+ * cells of an empty row stay one row, but the two may have meant two rows.
+ */
+function filledByBoth(base: string, texts: Both<string>, merged: MergedText): MergedText {
+  if (rowOf(base) !== null && isAgreed(merged)) return { ...merged, needsReading: true };
+  return { ...unmerged(texts), areTwoEntries: true };
 }
 
+/** `- [x] Book the bus` and `- [ ] Book the bus for 14` give `- [x] Book the bus for 14`. */
 function mergeText(base: string, texts: Both<string>, effort: Effort): MergedText {
-  const [old, a, b] = [splitMarker(base), splitMarker(texts[0]), splitMarker(texts[1])];
-  const marker = mergeMarker(old.marker, [a.marker, b.marker]);
-  const { versions, sharesSentence } = mergeWords(old.body, [a.body, b.body], effort);
-  return {
-    versions: [(marker ?? a.marker.join('')) + versions[0], (marker ?? b.marker.join('')) + versions[1]],
-    sharesSentence,
-  };
+  const [old, parts] = [splitMarker(base), forBoth((side) => splitMarker(texts[side]))];
+  const marker = mergeMarker(old.marker, [parts[0].marker, parts[1].marker]);
+  const { versions, needsReading } = mergeWords(old.body, [parts[0].body, parts[1].body], effort);
+  const versionOf = (side: Side): string =>
+    withoutLeftoverLines((marker ?? parts[side].marker.join('')) + versions[side], texts);
+  return { versions: forBoth(versionOf), needsReading };
 }
 
-/** Returns null if the markers contradict each other. Numbers, indents and kinds of bullets are not worth a question. */
+/** Returns null for `# Plan` and `- Plan`. Other numbers, indents and kinds of bullets are not worth a question: one side wins. */
 function mergeMarker(base: Marker, [a, b]: Both<Marker>): string | null {
   const kindOf = (part: string): string =>
     part
@@ -50,7 +61,10 @@ function mergeMarker(base: Marker, [a, b]: Both<Marker>): string | null {
   return !parts.includes(null) && splitMarker(marker).body === '' ? marker : null;
 }
 
-/** Returns null unless all three texts are rows with the same number of cells. */
+/**
+ * From `| bus | 12 | open |`, the rows `| bus | 15 | open |` and `| bus | 12 | paid |` give `| bus | 15 | paid |`. Returns null
+ * unless all three texts are rows with the same number of cells.
+ */
 function mergeRow(base: string, texts: Both<string>, effort: Effort): MergedText | null {
   const [old, a, b] = [base, ...texts].map((text) => (text.includes('\n') ? null : rowOf(text)));
   if (!old?.start.endsWith('|') || a?.cells.length !== old.cells.length || b?.cells.length !== old.cells.length)
@@ -61,22 +75,19 @@ function mergeRow(base: string, texts: Both<string>, effort: Effort): MergedText
     return areRulers ? mergeRulerCell(cell, both) : mergeCell(cell, both, effort);
   });
   const edge = (name: keyof Omit<TableRow, 'cells'>): string => changedOne(old[name], [a[name], b[name]]);
-  const versionOf = (side: 0 | 1): string =>
+  const versionOf = (side: Side): string =>
     rowText({ start: edge('start'), cells: cells.map(({ versions }) => versions[side]), end: edge('end') });
-  return { versions: [versionOf(0), versionOf(1)], sharesSentence: cells.some((cell) => cell.sharesSentence) };
+  return { versions: forBoth(versionOf), needsReading: cells.some((cell) => cell.needsReading) };
 }
 
-/** Spaces that only align the columns are no change. */
+/** Spaces that only align the columns are no change. Two values for an empty cell, such as “Dan” and “Daniela”, are a choice. */
 function mergeCell(base: string, cells: Both<string>, effort: Effort): MergedText {
   const [old, a, b] = [base.trim(), cells[0].trim(), cells[1].trim()];
   if (a === b) return agreed(changedOne(base, cells));
   if (a === old || b === old) return agreed(cells[a === old ? 1 : 0]);
-  if (isBlank(base)) {
-    const longer = continuation(cells);
-    return longer === null ? { versions: cells, sharesSentence: false } : agreed(longer);
-  }
-  const { versions, sharesSentence } = mergeWords(old, [a, b], effort);
-  return { versions: [` ${versions[0]} `, ` ${versions[1]} `], sharesSentence };
+  if (isBlank(base)) return unmerged(cells);
+  const { versions, needsReading } = mergeWords(old, [a, b], effort);
+  return { versions: [` ${versions[0]} `, ` ${versions[1]} `], needsReading };
 }
 
 /** Two versions of the ruler would destroy the table, so one alignment wins. */

@@ -1,4 +1,7 @@
-/** The smallest pieces of a text that a merge takes from one side. Joined, they give the text again. */
+/**
+ * A *token* is the smallest piece of a text that a merge takes from one side. Joined, the tokens give the text again.
+ * `Pay 1,200.50 at [[The bank]].` has the tokens `Pay`, `1,200.50`, `at`, `[[The bank]]`, the spaces and the full stop.
+ */
 
 /** Chinese and Japanese have no spaces between words. */
 const unspaced = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー]`;
@@ -8,21 +11,21 @@ const pictograph = String.raw`\p{Extended_Pictographic}[\p{M}\p{Emoji_Modifier}\
 /** Each pattern that can fail has a maximum length, so the time is linear. */
 const token = new RegExp(
   [
-    '(?<ticks>`{1,9})[^`\\n].{0,500}?(?<!`)\\k<ticks>(?!`)',
-    String.raw`\$[^\s\d$][^$\n]{0,500}(?<!\s)\$`,
-    String.raw`\[\[[^\[\]\n]{1,600}\]\]`,
-    String.raw`\[(?:[ xX]|\^[^\[\]\s]{1,50})\]`,
-    String.raw`\]\([^()\n]{0,1000}\)`,
-    String.raw`(?:https?://|www\.)[^\s|<>()，。]*[^\s|<>()，。.,;:!?*]`,
-    String.raw`</?[a-z]{1,10} ?/?>`,
-    String.raw`\\.`,
-    String.raw`\p{Regional_Indicator}{2}|[#*]\ufe0f?\u20e3|${pictograph}(?:\u200d${pictograph})*`,
-    '[〇零一二两三四五六七八九十百千万亿]+',
-    String.raw`${unspaced}\p{M}*`,
-    String.raw`[#@]?${letter}+(?:(?:['’./@_-]|(?<=\d)[,:](?=\d))${letter}+)*`,
-    String.raw`[^\S\n]+`,
-    String.raw`(?<mark>[*_~=%.-])\k<mark>*`,
-    String.raw`[^]\p{M}*`,
+    '(?<ticks>`{1,9})[^`\\n].{0,500}?(?<!`)\\k<ticks>(?!`)', // code
+    String.raw`\$[^\s\d$][^$\n]{0,500}(?<!\s)\$`, // a formula
+    String.raw`\[\[[^\[\]\n]{1,600}\]\]`, // a link to a note
+    String.raw`\[(?:[ xX]|\^[^\[\]\s]{1,50})\]`, // a box or a footnote
+    String.raw`\]\([^()\n]{0,1000}\)`, // a link's target
+    String.raw`(?:https?://|www\.)[^\s|<>()，。]*[^\s|<>()，。.,;:!?*]`, // an address
+    String.raw`</?[a-z]{1,10} ?/?>`, // an HTML tag
+    String.raw`\\.`, // an escaped character
+    String.raw`\p{Regional_Indicator}{2}|[#*]\ufe0f?\u20e3|${pictograph}(?:\u200d${pictograph})*`, // an emoji
+    '[〇零一二两三四五六七八九十百千万亿]+', // a Chinese number
+    String.raw`${unspaced}\p{M}*`, // a Chinese or Japanese character
+    String.raw`[#@]?${letter}+(?:(?:['’./@_-]|(?<=\d)[,:](?=\d))${letter}+)*`, // a word, a tag or a number
+    String.raw`[^\S\n]+`, // spaces
+    String.raw`(?<mark>[*_~=%.-])\k<mark>*`, // a run of one mark
+    String.raw`[^]\p{M}*`, // any other character
   ].join('|'),
   'gu',
 );
@@ -40,6 +43,12 @@ export function hasWords(text: string): boolean {
   return /[\p{L}\p{N}\p{Extended_Pictographic}\p{Regional_Indicator}]/u.test(text);
 }
 
+/** Counts letters, but one long word or address must not outweigh the others. */
+export function weightOf(word: string): number {
+  return Math.min(word.length, 5);
+}
+
+/** Returns true for a token of Chinese or Japanese. */
 export function isUnspaced(text: string): boolean {
   return unspacedToken.test(text);
 }

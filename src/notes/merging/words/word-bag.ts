@@ -5,10 +5,12 @@ import { wordsOf } from './tokens.ts';
 /** The words of a line, without their order, their case, comments and the line's marker. */
 export class WordBag {
   readonly #counts = new Map<string, number>();
+  readonly words: readonly string[];
   readonly size: number;
 
   private constructor(words: readonly string[]) {
     for (const word of words) this.#counts.set(word, (this.#counts.get(word) ?? 0) + 1);
+    this.words = words;
     this.size = words.length;
   }
 

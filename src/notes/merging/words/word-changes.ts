@@ -1,7 +1,8 @@
 /** Finds the changes of one side as a person would describe them: in whole words, phrases and sentences. */
 import { diffArrays } from 'diff';
 import type { Effort } from './effort.ts';
-import { endsSentence, hasWords, isUnspaced } from './tokens.ts';
+import type { Side } from './sides.ts';
+import { endsSentence, hasWords, isUnspaced, weightOf } from './tokens.ts';
 
 /** Replaces the tokens `from` up to `to` of the base. */
 export interface WordChange {
@@ -12,24 +13,43 @@ export interface WordChange {
   readonly isRewrite?: boolean;
 }
 
+export interface SideChange extends WordChange {
+  readonly side: Side;
+}
+
 const maximumChangedTokens = 1_000;
 /** A few changes in a line are found even without any effort left. This takes linear time. */
 const freeChangedTokens = 8;
 
+/** From `We take the red bus` to `We take the blue train`, there is one change: “red bus” becomes “blue train”. */
 export function wordChanges(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
   const phrases = joinWhere(base, differences(base, changed, effort), (last, next) =>
     isCoincidence(base.slice(last.to, next.from)),
   );
-  const placed = phrases.map((change, i) =>
-    slide(base, change, (phrases[i - 1]?.to ?? -1) + 1, (phrases[i + 1]?.from ?? base.length + 1) - 1),
-  );
-  return joinWhere(
-    base,
-    [...placed, ...rewrittenSentences(base, placed)].sort((a, b) => a.from - b.from || a.to - b.to),
-    (last, next) => next.from <= last.to,
-  );
+  const placed = phrases.map((change, i) => {
+    const [previous, next] = [phrases[i - 1], phrases[i + 1]];
+    return slide(base, change, previous ? previous.to + 1 : 0, next ? next.from - 1 : base.length);
+  });
+  const withRewrites = [...placed, ...rewrittenSentences(base, placed)].sort((a, b) => a.from - b.from || a.to - b.to);
+  return joinWhere(base, withRewrites, (last, next) => next.from <= last.to);
 }
 
+/** Like `wordChanges`, but makes neither phrases nor sentences of neighbouring changes. */
+export function smallestChanges(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
+  return joinWhere(base, differences(base, changed, effort), (last, next) => next.from <= last.to);
+}
+
+/** Returns the text after changes, which must be in order. */
+export function applied(base: readonly string[], changes: readonly WordChange[]): string {
+  let [text, done] = ['', 0];
+  for (const { from, to, insert } of changes) {
+    text += base.slice(done, from).join('') + insert.join('');
+    done = to;
+  }
+  return text + base.slice(done).join('');
+}
+
+/** Returns the fewest changes of tokens. If the search takes too long, returns one change from the first difference to the last. */
 function differences(base: readonly string[], changed: readonly string[], effort: Effort): WordChange[] {
   const shorter = Math.min(base.length, changed.length);
   let [start, end] = [0, 0];
@@ -61,7 +81,10 @@ function isCoincidence(kept: readonly string[]): boolean {
   return kept.length <= 1 && kept.every((token) => /^[^\S\n]/.test(token) || isUnspaced(token));
 }
 
-/** A change that only marks a rewrite inserts the tokens of its range that no other change replaces. */
+/**
+ * Makes one change of neighbours that belong together, with the unchanged tokens between them. A change from
+ * `rewrittenSentences` replaces nothing itself: it only widens the result to the whole sentence.
+ */
 function joinWhere(
   base: readonly string[],
   changes: readonly WordChange[],
@@ -112,7 +135,10 @@ function startsSentence(base: readonly string[], at: number): boolean {
 /** Returns the sentences that lost more than two thirds of their letters. The rest may be equal by chance. */
 function rewrittenSentences(base: readonly string[], changes: readonly WordChange[]): WordChange[] {
   const isRemoved = new Uint8Array(base.length);
-  for (const { from, to } of changes) isRemoved.fill(1, from, to);
+  for (const { from, to, insert } of changes) {
+    const onlyFinishesWord = to === from + 1 && insert[0]?.startsWith(base[from] ?? '') === true;
+    if (!onlyFinishesWord) isRemoved.fill(1, from, to);
+  }
   const sentences: WordChange[] = [];
   let [from, to, letters, kept] = [0, 0, 0, 0];
   for (const [i, token] of [...base, '\n'].entries()) {
@@ -122,8 +148,7 @@ function rewrittenSentences(base: readonly string[], changes: readonly WordChang
     } else if (hasWords(token)) {
       if (letters === 0) from = i;
       to = i + 1;
-      // One long word or address must not outweigh the others.
-      const weight = Math.min(token.length, 5);
+      const weight = weightOf(token);
       letters += weight;
       if (isRemoved[i] === 0) kept += weight;
     }

@@ -1,0 +1,168 @@
+/**
+ * A merge can come too early, and meet a half-typed word. When the finished word arrives, that merge is taken back for this line,
+ * unless a person has changed its result. The outcome is that of one calm merge:
+ *
+ *     Bo's draft    Ana so far    early merge    Ana in the end    now
+ *     - egg         - egg         - egg          - eggplant        - eggplant
+ *                                                                  - egg
+ */
+import { isLogWriter, sameStamp, type Stamp } from '../../stamps/clock.ts';
+import type { EarlierLine } from '../../stamps/earlier-lines.ts';
+import type { LineId, StampedLine } from '../../stamps/lines.ts';
+import { isVersionHeading } from '../../text/second-version.ts';
+import { mergePassage } from '../passages/merge-passage.ts';
+import { unquoted } from '../passages/quotes.ts';
+import { firstAddedId } from '../passages/settle-passage.ts';
+import { groupBy } from '../places/group-by.ts';
+import type { LineHistories } from '../places/line-histories.ts';
+import { isPasted } from '../places/origins.ts';
+import { newLine, noDoubts, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { forBoth, otherSide, sides, type Side } from '../words/sides.ts';
+import { WordBag } from '../words/word-bag.ts';
+
+/** A merge of one line adds at most a heading, a version and an empty line, whose IDs follow that of the line's own text. */
+const addedIdOffsets = [1, 2, 3];
+const mostBasesTried = 4;
+
+/** The texts of a line that went into the merges that made its present text. */
+interface MergeInputs {
+  /** The text of the merging side before the first of these merges. */
+  readonly own: EarlierLine;
+  /** The texts that came from the other side, newest first. */
+  readonly received: readonly EarlierLine[];
+}
+
+export function takeBackEarlyMerges(alignment: AlignedLines, effort: Effort): void {
+  const byId = new Map(alignment.places.map((place) => [place.id, place]));
+  // If both sides took back their merges, the text that they both received would be in neither.
+  const takenBack = new Set<LinePlace>();
+  for (const side of sides) {
+    const order = alignment.orders[side];
+    const isDropped = ({ id, replacedBy }: EarlierLine): boolean => replacedBy === null && !byId.get(id)?.lines[side];
+    const droppedByMerge = groupBy(alignment.notes[side].earlier.filter(isDropped), ({ until }) => keyOf(until));
+    for (const [i, place] of order.entries()) {
+      const [line, other] = [place.lines[side], otherSide(side)];
+      const hasOtherMovedOn = place.lines[other] === null || place.isChanged[other];
+      if (line === null || !place.isChanged[side] || !hasOtherMovedOn || takenBack.has(place)) continue;
+      const dropped = droppedByMerge.get(keyOf(line.stamp)) ?? [];
+      if (!effort.spend(dropped.length)) return;
+      const inputs = inputsOf(line, side, alignment.histories);
+      if (inputs === null) bringBackEqualLine(place, side, dropped, alignment);
+      else if (!isPartOfSplit(order, i, side, inputs) && !isJoined(line, dropped, inputs))
+        takeBack(place, side, inputs, byId, alignment, effort);
+      if (place.lines[side] !== line) takenBack.add(place);
+    }
+  }
+}
+
+function keyOf({ writer, step }: Stamp): string {
+  return `${writer} ${step}`;
+}
+
+/** Returns null unless `line` is the result of merging an unseen text of `side` with a text that the other side has had. */
+function inputsOf(line: StampedLine, side: Side, histories: LineHistories): MergeInputs | null {
+  const received: EarlierLine[] = [];
+  let own: EarlierLine | undefined;
+  for (;;) {
+    const inputs = replacedByMerge(own ?? line, side, histories);
+    const unseen = inputs.find(({ stamp }) => !histories.isCommon(stamp));
+    const common = inputs.find(({ stamp }) => histories.isCommon(stamp));
+    if (inputs.length !== 2 || unseen === undefined || common === undefined || received.includes(common)) break;
+    own = unseen;
+    received.push(common);
+  }
+  return own === undefined ? null : { own, received };
+}
+
+function replacedByMerge({ id, stamp }: StampedLine, side: Side, histories: LineHistories): EarlierLine[] {
+  if (isLogWriter(stamp.writer)) return [];
+  return histories.textsOf(id, side).filter(({ until, replacedBy }) => replacedBy === null && sameStamp(until, stamp));
+}
+
+/** Returns true if the merge has also written a neighbouring line that the other side lacks. That line may hold part of the result. */
+function isPartOfSplit(order: readonly LinePlace[], index: number, side: Side, inputs: MergeInputs): boolean {
+  const [line, added] = [order[index]?.lines[side], addedIdsOf(inputs)];
+  return [order[index - 1], order[index + 1]].some((place) => {
+    const neighbour = place?.owner === side && !added.includes(place.id) ? place.lines[side] : null;
+    return line && neighbour && sameStamp(neighbour.stamp, line.stamp);
+  });
+}
+
+/** Returns true if the line has most words of another line, which the same merge dropped. */
+function isJoined(line: StampedLine, dropped: readonly EarlierLine[], inputs: MergeInputs): boolean {
+  const [words, added] = [WordBag.of(line.text), addedIdsOf(inputs)];
+  return dropped.some(({ id, text }) => {
+    const part = WordBag.of(text);
+    return !added.includes(id) && part.size > 0 && 3 * part.shared(words) >= 2 * part.size;
+  });
+}
+
+function addedIdsOf({ own, received }: MergeInputs): LineId[] {
+  return [own, ...received].flatMap((line) => addedIdOffsets.map((offset) => firstAddedId(line) + offset));
+}
+
+/** Gives the side its own text again. Nothing is lost, because merging the inputs again must give exactly the present lines. */
+function takeBack(
+  place: LinePlace,
+  side: Side,
+  inputs: MergeInputs,
+  byId: ReadonlyMap<LineId, LinePlace>,
+  { histories, stamp }: AlignedLines,
+  effort: Effort,
+): void {
+  const [lastReceived] = inputs.received;
+  const addedIds = addedIdsOf(inputs);
+  const added = addedIds.flatMap((id) => byId.get(id) ?? []);
+  const wasEdited = addedIds.some((id) => histories.textsOf(id, side).some(({ replacedBy }) => replacedBy !== null));
+  if (lastReceived === undefined || wasEdited || added.some((each) => newLine(each, side) === null)) return;
+
+  const present = versionsIn(
+    textOn(place, side),
+    added.map((each) => textOn(each, side)),
+  );
+  const lines = forBoth((each) => [each === side ? inputs.own : lastReceived]);
+  const host = { ...place, baseDoubts: noDoubts, linkUpdate: null };
+  const base = possibleBases(inputs, side, histories).find(({ text }) => {
+    const { versions } = mergePassage({ host, places: [host], base: text, lines }, false, effort);
+    return versions.every((each) => present.includes(each)) && present.every((each) => versions.includes(each));
+  });
+  if (base === undefined) return;
+
+  for (const each of added) vacate(each);
+  const { id, text, edit } = inputs.own;
+  place.lines[side] = { id, text, edit, stamp: inputs.own.stamp };
+  place.base = base.text;
+  place.baseDoubts = noDoubts;
+  if (place.lines[otherSide(side)] === null) place.result = [{ id, text, edit, stamp }];
+}
+
+/** Returns the text of a line, and the second entry or version in the lines that a merge added below it. */
+function versionsIn(text: string, added: readonly string[]): string[] {
+  const isQuote = added.some(isVersionHeading);
+  return [text, ...(isQuote ? added.filter((line) => line !== '' && !isVersionHeading(line)).map(unquoted) : added)];
+}
+
+/** Returns the common texts from which the side may have begun its own change, newest first. */
+function possibleBases({ own, received }: MergeInputs, side: Side, histories: LineHistories): EarlierLine[] {
+  const isPossible = ({ stamp, until }: EarlierLine): boolean =>
+    histories.isCommon(stamp) &&
+    (isLogWriter(until.writer) || !histories.isCommon(until)) &&
+    !received.some((each) => sameStamp(each.stamp, stamp));
+  return histories.textsOf(own.id, side).filter(isPossible).reverse().slice(0, mostBasesTried);
+}
+
+/** An early merge kept one of two equal new lines, and the other side has typed on in the kept one. So they were two lines. */
+function bringBackEqualLine(
+  place: LinePlace,
+  side: Side,
+  dropped: readonly EarlierLine[],
+  { histories, stamp }: AlignedLines,
+): void {
+  const [line, other] = [place.lines[side], place.lines[otherSide(side)]];
+  if (line === null || other === null || other.text === line.text) return;
+  const [kept] = replacedByMerge(line, side, histories);
+  const twin = dropped.find((each) => each.text === line.text && !histories.isCommon(each.stamp));
+  if (kept?.text !== line.text || !histories.isCommon(kept.stamp) || twin === undefined) return;
+  if (!isPasted(kept) || !isPasted(twin)) place.appended.push({ id: twin.id, text: twin.text, edit: twin.edit, stamp });
+}

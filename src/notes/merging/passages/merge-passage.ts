@@ -1,0 +1,78 @@
+/** Chooses the base of a passage, and merges its two texts. */
+import { sameEdit, type StampedLine } from '../../stamps/lines.ts';
+import { mayHaveCriticMarks, withoutCriticMarks } from '../../text/critic-marks.ts';
+import { isVersionHeading } from '../../text/second-version.ts';
+import type { Effort } from '../words/effort.ts';
+import { hasAllChanges, withTypedBeginnings } from '../words/later-base.ts';
+import { saysSomething } from '../words/line-syntax.ts';
+import { mergeLine } from '../words/merge-line.ts';
+import { agreed, unmerged, type MergedText } from '../words/merged-text.ts';
+import { forBoth, otherSide, sides, type Both } from '../words/sides.ts';
+import { WordBag } from '../words/word-bag.ts';
+import { withComments } from './comments.ts';
+import type { Passage } from './passages.ts';
+import { guardEntries } from './replaced-entries.ts';
+
+export function mergePassage(passage: Passage, isTableHead: boolean, effort: Effort): MergedText {
+  const texts = forBoth((side) => textOf(passage.lines[side]));
+  // Two laptops in different time zones give one second version different headings.
+  if (texts.every(isVersionHeading)) return agreed(texts[0] < texts[1] ? texts[0] : texts[1]);
+  const bare = forBoth((side) => withoutCriticMarks(texts[side]));
+  const merged = mergeFromBase(passage, bare, isTableHead, effort) ?? unmerged(bare);
+  return texts.some(mayHaveCriticMarks) ? withComments(merged, passage.base, texts, effort) : merged;
+}
+
+export function textOf(lines: readonly StampedLine[]): string {
+  return lines.map(({ text }) => text).join('\n');
+}
+
+/** Returns null if the passage has no base that can be trusted. */
+function mergeFromBase(passage: Passage, texts: Both<string>, isTableHead: boolean, effort: Effort): MergedText | null {
+  if (passage.base === null) return null;
+  const { host, places } = passage;
+  const base = latestBase(withoutCriticMarks(passage.base), passage, texts, effort);
+  const merged = mergeLine(base, texts, effort);
+  const { linkUpdate } = host;
+  if (linkUpdate !== null && places.every((place) => place === host || !place.isChanged[linkUpdate]))
+    return agreed(merged.versions[otherSide(linkUpdate)]);
+  // With an outdated base, words that both sides have would count as two insertions.
+  if (merged.needsReading && places.some(({ baseDoubts }) => baseDoubts.isOutdated)) return null;
+  if (!rivalsAgree(passage, texts, merged, effort)) return null;
+  if (places.length > 1 && losesCommonWord(texts, merged)) return null;
+  if (isSameEntryOfTwoPeople(base, passage, texts)) return { ...merged, needsReading: true };
+  return isTableHead ? merged : guardEntries(base, texts, merged);
+}
+
+/** Adds the keystrokes to the base that reached the other side before the connection broke. */
+function latestBase(base: string, { host, places }: Passage, texts: Both<string>, effort: Effort): string {
+  const { unanswered, typedOnBy } = host.baseDoubts;
+  if (unanswered !== null && places.length === 1) {
+    const typed = withoutCriticMarks(unanswered.text);
+    if (hasAllChanges(base, typed, texts[otherSide(unanswered.side)], effort)) return typed;
+  }
+  return typedOnBy === null ? base : withTypedBeginnings(base, texts[typedOnBy], texts[otherSide(typedOnBy)], effort);
+}
+
+/** With the wrong one of two possible bases, words that a side has put into another line would count as deleted. */
+function rivalsAgree({ places }: Passage, texts: Both<string>, merged: MergedText, effort: Effort): boolean {
+  const givesSameResult = (rival: string): boolean => {
+    if (places.length > 1 || !effort.spend(texts[0].length + texts[1].length)) return false;
+    const { versions } = mergeLine(withoutCriticMarks(rival), texts, effort);
+    return sides.every((side) => versions[side] === merged.versions[side]);
+  };
+  return places.every(({ baseDoubts }) => baseDoubts.rivals.every(givesSameResult));
+}
+
+/** The base of several lines is put together, and can have a sentence twice. Then each side seems to delete another copy. */
+function losesCommonWord(texts: Both<string>, { versions }: MergedText): boolean {
+  const wordsIn = (text: string): Set<string> => new Set(text.split('\n').flatMap((line) => WordBag.of(line).words));
+  const [first, second] = forBoth((side) => wordsIn(texts[side]));
+  const kept = wordsIn(versions.join('\n'));
+  return [...first].some((word) => second.has(word) && !kept.has(word));
+}
+
+/** Two people who write `- bus ticket` into one empty item may mean two tickets. */
+function isSameEntryOfTwoPeople(base: string, { lines }: Passage, texts: Both<string>): boolean {
+  const isOneEdit = sameEdit(lines[0][0]?.edit ?? null, lines[1][0]?.edit ?? null);
+  return texts[0] === texts[1] && !saysSomething(base) && saysSomething(texts[0]) && !isOneEdit;
+}

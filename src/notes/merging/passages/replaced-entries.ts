@@ -1,0 +1,58 @@
+/**
+ * A tick belongs to its task, and a value to its row. If the other side has put another task or row into the line, merging would
+ * state something that nobody wrote.
+ *
+ *     base                  side 0                  side 1                result
+ *     - [ ] Buy milk        - [ ] Call the bank     - [x] Buy milk        both tasks, and a notice
+ *     - [ ] Book the bus    - [ ] Cancel the bus    - [x] Book the bus    - [x] Cancel the bus, and a notice
+ *     | Ana | 12 |          | Eva | 12 |            | Ana | 15 |          two versions of the whole row
+ */
+import { isReplaced } from '../words/likeness.ts';
+import { cellsOf, isListItem, isRow, isTicked, saysSomething, splitMarker } from '../words/line-syntax.ts';
+import { unmerged, type MergedText } from '../words/merged-text.ts';
+import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { wordsOf } from '../words/tokens.ts';
+
+/** Returns `merged`, or a more careful result. The head of a table is no entry, so callers leave it out. */
+export function guardEntries(base: string, texts: Both<string>, merged: MergedText): MergedText {
+  if (texts[0] === texts[1] || texts.includes(base) || ![base, ...texts].every(saysSomething)) return merged;
+  const risks = sides.map((side) => (isRow(base) ? riskInRow : riskInItem)(base, texts, side));
+  if (risks.includes('two-entries')) return { versions: texts, needsReading: true, areTwoEntries: true };
+  if (risks.includes('two-versions')) return unmerged(texts);
+  return risks.includes('doubt') ? { ...merged, needsReading: true } : merged;
+}
+
+type Risk = 'two-entries' | 'two-versions' | 'doubt' | null;
+
+/** Judges the other side's change against the words that `side` has changed. */
+function riskInItem(base: string, texts: Both<string>, side: Side): Risk {
+  const [own, other] = [texts[side], texts[otherSide(side)]];
+  if (hasSameWords(base, own)) return null;
+  const changesState = isDone(other) !== isDone(base) && isDone(other) !== isDone(own);
+  if (changesState) return isReplaced(base, own) && !isReplaced(base, other) ? 'two-entries' : 'doubt';
+  const changesBody = splitMarker(other).body !== splitMarker(base).body;
+  return isListItem(base) && changesBody && !hasSameWords(own, other) && isReplaced(base, own) ? 'doubt' : null;
+}
+
+/** The first cell with letters names a row. A number before it only counts the rows. */
+function riskInRow(base: string, texts: Both<string>, side: Side): Risk {
+  const [old, own, other] = [cellsOf(base), cellsOf(texts[side]), cellsOf(texts[otherSide(side)])];
+  const nameAt = Math.max(
+    0,
+    old.findIndex((cell) => /\p{L}/u.test(cell)),
+  );
+  const name = own[nameAt] ?? '';
+  const hasOwnValue = other.some((cell, i) => i !== nameAt && cell !== old[i] && cell !== own[i]);
+  if (name === old[nameAt] || name === other[nameAt] || !hasOwnValue) return null;
+  return isReplaced(old[nameAt] ?? '', name) && isReplaced(base, texts[side]) ? 'two-versions' : 'doubt';
+}
+
+/** People tick a task, or strike it through. */
+function isDone(line: string): boolean {
+  return isTicked(line) || splitMarker(line).body.startsWith('~~');
+}
+
+function hasSameWords(a: string, b: string): boolean {
+  const wordsIn = (line: string): string => wordsOf(splitMarker(line).body).join(' ');
+  return wordsIn(a) === wordsIn(b);
+}

@@ -1,0 +1,167 @@
+/**
+ * Finds splits and joins. Two lines are *linked* if, on one side, one of them lost words that the other gained, and no unchanged
+ * line with words stands between them. In a split, a new line gains the words. In a join, a deleted line loses them.
+ */
+import type { EarlierLine } from '../../stamps/earlier-lines.ts';
+import { groupBy } from '../places/group-by.ts';
+import { noDoubts, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { isBlank, isRow } from '../words/line-syntax.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { WordBag } from '../words/word-bag.ts';
+
+export const mostLinesInPassage = 100;
+/** Fewer words are often equal by chance, unless they are most of a line. */
+const tellingWords = 3;
+
+/** The words that a side has taken out of a line, and put into it. */
+interface Flow {
+  readonly lost: WordBag;
+  readonly gained: WordBag;
+}
+
+export class WordFlows {
+  /** All places in the order of the merge, and among them the lines that both sides deleted. */
+  readonly places: readonly LinePlace[];
+  readonly #orders: Both<readonly LinePlace[]>;
+  readonly #quoted: ReadonlySet<LinePlace>;
+  readonly #effort: Effort;
+  readonly #indexes = new Map<readonly LinePlace[], Map<LinePlace, number>>();
+  readonly #flows = forBoth(() => new Map<LinePlace, Flow>());
+
+  constructor({ places, orders, deletedByBoth }: AlignedLines, quoted: ReadonlySet<LinePlace>, effort: Effort) {
+    this.places = withDeletedLines(places, deletedByBoth);
+    this.#orders = orders;
+    this.#quoted = quoted;
+    this.#effort = effort;
+  }
+
+  /** Returns a place and all places that are linked with it, directly or through others. */
+  linkedWith(start: LinePlace): LinePlace[] {
+    const linked = new Set([start]);
+    for (const place of linked) {
+      if (linked.size > mostLinesInPassage) return [start];
+      for (const side of sides) for (const partner of this.#partnersOf(place, side)) linked.add(partner);
+    }
+    return [...linked];
+  }
+
+  /** Returns those of the places that a side has, in its order. */
+  sorted(places: readonly LinePlace[], side: Side): LinePlace[] {
+    const indexOf = (place: LinePlace): number => this.#indexIn(this.#orders[side], place) ?? 0;
+    return places.filter(({ lines }) => lines[side] !== null).sort((a, b) => indexOf(a) - indexOf(b));
+  }
+
+  /** Returns the places of a side from the first to the last of the given ones. */
+  span(places: readonly LinePlace[], side: Side): LinePlace[] {
+    const order = this.#orders[side];
+    const indexes = this.sorted(places, side).flatMap((place) => this.#indexIn(order, place) ?? []);
+    const span = order.slice(indexes[0] ?? 0, (indexes.at(-1) ?? -1) + 1);
+    return span.filter(({ lines }) => lines[side] !== null);
+  }
+
+  #partnersOf(place: LinePlace, side: Side): LinePlace[] {
+    if (!this.#canFlow(place, side)) return [];
+    const near = [this.places, ...this.#orders].flatMap((order) => this.#neighboursIn(order, place, side));
+    return [...new Set(near)].filter(
+      (other) =>
+        this.#canFlow(other, side) && (this.#gaveWords(place, other, side) || this.#gaveWords(other, place, side)),
+    );
+  }
+
+  /** Returns the places above and below, up to the next line with words that the side has left unchanged. */
+  #neighboursIn(order: readonly LinePlace[], place: LinePlace, side: Side): LinePlace[] {
+    const start = this.#indexIn(order, place);
+    if (start === undefined) return [];
+    const neighbours: LinePlace[] = [];
+    for (const direction of [-1, 1]) {
+      for (let distance = 1; distance <= mostLinesInPassage; distance += 1) {
+        const next = order[start + direction * distance];
+        if (next === undefined || (!next.isChanged[side] && !isBlank(textOn(next, side)))) break;
+        neighbours.push(next);
+      }
+    }
+    return neighbours;
+  }
+
+  /** Rows are merged by cell, and never split or joined. */
+  #canFlow(place: LinePlace, side: Side): boolean {
+    const { lines, isChanged, base } = place;
+    const isTouched = lines[side] === null ? base !== null : isChanged[side];
+    return (
+      isTouched && !isRow(lines[side]?.text ?? base ?? '') && !this.#quoted.has(place) && this.#effort.remaining > 0
+    );
+  }
+
+  #gaveWords(from: LinePlace, to: LinePlace, side: Side): boolean {
+    const [{ lost }, { gained }] = [this.#flowOf(from, side), this.#flowOf(to, side)];
+    const smaller = Math.min(lost.size, gained.size);
+    const [isDeleted, isNew] = [from.lines[side] === null, to.base === null];
+    if (smaller === 0 || !this.#effort.spend(smaller)) return false;
+    const shared = lost.shared(gained);
+    if (isDeleted && from.lines[otherSide(side)] === null) return this.#wasJoined(from, to, side);
+    const isMostOf = (size: number): boolean => 3 * shared >= 2 * size;
+    if (isDeleted && isNew)
+      return shared >= 2 && isMostOf(gained.size) && gained.size < lost.size && this.#isPart(from, to, side);
+    if ((isDeleted && isMostOf(lost.size)) || (isNew && isMostOf(gained.size))) return true;
+    return shared >= tellingWords && isMostOf(smaller);
+  }
+
+  /** Returns true if a new line is a literal part of a deleted one: a side has pasted the parts over the whole paragraph. */
+  #isPart(deleted: LinePlace, part: LinePlace, side: Side): boolean {
+    const wordsIn = (text: string): string => WordBag.of(text).words.join(' ');
+    return wordsIn(deleted.base ?? '').includes(wordsIn(textOn(part, side)));
+  }
+
+  /**
+   * A line that both sides deleted is part of a passage if both joined it, or if one joined it word for word. Otherwise the
+   * deletion would take words that were written anew: “milk” in `- tea and milk`, after both have deleted `- milk`.
+   */
+  #wasJoined(deleted: LinePlace, to: LinePlace, side: Side): boolean {
+    const { lost } = this.#flowOf(deleted, side);
+    const hasGained = (each: Side): boolean => 3 * lost.shared(this.#flowOf(to, each).gained) >= 2 * lost.size;
+    const isLiteral = lost.size > tellingWords && textOn(to, side).includes(deleted.base ?? '');
+    return to.base !== null && hasGained(side) && (hasGained(otherSide(side)) || isLiteral);
+  }
+
+  #flowOf(place: LinePlace, side: Side): Flow {
+    let flow = this.#flows[side].get(place);
+    if (flow === undefined) {
+      const [before, after] = [WordBag.of(place.base ?? ''), WordBag.of(textOn(place, side))];
+      flow = { lost: before.without(after), gained: after.without(before) };
+      this.#flows[side].set(place, flow);
+    }
+    return flow;
+  }
+
+  #indexIn(order: readonly LinePlace[], place: LinePlace): number | undefined {
+    if (!this.#indexes.has(order)) this.#indexes.set(order, new Map(order.map((each, i) => [each, i])));
+    return this.#indexes.get(order)?.get(place);
+  }
+}
+
+/** Puts each line that both sides deleted below the line that was above it. */
+function withDeletedLines(places: readonly LinePlace[], deleted: readonly EarlierLine[]): LinePlace[] {
+  const below = groupBy(deleted, ({ above }) => above);
+  const deletedBelow = (id: LinePlace['id'] | null): LinePlace[] => {
+    const lines = [...(below.get(id) ?? [])];
+    for (const line of lines) for (const next of below.get(line.id) ?? []) lines.push(next);
+    return lines.map(placeOfDeleted);
+  };
+  return [...deletedBelow(null), ...places.flatMap((place) => [place, ...deletedBelow(place.id)])];
+}
+
+function placeOfDeleted({ id, text }: EarlierLine): LinePlace {
+  return {
+    id,
+    owner: null,
+    lines: [null, null],
+    isChanged: [false, false],
+    base: text,
+    baseDoubts: noDoubts,
+    linkUpdate: null,
+    result: [],
+    appended: [],
+    finding: null,
+  };
+}

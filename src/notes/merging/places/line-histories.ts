@@ -1,0 +1,128 @@
+/**
+ * A draft keeps the *earlier texts* of its changed and deleted lines, each with the step that replaced it (`until`). A text or
+ * step is *common* if both sides have seen it. The *base* of a line is its newest common text.
+ */
+import { hasSeen, isLogWriter, newestStamp, sameStamp, type Stamp, type Writer } from '../../stamps/clock.ts';
+import type { EarlierLine } from '../../stamps/earlier-lines.ts';
+import { sameEdit, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import { isRepeated } from '../../stamps/repeated-edits.ts';
+import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
+import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
+import { groupBy } from './group-by.ts';
+import { isPasted } from './origins.ts';
+
+export class LineHistories {
+  readonly #notes: Both<StampedNote>;
+  readonly #earlier: Both<ReadonlyMap<LineId, readonly EarlierLine[]>>;
+
+  constructor(notes: Both<StampedNote>) {
+    this.#notes = notes;
+    this.#earlier = forBoth((side) => groupBy(notes[side].earlier, ({ id }) => id));
+  }
+
+  ids(): LineId[] {
+    return [...new Set(this.#earlier.flatMap((texts) => [...texts.keys()]))];
+  }
+
+  /** Returns the earlier texts of a line on one side, oldest first. */
+  textsOf(id: LineId, side: Side): readonly EarlierLine[] {
+    return this.#earlier[side].get(id) ?? [];
+  }
+
+  isCommon(stamp: Stamp): boolean {
+    return this.#notes.every(({ clock }) => hasSeen(clock, stamp));
+  }
+
+  /** A merge can append an old text to the list, so the order alone does not tell the newest one. */
+  baseOf(id: LineId): EarlierLine | undefined {
+    return newest(this.#latestCommonTexts(id)) ?? newest(this.#commonTexts(id));
+  }
+
+  /** Returns the common step that replaced a base. Then the true base is a later text, which no side has kept. */
+  commonStepAfter({ id, stamp }: EarlierLine): Stamp | undefined {
+    const records = this.#commonTexts(id).flat();
+    return records.find((text) => sameStamp(text.stamp, stamp) && this.isCommon(text.until))?.until;
+  }
+
+  /** After two merges of the same changes, there are several common texts of which none replaced another. Returns the others. */
+  rivalsOf({ id, text }: EarlierLine): string[] {
+    const texts = this.#latestCommonTexts(id).flatMap((lines) => lines.map((line) => line.text));
+    return [...new Set(texts)].filter((each) => each !== text);
+  }
+
+  /** Returns true if `side` had the same text from the same edit, under any stamp, and has changed it since. */
+  hasMovedOnFrom(line: StampedLine, side: Side): boolean {
+    return this.textsOf(line.id, side).some(({ text, edit }) => text === line.text && sameEdit(edit, line.edit));
+  }
+
+  /** Returns the text that `side` made of the base with an edit that it sent, and then made again because no answer came. */
+  unansweredText(line: StampedLine, side: Side, base: EarlierLine | undefined): StampedLine | undefined {
+    const { repeated } = this.#notes[side];
+    if (repeated.length === 0) return undefined;
+    const texts = this.textsOf(line.id, side);
+    const isFirstChange = (text: StampedLine): boolean =>
+      base === undefined
+        ? isPasted(text)
+        : texts.some(({ stamp, until }) => sameStamp(stamp, base.stamp) && sameStamp(until, text.stamp));
+    return [...texts, line].find((text) => isRepeated(repeated, text) && isFirstChange(text));
+  }
+
+  /** Returns true if the line of `side`, or one of its earlier texts, names the edit that wrote `text`. */
+  namesEditOf(text: StampedLine, line: StampedLine, side: Side): boolean {
+    return [line, ...this.textsOf(line.id, side)].some(({ edit }) => sameEdit(edit, text.edit));
+  }
+
+  /**
+   * Returns records for the merged draft: the earlier texts that the log has seen and replaced. The log keeps no such records.
+   * Without them, `Catering 800` would be a rival of the base `Catering 70` in the next merge, and give needless versions.
+   */
+  replacedInLog(side: Side): EarlierLine[] {
+    const [note, { earlier }] = [this.#notes[side], this.#notes[otherSide(side)]];
+    const logSteps = [...note.clock].filter(([writer]) => isLogWriter(writer));
+    if (earlier.length === 0 || logSteps.length === 0) return [];
+    const until = newestStamp(new Map(logSteps));
+    const isCommitted = isLogWriter(newestStamp(note.clock).writer);
+    const presentStamps = new Map(linesOf(note).map(({ id, stamp }) => [id, stamp]));
+    const wasReplaced = ({ id, stamp }: EarlierLine): boolean => {
+      const present = presentStamps.get(id);
+      const wasInLog = (isCommitted || isLogWriter(stamp.writer)) && hasSeen(note.clock, stamp);
+      return wasInLog && present !== undefined && !sameStamp(present, stamp);
+    };
+    const isRecorded = ({ id, stamp }: EarlierLine): boolean =>
+      this.#commonTexts(id)
+        .flat()
+        .some((text) => sameStamp(text.stamp, stamp) && hasSeen(note.clock, text.until));
+    return earlier
+      .filter((text) => wasReplaced(text) && !isRecorded(text))
+      .map((text) => ({ ...text, until, replacedBy: null }));
+  }
+
+  #commonTexts(id: LineId): Both<EarlierLine[]> {
+    return forBoth((side) => this.textsOf(id, side).filter(({ stamp }) => this.isCommon(stamp)));
+  }
+
+  /** Leaves out the texts that a common step has replaced, and those after which their writer wrote another common text. */
+  #latestCommonTexts(id: LineId): Both<EarlierLine[]> {
+    const common = this.#commonTexts(id);
+    const keyOf = ({ stamp }: EarlierLine): string => `${stamp.writer} ${stamp.step}`;
+    const replaced = common.flat().filter(({ until }) => this.isCommon(until));
+    const replacedKeys = new Set(replaced.map(keyOf));
+    const lastSteps = new Map<Writer, number>();
+    for (const { stamp } of common.flat())
+      lastSteps.set(stamp.writer, Math.max(stamp.step, lastSteps.get(stamp.writer) ?? 0));
+    const isLatest = (text: EarlierLine): boolean =>
+      !replacedKeys.has(keyOf(text)) && text.stamp.step === lastSteps.get(text.stamp.writer);
+    return forBoth((side) => common[side].filter(isLatest));
+  }
+}
+
+/** Each list is oldest first. Only if neither list has the last text of the other one do the authors' clocks decide. */
+function newest([first, second]: Both<readonly EarlierLine[]>): EarlierLine | undefined {
+  const [a, b] = [first.at(-1), second.at(-1)];
+  if (a === undefined || b === undefined) return a ?? b;
+  if (first.some(({ stamp }) => sameStamp(stamp, b.stamp))) return a;
+  if (second.some(({ stamp }) => sameStamp(stamp, a.stamp))) return b;
+  const lead =
+    a.stamp.writer === b.stamp.writer ? a.stamp.step - b.stamp.step : (a.edit?.atMs ?? 0) - (b.edit?.atMs ?? 0);
+  return lead >= 0 ? a : b;
+}

@@ -1,0 +1,13 @@
+/** The ID of a line shows which edit created it, also in a committed note, which keeps no earlier texts. */
+import { firstIdOf, type StampedLine } from '../../stamps/lines.ts';
+import { limits } from '../../types.ts';
+
+/**
+ * Returns true if one edit created a line with its present text: a paste, an undo, or a version from the history. A typed line
+ * is created by its first key, and last changed by another one.
+ */
+export function isPasted({ id, edit }: StampedLine): boolean {
+  if (edit === null) return false;
+  const position = id - firstIdOf(edit);
+  return position >= 0 && position <= limits.noteLength;
+}

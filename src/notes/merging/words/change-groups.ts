@@ -1,0 +1,120 @@
+/** Changes that overlap or touch form a group. Either all changes of a group fit together, or a person must choose. */
+import type { Both } from './sides.ts';
+import { endsSentence, hasWords, isPairedMark, tokensOf, wouldGlue } from './tokens.ts';
+import type { SideChange, WordChange } from './word-changes.ts';
+
+export interface ChangeGroup {
+  readonly from: number;
+  to: number;
+  readonly changes: SideChange[];
+}
+
+export function groupsOf(changes: SideChange[]): ChangeGroup[] {
+  const groups: ChangeGroup[] = [];
+  for (const change of changes.sort((a, b) => a.from - b.from || a.to - b.to)) {
+    const last = groups.at(-1);
+    if (last === undefined || change.from > last.to) {
+      groups.push({ from: change.from, to: change.to, changes: [change] });
+    } else {
+      last.to = Math.max(last.to, change.to);
+      last.changes.push(change);
+    }
+  }
+  return groups;
+}
+
+/** Returns the new text of the group's range, or null if a person must choose. */
+export function mergeGroup(base: readonly string[], { from, to, changes }: ChangeGroup): string | null {
+  const pieces: WordChange[] = [];
+  for (const change of changes) {
+    const last = pieces.pop();
+    const next = last === undefined ? [change] : fitTogether(base, last, change);
+    if (next === null) return null;
+    pieces.push(...next);
+  }
+  const texts = pieces.map(({ insert }) => insert.join('')).filter((text) => text !== '');
+  const withNeighbours = [base[from - 1] ?? '', ...texts, base[to] ?? ''];
+  const gluesWords = withNeighbours.some((text, i) => wouldGlue(text, withNeighbours[i + 1] ?? ''));
+  return changes.length > 1 && gluesWords ? null : texts.join('');
+}
+
+/** Returns both changes if they only touch, one change if they overlap, or null if they do not fit together. */
+function fitTogether(base: readonly string[], left: WordChange, right: WordChange): WordChange[] | null {
+  const onlyTouch = right.from >= left.to && right.to > left.from;
+  if (onlyTouch) return canTouch(left, right) ? [left, right] : null;
+  const insert = combinedText(base, left, right);
+  if (insert === null) return null;
+  const isRewrite = left.isRewrite === true || right.isRewrite === true;
+  return [{ from: left.from, to: Math.max(left.to, right.to), insert: tokensOf(insert), isRewrite }];
+}
+
+/** In `We meet at nine`, “ten” for “nine” and “ sharp” behind it give `We meet at ten sharp`. */
+function canTouch(left: WordChange, right: WordChange): boolean {
+  const glues = wouldGlue(left.insert.at(-1) ?? '', right.insert[0] ?? '', true);
+  return !glues && fitsNextTo(left, right) && fitsNextTo(right, left);
+}
+
+function fitsNextTo({ insert }: WordChange, other: WordChange): boolean {
+  // The `**` of a bold word has no place if the other side deleted that word.
+  if (other.insert.length === 0 && insert.some(isPairedMark) && !insert.includes('\n')) return false;
+  // “ for 14” behind `Book the bus` has no place behind `Call the farm`. A whole new sentence has.
+  return other.isRewrite !== true || !insert.some(hasWords) || insert.some(endsSentence);
+}
+
+/** Returns one text for two changes that overlap or insert at one place. Different words for the same old words give null. */
+function combinedText(base: readonly string[], a: WordChange, b: WordChange): string | null {
+  const texts = [a.insert.join(''), b.insert.join('')] as const;
+  const areDeletions = texts.every((text) => text === '');
+  if (areDeletions) return '';
+  if (a.from !== b.from || a.to !== b.to) return null;
+  if (texts[0] === texts[1]) return texts[0];
+  return a.from === a.to ? bothInsertions(base[a.from - 1] ?? '', texts) : null;
+}
+
+/** Starts the next entry of an enumeration. */
+const separator = /^\s*[,;，、；]/;
+
+/**
+ * Two insertions at one place both stay, even if one begins like the other. Two answers to one question are a choice (null).
+ *
+ *     Coming: Ana    “, Chris” and “, Christina”    Coming: Ana, Chris, Christina
+ *     Coming: Ana    “, Bo” and “, Bo, Chen”        Coming: Ana, Bo, Chen
+ *     Parking?       “ no” and “ no problem”        a choice
+ *     Price:         “ 10” and “ 25”                a choice
+ */
+function bothInsertions(previous: string, texts: Both<string>): string | null {
+  const [short, long] = texts[0].length < texts[1].length ? texts : [texts[1], texts[0]];
+  const isEnumeration = texts.every((text) => separator.test(text));
+  const areSentences = texts.every((text) => tokensOf(text).some(endsSentence));
+  if (hasWords(short) && long.startsWith(short)) {
+    if (endsAtEntry(short, long.slice(short.length))) return long;
+    if (!isEnumeration) return null;
+  }
+  if (/^[:：]$/.test(previous) && texts.every(hasWords) && !areSentences) return null;
+  const [first, second] = inReadingOrder(previous, texts);
+  // Nothing separates “ten” and “eight” after `We meet at `.
+  if (wouldGlue(first, second, true)) return null;
+  const needsSpace = /[.!?,;]$/.test(first) && wouldGlue('a', second);
+  return first + (needsSpace ? ' ' : '') + second;
+}
+
+/** Returns true if `start` consists of whole entries or sentences, which both sides have then written. */
+function endsAtEntry(start: string, rest: string): boolean {
+  const isWholeSentence = /[。！？]$|[.!?]\s$/.test(start) || (/[.!?]$/.test(start) && /^\s/.test(rest));
+  return isWholeSentence || rest.trim() === '' || (separator.test(start) && separator.test(rest));
+}
+
+/** A closing mark comes first, then words that continue the sentence, then its end, and an opening mark last. */
+function inReadingOrder(previous: string, [a, b]: Both<string>): Both<string> {
+  const followsSpace = previous.trim() === '';
+  const rank = (text: string): number => {
+    const tokens = tokensOf(text);
+    if (tokens.every(isPairedMark)) return followsSpace ? 4 : 0;
+    // Behind a space, a whole sentence goes before words that belong to the next sentence.
+    if (followsSpace) return tokens.some(endsSentence) ? 1 : 2;
+    if (endsSentence(tokens[0] ?? '')) return 3;
+    return tokens.some(endsSentence) ? 2 : 1;
+  };
+  const isInOrder = rank(a) === rank(b) ? a < b : rank(a) < rank(b);
+  return isInOrder ? [a, b] : [b, a];
+}

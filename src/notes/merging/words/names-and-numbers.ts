@@ -1,0 +1,76 @@
+/**
+ * A name or a number can consist of several words. Changes of different parts would give a third one, so they are a choice.
+ *
+ *     base          side 0         side 1        never
+ *     王小明         李小明          王小红         李小红
+ *     Anna Smith    Maria Smith    Anna Jones    Maria Jones
+ *     3月14日        4月14日         3月20日        4月20日
+ */
+import { isRespelling } from './likeness.ts';
+import { hasWords, isUnspaced } from './tokens.ts';
+import type { SideChange, WordChange } from './word-changes.ts';
+
+const number =
+  /^(?:\d.*|[〇零一二两三四五六七八九十百千万亿]+|one|two|three|four|five|six|seven|eight|nine|ten|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundred|thousand|million)$/i;
+const withinNumber = /^[\s–:：年月点时]$/;
+const mostTokensBetween = 5;
+const longestChineseName = 3;
+
+/** Returns the neighbouring changes of different sides that meet in one name or number. */
+export function changesInOneName(base: readonly string[], changes: readonly SideChange[]): SideChange[] {
+  const sorted = [...changes].sort((a, b) => a.from - b.from || a.to - b.to);
+  return sorted.flatMap((left, i) => {
+    const right = sorted[i + 1];
+    if (right === undefined || right.side === left.side) return [];
+    if (right.from < left.to || right.from - left.to > mostTokensBetween) return [];
+    const between = base.slice(left.to, right.from);
+    const parts = [partOf(base, left), partOf(base, right)];
+    const isOne = isOneNumber(parts, between) || isOneName(parts, between) || isOneChineseName(parts, between);
+    return isOne ? [left, right] : [];
+  });
+}
+
+interface ChangedPart {
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+}
+
+function partOf(base: readonly string[], { from, to, insert }: WordChange): ChangedPart {
+  return { before: base.slice(from, to), after: insert };
+}
+
+function isOneNumber(parts: readonly ChangedPart[], between: readonly string[]): boolean {
+  return (
+    parts.every(replacesNumber) &&
+    between.every((token) => token !== '\n' && (isNumber(token) || withinNumber.test(token)))
+  );
+}
+
+/** Two corrected spellings still mean the same person. */
+function isOneName(parts: readonly ChangedPart[], between: readonly string[]): boolean {
+  const isCapitalised = (token: string): boolean => /^\p{Lu}/u.test(token);
+  const replacesName = (part: ChangedPart): boolean =>
+    replacesOnly(part, isCapitalised) && !isRespelling(part.before.join(''), part.after.join(''));
+  return parts.every(replacesName) && between.every((token) => token === ' ' || isCapitalised(token));
+}
+
+/** Chinese does not show where a word ends. So short changes belong together if only one or two characters separate them. */
+function isOneChineseName(parts: readonly ChangedPart[], between: readonly string[]): boolean {
+  const isShort = (tokens: readonly string[]): boolean =>
+    tokens.length <= longestChineseName && tokens.every(isUnspaced);
+  if (!parts.every((part) => isShort(part.before) && isShort(part.after) && !replacesNumber(part))) return false;
+  const areSingleCharacters = parts.every(({ before, after }) => before.length === 1 && after.length === 1);
+  return between.length <= (areSingleCharacters ? 2 : 1) && between.every(isUnspaced);
+}
+
+function replacesNumber(part: ChangedPart): boolean {
+  return replacesOnly(part, isNumber);
+}
+
+function replacesOnly({ before, after }: ChangedPart, isOfKind: (word: string) => boolean): boolean {
+  return [before, after].every((tokens) => tokens.some(hasWords) && tokens.filter(hasWords).every(isOfKind));
+}
+
+function isNumber(token: string): boolean {
+  return number.test(token);
+}

@@ -1,0 +1,117 @@
+import { stories, type Action } from './typing.ts';
+
+const paste = (change: string): Action => ({ paste: change });
+const inAnyOrder = (before: string, a: string, b: string, after = ''): string[] => [
+  before + a + b + after,
+  before + b + a + after,
+];
+const head = '| what | who |\n| --- | --- |\n';
+
+// prettier-ignore
+stories('a shorter entry stays beside a longer one', [
+  ['in an empty item', '- milk\n- ', ['k\n- {>egg}'], ['k\n- {>eggplant}'], inAnyOrder('- milk', '\n- egg', '\n- eggplant'), 'silent'],
+  ['in an empty Chinese item', '1. ', ['. {>李明}'], ['. {>李明华}'], ['1. 李明\n1. 李明华', '1. 李明华\n1. 李明'], 'silent'],
+  ['in an empty cell', `${head}| van |  |`, ['van | {>Dan}'], ['van | {>Daniela}'], `${head}| van | Dan | ‖ | van | Daniela |`, 'two-versions'],
+  ['in a filled cell', `${head}| van | Bo |`, ['{Bo>no}'], ['{Bo>no problem}'], `${head}| van | no problem | ‖ | van | no |`, 'two-versions'],
+  ['in an enumeration', 'Coming: Ana', ['Ana{>, Chris}'], ['Ana{>, Christina}'], 'Coming: Ana, Chris, Christina', 'doubt'],
+  ['in a Chinese enumeration', '报名：张伟', ['伟{>、李明}'], ['伟{>、李明华}'], '报名：张伟、李明、李明华', 'doubt'],
+  ['but an entry that both wrote counts once', 'Coming: Ana', ['Ana{>, Bo}'], ['Ana{>, Bo, Chen}'], 'Coming: Ana, Bo, Chen', 'doubt'],
+  ['as an answer', 'Parking?', ['?{> no}'], ['?{> no problem}'], 'Parking? no ‖ Parking? no problem', 'two-versions'],
+  ['behind a colon', 'Price:', [':{> 10}'], [':{> 25}'], 'Price: 10 ‖ Price: 25', 'two-versions'],
+  ['as a longer name', 'Ask Jo now', ['Jo{>e}'], ['Jo{>el}'], 'Ask Joe now ‖ Ask Joel now', 'two-versions'],
+]);
+
+const food = '## Food\n- tea\n- bread\n\n';
+const minutes = '## Decisions\n\nWe keep the hall.\n\n- Ines drives\n- Omar cooks';
+
+// prettier-ignore
+stories('equal new lines', [
+  ['become one with a notice', '- tea', ['a{>\n- milk}'], ['a{>\n- milk}'], '- tea\n- milk', 'doubt'],
+  ['become one with a notice in an empty item', '- ', ['- {>milk}'], ['- {>milk}'], '- milk', 'doubt'],
+  ['both stay if they are typed amounts', '| bread | 4 |', ['4 |{>\n| bus | 3 |}'], ['4 |{>\n| bus | 3 |}'], '| bread | 4 |\n| bus | 3 |\n| bus | 3 |', 'doubt'],
+  ['both stay under different headings', '# Mon\n# Tue', [paste('Mon{>\n- feed}')], [paste('Tue{>\n- feed}')], '# Mon\n- feed\n# Tue\n- feed', 'silent'],
+]);
+
+// prettier-ignore
+stories('a text that two people bring back is there once', [
+  ['a row', '| bread | 4 |', [paste('4 |{>\n| bus | 3 |}')], [paste('4 |{>\n| bus | 3 |}')], '| bread | 4 |\n| bus | 3 |', 'doubt'],
+  ['a paragraph, on both sides of an empty line', 'One.\n\nThree.', [paste('One.{>\n\nTwo.}')], [paste('{>Two.\n\n}Three')], 'One.\n\nTwo.\n\nThree.', 'doubt'],
+  ['an overwritten note', 'x', [paste(`{x>${minutes}}`)], ['{x>}', paste(`{>${minutes}}`)], minutes, 'doubt'],
+  ['a section in which one types on', '## End', [paste(`{>${food}}##`)], [paste(`{>${food}}##`), 'tea{> and milk}'], `${food.replace('tea', 'tea and milk')}## End`, 'doubt'],
+  ['a section to which each adds an item', '## End', [paste(`{>${food}}##`), 'tea{>\n- jam}'], [paste(`{>${food}}##`), 'bread{>\n- rice}'], '## Food\n- tea\n- jam\n- bread\n- rice\n\n## End', 'doubt'],
+  ['a section, at different places', '## A\n## B', [paste(`{>${food}}## A`)], [paste(`{>${food}}## B`)], [`${food}## A\n## B`, `## A\n${food}## B`], 'doubt'],
+]);
+
+const week = '# Mon\n- [ ] Feed the goats\n# Thu\n- [ ] Shop';
+const dropGoats = '{- [ ] Feed the goats\n>}';
+const goatsAgain = 'Shop{>\n- [ ] Feed the goats}';
+const onThursday = '# Mon\n# Thu\n- [ ] Shop\n- [ ] Feed the goats';
+
+// prettier-ignore
+stories('a line that is written anew', [
+  ['outlasts a deletion', week, [dropGoats, goatsAgain], [dropGoats], onThursday, 'silent'],
+  ['outlasts a deletion if it is pasted', week, [dropGoats, paste(goatsAgain)], [dropGoats], onThursday, 'doubt'],
+  ['outlasts an emptied item', '- milk\n- tea', ['{- milk\n>}', 'tea{>\n- milk}'], ['{milk>}'], '- \n- tea\n- milk', 'silent'],
+  ['outlasts another item in its old place', '- milk\n- tea', ['{- milk\n>}', paste('tea{>\n- milk}')], ['{milk>beer}'], '- beer\n- tea\n- milk', 'doubt'],
+  ['does not get the tick of the old one', week, [dropGoats, goatsAgain], ['[{ >x}] Feed'], onThursday.replace('Mon', 'Mon\n- [x] Feed the goats'), 'doubt'],
+  ['stays under each heading', `${week}\n# Fri`, [dropGoats, goatsAgain], [dropGoats, 'Fri{>\n- [ ] Feed the goats}'], `${onThursday}\n# Fri\n- [ ] Feed the goats`, 'silent'],
+  ['also stays within another line', '- tea\n- milk', ['{\n- milk>}', 'tea{> and milk}'], ['{\n- milk>}'], '- tea and milk', 'silent'],
+]);
+
+// prettier-ignore
+stories('a merge states nothing that nobody wrote', [
+  ['a tick on another task', 'Do\n- [ ] Buy milk', ['{Buy milk>Call the bank}'], ['[{ >x}]'], inAnyOrder('Do', '\n- [x] Buy milk', '\n- [ ] Call the bank'), 'doubt'],
+  ['a tick on another Chinese task', 'Do\n- [ ] 买牛奶', ['{牛奶>面包}'], ['[{ >x}]'], inAnyOrder('Do', '\n- [x] 买牛奶', '\n- [ ] 买面包'), 'doubt'],
+  ['a line through another task', 'Do\n- Buy milk', ['{Buy milk>Call the bank}'], ['{>~~}Buy', 'milk{>~~}'], inAnyOrder('Do', '\n- ~~Buy milk~~', '\n- Call the bank'), 'doubt'],
+  ['a tick on a task that was typed in front', '- [ ] Buy milk', ['{>Renew our insurance\n- [ ] }Buy'], ['[{ >x}]'], '- [ ] Renew our insurance\n- [x] Buy milk', 'doubt'],
+  ['but a corrected task gets its tick', '- [ ] Buy mlik', ['{mlik>milk}'], ['[{ >x}]'], '- [x] Buy milk', 'doubt'],
+  ['a step of another task, without a notice', '- Buy milk', ['{Buy milk>Call the bank}'], ['milk{>\n  - two litres}'], '- Call the bank\n  - two litres', 'doubt'],
+  ['a value in another row', `${head}| Ana | 12 |`, ['{Ana>Eva}'], ['{12>15}'], `${head}| Ana | 15 | ‖ | Eva | 12 |`, 'two-versions'],
+  ['but two columns can be renamed', `${head}| a | b |`, ['{what>thing}'], ['{who>person}'], '| thing | person |\n| --- | --- |\n| a | b |', 'silent'],
+  ['a third Chinese name', '请联系王小明。', ['{明>红}'], ['{王>李}'], '请联系李小明。 ‖ 请联系王小红。', 'two-versions'],
+  ['a third English name', 'Ask Anna Smith now', ['{Anna>Maria}'], ['{Smith>Jones}'], 'Ask Anna Jones now ‖ Ask Maria Smith now', 'two-versions'],
+  ['a third date', '我们3月14日出发', ['{3>4}'], ['{14>20}'], '我们3月20日出发 ‖ 我们4月14日出发', 'two-versions'],
+  ['a third telephone number', 'Please ring me on 0171 555 1234', ['{0171>0160}'], ['{1234>9876}'], 'Please ring me on 0160 555 1234 ‖ Please ring me on 0171 555 9876', 'two-versions'],
+  ['but a Chinese time and place merge', '我们九点在门口集合', ['{九>十}'], ['{门口>车站}'], '我们十点在车站集合', 'doubt'],
+]);
+
+const [leave, bus, lunch, pay] = [
+  'We leave on Friday at nine.',
+  'The bus waits at the gate.',
+  'Lunch is soup and bread.',
+  'Everyone pays twelve euros.',
+];
+const rice = lunch.replace('soup', 'rice');
+const whole = `${leave} ${bus} ${lunch} ${pay}`;
+const halves = `${leave} ${bus}\n\n${lunch} ${pay}`;
+const heading = 'gate.{ >\n\n## Food\n\n}';
+const withHeading = `${leave} ${bus}\n\n## Food\n\n`;
+const join = 'gate.{\n\n> }';
+const toList = ['{>- }We', 'nine.{ >\n- }', 'gate.{ >\n- }', 'bread.{ >\n- }'];
+const list = (...items: string[]): string => items.map((item) => `- ${item}`).join('\n');
+
+// prettier-ignore
+stories('splits and joins repeat no sentence', [
+  ['a heading between the halves', whole, [heading], ['{soup>rice}'], `${withHeading}${rice} ${pay}`, 'silent'],
+  ['a paragraph between the halves', whole, ['gate.{ >\n\nBring a coat.\n\n}'], ['{soup>rice}', '{nine>ten}'], `We leave on Friday at ten. ${bus}\n\nBring a coat.\n\n${rice} ${pay}`, 'silent'],
+  ['a heading, and the last sentence deleted', whole, [heading], [`{ ${pay}>}`], `${withHeading}${lunch}`, 'silent'],
+  ['a heading, and the sentence before it deleted', whole, [heading], [`{ ${bus}>}`], `${leave}\n\n## Food\n\n${lunch} ${pay}`, 'silent'],
+  ['a split, and the second half deleted', whole, ['gate.{ >\n\n}'], [`{ ${lunch} ${pay}>}`], `${leave} ${bus}`, 'silent'],
+  ['one split with a heading, and one without', whole, [heading], ['gate. {>\n\n}', '{soup>rice}'], `${withHeading}${rice} ${pay}`, 'silent'],
+  ['two different splits', whole, ['nine.{ >\n\n}'], ['bread.{ >\n\n}', '{soup>rice}'], `${leave}\n\n${bus} ${rice}\n\n${pay}`, 'silent'],
+  ['a choice in one half', whole, [heading, '{soup>fish}'], ['{soup>rice}'], `${withHeading}Lunch is fish and bread. ${pay} ‖ ${rice} ${pay}`, 'two-versions'],
+  ['a list of sentences', whole, toList, ['{soup>rice}'], list(leave, bus, rice, pay), 'silent'],
+  ['a list of sentences, and one deleted', whole, toList, [`{${bus} >}`], list(leave, lunch, pay), 'silent'],
+  ['a list that is pasted over the paragraph', whole, [paste(`{${whole}>${list(leave, bus, lunch, pay)}}`)], ['{soup>rice}'], list(leave, bus, rice, pay), 'silent'],
+  ['a list of words', 'We need tents, stoves, tea', ['need{ >:\n- }', '{, >\n- }stoves', '{, >\n- }tea'], ['{stoves>pots}'], 'We need:\n- tents\n- pots\n- tea', 'silent'],
+  ['both join', halves, [join, '{soup>rice}'], [join], whole.replace('soup', 'rice'), 'silent'],
+  ['both join, after one made the first part shorter', halves, [`{${leave} >}`, join], [join, '{soup>rice}'], `${bus} ${rice} ${pay}`, 'silent'],
+  ['both join different paragraphs', `${leave}\n\n${bus}\n\n${lunch}`, ['nine.{\n\n> }'], [join], `${leave} ${bus} ${lunch}`, 'silent'],
+  ['a join and a split', halves, [join], ['bread.{ >\n\n}'], `${leave} ${bus} ${lunch}\n\n${pay}`, 'silent'],
+  ['a join, and the second part deleted', halves, [join], [`{\n\n${lunch} ${pay}>}`], `${leave} ${bus}`, 'silent'],
+  ['a join, and the first part deleted', halves, [join], [`{${leave} ${bus}\n\n>}`], `${lunch} ${pay}`, 'silent'],
+  ['a join, and a heading between its parts', halves, [join], ['{>## Food\n\n}Lunch', '{soup>rice}'], `${withHeading}${rice} ${pay}`, 'silent'],
+  ['a break that moves', halves, [join, 'nine.{ >\n\n}'], ['{gate>door}', '{soup>rice}'], `${leave}\n\nThe bus waits at the door. ${rice} ${pay}`, 'silent'],
+  ['a Chinese heading', '周五九点出发。大巴在北门等。午饭是汤和面包。', ['等。{>\n\n## 吃饭\n\n}'], ['{汤>米饭}'], '周五九点出发。大巴在北门等。\n\n## 吃饭\n\n午饭是米饭和面包。', 'silent'],
+  ['a Chinese join on both sides', '周五九点出发。\n\n午饭是汤和面包。', ['{\n\n>}'], ['{\n\n>}', '{九>十}'], '周五十点出发。午饭是汤和面包。', 'silent'],
+]);

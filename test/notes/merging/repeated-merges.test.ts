@@ -1,0 +1,139 @@
+import { ChangeSet } from '@codemirror/state';
+import { describe, expect, it } from 'vitest';
+import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
+import { keepVersion, versionsAt } from '../../../src/notes/text/second-version.ts';
+import { changesOf, committed, editBy, log, merge } from './apart.ts';
+import { keystrokes, shown, typed, type Action } from './typing.ts';
+
+const writers = [log, 'Ana'];
+const merged = (a: StampedNote, b: StampedNote): StampedNote => merge(a, b).note;
+const sortedLines = (note: StampedNote): string[] => shown(note).split('\n').sort();
+
+describe('merges that meet half-typed words end like one calm merge', () => {
+  // prettier-ignore
+  const list: [name: string, base: string, a: Action[], b: Action[]][] = [
+    ['different words', 'Chen writes the text on Monday', ['Chen {>or Dee }'], ['{Monday>Friday}']],
+    ['two sums', 'Catering 800', ['{800>700}'], ['{800>950}']],
+    ['the same correction', 'Open on Wendesday at noon', ['{Wendesday>Wednesday}'], ['{Wendesday>Wednesday}']],
+    ['two sentences', 'The van is booked.', ['.{> Ines drives.}'], ['.{> It is red.}']],
+    ['one empty item', 'Buy\n- ', ['- {>egg}'], ['- {>eggplant}']],
+    ['two new items', '- tea', ['tea{>\n- egg}'], ['tea{>\n- eggplant}']],
+    ['one cell', '| Monday |  |', ['y | {>Dan}'], ['y | {>Daniela}']],
+    ['a tick and another task', '- [ ] Buy milk', ['{Buy milk>Call the bank}'], ['[{ >x}]']],
+    ['a heading in a paragraph', 'We leave at nine. Lunch is soup.', ['.{ >\n\n## Food\n\n}'], ['{soup>rice}']],
+    ['a move and a tick', '- [ ] Pack\n- [ ] Pay', ['{\n- [ ] Pay>}', { paste: '{>- [ ] Pay\n}' }], ['[{ >x}] Pay']],
+    ['two joins', 'We leave on Friday.\n\nThe bus waits.\n\nWe eat soup.', ['y.{\n\n> }'], ['s.{\n\n> }']],
+    ['Chinese names', '报名：张伟', ['伟{>、李明}'], ['伟{>、李明华}']],
+  ];
+  it.each(list)('%s', (_name, base, a, b) => {
+    for (const [first, second] of [
+      [a, b],
+      [b, a],
+    ] as const)
+      for (const writer of writers) {
+        const states = keystrokes(committed(base), 'Ana', first, writer);
+        const [last, bo] = [states.at(-1)!, typed(committed(base), 'Bo', second)];
+        const calm = sortedLines(merged(last, bo));
+        for (const half of states) expect(sortedLines(merged(last, merged(half, bo))), shown(half)).toEqual(calm);
+        expect(sortedLines(states.reduce((draft, state) => merged(state, draft), bo))).toEqual(calm);
+      }
+  });
+
+  it('also if Bo has typed on in the line, because the merge records what the log has replaced', () => {
+    const base = committed('Chen writes it. We meet on Monday.');
+    const states = keystrokes(base, 'Ana', ['Chen {>or Dee }'], log);
+    const early = merged(states[3]!, typed(base, 'Bo', ['{Monday>Friday}']));
+    expect(shown(merged(states.at(-1)!, typed(early, 'Bo', ['{meet>print}'])))).toBe(
+      'Chen or Dee writes it. We print on Friday.',
+    );
+  });
+
+  it('but a version that a person has dropped stays dropped', () => {
+    const base = committed('Meet on Monday');
+    const states = keystrokes(base, 'Ana', ['{Monday>Thursday}'], log);
+    const early = merged(states.at(-2)!, typed(base, 'Bo', ['{Monday>Friday}']));
+    expect(shown(merged(states.at(-1)!, choose(early, 2, 'first')))).toBe('Meet on Thursday');
+  });
+});
+
+describe('a word that is half typed when the connection breaks ends once and whole', () => {
+  it.each([
+    ['alone', 'Bring the mi', 'mi{>l}', 'mil{>k}', [], 'Bring the milk'],
+    ['with another change in the line', 'Bring the mi', 'mi{>l}', 'mil{>k}', ['{Bring>Buy}'], 'Buy the milk'],
+    ['with words behind it', 'Bring tea', 'tea{> and mi}', 'mi{>lk}', ['mi{> please}'], 'Bring tea and milk please'],
+    ['in an empty item', '- ', '- {>e}', 'e{>gg}', ['{->*}'], '* egg'],
+    ['in a new line', 'Top', 'Top{>\nmi}', 'mi{>lk}', ['{>oat }mi'], 'Top\noat milk'],
+  ])('%s', (_name, text, sent, rest, ofAna, result) => {
+    for (const writer of writers) {
+      const base = committed(text);
+      const [changes, edit] = [changesOf(base, sent), editBy('Bo')];
+      const arrived = applyStep(base, changes, nextStamp(base.clock, writer), edit);
+      const again = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
+      const bo = applyStep(again, changesOf(again, rest), nextStamp(again.clock, 'Bo'), {
+        ...editBy('Bo'),
+        atMs: edit.atMs + 150,
+      });
+      expect(shown(merged(typed(arrived, 'Ana', ofAna, writer), bo))).toBe(result);
+    }
+  });
+
+  it('also if a neighbour got the first keys of a draft', () => {
+    const states = keystrokes(committed('Go. Bring tea'), 'Bo', ['tea{> and milk}']);
+    for (const writer of writers)
+      expect(shown(merged(typed(states.at(-3)!, 'Ana', ['{Go>Run}'], writer), states.at(-1)!))).toBe(
+        'Run. Bring tea and milk',
+      );
+  });
+
+  it('but the same author alone is no proof', () => {
+    const base = committed('- ');
+    const [short, long] = [typed(base, 'Bo', ['- {>egg}'], log), typed(base, 'Bo', ['- {>eggplant}'])];
+    expect(shown(merged(short, long))).toBe('- egg\n- eggplant');
+  });
+});
+
+describe.each(writers)('versions stand side by side, with edits in %s', (writer) => {
+  const base = committed('Top\nWe meet at nine.\nEnd');
+  const two = merged(typed(base, 'Dee', ['{nine>ten}']), typed(base, 'Bo', ['{nine>eight}']));
+  const withThird = (change: string): StampedNote => merged(two, typed(base, 'Ana', [change], writer));
+
+  it('a third version is another quote', () => {
+    expect(shown(withThird('{nine>noon}'))).toBe('Top\nWe meet at eight. ‖ We meet at noon. ‖ We meet at ten.\nEnd');
+  });
+
+  it.each(['eight', 'ten'])('a third person who also chose %s adds no version', (time) => {
+    expect(shown(withThird(`{nine>${time}}`))).toBe(shown(two));
+  });
+
+  it('a change that fits reaches each version', () => {
+    expect(shown(withThird('{We>All}'))).toBe('Top\nAll meet at eight. ‖ All meet at ten.\nEnd');
+  });
+
+  it('a new line does not come between the versions', () => {
+    expect(shown(withThird('nine.{>\n- Be early}'))).toBe(shown(two).replace('End', '- Be early\nEnd'));
+  });
+
+  it('two changes within a quote give two quotes', () => {
+    const note = merged(typed(two, 'Ana', ['{eight>six}'], writer), typed(two, 'Bo', ['{eight>seven}']));
+    expect(shown(note)).toBe('Top\nWe meet at seven. ‖ We meet at six. ‖ We meet at ten.\nEnd');
+  });
+
+  it('the buttons of the last quote act on the first version, and leave the other quote', () => {
+    const three = withThird('{nine>noon}');
+    const [first, middle, last] = three.text.toString().match(/We meet.*/g)!;
+    const pair = (a: string): string => [a, middle].sort().join(' ‖ ');
+    expect((['first', 'second', 'both'] as const).map((choice) => shown(choose(three, 6, choice)))).toEqual([
+      `Top\n${pair(first)}\nEnd`,
+      `Top\n${pair(last!)}\nEnd`,
+      `Top\n${first}\n${pair(last!)}\nEnd`,
+    ]);
+  });
+});
+
+function choose(note: StampedNote, headingLine: number, choice: 'first' | 'second' | 'both'): StampedNote {
+  const { text, clock } = note;
+  const changes = ChangeSet.of(keepVersion(versionsAt(text, text.line(headingLine))!, choice), text.length);
+  return applyStep(note, changes, nextStamp(clock, 'Bo'), editBy('Bo'));
+}

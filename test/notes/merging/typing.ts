@@ -1,0 +1,92 @@
+/** People who type letter by letter while they are apart. */
+import { ChangeSet } from '@codemirror/state';
+import { describe, expect, it } from 'vitest';
+import type { FineMerge } from '../../../src/notes/merging/merge-finely.ts';
+import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { applyStep } from '../../../src/notes/stamps/steps.ts';
+import { isVersionHeading } from '../../../src/notes/text/second-version.ts';
+import { changesOf, committed, log, merge, type Change } from './apart.ts';
+
+/** A change is typed: a word is removed with Backspace, and more as a selection. With `paste`, it is one edit. */
+export type Action = Change | { readonly paste: Change };
+
+let sequence = 0;
+
+/** Returns the note after each key. */
+export function keystrokes(
+  note: StampedNote,
+  editor: string,
+  actions: readonly Action[],
+  writer = editor,
+): StampedNote[] {
+  const states: StampedNote[] = [];
+  const press = (from: number, to: number, insert: string): void => {
+    sequence += 1;
+    const changes = ChangeSet.of({ from, to, insert }, note.text.length);
+    note = applyStep(note, changes, nextStamp(note.clock, writer), { editor, sequence, atMs: 1e9 + 150 * sequence });
+    states.push(note);
+  };
+  for (const action of actions) {
+    changesOf(note, typeof action === 'string' ? action : action.paste).iterChanges(
+      (from, to, _from, _to, inserted) => {
+        if (typeof action !== 'string') return press(from, to, inserted.toString());
+        if (/\s/.test(note.text.sliceString(from, to))) press(from, to, '');
+        else for (let end = to; end > from; end -= 1) press(end - 1, end, '');
+        for (const [i, letter] of inserted.toString().split('').entries()) press(from + i, from + i, letter);
+      },
+    );
+  }
+  return states;
+}
+
+export function typed(note: StampedNote, editor: string, actions: readonly Action[], writer = editor): StampedNote {
+  return keystrokes(note, editor, actions, writer).at(-1) ?? note;
+}
+
+export type Notice = 'silent' | 'doubt' | 'two-versions';
+
+export function noticeOf({ findings }: FineMerge): Notice {
+  return findings[0]?.kind ?? 'silent';
+}
+
+/** Writes a line and its quotes as `a ‖ b`, in the order of the alphabet, because their order is not promised. */
+export function shown({ text }: StampedNote): string {
+  const lines = text.toJSON().map((line) => (isVersionHeading(line) ? '‖' : line));
+  return lines.join('\n').replace(/^.*(?:\n‖\n> .*\n)+/gm, (all) =>
+    all
+      .slice(0, -1)
+      .split(/\n*‖\n> /)
+      .sort()
+      .join(' ‖ '),
+  );
+}
+
+/** `results`: the text, or all texts that differ only in the order of new lines at one place. */
+export type Story = readonly [
+  name: string,
+  base: string,
+  a: Action[],
+  b: Action[],
+  results: string | string[],
+  notice: Notice,
+];
+
+/** Plays each story with both people in each role, and with the first person's edits in the log and in a draft. */
+export function stories(topic: string, list: readonly Story[]): void {
+  describe(topic, () => {
+    for (const [name, base, a, b, results, notice] of list)
+      it(name, () => {
+        for (const [first, second] of [
+          [a, b],
+          [b, a],
+        ] as const)
+          for (const writer of [log, 'Ana', 'Zoe']) {
+            const merged = merge(typed(committed(base), 'Ana', first, writer), typed(committed(base), 'Bo', second));
+            const text = shown(merged.note);
+            const expected = [results].flat();
+            expect([text, noticeOf(merged)]).toEqual([expected.includes(text) ? text : expected[0], notice]);
+          }
+      });
+  });
+}
