@@ -8,13 +8,15 @@
  * The highest level that this version supports. A log begins at level 1, and the leader raises the level as soon as every member
  * supports a higher one. The new rules apply from the entry that raises the level.
  */
-export const supportedFeatureLevel = 2;
+export const supportedFeatureLevel = 3;
 
 export interface LevelRules {
   /** See state-format.ts. */
   readonly snapshotFormat: number;
   /** Notes have the stamps of src/notes/stamps/, and `merge-note` exists. */
   readonly hasStamps: boolean;
+  /** The log vouches for the steps that it commits (`Stamp.logged`), so a note may have any number of writers. */
+  readonly vouches: boolean;
   /** An imported note remembers that its time is older than its place in the log (`NoteSummary.dated`). */
   readonly keepsDates: boolean;
   /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
@@ -30,6 +32,7 @@ export interface LevelRules {
 const level1: LevelRules = {
   snapshotFormat: 1,
   hasStamps: false,
+  vouches: false,
   keepsDates: false,
   separatesDeletions: false,
   noteRevisionBytes: 256 * 1024,
@@ -41,6 +44,7 @@ const level1: LevelRules = {
 const level2: LevelRules = {
   snapshotFormat: 2,
   hasStamps: true,
+  vouches: false,
   keepsDates: true,
   separatesDeletions: true,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
@@ -50,7 +54,10 @@ const level2: LevelRules = {
   revisionPlaces: 30_000,
 };
 
+const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true };
+
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */
 export function rulesOf(featureLevel: number): LevelRules {
-  return featureLevel < 2 ? level1 : level2;
+  if (featureLevel < 2) return level1;
+  return featureLevel < 3 ? level2 : level3;
 }

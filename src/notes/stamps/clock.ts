@@ -7,6 +7,11 @@ export type Writer = string;
 export interface Stamp {
   readonly writer: Writer;
   readonly step: number;
+  /**
+   * From feature level 3 on: the step of the log that committed this one. A clock that has seen that step has seen this one, even if
+   * it has forgotten the writer.
+   */
+  readonly logged?: Stamp;
 }
 
 /** The last step that a version has seen of each writer. The writer of the newest step comes last. */
@@ -15,9 +20,9 @@ export type Clock = ReadonlyMap<Writer, number>;
 /** The stamp of a new note. Every clock has seen step 0. */
 export const firstStamp: Stamp = { writer: '-', step: 0 };
 
-/** A step forgets the oldest writers above this number. */
+/** A step of a draft forgets the oldest writers above this number. */
 const usualWriters = 256;
-/** A merge may exceed `usualWriters`, because its result must cover the version that it took in. */
+/** No clock has more writers. */
 export const mostWriters = 2 * usualWriters;
 
 const logPrefix = 'log-';
@@ -25,6 +30,18 @@ const logPrefix = 'log-';
 /** `epoch`: a number that differs between the epochs of a log. */
 export function logWriter(epoch: number): Writer {
   return logPrefix + epoch.toString(36);
+}
+
+/**
+ * Names a log that vouches for the steps that it commits (feature level 3). Level 2 rejects such a name. So each clock tells by itself
+ * which rules apply to it, also in a draft that began before the level rose, and on a laptop that has not seen the rise yet.
+ */
+export function vouchingLogWriter(epoch: number): Writer {
+  return `${logWriter(epoch)}+`;
+}
+
+export function isVouchingLog(writer: string): boolean {
+  return writer.endsWith('+') && isLogWriter(writer) && isWriter(writer.slice(0, -1));
 }
 
 export function isLogWriter(writer: Writer): boolean {
@@ -35,16 +52,25 @@ export function isWriter(writer: string): boolean {
   return /^[\w-]{1,32}$/.test(writer);
 }
 
-export function hasSeen(clock: Clock, { writer, step }: Stamp): boolean {
-  return (clock.get(writer) ?? 0) >= step;
+export function hasSeen(clock: Clock, { writer, step, logged }: Stamp): boolean {
+  return (clock.get(writer) ?? 0) >= step || (logged !== undefined && hasSeen(clock, logged));
 }
 
 /** Returns true if `clock` has seen all steps of `other`. */
 export function covers(clock: Clock, other: Clock): boolean {
-  for (const [writer, step] of other) if (!hasSeen(clock, { writer, step })) return false;
+  for (const [writer, step] of other) {
+    // A writer may be missing because `clock` has forgotten it. The newest step stands for all earlier ones (rule 1).
+    if (!hasSeen(clock, { writer, step })) return hasSeen(clock, newestStamp(other)) && hasVouchingLog(clock);
+  }
   return true;
 }
 
+function hasVouchingLog(clock: Clock): boolean {
+  for (const writer of clock.keys()) if (isVouchingLog(writer)) return true;
+  return false;
+}
+
+/** Ignores `logged`, which a draft may lack for the same step. */
 export function sameStamp(a: Stamp, b: Stamp): boolean {
   return a.step === b.step && a.writer === b.writer;
 }
@@ -73,13 +99,23 @@ export function clockAfter(clock: Clock, stamp: Stamp, merged?: Clock): Clock {
   };
   for (const [writer, step] of merged ?? []) if (!hasSeen(clock, { writer, step })) setLast(writer, step);
   setLast(stamp.writer, Math.max(stamp.step, result.get(stamp.writer) ?? 0));
+  if (result.size > usualWriters) forgetOldest(result, stamp.writer, merged);
+  return result;
+}
+
+function forgetOldest(clock: Map<Writer, number>, newest: Writer, merged: Clock | undefined): void {
   const forget = (limit: number, isKept: (writer: Writer) => boolean): void => {
-    for (const writer of result.keys()) {
-      if (result.size <= limit) return;
-      if (writer !== stamp.writer && !isKept(writer)) result.delete(writer);
+    for (const writer of clock.keys()) {
+      if (clock.size <= limit) return;
+      if (writer !== newest && !isKept(writer)) clock.delete(writer);
     }
   };
-  forget(usualWriters, (writer) => isLogWriter(writer) || merged?.has(writer) === true);
+  if (hasVouchingLog(clock)) {
+    // The log remembers twice as many writers as a draft, so a draft does not bring back those that the log has just forgotten.
+    forget(isLogWriter(newest) ? mostWriters : usualWriters, isLogWriter);
+  } else {
+    // At level 2, a merge covers the version that it took in only if it keeps all writers of that version.
+    forget(usualWriters, (writer) => isLogWriter(writer) || merged?.has(writer) === true);
+  }
   forget(mostWriters, () => false);
-  return result;
 }

@@ -1,17 +1,20 @@
 /**
  * The bytes of drafts, deltas and the stamps of committed notes. Numbers and texts are those of `ByteWriter`.
  *
- *     draft    = 1, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*
- *     delta    = 1, stamps, title text, base stamp, count, version*, text*, findings (findings.ts)
+ *     draft    = format, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*
+ *     delta    = format, stamps, title text, base stamp, count, version*, text*, findings (findings.ts)
  *     version  = count, edit*, count, (kept units, replaced units, text)*
  *     stamps   = clock, stamp and edit of the title, runs, repeated
  *     clock    = count, stamp*
  *     runs     = count, (lines, stamp, edit, id relative to the first ID of that edit)*
  *     repeated = count, (edit, was proposed, count, fingerprint*)*
- *     stamp    = 0 for step 0, or: name of the writer, step relative to the previous one
+ *     stamp    = plain, or in format 2: the length of the list of names + 2, the plain `logged` stamp, plain
+ *     plain    = 0 for step 0, or: name of the writer, step relative to the previous one
  *     edit     = 0 if unknown, or: name of the editor, sequence and time relative to the previous ones
  *     name     = position in the list of the names so far, from 1; after the end of the list, the new name follows
  *     relative = 2 * distance, + 1 unless the value is lower; or 0, value
+ *
+ * The format is 1 unless a stamp needs feature level 3, so a laptop of release 38f6b2b reads all that its group shares.
  *
  * With relative numbers, a line that one edit wrote takes half the bytes (`bench snapshot`).
  */
@@ -29,10 +32,8 @@ import type { DraftVersion } from './draft-versions.ts';
 import { earlierLimits } from './earlier-lines.ts';
 import { readFindings, writeFindings } from './findings.ts';
 import { StampReader } from './stamp-reader.ts';
-import { StampWriter } from './stamp-writer.ts';
+import { StampWriter, type StampFormat } from './stamp-writer.ts';
 import type { StampedNote } from './stamped-note.ts';
-
-const format = 1;
 
 export const draftLimits = {
   /** A merge of two notes can exceed the limit of a note. The log rejects such a draft. */
@@ -60,7 +61,7 @@ export function encodeDraft(note: StampedNote): Uint8Array {
 
 /** Returns null if the bytes are damaged or exceed a limit. */
 export function decodeDraft(encoding: Uint8Array): StampedNote | null {
-  return decoded(encoding, (bytes, input) => {
+  return decoded(encoding, 2, (bytes, input) => {
     const { lines, title, ...stamps } = input.stamps(draftLimits.textLength + 1);
     const stampedTitle = { ...title, text: readTitle(bytes) };
     const text = Text.of(readText(bytes).split('\n'));
@@ -94,9 +95,9 @@ export function encodeDelta(delta: NoteDelta): Uint8Array {
   });
 }
 
-/** Returns null if the bytes are damaged or exceed a limit. */
-export function decodeDelta(encoding: Uint8Array): NoteDelta | null {
-  return decoded(encoding, (bytes, input) => {
+/** Returns null if the bytes are damaged, exceed a limit, or have a format after `newest`. */
+export function decodeDelta(encoding: Uint8Array, newest: StampFormat = 2): NoteDelta | null {
+  return decoded(encoding, newest, (bytes, input) => {
     const { title, clock, runs, repeated } = input.stamps(draftLimits.textLength + 1);
     const stampedTitle = { ...title, text: readTitle(bytes) };
     const base = input.stamp();
@@ -140,16 +141,20 @@ export function verifiedClock(encoding: Uint8Array, text: Text, editors: Iterabl
 
 function encoded(write: (bytes: ByteWriter, out: StampWriter) => void): Uint8Array {
   const bytes = new ByteWriter();
-  bytes.number(format);
-  write(bytes, new StampWriter(bytes, []));
-  return bytes.view().slice();
+  const out = new StampWriter(bytes, []);
+  bytes.byte(0);
+  write(bytes, out);
+  const encoding = bytes.view().slice();
+  encoding[0] = out.format;
+  return encoding;
 }
 
-function decoded<Value>(encoding: Uint8Array, read: (bytes: ByteReader, input: StampReader) => Value): Value | null {
+function decoded<Value>(encoding: Uint8Array, newest: StampFormat, read: (bytes: ByteReader, input: StampReader) => Value): Value | null {
   const bytes = new ByteReader(encoding);
   try {
-    if (encoding.length > draftLimits.bytes || bytes.number() !== format) return null;
-    const value = read(bytes, new StampReader(bytes, []));
+    const format = bytes.number();
+    if (encoding.length > draftLimits.bytes || (format !== 1 && format !== newest)) return null;
+    const value = read(bytes, new StampReader(bytes, [], format === 1 ? 1 : newest));
     return bytes.atEnd ? value : null;
   } catch (error) {
     if (error instanceof SnapshotError) return null;

@@ -1,6 +1,6 @@
 import { Hasher, type Hash128 } from '../encoding/hash128.ts';
 import type { EditorId } from '../types.ts';
-import { sameStamp } from './clock.ts';
+import { firstStamp, sameStamp } from './clock.ts';
 import type { Stamp } from './clock.ts';
 
 /** Unique within a version of a note. The lines that one edit creates have consecutive IDs. */
@@ -70,6 +70,7 @@ export function pushRun(runs: LineRun[], run: LineRun): void {
     last !== undefined &&
     last.id + last.count === run.id &&
     sameStamp(last.stamp, run.stamp) &&
+    sameStamp(last.stamp.logged ?? firstStamp, run.stamp.logged ?? firstStamp) &&
     sameEdit(last.edit, run.edit);
   if (continues) runs[runs.length - 1] = { ...last, count: last.count + run.count };
   else runs.push(run);

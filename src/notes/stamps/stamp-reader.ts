@@ -1,14 +1,14 @@
 import type { ByteReader } from '../encoding/byte-reader.ts';
 import { damaged } from '../encoding/snapshot-error.ts';
 import { limits } from '../types.ts';
-import { firstStamp, isWriter, mostWriters } from './clock.ts';
+import { firstStamp, isVouchingLog, isWriter, mostWriters } from './clock.ts';
 import type { Clock, Stamp } from './clock.ts';
 import { LineRuns } from './line-runs.ts';
 import { firstIdOf } from './lines.ts';
 import type { EditName, LineId, LineRun, Stamped } from './lines.ts';
 import { repeatLimits } from './repeated-edits.ts';
 import type { RepeatedEdit } from './repeated-edits.ts';
-import type { Series } from './stamp-writer.ts';
+import type { Series, StampFormat } from './stamp-writer.ts';
 import type { StampedNote } from './stamped-note.ts';
 
 /** Leaves room to count on. */
@@ -24,12 +24,14 @@ interface ReadStamps<Runs = LineRuns> extends Pick<StampedNote, 'clock' | 'repea
 export class StampReader {
   readonly #bytes: ByteReader;
   readonly #names: string[];
+  readonly #format: StampFormat;
   readonly #previous: Record<Series, number> = { step: 0, sequence: 0, time: 0 };
   /** Most stamps have the writer of the one before. */
   #checkedWriter: string | null = null;
 
-  constructor(bytes: ByteReader, knownNames: Iterable<string>) {
+  constructor(bytes: ByteReader, knownNames: Iterable<string>, format: StampFormat = 2) {
     this.#bytes = bytes;
+    this.#format = format;
     this.#names = [...knownNames];
   }
 
@@ -77,10 +79,20 @@ export class StampReader {
   }
 
   stamp(): Stamp {
-    const writer = this.#name();
+    const loggedMark = this.#names.length + 2;
+    const position = this.#bytes.number(this.#format === 1 ? loggedMark - 1 : loggedMark);
+    if (position !== loggedMark) return this.#plainStamp(this.#name(position));
+    const logged = this.#plainStamp(this.#name());
+    const stamp = this.#plainStamp(this.#name());
+    if (stamp.step === 0 || !isVouchingLog(logged.writer)) throw damaged('a stamp is invalid');
+    return { ...stamp, logged };
+  }
+
+  #plainStamp(writer: string | null): Stamp {
     if (writer === null) return firstStamp;
     const step = (this.#previous.step = this.#relative(this.#previous.step));
-    if (step === 0 || (writer !== this.#checkedWriter && !isWriter(writer))) throw damaged('a stamp is invalid');
+    const isValid = writer === this.#checkedWriter || isWriter(writer) || (this.#format === 2 && isVouchingLog(writer));
+    if (step === 0 || !isValid) throw damaged('a stamp is invalid');
     this.#checkedWriter = writer;
     return { writer, step };
   }
@@ -115,8 +127,7 @@ export class StampReader {
     return value;
   }
 
-  #name(): string | null {
-    const position = this.#bytes.number(this.#names.length + 1);
+  #name(position = this.#bytes.number(this.#names.length + 1)): string | null {
     if (position === 0) return null;
     const known = this.#names[position - 1];
     if (known !== undefined) return known;

@@ -1,4 +1,5 @@
 import type { ByteWriter } from '../encoding/byte-writer.ts';
+import { isVouchingLog } from './clock.ts';
 import type { Clock, Stamp } from './clock.ts';
 import { firstIdOf } from './lines.ts';
 import type { EditName, LineRun } from './lines.ts';
@@ -6,6 +7,9 @@ import type { StampedNote } from './stamped-note.ts';
 
 /** The numbers that are written as a difference to their previous value. */
 export type Series = 'step' | 'sequence' | 'time';
+
+/** Format 2 adds the stamps of feature level 3. All other stamps have the same bytes in both formats. */
+export type StampFormat = 1 | 2;
 
 export function storableTime(atMs: number): number {
   return Number.isSafeInteger(atMs) && atMs >= 0 ? atMs : 0;
@@ -16,10 +20,16 @@ export class StampWriter {
   readonly #bytes: ByteWriter;
   readonly #names = new Map<string, number>();
   readonly #previous: Record<Series, number> = { step: 0, sequence: 0, time: 0 };
+  #format: StampFormat = 1;
 
   constructor(bytes: ByteWriter, knownNames: Iterable<string>) {
     this.#bytes = bytes;
     for (const name of knownNames) this.#names.set(name, this.#names.size);
+  }
+
+  /** The earliest format that has everything written so far. */
+  get format(): StampFormat {
+    return this.#format;
   }
 
   stamps({ clock, title, runs, repeated }: Pick<StampedNote, 'clock' | 'title' | 'runs' | 'repeated'>): void {
@@ -47,7 +57,17 @@ export class StampWriter {
     });
   }
 
-  stamp({ writer, step }: Stamp): void {
+  stamp(stamp: Stamp): void {
+    if (stamp.logged !== undefined) {
+      this.#format = 2;
+      this.#bytes.number(this.#names.size + 2);
+      this.#plainStamp(stamp.logged);
+    }
+    this.#plainStamp(stamp);
+  }
+
+  #plainStamp({ writer, step }: Stamp): void {
+    if (isVouchingLog(writer)) this.#format = 2;
     this.#name(step === 0 ? null : writer);
     if (step > 0) this.#next('step', step);
   }

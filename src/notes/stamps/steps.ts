@@ -36,7 +36,10 @@ export function retitle(note: StampedNote, title: string, stamp: Stamp, edit: Ed
 
 /** Gives a new stamp to the lines and the title whose stamp is in doubt, for example after a false claim about their writer. */
 export function restamp(note: StampedNote, isInDoubt: (stamp: Stamp) => boolean, stamp: Stamp): StampedNote {
-  const renew = <Part extends Stamped>(part: Part): Part => (isInDoubt(part.stamp) ? { ...part, stamp } : part);
+  const renew = <Part extends Stamped>(part: Part): Part => {
+    const { logged } = part.stamp;
+    return isInDoubt(part.stamp) || (logged !== undefined && isInDoubt(logged)) ? { ...part, stamp } : part;
+  };
   const runs = LineRuns.of(note.runs.slice().map(renew));
   return { ...note, title: renew(note.title), runs, clock: clockAfter(note.clock, stamp) };
 }

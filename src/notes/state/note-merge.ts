@@ -2,14 +2,15 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
 import type { Revisions } from '../revisions/revisions.ts';
-import { covers, firstStamp, hasSeen } from '../stamps/clock.ts';
-import type { Stamp, Writer } from '../stamps/clock.ts';
+import { covers, firstStamp, hasSeen, isLogWriter, isVouchingLog } from '../stamps/clock.ts';
+import type { Clock, Stamp, Writer } from '../stamps/clock.ts';
 import { linesOfDelta } from '../stamps/delta.ts';
 import type { NoteDelta } from '../stamps/delta.ts';
 import { changeBetween, changeBetweenTexts } from '../stamps/difference.ts';
 import type { DraftVersion } from '../stamps/draft-versions.ts';
+import { LineRuns } from '../stamps/line-runs.ts';
 import { sameEdit } from '../stamps/lines.ts';
-import type { EditName } from '../stamps/lines.ts';
+import type { EditName, Stamped } from '../stamps/lines.ts';
 import { keepBoth, mergedVersion } from '../stamps/merge.ts';
 import { fromLines, linesOf } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
@@ -79,7 +80,8 @@ export function judgeDraft(
   const stamp = logStamp(committed, writer, context);
   const lines = linesOfDelta(delta, linesOf(committed));
   const own = { ...delta, ...fromLines(lines, firstStamp), earlier: [] };
-  const merged = mergedVersion(committed, own, isAhead ? lines : keepBoth(committed, own, stamp), stamp);
+  const version = mergedVersion(committed, own, isAhead ? lines : keepBoth(committed, own, stamp), stamp);
+  const merged = isVouchingLog(writer) ? vouchedFor(version, committed.clock, stamp) : version;
   if (merged.text.length > limits.noteLength) return 'too-large';
 
   const changes = changeBetween(committed, merged);
@@ -103,6 +105,19 @@ export function judgeDraft(
     .sort((a, b) => a.sequence - b.sequence);
   const lastChange = last === undefined ? null : { index: context.index, member: last.editor, atMs: last.atMs };
   return { merged, changes, versions, usedUp, lastChange };
+}
+
+/**
+ * Adds the log's step `logged` to each stamp of a laptop that has none yet. For example, the entry 70 commits a line with the stamp
+ * (k3, 1). The stamp becomes (k3, 1, logged at 70). A draft that began at 90 has seen the line, long after all clocks have forgotten k3.
+ */
+function vouchedFor(version: StampedNote, committed: Clock, logged: Stamp): StampedNote {
+  const vouch = <Part extends Stamped>(part: Part): Part => {
+    const { writer, step, logged: earlier } = part.stamp;
+    if (step === 0 || (earlier !== undefined && hasSeen(committed, earlier))) return part;
+    return { ...part, stamp: isLogWriter(writer) ? { writer, step } : { writer, step, logged } };
+  };
+  return { ...version, title: vouch(version.title), runs: LineRuns.of(version.runs.slice().map(vouch)) };
 }
 
 function stampsOf({ clock, title, runs }: NoteDelta): Stamp[] {

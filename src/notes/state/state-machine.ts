@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { rulesOf, type LevelRules } from '../feature-levels.ts';
 import type { NotePast } from '../revisions/versions.ts';
-import { logWriter } from '../stamps/clock.ts';
+import { logWriter, vouchingLogWriter } from '../stamps/clock.ts';
 import type { Clock, Writer } from '../stamps/clock.ts';
 import { decodeDelta } from '../stamps/encoding.ts';
 import { derivedId } from '../stamps/lines.ts';
@@ -89,7 +89,7 @@ export class NotesState {
    */
   beginEpoch({ index, member }: ApplyContext, term: number): void {
     const { writer } = this.#notebook;
-    if (writer !== null) this.#notebook.useWriter(logWriter(derivedId(writer, index, member, term)));
+    if (writer !== null) this.#renameLog(derivedId(writer, index, member, term));
   }
 
   apply(command: Command, context: ApplyContext): Applied {
@@ -322,7 +322,7 @@ export class NotesState {
     const whole = this.#staged.add(command, context);
     if (whole === null) return applied();
     if (typeof whole === 'string') return noEffect(whole);
-    const delta = decodeDelta(whole.data);
+    const delta = decodeDelta(whole.data, this.rules.vouches ? 2 : 1);
     if (delta === null) return noEffect('bad-change');
     const isKnown = (editor: EditorId): boolean => this.#members.includes(editor) || this.member(editor) !== undefined;
     const result = this.#notebook.merge({ command, delta, indexes: whole.indexes, isKnown }, context, this.rules);
@@ -330,11 +330,16 @@ export class NotesState {
   }
 
   #raiseFeatureLevel(level: number, { index, member }: ApplyContext): Applied {
+    const before = this.rules;
     const refusal = this.#roster.raiseFeatureLevel(level, this.#members);
     // Two epochs that rise separately give different lines the same numbers, so they need different writers.
-    if (refusal === null && this.#notebook.writer === null)
-      this.#notebook.useWriter(logWriter(derivedId(index, member, ...this.#members)));
+    if (refusal === null && (this.#notebook.writer === null || this.rules.vouches !== before.vouches))
+      this.#renameLog(derivedId(index, member, ...this.#members));
     return done(refusal, { type: 'feature-level-raised' });
+  }
+
+  #renameLog(epoch: number): void {
+    this.#notebook.useWriter(this.rules.vouches ? vouchingLogWriter(epoch) : logWriter(epoch));
   }
 }
 

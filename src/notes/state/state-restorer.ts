@@ -12,7 +12,7 @@ import type { InviteState } from './invite-table.ts';
 import { MemberColors } from './member-colors.ts';
 import { isId } from './valid-values.ts';
 import type { EditorProgress, NoteCapture } from './note-capture.ts';
-import { isLogWriter, isWriter } from '../stamps/clock.ts';
+import { isLogWriter, isVouchingLog, isWriter } from '../stamps/clock.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
 import { parseStaged, StagedMerges } from './staged-merges.ts';
 import { Notebook } from './notebook.ts';
@@ -137,7 +137,8 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
   const rules = rulesOf(featureLevel);
   if (format !== rules.snapshotFormat) throw damaged(`feature level ${featureLevel} does not have format ${format}`);
   const writer = rules.hasStamps ? sizes.text() : null;
-  if (writer !== null && !(isWriter(writer) && isLogWriter(writer))) throw damaged('the log has no valid writer');
+  const isValidLog = (name: string): boolean => rules.vouches ? isVouchingLog(name) : isWriter(name) && isLogWriter(name);
+  if (writer !== null && !isValidLog(writer)) throw damaged('the log has no valid writer');
   const stagedCount = rules.hasStamps ? sizes.number(limits.stagedMerges) : 0;
   sizes.end();
   const notebook = new Notebook(writer);

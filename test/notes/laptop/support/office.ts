@@ -1,5 +1,6 @@
 /** Laptops, the links between them, and a log that commits while one laptop reaches a majority. */
 import type { DraftMessage } from '../../../../src/notes/drafts/messages.ts';
+import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
 import type { Command } from '../../../../src/notes/types.ts';
 import { note } from '../../support/commands.ts';
 import { Random } from '../../support/random.ts';
@@ -35,7 +36,7 @@ export class Office {
   #led: readonly TestLaptop[] = [];
 
   /** All laptops begin alone. */
-  constructor({ seed = 1, laptops, text = '', featureLevel = 2 }: OfficeOptions) {
+  constructor({ seed = 1, laptops, text = '', featureLevel = supportedFeatureLevel }: OfficeOptions) {
     this.random = new Random(seed);
     this.names = Array.from('ABCDEFGHI'.slice(0, laptops));
     const add = (command: Command, member = 'A'): void => void this.log.push({ command, member });
