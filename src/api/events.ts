@@ -99,8 +99,11 @@ export type Notice =
    * of the deleted one.
    */
   | { readonly type: 'note-rescued'; readonly note: string; readonly title: string; readonly former: string }
-  /** This laptop and others changed the same lines while they were apart. The note now contains both versions. */
-  | { readonly type: 'two-versions'; readonly note: string; readonly title: string }
+  /**
+   * This laptop and others changed the same lines while they were apart. The note now contains both versions.
+   * `at` is present if the merge also has a place as in `check-merge`.
+   */
+  | { readonly type: 'two-versions'; readonly note: string; readonly title: string; readonly at?: number }
   /** Changes that were made apart are merged, and may now mean something else. `at`: the start of the first such line. */
   | { readonly type: 'check-merge'; readonly note: string; readonly title: string; readonly at: number }
   | { readonly type: 'peer-misbehaves'; readonly peer: string; readonly detail: string }

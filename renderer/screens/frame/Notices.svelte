@@ -27,12 +27,13 @@
         {#if notice.type === 'edit-lost'}
           <blockquote>{notice.text.slice(0, 300)}{notice.text.length > 300 ? '…' : ''}</blockquote>
           <CopyButton text={notice.text} label={t.notices.copyText} />
-        {:else if notice.type === 'check-merge'}
+        {:else if (notice.type === 'check-merge' || notice.type === 'two-versions') && notice.at !== undefined}
+          {@const { note, at } = notice}
           <button
             type="button"
             class="button"
             data-testid="notice-show-place"
-            onclick={() => void app.toasting(() => showLine(id, notice.note, notice.at))}
+            onclick={() => void app.toasting(() => showLine(id, note, at))}
           >
             {t.versions.showPlace}
           </button>

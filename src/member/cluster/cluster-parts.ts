@@ -37,7 +37,7 @@ import { ClusterEvents } from '../shared/cluster-events.ts';
 import { Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
 import { Snapshots, type Captured, type SnapshotPolicy } from '../disk/snapshots.ts';
-import { ownDiskFullError } from '../disk/disk.ts';
+import { filledWhileSavingError } from '../disk/disk.ts';
 import type { OpenedCluster } from '../disk/open-cluster.ts';
 import type { StartCounters } from '../disk/start-counters.ts';
 import { DiskQuorum } from './disk-quorum.ts';
@@ -187,7 +187,7 @@ export function connectParts(parts: ClusterParts): void {
   disk.changed.listen(() => {
     if (events.isOver) return;
     diskQuorum.diskChanged();
-    if (!disk.hasRoom) documents.diskFull(ownDiskFullError());
+    if (!disk.hasRoom) documents.diskFull(filledWhileSavingError());
     events.updateStatus();
   });
   snapshots.transfersChanged.listen(() => events.updateStatus());

@@ -7,6 +7,7 @@ import type {
   CommittedEntry,
   Configuration,
   MemberId,
+  RaftStatus,
   SnapshotMetadata,
   TraceEvent,
 } from '../../raft/types.ts';
@@ -24,6 +25,8 @@ export class LogApplier implements Replica {
   /** True while entries are applied that were committed before this start. */
   #isReplaying = true;
   #isRaisingLevel = false;
+  /** The status of the core after the previous step. */
+  #previous: RaftStatus | null = null;
 
   constructor(parts: ClusterParts) {
     this.#parts = parts;
@@ -196,17 +199,29 @@ export class LogApplier implements Replica {
     network.announce();
   }
 
+  stepped(): void {
+    const { consensus, admissions, events } = this.#parts;
+    const [before, status] = [this.#previous, consensus.status()];
+    this.#previous = status;
+    if (events.isOver) return;
+    if (status.configurationIndex !== before?.configurationIndex) {
+      admissions.configurationChanged();
+      events.updateStatus();
+    }
+    if (status.leader !== before?.leader || status.role !== before.role || status.term !== before.term) {
+      admissions.leaderChanged();
+      checkLeader(this.#parts);
+      events.updateStatus();
+    }
+  }
+
   observe(event: TraceEvent): void {
-    const { admissions, events, logChanges, metrics } = this.#parts;
+    const { events, logChanges, metrics } = this.#parts;
     const { type } = event;
     metrics.observe(event);
     if (type === 'append' || type === 'commit' || type === 'apply') events.updateCounters();
     else if (type !== 'vote') events.updateStatus();
     if (type === 'append' || type === 'truncate' || type === 'commit') logChanges.ask();
-    if (type === 'configuration') admissions.configurationChanged();
-    if (type !== 'role') return;
-    admissions.leaderChanged();
-    checkLeader(this.#parts);
   }
 
   stepFailed(error: unknown): void {

@@ -95,6 +95,13 @@ export const ownDiskFullError = (): ApiError =>
     'The disk of this laptop is full, so changes are rejected. All saved notes are safe. Free some disk space, and writing continues automatically.',
   );
 
+/** Unlike `ownDiskFullError`, this is no refusal: the change is made. */
+export const filledWhileSavingError = (): ApiError =>
+  new ApiError(
+    'disk-full',
+    'The disk of this laptop is full. The change is made but not saved yet, so do not repeat it. Free some disk space, and writing continues automatically.',
+  );
+
 export const otherDisksFullError = (): ApiError =>
   new ApiError(
     'disk-full',

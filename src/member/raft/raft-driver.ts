@@ -46,6 +46,9 @@ export interface Replica {
   apply(entries: readonly CommittedEntry[]): void;
   /** Sends, awaits or installs a snapshot. */
   handleSnapshot(effect: SnapshotEffect): void;
+  /** The effects of a step are carried out. The status of the core may have changed. */
+  stepped(): void;
+  /** Feeds the metrics and refreshes what people see. Nothing else may depend on an event. */
   observe(event: TraceEvent): void;
   /** The log cannot be written any more. Nothing was acknowledged that is not on disk, and nothing more will be. */
   storageFailed(error: unknown): void;
@@ -135,6 +138,7 @@ export class RaftDriver {
         wakeAt = result.wakeAt;
         this.#options.recorder.stepped(next, result.effects);
         for (const effect of result.effects) this.#carryOut(effect, replica);
+        replica.stepped();
       }
       if (!this.#isStopped()) this.#timer.set(wakeAt);
     } catch (error) {

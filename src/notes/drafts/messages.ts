@@ -1,4 +1,4 @@
-/** The messages with which neighbours share drafts. docs/merging.md describes the protocol. */
+/** The messages with which neighbours share drafts. docs/protocol.md describes the protocol. */
 import type { ChangeJson, EditorId, NoteId } from '../types.ts';
 
 /** Names one version of a note: a hash of its clock, in 16 hexadecimal digits. */

@@ -1,13 +1,16 @@
 import type { NoteCommand } from '../session/listed-commands.ts';
 import type { AcceptedEdit, NoEffectReason, NoteId, NotesEvent } from '../types.ts';
+import type { DraftKeeper } from './draft-keeper.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 
 /** Brings the changes of the log, in order, to the notes in use. A note with a draft skips the edits. */
 export class CommittedChanges {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
+  readonly #drafts: DraftKeeper;
 
-  constructor(parts: LaptopParts, inUse: NotesInUse) {
+  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper) {
+    this.#drafts = drafts;
     this.#parts = parts;
     this.#inUse = inUse;
   }
@@ -15,7 +18,8 @@ export class CommittedChanges {
   happened(event: NotesEvent, index: number): void {
     if (event.type === 'note-edited') this.#edited(event.note, event, index);
     else if (event.type === 'note-deleted') this.#deleted(event.note);
-    else if (event.type === 'note-purged') this.#inUse.purged(event.note, index);
+    else if (event.type === 'note-purged') this.#drafts.purged(event.note, index);
+    else if (event.type === 'note-renamed') this.#keepIfDeletedUnseen(event.note);
     else if (event.type === 'note-created') this.#inUse.retry(event.note);
   }
 
@@ -37,7 +41,7 @@ export class CommittedChanges {
       const isDone = reason === null || reason === 'note-exists' || reason === 'duplicate-edit';
       const isDeleted = command.type === 'delete-note' && reason === 'note-deleted'; // by someone else
       if (this.#inUse.document(command.note) !== null) this.#settled(open, isDone || isDeleted ? index : reason);
-      else if (reason === 'note-deleted') this.#inUse.purged(command.note, index);
+      else if (reason === 'note-deleted') this.#drafts.purged(command.note, index);
       else this.#inUse.rejected(open, reason ?? 'unknown-note');
     }
   }
@@ -49,9 +53,10 @@ export class CommittedChanges {
     for (const [note, open] of [...this.#inUse.open]) {
       const { session } = open;
       if (this.#inUse.document(note) === null) {
-        if (notes.isDeleted(note) || !(session.isNew || session.hasDraft)) this.#inUse.purged(note, index);
+        if (notes.isDeleted(note) || !(session.isNew || session.hasDraft)) this.#drafts.purged(note, index);
         continue;
       }
+      if (session.title === null && notes.document(note)?.title !== open.title) this.#keepIfDeletedUnseen(note);
       for (const change of session.caughtUp(notes)) this.#inUse.emit(open, change);
       this.#settled(open, index);
     }
@@ -66,7 +71,7 @@ export class CommittedChanges {
     const { change, hasTwoVersions } = session.merge(notes, { name, time }, host.now());
     this.#inUse.emit(open, change);
     if (hasTwoVersions) host.report({ type: 'merged', note: session.note, title, hasTwoVersions, doubtAt: null });
-    open.waitingSinceMs = null;
+    this.#parts.unanswered.forget(session);
     this.#inUse.refresh(open);
     this.#settled(open, index);
   }
@@ -75,9 +80,22 @@ export class CommittedChanges {
     if (this.#inUse.behind.has(note)) return this.#inUse.retry(note);
     const open = this.#inUse.open.get(note);
     if (open === undefined || open.session.needsLineMerge || open.session.hasDraft) return;
+    const isCarriedDraft = edit.editor === this.#parts.self && edit.sequence === 0 && !edit.continues;
+    if (isCarriedDraft) this.#keepIfDeletedUnseen(note);
     const wasWaiting = open.session.isWaiting;
     this.#inUse.emit(open, open.session.applied(edit, this.#inUse.document(note)), edit.editor);
     if (wasWaiting) this.#settled(open, index);
+  }
+
+  /**
+   * The log refuses a deletion after an edit of another member. It does not notice a new title, or a draft that the deleter has carried
+   * for others. So this laptop takes its deletion back after these.
+   */
+  #keepIfDeletedUnseen(note: NoteId): void {
+    const open = this.#inUse.open.get(note);
+    if (open === undefined || !open.session.isDeleted || open.session.hasDraft) return;
+    const summary = this.#parts.notes.summary(note);
+    if (summary !== null) this.#inUse.keepChangedNote(open, summary.changedBy);
   }
 
   /** The note is in the bin now. Waiting changes of this laptop are still sent, and bring the note back. */

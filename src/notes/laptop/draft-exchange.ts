@@ -6,18 +6,21 @@ import {
   type VersionId,
 } from '../drafts/messages.ts';
 import { versionId } from '../drafts/version-id.ts';
-import { covers, hasSeen } from '../stamps/clock.ts';
+import { covers, hasSeen, newestStamp, type Writer } from '../stamps/clock.ts';
 import { findingsAbout, untoldFindings, type MergeFinding } from '../stamps/findings.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { limits, type EditorId, type NoteId } from '../types.ts';
 import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 import type { Neighbourhood, VersionOptions } from './neighbourhood.ts';
+import { TypingPauses } from './typing-pauses.ts';
 
 type MessageOfType<Type> = Extract<DraftMessage, { type: Type }>;
 
 /** The same request for a note is not repeated within this time. */
 const askAgainMs = 1_000;
+/** A neighbour offers further versions of a note again after its next comparison. */
+const maximumHeld = 64;
 
 /**
  * Shares the drafts of a laptop without a leader. Edits and versions go up to the stand-in, which orders and merges them. Its
@@ -34,6 +37,9 @@ export class DraftExchange {
   readonly #toConfirm = new Set<NoteId>();
   /** Notes that the relay gets at the next tick. */
   readonly #toRelay = new Set<NoteId>();
+  /** The versions that the stand-in merges after a pause in the typing: the newest one of each writer. */
+  readonly #held = new Map<NoteId, Map<Writer, StampedNote>>();
+  readonly #pauses = new TypingPauses();
 
   constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper, neighbourhood: Neighbourhood) {
     this.#parts = parts;
@@ -44,13 +50,20 @@ export class DraftExchange {
 
   /** The way to the stand-in has changed, so nobody will answer the edits that are under way. */
   restart(): void {
-    this.#asked.clear();
+    this.stop();
     for (const open of [...this.#inUse.open.values()]) {
       const { note, draft, hasWaitingText } = open.session;
       if (hasWaitingText) this.writeAlone(open);
       else if (draft?.awaitsStandIn === true) this.#publish({ open, draft });
       if (draft !== null) this.#toConfirm.add(note);
     }
+  }
+
+  /** Drops the requests and the versions that wait. Their owners offer them again. */
+  stop(): void {
+    this.#asked.clear();
+    this.#held.clear();
+    this.#pauses.clear();
   }
 
   /** Passes on the waiting edits and titles of a note. */
@@ -104,40 +117,15 @@ export class DraftExchange {
     this.#drafts.distrust(note, version.clock);
     const own = this.#drafts.newest(note);
     if (from === parent) this.#follow(note, version, options);
-    else if (own === null || !covers(own.clock, version.clock)) this.include(note, version, (options.hops ?? 0) + 1);
+    else if (own === null || !covers(own.clock, version.clock)) this.#include(note, version, (options.hops ?? 0) + 1);
     else if (isChild) this.#neighbourhood.sendVersion(from, note, own);
     else if (!covers(version.clock, own.clock)) this.#toRelay.add(note);
-  }
-
-  /** Takes a version with unseen steps into the shared draft. */
-  include(note: NoteId, version: StampedNote, hops = 0): void {
-    if (hops > maximumHops || this.#drafts.isRejected(note, version)) return;
-    const { parent } = this.#neighbourhood;
-    if (parent !== null) return this.#neighbourhood.sendVersion(parent, note, version, { hops });
-    const own = this.#drafts.newest(note);
-    const each = this.#drafts.beginFor(note, version);
-    if (each === null) return;
-    const { draft } = each;
-    const before = own === null ? null : draft.id;
-    const { note: merged, findings } = this.#drafts.merge(version, draft.version, () =>
-      this.#drafts.writer.nextStamp(),
-    );
-    // People can shorten two separate drafts, but cannot edit a text above the limit.
-    if (merged.text.length > limits.noteLength) return;
-    // The stand-in looks at the changes of people who are not here.
-    const { self } = this.#parts;
-    draft.findings = findings.filter(
-      ({ editors }) =>
-        editors.includes(self) || !editors.some((editor) => this.#neighbourhood.neighbours.hasNoLeader(editor)),
-    );
-    this.#keepUntold(draft, findings);
-    this.#drafts.adopt(each, merged);
-    this.#publish(each, before, findings);
   }
 
   tick(nowMs: number): void {
     const { parent, relay } = this.#neighbourhood;
     for (const [note, { atMs }] of this.#asked) if (Math.abs(nowMs - atMs) >= askAgainMs) this.#asked.delete(note);
+    for (const note of [...this.#held.keys()]) this.#mergeHeld(note);
     for (const note of this.#toConfirm) {
       const draft = this.#inUse.open.get(note)?.session.draft ?? null;
       if (draft === null) continue;
@@ -149,8 +137,7 @@ export class DraftExchange {
       const version = this.#drafts.newest(note);
       if (relay === null || version === null) continue;
       const draft = this.#inUse.open.get(note)?.session.draft ?? null;
-      this.#neighbourhood.sendVersion(relay, note, version, { findings: draft?.findingsForAbsent ?? [] });
-      if (draft !== null) draft.findingsForAbsent = [];
+      this.#neighbourhood.sendVersion(relay, note, version, { findings: draft?.findingsForAbsent.take() ?? [] });
     }
     this.#toConfirm.clear();
     this.#toRelay.clear();
@@ -161,7 +148,7 @@ export class DraftExchange {
     const { note } = open.session;
     this.#changed(note);
     if (this.#neighbourhood.parent !== null) return this.#offer(note);
-    draft.awaitsStandIn = false;
+    draft.reachedStandIn();
     const steps = (before === null ? null : draft.changesSince(before))?.map(({ step }) => step);
     if (steps?.every((step) => step !== null) !== true)
       return this.#sendVersionDown(note, draft.version, { follows: before, findings });
@@ -174,7 +161,7 @@ export class DraftExchange {
     const draft = open?.session.draft ?? null;
     if (open !== undefined && draft !== null) {
       if (draft.waiting.sentEdit !== null) this.#drafts.takeWaiting({ open, draft });
-      draft.awaitsStandIn = true;
+      draft.offeredToStandIn();
     }
     const [{ parent }, version] = [this.#neighbourhood, this.#drafts.newest(note)];
     if (parent !== null && version !== null && this.#mayAsk(note, versionId(version.clock)))
@@ -187,31 +174,94 @@ export class DraftExchange {
     return true;
   }
 
-  /** Takes the version of the parent, or offers the own one if the parent lacks some of it. */
-  #follow(note: NoteId, version: StampedNote, { follows = null, findings = [] }: VersionOptions): void {
+  /** Takes a version with unseen steps towards the shared draft. */
+  #include(note: NoteId, version: StampedNote, hops: number): void {
+    if (hops > maximumHops || this.#drafts.rejected.has(note, version)) return;
+    const { parent } = this.#neighbourhood;
+    if (parent !== null) return this.#neighbourhood.sendVersion(parent, note, version, { hops });
+    const held = this.#held.get(note) ?? new Map<Writer, StampedNote>();
+    const { writer } = newestStamp(version.clock);
+    const previous = held.get(writer);
+    if (previous === undefined ? held.size >= maximumHeld : covers(previous.clock, version.clock)) return;
+    this.#held.set(note, held.set(writer, version));
+    this.#mergeHeld(note);
+  }
+
+  #mergeHeld(note: NoteId): void {
+    const held = this.#held.get(note) ?? new Map<Writer, StampedNote>();
+    const [own, nowMs] = [this.#drafts.newest(note), this.#parts.host.now()];
+    // All are judged first, because a merge would count as typing.
+    const ready = [...held].filter(
+      ([writer, version]) => own === null || !this.#pauses.mustWait(`${note} ${writer}`, version, own, nowMs),
+    );
+    for (const [writer, version] of ready) {
+      held.delete(writer);
+      this.#pauses.forget(`${note} ${writer}`);
+      this.#merge(note, version);
+    }
+    if (held.size === 0) this.#held.delete(note);
+    else this.#parts.wantsTick();
+  }
+
+  /** Merges a version into the shared draft, as the stand-in. */
+  #merge(note: NoteId, version: StampedNote): void {
     const own = this.#drafts.newest(note);
-    const present = this.#inUse.open.get(note)?.session.draft ?? null;
-    const ownFindings = findingsAbout(findings, this.#parts.self);
-    if (present !== null && ownFindings.length > 0) present.findings = ownFindings;
-    if (own !== null && !covers(version.clock, own.clock)) return this.#offer(note);
-    this.#asked.delete(note);
-    const isSame = own !== null && covers(own.clock, version.clock);
-    if (isSame ? present === null : this.#drafts.isRejected(note, version)) return;
+    if (own !== null && covers(own.clock, version.clock)) return this.#sendVersionDown(note, own, {});
     const each = this.#drafts.beginFor(note, version);
     if (each === null) return;
-    const { open, draft } = each;
-    if (!isSame) {
-      const isNext = follows === draft.id;
-      // Any other version may contain the edit that is under way.
-      if (!isNext && draft.waiting.sentEdit !== null) return this.#offer(note);
-      if (!this.#drafts.adopt(each, version)) return this.#offer(note);
-      this.#keepUntold(draft, findings);
-    }
+    const { draft } = each;
+    const before = own === null ? null : draft.id;
+    const { note: merged, findings } = this.#drafts.merge(version, draft.version, () =>
+      this.#drafts.writer.nextStamp(),
+    );
+    // People can shorten two separate drafts, but cannot edit a text above the limit.
+    if (merged.text.length > limits.noteLength) return;
+    // The stand-in looks at the changes of people who are not here.
+    const isNeighbour = (editor: EditorId): boolean => this.#neighbourhood.neighbours.hasNoLeader(editor);
+    draft.findings.add(
+      findings.filter(({ editors }) => editors.includes(this.#parts.self) || !editors.some(isNeighbour)),
+    );
+    this.#keepForAbsent(draft, findings);
+    this.#drafts.adopt(each, merged);
+    this.#publish(each, before, findings);
+  }
+
+  /** Takes the version of the parent, or offers the own one if the parent lacks some of it. */
+  #follow(note: NoteId, version: StampedNote, options: VersionOptions): void {
+    const own = this.#drafts.newest(note);
+    this.#inUse.open.get(note)?.session.draft?.findings.add(findingsAbout(options.findings ?? [], this.#parts.self));
+    if (own !== null && !covers(version.clock, own.clock)) return this.#offer(note);
+    this.#asked.delete(note);
+    if (own !== null && covers(own.clock, version.clock)) this.#followSame(note, version, options);
+    else if (!this.#drafts.rejected.has(note, version)) this.#followLater(note, version, options);
+  }
+
+  /** The parent has the version of this laptop. */
+  #followSame(note: NoteId, version: StampedNote, options: VersionOptions): void {
+    const open = this.#inUse.open.get(note);
+    const draft = open?.session.draft ?? null;
+    if (open === undefined || draft === null) return;
+    if (draft.awaitsStandIn) this.#sendVersionDown(note, version, { findings: options.findings ?? [] });
+    this.#joinedParent({ open, draft });
+  }
+
+  /** The parent has a version that covers the one of this laptop. */
+  #followLater(note: NoteId, version: StampedNote, { follows = null, findings = [] }: VersionOptions): void {
+    const each = this.#drafts.beginFor(note, version);
+    if (each === null) return;
+    const { draft } = each;
+    // Any version but the direct successor may contain the edit that is under way.
+    if (follows !== draft.id && draft.waiting.sentEdit !== null) return this.#offer(note);
+    if (!this.#drafts.adopt(each, version)) return this.#offer(note);
+    this.#keepForAbsent(draft, findings);
     // The children have not seen the own steps of this laptop.
-    if (!isSame || draft.awaitsStandIn)
-      this.#sendVersionDown(note, version, { follows: draft.awaitsStandIn ? null : follows, findings });
-    draft.awaitsStandIn = false;
-    this.#changed(note);
+    this.#sendVersionDown(note, version, { follows: draft.awaitsStandIn ? null : follows, findings });
+    this.#joinedParent(each);
+  }
+
+  #joinedParent({ open, draft }: OpenDraft): void {
+    draft.reachedStandIn();
+    this.#changed(open.session.note);
     this.advance(open);
   }
 
@@ -222,10 +272,12 @@ export class DraftExchange {
     if (edit.hops >= maximumHops) return;
     if (parent !== null) return this.#neighbourhood.send(parent, { ...edit, hops: edit.hops + 1 });
     const each = this.#draftAt(note, edit.base);
-    const step = each?.draft.order(edit, this.#drafts.writer) ?? null;
+    const step = each?.draft.order(edit, this.#drafts.writer, this.#parts.host.now()) ?? null;
     const own = this.#drafts.newest(note);
-    if (each !== null && step !== null) this.#apply(each, step);
-    else if (own !== null) this.#neighbourhood.sendVersion(from, note, own);
+    if (each !== null && step !== null) return void this.#apply(each, step);
+    if (own !== null) this.#neighbourhood.sendVersion(from, note, own);
+    // A refused edit must not leave a draft behind that it has begun.
+    if (each?.draft.waiting.isEmpty === true) this.#drafts.endIfCommitted(each, 0);
   }
 
   #takeStep(step: MessageOfType<'step'>): void {
@@ -249,12 +301,16 @@ export class DraftExchange {
 
   #apply({ open, draft }: OpenDraft, step: DraftStep): boolean {
     const { note } = open.session;
-    const effect = draft.apply(step);
+    const effect = draft.apply(step, this.#parts.host.now());
     if (effect === null) return false;
-    if (effect === 'confirmed') open.waitingSinceMs = draft.waiting.isEmpty ? null : this.#parts.host.now();
-    draft.awaitsStandIn = false;
+    if (effect === 'confirmed') {
+      this.#parts.unanswered.forget(open.session);
+      if (!draft.waiting.isEmpty) this.#parts.unanswered.watch(open.session);
+    }
+    draft.reachedStandIn();
     this.#inUse.emit(open, open.session.show(effect === 'confirmed' ? null : effect), step.editor);
     this.#inUse.changed(open);
+    this.#inUse.keepChangedNote(open, step.editor);
     this.#neighbourhood.sendDown({ ...step, type: 'step', note });
     this.#changed(note);
     return true;
@@ -271,11 +327,10 @@ export class DraftExchange {
     if (holders.size > known || members.length <= holders.size) this.#toConfirm.add(note);
   }
 
-  #keepUntold(draft: OpenDraft['draft'], findings: readonly MergeFinding[]): void {
+  #keepForAbsent(draft: OpenDraft['draft'], findings: readonly MergeFinding[]): void {
     const isHere = (editor: EditorId): boolean =>
       editor === this.#parts.self || this.#neighbourhood.neighbours.hasNoLeader(editor);
-    if (findings.length > 0)
-      draft.findingsForAbsent = untoldFindings([...draft.findingsForAbsent, ...findings], isHere);
+    draft.findingsForAbsent.add(untoldFindings(findings, isHere));
   }
 
   #sendVersionDown(note: NoteId, version: StampedNote, options: VersionOptions): void {

@@ -1,14 +1,18 @@
+import { changedBy } from '../drafts/changed-by.ts';
 import { OwnWriter } from '../drafts/own-writer.ts';
+import { rescuedVersion } from '../drafts/rescued-version.ts';
 import { isText } from '../session/listed-commands.ts';
 import { NoteSession } from '../session/note-session.ts';
+import type { OutboxEntries } from '../session/outbox-records.ts';
 import { SessionDraft } from '../session/session-draft.ts';
 import { mergeFinely, type FineMerge } from '../merging/merge-finely.ts';
 import { covers, hasSeen, isLogWriter, type Clock, type Stamp } from '../stamps/clock.ts';
-import { summarize, type MergeFinding } from '../stamps/findings.ts';
 import { newNote, type StampedNote } from '../stamps/stamped-note.ts';
 import { restamp } from '../stamps/steps.ts';
 import { limits, type NoEffectReason, type NoteId } from '../types.ts';
+import { MergeNotices } from './merge-notices.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
+import { RejectedDrafts } from './rejected-drafts.ts';
 
 /** A note in use with its draft. */
 export interface OpenDraft {
@@ -19,19 +23,22 @@ export interface OpenDraft {
 /** Begins, changes and ends the drafts of this laptop. */
 export class DraftKeeper {
   readonly writer: OwnWriter;
+  readonly rejected: RejectedDrafts;
+  readonly notices: MergeNotices;
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
-  /** The clocks of drafts that the log has rejected. */
-  readonly #rejected = new Map<NoteId, Clock>();
 
   constructor(parts: LaptopParts, inUse: NotesInUse) {
     this.#parts = parts;
     this.#inUse = inUse;
     this.writer = new OwnWriter(() => parts.host.random());
+    this.rejected = new RejectedDrafts(parts.outbox);
+    this.notices = new MergeNotices(parts, inUse);
   }
 
   /** The outbox is read. Its drafts have steps that this laptop made under earlier names. */
-  restored(): void {
+  restored(outbox: OutboxEntries): void {
+    this.rejected.restore(outbox);
     const [first] = this.#all();
     if (first !== undefined) this.writer.continueWith(first.draft.secret);
   }
@@ -39,15 +46,6 @@ export class DraftKeeper {
   /** Returns the draft of a note, or else the committed note. */
   newest(note: NoteId): StampedNote | null {
     return this.#inUse.open.get(note)?.session.draft?.version ?? this.#parts.notes.stamped(note);
-  }
-
-  rememberRejected(note: NoteId, { clock }: StampedNote): void {
-    this.#rejected.set(note, clock);
-  }
-
-  isRejected(note: NoteId, { clock }: StampedNote): boolean {
-    const rejected = this.#rejected.get(note);
-    return rejected !== undefined && covers(rejected, clock);
   }
 
   /** Returns the draft of a session, which begins now if necessary. Null: the edits are from feature level 1. */
@@ -61,8 +59,8 @@ export class DraftKeeper {
       open.proposal = null;
     }
     this.writer.avoid(committed.clock);
-    const draft = session.beginDraft(committed, this.writer);
-    draft.firstLogStep = committed.clock.get(this.#parts.notes.logWriter ?? '') ?? 0;
+    const firstLogStep = committed.clock.get(this.#parts.notes.logWriter ?? '') ?? 0;
+    const draft = session.beginDraft(committed, this.writer, firstLogStep);
     this.#changedSteps(open);
     return { open, draft };
   }
@@ -89,6 +87,7 @@ export class DraftKeeper {
 
   /** Continues with a version that covers the draft. Returns false if waiting edits became steps instead. */
   adopt({ open, draft }: OpenDraft, version: StampedNote): boolean {
+    const before = draft.version;
     const edit = draft.adopt(version, open.session.typingAt);
     if (edit === null) {
       this.takeWaiting({ open, draft });
@@ -96,8 +95,8 @@ export class DraftKeeper {
     }
     this.#inUse.emit(open, open.session.show(edit));
     this.#inUse.changed(open);
-    this.#report(open.session.note, draft.version, draft.findings);
-    draft.findings = [];
+    if (open.session.isDeleted) this.#keepIfChanged(open, before, version);
+    this.notices.tell(open.session.note, version, draft.findings.take());
     return true;
   }
 
@@ -126,13 +125,20 @@ export class DraftKeeper {
     const { note, text } = open.session;
     const committed = this.#parts.notes.stamped(note);
     this.takeWaiting(each);
-    this.rememberRejected(note, draft.version);
+    this.rejected.add(note, draft.version);
     // Rule 1: the next step will not build on those of this draft.
     this.writer.renew();
     if (committed === null) return this.#inUse.rejected(open, reason);
     this.#inUse.reportLost(note, open.title, { reason, text: text.toString() });
     this.adopt(each, committed);
     this.#end(open, reason);
+  }
+
+  /** The note left the bin for ever. Changes of this laptop continue in a new note. */
+  purged(note: NoteId, index: number): void {
+    const open = this.#inUse.open.get(note);
+    const each = open?.session.hasOwnChanges === true ? this.begin(open) : null;
+    this.#inUse.purged(note, index, each !== null && this.#rescue(each));
   }
 
   /** Protects the steps of this laptop from a clock that claims to have seen steps that it never made. */
@@ -143,9 +149,8 @@ export class DraftKeeper {
     if (open === undefined || draft === null) return;
     for (const [writer, last] of draft.version.clock) {
       const step = clock.get(writer) ?? last;
-      if (step === last || draft.distrusted.has(writer) || !this.writer.isForged({ writer, step })) continue;
-      draft.distrusted.add(writer);
-      this.#restamp({ open, draft }, (stamp) => stamp.writer === writer);
+      if (step === last || !this.writer.isForged({ writer, step })) continue;
+      if (draft.distrust(writer)) this.#restamp({ open, draft }, (stamp) => stamp.writer === writer);
     }
   }
 
@@ -159,15 +164,6 @@ export class DraftKeeper {
       const isLost = (stamp: Stamp): boolean => isLogWriter(stamp.writer) && !hasSeen(committed, stamp);
       if ([...each.draft.version.clock].some(([writer, step]) => isLost({ writer, step }))) this.#restamp(each, isLost);
     }
-  }
-
-  /** Tells the person about lines of a committed merge, as soon as the windows have its text. */
-  tell(note: NoteId, findings: readonly MergeFinding[]): void {
-    if (findings.length === 0) return;
-    const draft = this.#inUse.open.get(note)?.session.draft ?? null;
-    const committed = this.#parts.notes.stamped(note);
-    if (draft !== null) draft.findings = [...draft.findings, ...findings];
-    else if (committed !== null) this.#report(note, committed, findings);
   }
 
   /** Removes the claim of a draft to have seen steps of the log that do not exist. */
@@ -186,6 +182,32 @@ export class DraftKeeper {
     this.#inUse.changed(open);
   }
 
+  /** All laptops rescue their drafts of one note into the same new note. Returns false if that note can take no draft. */
+  #rescue(former: OpenDraft): boolean {
+    const { host } = this.#parts;
+    this.takeWaiting(former);
+    const version = rescuedVersion(former.draft.version);
+    let note = host.derivedId(former.open.session.note);
+    while (this.#inUse.isPurged(note)) note = host.derivedId(note);
+    const each = this.beginFor(note, version);
+    if (each === null) return false;
+    this.takeWaiting(each);
+    const { note: merged, findings } = this.merge(each.draft.version, version, () => this.writer.nextStamp());
+    each.draft.findings.add(findings);
+    this.adopt(each, merged);
+    each.draft.changedHere();
+    this.#inUse.rescued(each.open, former.open.session.note);
+    return true;
+  }
+
+  /** A line that the log has deleted leaves no name behind. The last author of the note then stands for the deleter. */
+  #keepIfChanged(open: NoteInUse, before: StampedNote, after: StampedNote): void {
+    const { self, notes } = this.#parts;
+    const lastAuthor = notes.summary(open.session.note)?.changedBy;
+    const unnamed = lastAuthor === undefined || lastAuthor === self ? '' : lastAuthor;
+    for (const editor of changedBy(before, after)) this.#inUse.keepChangedNote(open, editor ?? unnamed);
+  }
+
   #all(): OpenDraft[] {
     return [...this.#inUse.open.values()].flatMap((open) =>
       open.session.draft === null ? [] : { open, draft: open.session.draft },
@@ -197,30 +219,15 @@ export class DraftKeeper {
     this.#inUse.changed(open);
   }
 
-  /** `version`: the text that the waiting edits of the note apply to. */
-  #report(note: NoteId, version: StampedNote, findings: readonly MergeFinding[]): void {
-    if (findings.length === 0) return;
-    const open = this.#inUse.open.get(note);
-    const { hasTwoVersions, doubtAt: at } = summarize(findings, version);
-    const doubtAt = at === null ? null : (open?.session.localSelection({ anchor: at, head: at }).head ?? at);
-    this.#parts.host.report({
-      type: 'merged',
-      note,
-      title: open?.title ?? version.title.text,
-      hasTwoVersions,
-      doubtAt,
-    });
-  }
-
   #changedSteps(open: NoteInUse): void {
-    open.waitingSinceMs = null;
+    this.#parts.unanswered.forget(open.session);
     this.#inUse.emit(open, open.session.show(null));
     this.#inUse.changed(open);
   }
 
   #end(open: NoteInUse, result: number | NoEffectReason): void {
     open.session.endDraft(this.#parts.notes);
-    open.waitingSinceMs = null;
+    this.#parts.unanswered.forget(open.session);
     this.#inUse.refresh(open);
     this.#inUse.settled(open, result);
     this.#inUse.leaveIfDeleted(open);

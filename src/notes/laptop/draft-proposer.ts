@@ -8,6 +8,7 @@ import type { MergeCommand } from '../state/staged-merges.ts';
 import type { NoEffectReason, NoteId, Outcome } from '../types.ts';
 import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
 import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
+import { TypingPauses } from './typing-pauses.ts';
 
 interface Attempt {
   readonly commands: readonly MergeCommand[];
@@ -38,6 +39,7 @@ export class DraftProposer {
   readonly #wanted = new Map<NoteId, FineMerge | null>();
   readonly #underWay = new Map<NoteId, Attempt>();
   readonly #failures = new WeakMap<SessionDraft, number>();
+  readonly #pauses = new TypingPauses();
   /** Commands that are not proposed yet. The parts of two merges must not mix. */
   #unsent: MergeCommand[] = [];
 
@@ -52,13 +54,19 @@ export class DraftProposer {
     return this.#wanted.size > 0 || this.#unsent.length > 0;
   }
 
-  bringOwn(note: NoteId): void {
-    if ((this.#underWay.get(note)?.draft ?? null) === null) this.#wanted.set(note, null);
+  bringOwn({ open, draft }: OpenDraft): void {
+    const { note } = open.session;
+    if ((this.#underWay.get(note)?.draft ?? null) !== null) return;
+    this.#wanted.set(note, null);
+    // The waiting edits were made without the news of the log, so they belong into the merge.
+    const hasNews =
+      open.committed !== null && !draft.waiting.isEmpty && !covers(draft.version.clock, open.committed.clock);
+    if (hasNews) this.#drafts.takeWaiting({ open, draft });
   }
 
   /** Proposes the version of a neighbour without a leader, if it still covers the committed note. */
   relay(note: NoteId, relayed: FineMerge): void {
-    if (this.#wanted.size >= maximumRelayed || this.#drafts.isRejected(note, relayed.note)) return;
+    if (this.#wanted.size >= maximumRelayed || this.#drafts.rejected.has(note, relayed.note)) return;
     if (this.#wanted.get(note) !== null) this.#wanted.set(note, relayed);
   }
 
@@ -66,7 +74,7 @@ export class DraftProposer {
   advance(): void {
     for (const [note, relayed] of this.#wanted) {
       if (this.#underWay.size >= maximumUnderWay) break;
-      if (this.#underWay.has(note)) continue;
+      if (this.#underWay.has(note) || (relayed === null && this.#awaitsPause(note))) continue;
       this.#wanted.delete(note);
       this.#start(note, relayed);
     }
@@ -78,6 +86,7 @@ export class DraftProposer {
     for (const { commands } of this.#underWay.values()) for (const each of commands) this.#parts.host.withdraw(each);
     this.#underWay.clear();
     this.#wanted.clear();
+    this.#pauses.clear();
     this.#unsent = [];
   }
 
@@ -92,12 +101,25 @@ export class DraftProposer {
     const open = this.#inUse.open.get(note);
     const reason = outcome.type === 'no-effect' ? outcome.reason : null;
     if (draft === null) {
-      if (reason === 'too-large' || reason === 'too-many') this.#drafts.rememberRejected(note, version);
+      if (reason === 'too-large' || reason === 'too-many') this.#drafts.rejected.add(note, version);
     } else if (reason === null) {
-      [draft.findings, draft.findingsForAbsent] = [[...draft.findings, ...findings], []];
+      draft.findings.add(findings);
+      draft.findingsForAbsent.take();
+      this.#pauses.forget(note);
       this.#failures.delete(draft);
     } else if (reason !== 'duplicate-edit' && open?.session.draft === draft)
       this.#failed({ open, draft }, reason, index);
+  }
+
+  #awaitsPause(note: NoteId): boolean {
+    const { notes, host } = this.#parts;
+    const draft = this.#inUse.open.get(note)?.session.draft ?? null;
+    if (draft === null) this.#pauses.forget(note);
+    const committed = notes.stamped(note);
+    if (draft === null || committed === null || !this.#pauses.mustWait(note, committed, draft.version, host.now()))
+      return false;
+    this.#parts.wantsTick();
+    return true;
   }
 
   #start(note: NoteId, relayed: FineMerge | null): void {
@@ -112,7 +134,7 @@ export class DraftProposer {
       ? { note: brought, findings: [] }
       : this.#drafts.merge(committed, brought, () => this.#drafts.writer.singleStamp());
     const onlyIfCovers = draft === null || (this.#failures.get(draft) ?? 0) < exactAttempts;
-    const own = untoldFindings([...(draft?.findingsForAbsent ?? []), ...findings], (editor) => editor === self);
+    const own = untoldFindings([...(draft?.findingsForAbsent.all ?? []), ...findings], (editor) => editor === self);
     const commands = mergeCommands(note, version, committed, {
       onlyIfCovers,
       atMs: host.now(),
@@ -138,7 +160,7 @@ export class DraftProposer {
   #failed(each: OpenDraft, reason: NoEffectReason, index: number): void {
     const failures = (this.#failures.get(each.draft) ?? 0) + 1;
     this.#failures.set(each.draft, failures);
-    if (reason === 'note-deleted') this.#inUse.purged(each.open.session.note, index);
+    if (reason === 'note-deleted') this.#drafts.purged(each.open.session.note, index);
     else if (reason === 'too-large' || reason === 'too-many' || failures >= maximumAttempts)
       this.#drafts.reject(each, reason);
     else if (reason === 'false-clock') this.#drafts.repairClock(each);

@@ -49,6 +49,8 @@ export type LocalEvent = { readonly note: NoteId } & (
   | ({ readonly type: 'lost'; readonly title: string } & LostEdits)
   /** The note `former` left the bin, so the changes of this laptop are in a new note. */
   | { readonly type: 'rescued'; readonly title: string; readonly former: NoteId }
+  /** Another person changed the note before its deletion on this laptop was committed, so the note stays. `changedBy` is '' if unknown. */
+  | { readonly type: 'returned'; readonly title: string; readonly changedBy: EditorId }
   /** `doubtAt`: the position where the merge may have changed the meaning. */
   | {
       readonly type: 'merged';

@@ -8,6 +8,7 @@ import { Dispatcher } from './dispatcher.ts';
 import type { LocalWrite } from './host.ts';
 import { NotesInUse, type LaptopParts } from './notes-in-use.ts';
 import { OutboxWriter } from './outbox-writer.ts';
+import { UnansweredChanges } from './unanswered-changes.ts';
 
 /**
  * The notes as one laptop has them: the committed notes with its drafts and waiting changes. Each change is shown at once and
@@ -24,7 +25,14 @@ export class LocalNotes {
       if (!this.#wantsTick) host.wantsTick();
       this.#wantsTick = true;
     };
-    this.#parts = { self, notes, host, wantsTick, outbox: new OutboxWriter(host) };
+    this.#parts = {
+      self,
+      notes,
+      host,
+      wantsTick,
+      outbox: new OutboxWriter(host),
+      unanswered: new UnansweredChanges(host),
+    };
     this.#inUse = new NotesInUse(this.#parts);
     this.#dispatcher = new Dispatcher(this.#parts, this.#inUse);
   }
@@ -37,7 +45,7 @@ export class LocalNotes {
   restore(entries: OutboxEntries, unsent: OutboxEntries): void {
     this.#parts.outbox.restore(entries);
     this.#inUse.restore(entries, unsent);
-    this.#dispatcher.start();
+    this.#dispatcher.start(entries);
   }
 
   // People. Change a session directly, and then call `changed`.
@@ -144,7 +152,7 @@ export class LocalNotes {
     this.#dispatcher.prepareRecovery();
   }
 
-  // Neighbours: members of the same epoch, at feature level 2
+  // Neighbours: members of the same epoch, from feature level 2 on
 
   connected(peer: EditorId): void {
     this.#dispatcher.connected(peer);
@@ -159,6 +167,11 @@ export class LocalNotes {
   }
 
   // Time and disk
+
+  /** Call this every second. A longer gap shows that the laptop has slept, so that its notes may be old. */
+  pulse(): void {
+    this.#dispatcher.checkSleep();
+  }
 
   tick(): void {
     this.#wantsTick = false;

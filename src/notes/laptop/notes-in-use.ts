@@ -9,6 +9,7 @@ import type { NotesState } from '../state/state-machine.ts';
 import type { EditorId, NoEffectReason, NoteId } from '../types.ts';
 import type { LocalHost } from './host.ts';
 import type { OutboxWriter } from './outbox-writer.ts';
+import type { UnansweredChanges } from './unanswered-changes.ts';
 
 /** The collaborators of all parts of `LocalNotes`. */
 export interface LaptopParts {
@@ -16,6 +17,7 @@ export interface LaptopParts {
   readonly notes: NotesState;
   readonly host: LocalHost;
   readonly outbox: OutboxWriter;
+  readonly unanswered: UnansweredChanges;
   /** Like `LocalHost.wantsTick`, but may be called again before the tick. */
   wantsTick(): void;
 }
@@ -30,8 +32,6 @@ export interface NoteInUse {
   committed: StampedNote | null;
   /** The last command for the log. */
   proposal: NoteCommand | null;
-  /** The time since which a change of the text waits without an answer. */
-  waitingSinceMs: number | null;
 }
 
 /** Sessions without clients and waiting commands are kept up to this number, for scripts that edit now and then. */
@@ -72,8 +72,16 @@ export class NotesInUse {
     if (this.#behind.delete(note)) this.#restoreNote(note, kept);
   }
 
-  takeArrived(): readonly NoteInUse[] {
-    return this.#arrived.splice(0).filter((open) => this.#open.get(open.session.note) === open);
+  /** Returns the next note that was read from the outbox or rescued. */
+  takeArrived(): NoteInUse | undefined {
+    for (let open = this.#arrived.shift(); open !== undefined; open = this.#arrived.shift())
+      if (this.#open.get(open.session.note) === open) return open;
+    return undefined;
+  }
+
+  /** Returns true if the note has left the bin for ever. */
+  isPurged(note: NoteId): boolean {
+    return this.#parts.notes.isDeleted(note) && this.document(note) === null;
   }
 
   isKnown(note: NoteId): boolean {
@@ -96,7 +104,7 @@ export class NotesInUse {
   }
 
   enter(session: NoteSession): NoteInUse {
-    const open = { session, title: '', clients: 0, committed: null, proposal: null, waitingSinceMs: null };
+    const open = { session, title: '', clients: 0, committed: null, proposal: null };
     this.#open.set(session.note, open);
     this.refresh(open);
     return open;
@@ -104,9 +112,8 @@ export class NotesInUse {
 
   /** Call this when the session has processed all changes of the log. */
   refresh(open: NoteInUse): void {
-    const { note, title } = open.session;
-    open.title = title ?? this.document(note)?.title ?? open.title;
-    open.committed = this.#parts.notes.stamped(note);
+    open.title = this.#titleOf(open);
+    open.committed = this.#parts.notes.stamped(open.session.note);
     open.session.draft?.compareWith(open.committed);
   }
 
@@ -139,6 +146,17 @@ export class NotesInUse {
     this.#parts.host.report({ type: 'text', note: session.note, epoch: session.position().epoch, change, by });
   }
 
+  /** Takes back a waiting deletion, because `changedBy` has made a change that the deleter never saw. */
+  keepChangedNote(open: NoteInUse, changedBy: EditorId): void {
+    const { session } = open;
+    const { self, host } = this.#parts;
+    if (!session.isDeleted || changedBy === self) return;
+    host.report({ type: 'settled', note: session.note, upTo: session.accepted, result: 'note-changed' });
+    session.takeBackDeletion(host.now());
+    this.changed(open);
+    host.report({ type: 'returned', note: session.note, title: this.#titleOf(open), changedBy });
+  }
+
   /** Ends the session if the note is in the bin, and no waiting change brings it back. */
   leaveIfDeleted({ session, clients }: NoteInUse): void {
     if (session.isWaiting || this.exists(session)) return;
@@ -154,16 +172,26 @@ export class NotesInUse {
     if (outbox.has(note) && !this.#behind.has(note)) outbox.forget(note);
   }
 
-  /** The note left the bin for ever. Waiting changes of this laptop go into a new note, with the local text. */
-  purged(note: NoteId, index: number): void {
+  /**
+   * The note left the bin for ever. Waiting changes of this laptop go into a new note, with the local text.
+   *
+   * @param isRescued a draft of another note has these changes already
+   */
+  purged(note: NoteId, index: number, isRescued: boolean): void {
     const kept = this.#behind.get(note);
     this.#behind.delete(note);
     const open = this.#open.get(note);
     if (open === undefined) return kept === undefined ? this.forgetIfSaved(note) : this.#rescueSaved(note, kept);
     const { session, title } = open;
-    const isWanted = session.changedAtMs !== null && session.waitingCount > 0 && !session.isDeleted;
-    if (isWanted) this.#rescue(note, title, session.text.toString());
+    if (session.hasOwnChanges && !isRescued) this.#rescue(note, title, session.text.toString());
     this.#end(session, session.isDeleted ? index : 'note-deleted');
+  }
+
+  /** The note `open` has got the text of `former`, which has left the bin. */
+  rescued(open: NoteInUse, former: NoteId): void {
+    this.changed(open);
+    this.#arrived.push(open);
+    this.#parts.host.report({ type: 'rescued', note: open.session.note, title: open.title, former });
   }
 
   /** The note could not be created. */
@@ -193,6 +221,10 @@ export class NotesInUse {
     return Math.floor(this.#parts.host.random() * 2 ** 52).toString(16);
   }
 
+  #titleOf({ session, title }: NoteInUse): string {
+    return session.title ?? this.document(session.note)?.title ?? title;
+  }
+
   #end({ note, isDeleted }: NoteSession, result: number | NoEffectReason): void {
     const { outbox, host } = this.#parts;
     this.#open.delete(note);
@@ -203,15 +235,12 @@ export class NotesInUse {
   }
 
   #restoreNote(note: NoteId, kept: unknown): void {
-    const { notes } = this.#parts;
     const open = this.#begin(note, kept);
-    const isPurged = notes.isDeleted(note) && this.document(note) === null;
     if (typeof open === 'string') {
       // The log has not reached the version or the creation of the note yet. Then the commands wait.
-      if (open === 'unknown-note' && isPurged) this.#rescueSaved(note, kept);
+      if (open === 'unknown-note' && this.isPurged(note)) this.#rescueSaved(note, kept);
       else this.#behind.set(note, kept);
-    } else if (isPurged) this.purged(note, 0);
-    else if (open.session.isWaiting) this.#arrived.push(open);
+    } else if (open.session.isWaiting) this.#arrived.push(open);
     else {
       // The log has the edits or the draft, or a crash has left their records behind.
       if (unsentText(kept) !== null || this.#parts.outbox.hasRecords(note)) this.#parts.outbox.save(open.session);
@@ -227,7 +256,7 @@ export class NotesInUse {
     this.#parts.outbox.forget(note);
   }
 
-  /** Creates a new note with the text of one that is gone. */
+  /** Creates a new note with the text of one that is gone. Without stamps, two laptops cannot share this note. */
   #rescue(former: NoteId, title: string, text: string): void {
     const { self, host } = this.#parts;
     // After a crash, the same ID prevents a second copy.
@@ -235,9 +264,7 @@ export class NotesInUse {
     if (this.isKnown(note)) return;
     const open = this.create(note, title);
     if (text !== '') open.session.edit([{ from: 0, to: 0, insert: text }], host.now());
-    this.changed(open);
-    this.#arrived.push(open);
-    host.report({ type: 'rescued', note, title, former });
+    this.rescued(open, former);
   }
 
   #begin(note: NoteId, saved: unknown): NoteInUse | 'unknown-note' | 'behind' {

@@ -1,6 +1,13 @@
 import { differenceRecord, stepsRecord, wholeRecord } from '../drafts/saved-draft.ts';
 import type { NoteSession } from '../session/note-session.ts';
-import { baseKey, draftKey, encodeJson, savedSession, type OutboxEntries } from '../session/outbox-records.ts';
+import {
+  baseKey,
+  draftKey,
+  encodeJson,
+  rejectedKey,
+  savedSession,
+  type OutboxEntries,
+} from '../session/outbox-records.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
@@ -31,6 +38,8 @@ export class OutboxWriter {
   readonly #bases = new Map<NoteId, number>();
   /** Null: the note leaves the outbox. */
   readonly #changed = new Map<NoteId, NoteSession | null>();
+  /** Changed entries that belong to no note. */
+  readonly #others = new Map<string, Uint8Array>();
   #nextRecord = 0;
   #found: FoundText[] = [];
   #afterNext: (() => void)[] = [];
@@ -43,6 +52,7 @@ export class OutboxWriter {
 
   restore(entries: OutboxEntries): void {
     for (const [key, value] of entries) {
+      if (key === rejectedKey) continue;
       const [note = '', kind, number] = key.split('/');
       if (kind === undefined) this.#sessions.set(note, value);
       else this.#keysOf(note).add(key);
@@ -80,6 +90,12 @@ export class OutboxWriter {
     this.#host.wantsWrite();
   }
 
+  /** Writes an entry that belongs to no note, after the notes of the same write. */
+  put(key: string, value: Uint8Array): void {
+    this.#others.set(key, value);
+    this.#host.wantsWrite();
+  }
+
   /** Persists a text in `found/`, before the next change of the outbox. */
   keep(text: FoundText): void {
     this.#found.push(text);
@@ -95,12 +111,14 @@ export class OutboxWriter {
 
   /** `prepare` may change a session for the last time before the write. */
   take(prepare: (session: NoteSession) => void): LocalWrite | null {
-    if (this.#changed.size === 0 && this.#found.length === 0) return null;
+    if (this.#changed.size === 0 && this.#found.length === 0 && this.#others.size === 0) return null;
     const records: Records = [];
     for (const [note, session] of this.#changed) {
       if (session !== null) prepare(session);
       this.#write(note, session, records);
     }
+    records.push(...this.#others);
+    this.#others.clear();
     const write = { found: this.#found, records };
     [this.#afterPresent, this.#afterNext, this.#found] = [this.#afterNext, [], []];
     this.#changed.clear();

@@ -33,7 +33,7 @@ export function mergeByLine(
   const isAccepted = sentEdit?.sequence === state.lastAccepted(note, editor);
   const common = isAccepted ? applyChanges(sentEdit.changes, base) : base;
   const { text: merged, quoting } = mergeLines(common, text, local, author);
-  waiting.rejoin(nowMs);
+  waiting.restartWaiting(nowMs);
   // Separate edits keep their revisions, so they stay if rebasing leads to the same text.
   const isRebased = missed !== null && missed.length <= maximumRebasedEdits;
   if (isRebased) for (const edit of missed) waiting.applied(edit, ChangeSet.fromJSON(edit.changes));

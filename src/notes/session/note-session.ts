@@ -28,6 +28,22 @@ export type OpenResult =
   { readonly type: 'open'; readonly session: NoteSession; readonly lost: LostEdits | null } | UnopenedSession;
 
 /**
+ * | from               | event                                                                 | to                 |
+ * | ------------------ | --------------------------------------------------------------------- | ------------------ |
+ * | `follows-log`      | `beginDraft`: edits cannot reach the log, or a neighbour has a draft  | `has-draft`        |
+ * | `has-draft`        | `endDraft`: the committed note covers the draft, or the log rejects it | `follows-log`      |
+ * | `follows-log`      | `requireLineMerge`: edits of feature level 1 cannot reach the log     | `needs-line-merge` |
+ * | `needs-line-merge` | `merge`: the laptop has caught up                                     | `follows-log`      |
+ */
+type SessionMode =
+  /** Waiting edits are sent to the log, and rebased over the edits of others. */
+  | { readonly type: 'follows-log' }
+  /** The draft takes the edits and titles. `settledBefore`: the value of `settledCount` when the draft began. */
+  | { readonly type: 'has-draft'; readonly draft: SessionDraft; readonly settledBefore: number }
+  /** The session stays at its base: it skips accepted edits and sends nothing. Windows can keep typing. */
+  | { readonly type: 'needs-line-merge' };
+
+/**
  * An open note on this laptop: the confirmed text, the uncommitted commands, and the resulting local text. `LocalNotes`
  * passes on, in log order, all changes of the note. While a draft exists, it takes the place of the confirmed text.
  */
@@ -35,18 +51,17 @@ export class NoteSession {
   readonly note: NoteId;
   readonly #waiting: WaitingCommands;
   readonly #document: LocalDocument;
-  #draft: SessionDraft | null;
-  /** The value of `settledCount` while a draft exists. */
-  #settledBeforeDraft = 0;
+  #mode: SessionMode;
   #confirmed: Text;
   #received: readonly ReceivedUpdates[];
 
-  private constructor({ waiting, confirmed, received, draft }: SessionParts, epoch: string) {
+  private constructor({ waiting, confirmed, received, draft, needsLineMerge }: SessionParts, epoch: string) {
     this.note = waiting.note;
     this.#received = received;
     this.#waiting = waiting;
     this.#confirmed = confirmed;
-    this.#draft = draft ?? null;
+    if (draft !== undefined) this.#mode = { type: 'has-draft', draft, settledBefore: 0 };
+    else this.#mode = { type: needsLineMerge === true ? 'needs-line-merge' : 'follows-log' };
     this.#document = new LocalDocument(epoch, this.#edits.localText(confirmed));
   }
 
@@ -82,13 +97,18 @@ export class NoteSession {
 
   /** True if this laptop has uncommitted commands or a draft of the note. */
   get isWaiting(): boolean {
-    return this.#draft !== null || !this.#waiting.isEmpty;
+    return this.draft !== null || !this.#waiting.isEmpty;
   }
 
   /** The number of uncommitted commands of this laptop. After a restart, they count as one. */
   get waitingCount(): number {
-    const waits = !this.#waiting.isEmpty || !this.#edits.isEmpty || this.#draft?.isOwn === true;
+    const waits = !this.#waiting.isEmpty || !this.#edits.isEmpty || this.draft?.isOwn === true;
     return waits ? Math.max(1, this.accepted - this.settledCount) : 0;
+  }
+
+  /** True if this laptop has an uncommitted change that should outlast a deletion by someone else. */
+  get hasOwnChanges(): boolean {
+    return this.changedAtMs !== null && this.waitingCount > 0 && !this.isDeleted;
   }
 
   /** True if a change of the text or the title waits for the log or a stand-in. */
@@ -102,44 +122,40 @@ export class NoteSession {
   }
 
   get draft(): SessionDraft | null {
-    return this.#draft;
+    return this.#mode.type === 'has-draft' ? this.#mode.draft : null;
   }
 
   get hasDraft(): boolean {
-    return this.#draft !== null;
+    return this.draft !== null;
   }
 
   /** Names the text of `confirmedSelection` and `localSelection`. Null: the committed text. */
   get draftId(): VersionId | null {
-    return this.#draft?.id ?? null;
+    return this.draft?.id ?? null;
   }
 
   draftStepsSince(id: VersionId): readonly Pick<RecentChange, 'changes' | 'editor'>[] | null {
-    return this.#draft?.changesSince(id) ?? null;
+    return this.draft?.changesSince(id) ?? null;
   }
 
   /** The other members that have the local text on disk, as a draft. */
   get holders(): ReadonlySet<EditorId> {
-    return this.#draft?.waiting.isEmpty === true ? this.#draft.holders : new Set();
+    return this.draft?.waiting.isEmpty === true ? this.draft.holders : new Set();
   }
 
   /** The author of the last uncommitted change, if any. */
   get changedBy(): EditorId | null {
     if (this.#edits.atMs !== null || this.#waiting.atMs !== null) return this.editor;
-    return this.#draft?.lastChange?.editor ?? null;
+    return this.draft?.lastChange?.editor ?? null;
   }
 
   /** The list that takes new edits and titles. */
   get #edits(): WaitingCommands {
-    return this.#draft?.waiting ?? this.#waiting;
+    return this.draft?.waiting ?? this.#waiting;
   }
 
-  /**
-   * True if waiting edits of feature level 1 need a merge by line. Until `merge`, the session stays at its base: it skips
-   * accepted edits and sends nothing. Windows can keep typing.
-   */
   get needsLineMerge(): boolean {
-    return this.#waiting.needsLineMerge;
+    return this.#mode.type === 'needs-line-merge';
   }
 
   /** The confirmed text that the waiting edits apply to. Null: no edit waits. */
@@ -159,7 +175,7 @@ export class NoteSession {
 
   /** The uncommitted new title, if any. */
   get title(): string | null {
-    return this.#edits.title ?? this.#draft?.version.title.text ?? null;
+    return this.#edits.title ?? this.draft?.version.title.text ?? null;
   }
 
   /** The uncommitted state of the pin, if any. */
@@ -169,7 +185,7 @@ export class NoteSession {
 
   /** The time of the last uncommitted change, if any. */
   get changedAtMs(): number | null {
-    return this.#edits.atMs ?? this.#waiting.atMs ?? this.#draft?.lastChange?.atMs ?? null;
+    return this.#edits.atMs ?? this.#waiting.atMs ?? this.draft?.lastChange?.atMs ?? null;
   }
 
   /** The number of accepted commands. */
@@ -179,7 +195,7 @@ export class NoteSession {
 
   /** The number of accepted commands, from the first, that are confirmed or rejected. */
   get settledCount(): number {
-    return this.#draft === null ? this.#waiting.settledCount : this.#settledBeforeDraft;
+    return this.#mode.type === 'has-draft' ? this.#mode.settledBefore : this.#waiting.settledCount;
   }
 
   /** The position after the last change on this laptop, if any. */
@@ -240,11 +256,13 @@ export class NoteSession {
     return this.#pushed(this.#document.push(version, updates), atMs);
   }
 
-  /** Applies a script's splices to the local text. */
-  edit(splices: readonly Splice[], atMs: number): LocalEditResult {
-    const result = changesFromSplices(splices, this.text.length);
-    if (result.type === 'invalid') return { type: 'refused', reason: 'bad-change', message: result.message };
-    return this.#pushed(this.#document.edit(result.changes), atMs);
+  /** Applies a script's splices to the local text. `beginsRevision`: the replaced text stays a version of the history. */
+  edit(splices: readonly Splice[], atMs: number, { beginsRevision = false } = {}): LocalEditResult {
+    const parsed = changesFromSplices(splices, this.text.length);
+    if (parsed.type === 'invalid') return { type: 'refused', reason: 'bad-change', message: parsed.message };
+    const result = this.#document.edit(parsed.changes);
+    if (beginsRevision && result.type === 'accepted') this.beginRevision(atMs);
+    return this.#pushed(result, atMs);
   }
 
   rename(title: string, atMs: number): void {
@@ -256,11 +274,16 @@ export class NoteSession {
   }
 
   beginRevision(atMs: number): void {
-    if (this.#draft === null) this.#waiting.add({ type: 'begin-revision' }, atMs);
+    if (this.draft === null) this.#waiting.add({ type: 'begin-revision' }, atMs);
   }
 
   delete(atMs: number): void {
     this.#waiting.add({ type: 'delete-note', base: null }, atMs);
+  }
+
+  /** Requires `isDeleted`. */
+  takeBackDeletion(atMs: number): void {
+    this.#waiting.takeBackDeletion(atMs);
   }
 
   /** Takes the note out of the bin. */
@@ -270,7 +293,7 @@ export class NoteSession {
 
   /** Returns the command to propose now, if any. Persist `toSave()` first. */
   takeForSending(): NoteCommand | null {
-    return this.#draft === null ? this.#waiting.takeForSending() : null;
+    return this.#mode.type === 'follows-log' ? this.#waiting.takeForSending() : null;
   }
 
   /**
@@ -278,10 +301,10 @@ export class NoteSession {
    *
    * @param committed the note that the waiting edits apply to
    */
-  beginDraft(committed: StampedNote, writer: OwnWriter): SessionDraft {
-    const draft = SessionDraft.begin(committed, this.note, this.editor, writer);
+  beginDraft(committed: StampedNote, writer: OwnWriter, firstLogStep: number): SessionDraft {
+    const draft = SessionDraft.begin(committed, this.note, this.editor, writer, firstLogStep);
     draft.compareWith(committed);
-    this.#settledBeforeDraft = this.#waiting.settledCount;
+    const settledBefore = this.#waiting.settledCount;
     const { commands, sent } = this.#waiting.takeText();
     const steps = sent !== null || commands[0]?.type === 'create-note' ? 1 : 0;
     draft.take({ commands: commands.slice(0, steps), sent }, writer, true);
@@ -289,14 +312,13 @@ export class NoteSession {
       0,
       commands.slice(steps).filter(({ type }) => type !== 'begin-revision'),
     );
-    this.#draft = draft;
+    this.#mode = { type: 'has-draft', draft, settledBefore };
     return draft;
   }
 
   /** Shows the effect of a change of the draft. */
   show(edit: Edit | null): DocumentChange {
     if (edit === null || edit.changes.empty) return this.#change([]);
-    this.#waiting.keepUnseenChanges();
     return this.#change([this.#applyRemote(edit)]);
   }
 
@@ -306,7 +328,7 @@ export class NoteSession {
     this.#waiting.resume(version, this.#edits.takeText().commands);
     this.#waiting.settledUpTo(state.lastSequence(this.note, this.editor));
     this.#confirmed = text;
-    this.#draft = null;
+    this.#mode = { type: 'follows-log' };
   }
 
   /** Makes `takeForSending` return the command in flight again, because the log may not contain it. */
@@ -326,7 +348,7 @@ export class NoteSession {
    * @param present the note in the state machine. If the edit is its latest one, the session shares its text
    */
   applied(edit: AcceptedEdit, present: NoteDocument | null = null): DocumentChange {
-    if (this.needsLineMerge || this.#draft !== null || edit.version <= this.#waiting.version) return this.#change([]);
+    if (this.#mode.type !== 'follows-log' || edit.version <= this.#waiting.version) return this.#change([]);
     const changes = parseChanges(edit.changes, this.#confirmed.length);
     if (changes === null)
       throw new Error(`edit ${edit.version} of note ${this.note} does not fit the session's confirmed text`);
@@ -343,7 +365,8 @@ export class NoteSession {
     sequence: number,
     reason: NoEffectReason,
   ): { readonly change: DocumentChange; readonly lost: LostEdits | null } {
-    const refusal = this.#waiting.refused(sequence, reason, this.#confirmed);
+    if (this.needsLineMerge) this.#waiting.refusedBeforeMerge(sequence, reason);
+    const refusal = this.needsLineMerge ? null : this.#waiting.refused(sequence, reason, this.#confirmed);
     if (refusal === null) return { change: this.#change([]), lost: null };
     const undone = this.#applyRemote(refusal.undo);
     return { change: this.#change([undone]), lost: lostEdits(reason, refusal.changes) };
@@ -354,9 +377,9 @@ export class NoteSession {
     return this.#waiting.renumber(command, state.lastSequence(this.note, this.editor));
   }
 
-  /** Processes the new state of the note after a snapshot. Edits whose base has left the history set the session apart. */
+  /** Processes the new state of the note after a snapshot. Edits whose base has left the history need a merge by line. */
   caughtUp(state: SessionNotes): readonly DocumentChange[] {
-    if (this.#draft !== null) {
+    if (this.draft !== null) {
       this.#waiting.settledUpTo(state.lastSequence(this.note, this.editor));
       this.#waiting.sendAgain();
       return [];
@@ -364,7 +387,7 @@ export class NoteSession {
     const { version, text } = this.#present(state);
     const missed = this.needsLineMerge ? null : state.history(this.note, this.#waiting.version);
     const changes = missed?.map((edit) => this.applied(edit)) ?? [];
-    if (missed === null && this.base !== null) this.#waiting.requireLineMerge();
+    if (missed === null && this.base !== null) this.requireLineMerge();
     else if (missed === null) {
       this.#waiting.skipTo(version, null);
       this.#confirmed = text;
@@ -382,7 +405,7 @@ export class NoteSession {
   }
 
   requireLineMerge(): void {
-    this.#waiting.requireLineMerge();
+    this.#mode = { type: 'needs-line-merge' };
   }
 
   /** Merges the waiting edits by line into the present text. The log must have decided about every edit that was sent. */
@@ -399,6 +422,7 @@ export class NoteSession {
       nowMs,
     });
     this.#confirmed = present.text;
+    this.#mode = { type: 'follows-log' };
     return { change: this.#repair(ofLocal), hasTwoVersions };
   }
 
@@ -420,16 +444,16 @@ export class NoteSession {
   /** Returns the entry of this note in the outbox. Save it even if no command waits: it has the sequence numbers. */
   toSave(): WaitingCommandsJson & { readonly received: readonly ReceivedUpdates[]; readonly draft?: object } {
     const saved = { ...this.#waiting.toJSON(), received: this.#received };
-    return this.#draft === null ? saved : { ...saved, draft: this.#draft };
+    return this.draft === null ? saved : { ...saved, draft: this.draft };
   }
 
   #pendingRanges(): PendingRanges {
-    return pendingRangesOf(this.#draft?.pendingChanges() ?? this.#waiting.changes()?.desc);
+    return pendingRangesOf(this.draft?.pendingChanges() ?? this.#waiting.changes()?.desc);
   }
 
   #addText(command: Parameters<WaitingCommands['add']>[0], atMs: number): void {
     this.#edits.add(command, atMs);
-    if (this.#draft !== null) this.#waiting.count();
+    if (this.draft !== null) this.#waiting.count();
   }
 
   #pushed(result: PushResult, atMs: number): LocalEditResult {

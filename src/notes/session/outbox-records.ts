@@ -4,12 +4,16 @@
  *     NOTE          the waiting commands, as JSON. Names the records of the draft, so it is written after them
  *     NOTE/draft/N  a record of the draft (saved-draft.ts)
  *     NOTE/base     at feature level 1: the text that the waiting edits apply to, as JSON
+ *
+ * The entry `/rejected` has the clocks of the drafts that the log has rejected, as JSON.
  */
 import { replayRecords } from '../drafts/saved-draft.ts';
 import type { NoteId } from '../types.ts';
 import { isCount, isRecord } from './listed-commands.ts';
 
 export type OutboxEntries = ReadonlyMap<string, Uint8Array>;
+
+export const rejectedKey = '/rejected';
 
 export function baseKey(note: NoteId): string {
   return `${note}/base`;
@@ -44,7 +48,7 @@ export function encodeJson(value: unknown): Uint8Array {
 
 const [encoder, decoder] = [new TextEncoder(), new TextDecoder()];
 
-function decodeJson(bytes: Uint8Array | undefined): unknown {
+export function decodeJson(bytes: Uint8Array | undefined): unknown {
   try {
     return bytes === undefined ? null : JSON.parse(decoder.decode(bytes));
   } catch {

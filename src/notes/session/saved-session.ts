@@ -40,6 +40,7 @@ export interface SessionParts {
   readonly confirmed: Text;
   readonly received: readonly ReceivedUpdates[];
   readonly draft?: SessionDraft;
+  readonly needsLineMerge?: boolean;
 }
 
 export type UnopenedSession =
@@ -80,8 +81,11 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
   if (lastSequence > waiting.lastSequence) return giveUp('damaged');
   const missed = state.history(note, waiting.version);
   const base = missed === null || willSend ? savedBase(saved, waiting) : null;
-  if (base !== null) waiting.requireLineMerge();
-  else if (missed === null) {
+  if (base !== null) {
+    waiting.settledUpTo(lastSequence);
+    return { type: 'open', waiting, confirmed: base, received, needsLineMerge: true, lost: null };
+  }
+  if (missed === null) {
     if (changes !== null) return giveUp('base-too-old');
     waiting.skipTo(version, null);
   } else {
@@ -94,7 +98,7 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
     }
   }
   waiting.settledUpTo(lastSequence);
-  return { type: 'open', waiting, confirmed: base ?? text, received, lost: null };
+  return { type: 'open', waiting, confirmed: text, received, lost: null };
 }
 
 /** Returns the text that saved edits insert, or the whole text of a draft. Returns null if there are none or they are invalid. */
@@ -131,7 +135,10 @@ function savedDraft(saved: unknown): SessionDraft | null {
   return isRecord(saved) ? SessionDraft.restore(saved['draft']) : null;
 }
 
-function withoutCoveredDraft(state: SessionNotes, parts: Required<SessionParts>): SessionParts {
+function withoutCoveredDraft(
+  state: SessionNotes,
+  parts: SessionParts & { readonly draft: SessionDraft },
+): SessionParts {
   const { waiting, draft, received } = parts;
   const { note, editor } = waiting;
   const [committed, present] = [state.stamped(note), state.document(note) ?? state.deletedDocument(note)];

@@ -2,8 +2,8 @@ import { ChangeSet, type ChangeDesc } from '@codemirror/state';
 import { disturbs } from '../drafts/disturbance.ts';
 import type { DraftEdit, DraftStep, VersionId } from '../drafts/messages.ts';
 import { highestSequence, type OwnWriter } from '../drafts/own-writer.ts';
+import { PendingFindings } from '../drafts/pending-findings.ts';
 import { versionId } from '../drafts/version-id.ts';
-import type { MergeFinding } from '../stamps/findings.ts';
 import { hasSeen, isWriter, type Stamp, type Writer } from '../stamps/clock.ts';
 import { changeBetween } from '../stamps/difference.ts';
 import type { EditName } from '../stamps/lines.ts';
@@ -14,7 +14,7 @@ import { rebaseOver, type Edit } from '../text/rebase.ts';
 import { keepsPairs } from '../text/unicode.ts';
 import { limits, type EditorId, type NoteId } from '../types.ts';
 import { isCount, isRecord } from './listed-commands.ts';
-import { WaitingCommands, type TakenText } from './waiting-commands.ts';
+import { stalledMs, WaitingCommands, type TakenText } from './waiting-commands.ts';
 
 /** A recent change of a draft. */
 export interface RecentChange extends Edit {
@@ -23,6 +23,8 @@ export interface RecentChange extends Edit {
   /** Null: a merge, a new title, or an edit that was made again. */
   readonly step: DraftStep | null;
   readonly editor: EditorId | null;
+  /** The time of a step on the clock of this laptop. 0 without a step. */
+  readonly appliedAtMs: number;
 }
 
 /** The author and the time of the last change of a draft. */
@@ -35,21 +37,19 @@ const recentChanges = 200;
 export class SessionDraft {
   /** The other members that have the present version on disk. */
   readonly holders = new Set<EditorId>();
-  /** True if the draft contains changes of this laptop. */
-  isOwn = false;
-  /** True from an own step or a foreign merge until the stand-in has the draft. Edits wait meanwhile. */
-  awaitsStandIn = false;
+  /** The person learns these as soon as the window has the merged text. */
+  readonly findings = new PendingFindings();
+  /** These are about people who are not among the neighbours, and travel through the log. */
+  readonly findingsForAbsent = new PendingFindings();
   /** The last step of the log that this laptop had applied when the draft began. No neighbour can falsify it. */
-  firstLogStep = 0;
-  /** The findings of merges that the person learns as soon as the window has the merged text. */
-  findings: readonly MergeFinding[] = [];
-  /** The findings about people who are not in the room. They travel through the log. */
-  findingsForAbsent: readonly MergeFinding[] = [];
-  /** Own names as a writer about which a clock has made a false claim. Their lines have new stamps. */
-  readonly distrusted = new Set<Writer>();
+  readonly firstLogStep: number;
   /** See `OwnWriter.secret`. */
   readonly secret: number;
 
+  #isOwn = false;
+  #awaitsStandIn = false;
+  /** Own names as a writer about which a clock has made a false claim. */
+  readonly #distrusted = new Set<Writer>();
   #version: StampedNote;
   #waiting: WaitingCommands;
   #committed: StampedNote | null = null;
@@ -61,15 +61,27 @@ export class SessionDraft {
   #unsaved: DraftStep[] | null = null;
 
   /** `waiting` applies to the text of `version`. */
-  constructor(version: StampedNote, waiting: WaitingCommands, secret: number) {
+  constructor(version: StampedNote, waiting: WaitingCommands, secret: number, firstLogStep: number) {
     this.secret = secret;
+    this.firstLogStep = firstLogStep;
     this.#version = version;
     this.#waiting = waiting;
     this.#lastChange = lastChangeOf(version);
   }
 
-  static begin(version: StampedNote, note: NoteId, editor: EditorId, writer: OwnWriter): SessionDraft {
-    return new SessionDraft(version, new WaitingCommands(note, editor, 0, writer.newSequences()), writer.secret);
+  static begin(
+    version: StampedNote,
+    note: NoteId,
+    editor: EditorId,
+    writer: OwnWriter,
+    firstLogStep = 0,
+  ): SessionDraft {
+    return new SessionDraft(
+      version,
+      new WaitingCommands(note, editor, 0, writer.newSequences()),
+      writer.secret,
+      firstLogStep,
+    );
   }
 
   /** Reads the result of `toJSON`, with the decoded `version` (see `savedSession`). Returns null if it is invalid. */
@@ -78,10 +90,10 @@ export class SessionDraft {
     const version = json['version'] as StampedNote;
     const waiting = WaitingCommands.restore(json['waiting']);
     if (waiting === null || (waiting.changes()?.length ?? version.text.length) !== version.text.length) return null;
-    const draft = new SessionDraft(version, waiting, isCount(json['secret']) ? json['secret'] : 0);
-    draft.isOwn = json['isOwn'] === true;
-    draft.awaitsStandIn = true;
-    draft.firstLogStep = isCount(json['firstLogStep']) ? json['firstLogStep'] : 0;
+    const count = (value: unknown): number => (isCount(value) ? value : 0);
+    const draft = new SessionDraft(version, waiting, count(json['secret']), count(json['firstLogStep']));
+    draft.#isOwn = json['isOwn'] === true;
+    draft.offeredToStandIn();
     return draft;
   }
 
@@ -99,6 +111,37 @@ export class SessionDraft {
 
   get lastChange(): DraftChange | null {
     return this.#lastChange;
+  }
+
+  /** True if the draft contains changes of this laptop. */
+  get isOwn(): boolean {
+    return this.#isOwn;
+  }
+
+  /** True while the stand-in may lack a part of this draft. Edits wait meanwhile. */
+  get awaitsStandIn(): boolean {
+    return this.#awaitsStandIn;
+  }
+
+  /** This laptop has put changes into the draft by itself. */
+  changedHere(): void {
+    this.#isOwn = true;
+    this.offeredToStandIn();
+  }
+
+  offeredToStandIn(): void {
+    this.#awaitsStandIn = true;
+  }
+
+  reachedStandIn(): void {
+    this.#awaitsStandIn = false;
+  }
+
+  /** Records a false claim about a writer. Returns false if the lines of this writer have new stamps already. */
+  distrust(writer: Writer): boolean {
+    const isNew = !this.#distrusted.has(writer);
+    this.#distrusted.add(writer);
+    return isNew;
   }
 
   /** Sets the committed note for `pendingChanges`. Null: the log does not have the note. */
@@ -166,20 +209,20 @@ export class SessionDraft {
           command,
           editor,
         );
-      } else this.#step(command, { editor, sequence: writer.nextSequence(), atMs }, writer.nextStamp());
-      this.isOwn = this.awaitsStandIn = true;
+      } else this.#step(command, { editor, sequence: writer.nextSequence(), atMs }, writer.nextStamp(), atMs);
+      this.changedHere();
       this.#lastChange = { editor, atMs };
     }
   }
 
   /**
    * Orders the edit of a neighbour, as the stand-in. Returns the step that `apply` takes, or null if the edit is invalid, a
-   * duplicate, or older than a merge: the author sends it again after it has seen the merge.
+   * duplicate, or made without a merge or an old step. The author then makes the edit a step of its own, which is merged by word.
    */
-  order(edit: DraftEdit, writer: OwnWriter): DraftStep | null {
+  order(edit: DraftEdit, writer: OwnWriter, nowMs: number): DraftStep | null {
     const { editor, sequence, continues, atMs } = edit;
     const since = this.changesSince(edit.base);
-    if (since === null) return null;
+    if (since === null || Math.abs(nowMs - (since[0]?.appliedAtMs ?? nowMs)) > stalledMs) return null;
     if (since.some(({ step }) => step === null || (step.editor === editor && step.sequence === sequence))) return null;
     const made = parseChanges(edit.changes, since[0]?.changes.length ?? this.#version.text.length);
     if (made === null) return null;
@@ -190,18 +233,18 @@ export class SessionDraft {
   }
 
   /** Applies a step of the stand-in. Returns its effect on the local text, or null if the step does not fit. */
-  apply(step: DraftStep): Edit | 'confirmed' | null {
+  apply(step: DraftStep, nowMs: number): Edit | 'confirmed' | null {
     const { text, clock } = this.#version;
     if (step.base !== this.id || !isWriter(step.writer) || step.sequence > highestSequence || hasSeen(clock, step))
       return null;
     const changes = parseChanges(step.changes, text.length);
     if (changes === null || changes.newLength > limits.noteLength || !keepsPairs(changes, text)) return null;
     const { editor, sequence, atMs, continues, writer } = step;
-    this.#step({ changes, continues }, { editor, sequence, atMs }, { writer, step: step.step });
+    this.#step({ changes, continues }, { editor, sequence, atMs }, { writer, step: step.step }, nowMs);
     this.#lastChange = { editor, atMs };
     const meant = this.#waiting.applied({ ...step, version: this.#waiting.version + 1 }, changes);
     if (meant.type === 'remote') return meant.edit;
-    this.isOwn = true;
+    this.#isOwn = true;
     return 'confirmed';
   }
 
@@ -225,10 +268,10 @@ export class SessionDraft {
   /** Changes stamps, but no text. */
   restamp(version: StampedNote): void {
     this.#replace(version, null);
-    this.awaitsStandIn = true;
+    this.offeredToStandIn();
   }
 
-  #step(edit: Edit, name: EditName, stamp: Stamp): void {
+  #step(edit: Edit, name: EditName, stamp: Stamp, appliedAtMs: number): void {
     const { changes, continues } = edit;
     const step = { base: this.id, ...name, ...stamp, changes: changesToJson(changes), continues };
     this.#unsaved?.push(step);
@@ -238,13 +281,14 @@ export class SessionDraft {
       continues,
       step,
       editor: name.editor,
+      appliedAtMs,
     });
   }
 
   #replace(version: StampedNote, edit: Edit | null, editor: EditorId | null = null): void {
     this.#unsaved = this.#uncommitted = null;
     const changes = edit?.changes ?? ChangeSet.empty(version.text.length);
-    this.#continueWith(version, { changes, continues: false, step: null, editor });
+    this.#continueWith(version, { changes, continues: false, step: null, editor, appliedAtMs: 0 });
   }
 
   #continueWith(version: StampedNote, change: Omit<RecentChange, 'base'>): void {

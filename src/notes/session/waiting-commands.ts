@@ -56,7 +56,6 @@ export class WaitingCommands {
   #inFlight: NoteCommand | null = null;
   /** True if the command in flight must be proposed, also after a restart. */
   #isUnsent = false;
-  #needsLineMerge = false;
   #added = 0;
   #settled = 0;
 
@@ -103,11 +102,6 @@ export class WaitingCommands {
     return this.#settled;
   }
 
-  /** See `NoteSession.needsLineMerge`. */
-  get needsLineMerge(): boolean {
-    return this.#needsLineMerge;
-  }
-
   get edits(): readonly Listed<WaitingEdit>[] {
     return this.#commands.filter(isEdit);
   }
@@ -124,14 +118,8 @@ export class WaitingCommands {
     return Math.abs(nowMs - (this.#commands.find(isEdit)?.sinceMs ?? nowMs));
   }
 
-  /** Sends no command until `rejoin`. */
-  requireLineMerge(): void {
-    this.#needsLineMerge = true;
-  }
-
-  /** Ends the time apart. The edits begin to wait anew. */
-  rejoin(sinceMs: number): void {
-    this.#needsLineMerge = false;
+  /** The edits begin to wait anew, after a merge by line. */
+  restartWaiting(sinceMs: number): void {
     this.#commands = this.#commands.map((command) => (isEdit(command) ? { ...command, sinceMs } : command));
   }
 
@@ -183,9 +171,12 @@ export class WaitingCommands {
     this.#added += 1;
   }
 
-  /** Records in a waiting deletion that its author has not seen the changes from now on. */
-  keepUnseenChanges(): void {
-    this.#commands = this.#commands.map((command) => knownUpTo(command, this.#version));
+  /** Requires `deletes`. A deletion in flight may be in the log already, so a restoration follows it. */
+  takeBackDeletion(atMs: number): void {
+    const at = this.#commands.map(({ type }) => type).lastIndexOf('delete-note');
+    if (at === 0 && this.#inFlight !== null) return this.add({ type: 'restore-note' }, atMs);
+    this.#commands = this.#commands.filter((_, i) => i !== at);
+    this.resume(this.#version, []);
   }
 
   /** Processes a merge of a draft, which rejects the edit in flight. Returns the merge for the local text. */
@@ -260,7 +251,6 @@ export class WaitingCommands {
    * notes detect duplicates.
    */
   takeForSending(): NoteCommand | null {
-    if (this.#needsLineMerge) return null;
     if (this.#inFlight === null) this.#launch();
     if (!this.#isUnsent) return null;
     this.#isUnsent = false;
@@ -322,11 +312,6 @@ export class WaitingCommands {
    */
   refused(sequence: number, reason: NoEffectReason, confirmed: Text): RefusedEdit | null {
     if (this.#inFlight?.type !== 'edit-note' || this.#inFlight.sequence !== sequence) return null;
-    if (this.#needsLineMerge) {
-      // The merge includes the edit. Only a duplicate may have been accepted before.
-      if (reason !== 'duplicate-edit') this.#inFlight = null;
-      return null;
-    }
     if (reason === 'base-too-old' || reason === 'duplicate-edit') {
       // If others write very fast, only a smaller edit can arrive in time.
       const parts = this.#inFlight.changes.length;
@@ -340,6 +325,11 @@ export class WaitingCommands {
     if (changes === null) return null;
     // Later edits are rebased as if another laptop had undone the rejected one.
     return { changes, undo: this.#rebase({ changes: changes.invert(confirmed), continues: false }) };
+  }
+
+  /** Like `refused`, before a merge by line, which includes the edit. Only a duplicate may have been accepted before. */
+  refusedBeforeMerge(sequence: number, reason: NoEffectReason): void {
+    if (this.sentEdit?.sequence === sequence && reason !== 'duplicate-edit') this.#inFlight = null;
   }
 
   /**

@@ -149,7 +149,11 @@ function encoded(write: (bytes: ByteWriter, out: StampWriter) => void): Uint8Arr
   return encoding;
 }
 
-function decoded<Value>(encoding: Uint8Array, newest: StampFormat, read: (bytes: ByteReader, input: StampReader) => Value): Value | null {
+function decoded<Value>(
+  encoding: Uint8Array,
+  newest: StampFormat,
+  read: (bytes: ByteReader, input: StampReader) => Value,
+): Value | null {
   const bytes = new ByteReader(encoding);
   try {
     const format = bytes.number();

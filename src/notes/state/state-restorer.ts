@@ -137,7 +137,8 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
   const rules = rulesOf(featureLevel);
   if (format !== rules.snapshotFormat) throw damaged(`feature level ${featureLevel} does not have format ${format}`);
   const writer = rules.hasStamps ? sizes.text() : null;
-  const isValidLog = (name: string): boolean => rules.vouches ? isVouchingLog(name) : isWriter(name) && isLogWriter(name);
+  const isValidLog = (name: string): boolean =>
+    rules.vouches ? isVouchingLog(name) : isWriter(name) && isLogWriter(name);
   if (writer !== null && !isValidLog(writer)) throw damaged('the log has no valid writer');
   const stagedCount = rules.hasStamps ? sizes.number(limits.stagedMerges) : 0;
   sizes.end();

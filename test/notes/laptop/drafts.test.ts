@@ -217,7 +217,7 @@ describe('a merge', () => {
     office.arrange('AB');
     for (let round = 0; round < 40 && !b.local.session(note)!.draft!.awaitsStandIn; round += 1) office.work();
     type(b, 'Bring:', ' milk');
-    office.wait(1_000);
+    office.wait(4_000);
     expect(a.text(note)).toBe('Bring: milk\nWe meet at nine sharp');
   });
 
@@ -358,9 +358,9 @@ it('a recovery keeps the lines of a draft that only the lost members committed',
   a.local.prepareRecovery();
   office.drain();
   office.crash(a);
-  while (a.stepLog());
-  office.wait(5_000);
-  expect(a.text(note)).toBe('Bring:\nmilk\nWe meet at nine sharp!');
+  for (const lost of [c, office.laptop('D'), office.laptop('E')]) lost.stepLog = () => false;
+  move(office, 'ABC');
+  expect(committed(a)).toBe('Bring:\nmilk\nWe meet at nine sharp!');
 });
 
 describe('a false clock', () => {

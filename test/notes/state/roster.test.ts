@@ -115,8 +115,8 @@ describe('the feature level', () => {
   it('is in the snapshot, which an older app rejects as newer', () => {
     const machine = cluster('ann');
     expect(restoreState(machine.capture().chunks()).featureLevel).toBe(1);
-    introduce(machine, entryOf('ann', { featureLevel: 3 }));
-    raise(machine, 3);
-    expect(() => restoreState(machine.capture().chunks())).toThrow(/feature level 3/);
+    introduce(machine, entryOf('ann', { featureLevel: 4 }));
+    raise(machine, 4);
+    expect(() => restoreState(machine.capture().chunks())).toThrow(/feature level 4/);
   });
 });

@@ -214,8 +214,7 @@ export class Documents {
     this.#require();
     const session = this.#take(note);
     const atMs = this.#options.clock.dateMs();
-    session.beginRevision(atMs);
-    this.#edited(session, session.edit(splices, atMs));
+    this.#edited(session, session.edit(splices, atMs, { beginsRevision: true }));
     return this.#changed(session, timeoutMs);
   }
 

@@ -1,15 +1,20 @@
 import type { LocalEvent } from '../../../notes/laptop/host.ts';
-import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
+import type { EditorId, NoteId } from '../../../notes/types.ts';
+import type { Clock } from '../../../system/clock.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
+import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import { CommitWaiters } from './commit-waiters.ts';
 import type { NoteListChanges } from './note-list-changes.ts';
 
 export interface LocalReportsOptions {
   readonly clock: LaptopClock;
+  readonly editor: EditorId;
+  readonly directory: Pick<MemberDirectory, 'authorName'>;
+  readonly clock: Clock;
   readonly noteList: Pick<NoteListChanges, 'changed' | 'binChanged'>;
   readonly events: Pick<ClusterEvents, 'notice' | 'updateCounters'>;
   readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;
@@ -48,10 +53,10 @@ export class LocalReports {
         return events.notice({ ...event, type: 'edit-lost' });
       case 'rescued':
         return events.notice({ ...event, type: 'note-rescued' });
+      case 'returned':
+        return this.#reportReturned(event);
       case 'merged':
-        if (event.hasTwoVersions) events.notice({ type: 'two-versions', note, title: event.title });
-        if (event.doubtAt !== null) events.notice({ type: 'check-merge', note, title: event.title, at: event.doubtAt });
-        return;
+        return this.#reportMerged(event);
       case 'repaired':
         return console.error(
           `raftpad: the local text of note ${note} differed from the log and was corrected; please report this`,
@@ -59,6 +64,28 @@ export class LocalReports {
       default:
         event satisfies never;
     }
+  }
+
+  #reportReturned({ note, title, changedBy }: Extract<LocalEvent, { type: 'returned' }>): void {
+    const { editor, directory, noteList, events } = this.#options;
+    const nameOf = (member: EditorId): string => directory.authorName(member) ?? '?';
+    noteList.binChanged();
+    events.notice({
+      type: 'note-returned',
+      note,
+      title,
+      changedBy: nameOf(changedBy),
+      changedByMember: changedBy,
+      deletedBy: nameOf(editor),
+      deletedByMember: editor,
+    });
+  }
+
+  /** Two versions matter more than a doubt, so their notice also leads to the doubted place. */
+  #reportMerged({ note, title, hasTwoVersions, doubtAt: at }: Extract<LocalEvent, { type: 'merged' }>): void {
+    const { events } = this.#options;
+    if (hasTwoVersions) events.notice({ type: 'two-versions', note, title, ...(at === null ? {} : { at }) });
+    else if (at !== null) events.notice({ type: 'check-merge', note, title, at });
   }
 
   #reportText({ note, epoch, change, by }: Extract<LocalEvent, { type: 'text' }>): void {

@@ -10,7 +10,6 @@ import type { Randomness } from '../../../system/randomness.ts';
 import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
-import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { Newcomers } from '../membership/peers/newcomers.ts';
 import { LocalReports, type LocalReportsOptions } from './local-reports.ts';
 import { WriteLoop, type WriteLoopOptions } from './write-loop.ts';
@@ -18,15 +17,14 @@ import { WriteLoop, type WriteLoopOptions } from './write-loop.ts';
 export type NotesDriverOptions = WriteLoopOptions &
   LocalReportsOptions & {
     readonly random: Randomness;
-    readonly editor: EditorId;
     readonly notes: NotesState;
     readonly consensus: Pick<Consensus, 'propose' | 'withdraw' | 'read'>;
-    readonly directory: Pick<MemberDirectory, 'authorName'>;
     readonly newcomers: Pick<Newcomers, 'isAcceptedByAll'>;
     readonly draftLinks: Pick<DraftLinks, 'send'>;
   };
 
 const tickMs = 100;
+const pulseMs = 1_000;
 const catchUpTimeoutMs = 3_000;
 
 /** Runs the pure `LocalNotes` on real time, disk and network. */
@@ -36,6 +34,7 @@ export class NotesDriver implements LocalHost {
   readonly reports: LocalReports;
   readonly #options: NotesDriverOptions;
   #tick: Timer | undefined;
+  #pulse: Timer | undefined;
   /** Resolves when the log has decided all proposals so far, also the withdrawn ones. */
   #decided: Promise<unknown> = Promise.resolve();
   #isStopped = false;
@@ -45,6 +44,7 @@ export class NotesDriver implements LocalHost {
     this.reports = new LocalReports(options);
     this.local = new LocalNotes({ self: options.editor, notes: options.notes, host: this });
     this.writer = new WriteLoop(options, this.local);
+    this.#schedulePulse();
   }
 
   get isStopped(): boolean {
@@ -55,6 +55,7 @@ export class NotesDriver implements LocalHost {
   stop(): void {
     this.#isStopped = true;
     this.#tick?.cancel();
+    this.#pulse?.cancel();
   }
 
   now(): number {
@@ -122,5 +123,13 @@ export class NotesDriver implements LocalHost {
 
   report(event: LocalEvent): void {
     this.reports.report(event);
+  }
+
+  #schedulePulse(): void {
+    const pulse = (): void => {
+      this.#schedulePulse();
+      this.local.pulse();
+    };
+    this.#pulse = this.#options.clock.after(pulseMs, pulse).unref();
   }
 }

@@ -87,8 +87,12 @@ export class Office {
 
   /** Lets time pass. A laptop notices a change of the leader with the probability `notices`. */
   tick(durationMs: number, notices = 1): void {
-    this.nowMs += durationMs;
+    for (let leftMs = durationMs; leftMs > 0; leftMs -= 1_000) {
+      this.nowMs += Math.min(leftMs, 1_000);
+      for (const laptop of this.laptops) if (!laptop.isAsleep) laptop.local.pulse();
+    }
     for (const laptop of this.laptops) {
+      if (laptop.isAsleep) continue;
       if (laptop.hearsLeader !== this.#led.includes(laptop) && this.random.chance(notices))
         laptop.local.leaderChanged((laptop.hearsLeader = !laptop.hearsLeader));
       if (!laptop.wantsTick) continue;

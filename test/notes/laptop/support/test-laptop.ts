@@ -48,6 +48,8 @@ export class TestLaptop {
   local!: LocalNotes;
   proposals: Proposal[] = [];
   hearsLeader = false;
+  /** A sleeping laptop notices neither the time nor a change of the leader. */
+  isAsleep = false;
   wantsTick = false;
   applied = 0;
   writtenBytes = 0;
@@ -160,6 +162,12 @@ export class TestLaptop {
     this.#start();
   }
 
+  /** Restarts without a crash, and without the time that a replay of the log takes. */
+  restart(): void {
+    while (this.stepDisk());
+    this.#open();
+  }
+
   #store({ found, records }: LocalWrite, count: number): void {
     this.found.push(...found.map(({ text }) => text));
     for (const [key, value] of records.slice(0, count)) {
@@ -170,12 +178,17 @@ export class TestLaptop {
   }
 
   #start(): void {
-    this.windows.clear();
-    [this.#write, this.#acknowledge, this.#barrier] = [null, [], null];
-    [this.hearsLeader, this.wantsTick, this.applied] = [false, false, 0];
+    this.applied = 0;
     this.notes = new NotesState();
     this.notes.configured(this.#office.names);
     this.#skipTo(this.#savedIndex);
+    this.#open();
+  }
+
+  #open(): void {
+    this.windows.clear();
+    [this.#write, this.#acknowledge, this.#barrier] = [null, [], null];
+    [this.hearsLeader, this.wantsTick] = [false, false];
     this.local = new LocalNotes({ self: this.name, notes: this.notes, host: this.#host() });
     this.local.restore(this.outbox, new Map());
   }

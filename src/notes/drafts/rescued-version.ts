@@ -1,0 +1,32 @@
+import { firstStamp, type Stamp, type Writer } from '../stamps/clock.ts';
+import { LineRuns } from '../stamps/line-runs.ts';
+import { derivedId, type Stamped } from '../stamps/lines.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+
+/**
+ * Returns a draft of a note that has left the bin, as a draft of the note that replaces it. The writers get other names, because
+ * they never made these steps in the new note. Every laptop derives the same names, so two rescued drafts merge like any others: the
+ * old lines count once, and the changes of both stay.
+ */
+export function rescuedVersion({ title, text, runs, clock, repeated, earlier }: StampedNote): StampedNote {
+  return {
+    title: restamped(title),
+    text,
+    runs: LineRuns.of(runs.slice().map(restamped)),
+    clock: new Map(Array.from(clock, ([writer, step]) => [renamed(writer), step])),
+    repeated: repeated.map((each) => ({ ...each, wasProposed: false })),
+    earlier: earlier.map((line) => ({ ...restamped(line), until: renamedStamp(line.until) })),
+  };
+}
+
+function restamped<Part extends Stamped>(part: Part): Part {
+  return { ...part, stamp: renamedStamp(part.stamp) };
+}
+
+function renamedStamp({ writer, step }: Stamp): Stamp {
+  return step === 0 ? firstStamp : { writer: renamed(writer), step };
+}
+
+function renamed(writer: Writer): Writer {
+  return `was-${derivedId(writer).toString(36)}`;
+}

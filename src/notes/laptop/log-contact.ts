@@ -1,0 +1,101 @@
+import { stalledMs } from '../session/waiting-commands.ts';
+import type { LaptopParts } from './notes-in-use.ts';
+
+/**
+ * | from                 | event                                         | to          |
+ * | -------------------- | --------------------------------------------- | ----------- |
+ * | `lost`               | a leader is heard                             | `heard`     |
+ * | `heard`              | all committed entries are applied             | `caught-up` |
+ * | `caught-up`          | the laptop wakes, or needs a merge by line    | `heard`     |
+ * | `heard`, `caught-up` | the leader is gone                            | `lost`      |
+ */
+type Contact =
+  | { readonly type: 'lost'; readonly sinceMs: number }
+  /** `askedAtMs`: the time of the last call of `LocalHost.catchUp`. */
+  | { readonly type: 'heard'; readonly askedAtMs: number | null }
+  | { readonly type: 'caught-up' };
+
+/** Tracks how well this laptop knows the log. */
+export class LogContact {
+  readonly #parts: LaptopParts;
+  #contact: Contact;
+  #isOutdated = true;
+  #awakeAtMs: number;
+
+  constructor(parts: LaptopParts) {
+    this.#parts = parts;
+    this.#awakeAtMs = parts.host.now();
+    this.#contact = { type: 'lost', sinceMs: this.#awakeAtMs };
+  }
+
+  get hearsLeader(): boolean {
+    return this.#contact.type !== 'lost';
+  }
+
+  /** False while the committed notes may be a state that the group has long left, such as the middle of a word. */
+  get isCaughtUp(): boolean {
+    return this.#contact.type === 'caught-up';
+  }
+
+  /** True if the leader has been gone for longer than an election takes. */
+  get isLongLost(): boolean {
+    return this.#contact.type === 'lost' && this.#isLongAgo(this.#contact.sinceMs);
+  }
+
+  /**
+   * True from a start, a sleep or a long time without a leader until the laptop has caught up. An edit then has an old base, however
+   * new the edit is.
+   */
+  get isOutdated(): boolean {
+    return this.#isOutdated;
+  }
+
+  leaderLost(): void {
+    this.#contact = { type: 'lost', sinceMs: this.#parts.host.now() };
+  }
+
+  leaderHeard(): void {
+    this.#isOutdated ||= this.isLongLost;
+    this.#contact = { type: 'heard', askedAtMs: null };
+    if (this.#isOutdated) this.catchUp();
+  }
+
+  /** Records that the laptop runs. Returns true if it has slept since the previous call. */
+  checkSleep(): boolean {
+    const hasSlept = this.#isLongAgo(this.#awakeAtMs);
+    this.#awakeAtMs = this.#parts.host.now();
+    if (hasSlept) this.fellBehind();
+    return hasSlept;
+  }
+
+  fellBehind(): void {
+    this.#isOutdated = true;
+    this.catchUp();
+  }
+
+  /** Asks the host to report when all committed entries are applied. Asks again only after a while without an answer. */
+  catchUp(): void {
+    const contact = this.#contact;
+    if (contact.type === 'lost') return;
+    this.#parts.wantsTick();
+    if (contact.type === 'heard' && contact.askedAtMs !== null && !this.#isLongAgo(contact.askedAtMs)) return;
+    this.#contact = { type: 'heard', askedAtMs: this.#parts.host.now() };
+    this.#parts.host.catchUp();
+  }
+
+  /** Returns false for an answer that nobody waits for. */
+  caughtUp(): boolean {
+    if (this.#contact.type !== 'heard') return false;
+    this.#contact = { type: 'caught-up' };
+    this.#isOutdated = false;
+    return true;
+  }
+
+  tick(): void {
+    if (this.#contact.type === 'heard' && this.#contact.askedAtMs !== null) this.catchUp();
+  }
+
+  #isLongAgo(atMs: number): boolean {
+    return Math.abs(this.#parts.host.now() - atMs) >= stalledMs;
+  }
+}

@@ -1,0 +1,50 @@
+import { summarize, type MergeFinding } from '../stamps/findings.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { NoteId } from '../types.ts';
+import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
+
+/** One return can take several merges. Those within this time after a notice belong to it. */
+const sameReturnMs = 5_000;
+
+/** Tells the person about the places of a merge to read again: one notice for each note and return. */
+export class MergeNotices {
+  readonly #parts: LaptopParts;
+  readonly #inUse: NotesInUse;
+  /** Oldest first. */
+  readonly #toldAtMs = new Map<NoteId, number>();
+
+  constructor(parts: LaptopParts, inUse: NotesInUse) {
+    this.#parts = parts;
+    this.#inUse = inUse;
+  }
+
+  /** The log has applied a merge. A note with a draft gets the notice as soon as its windows have the merged text. */
+  committed(note: NoteId, findings: readonly MergeFinding[]): void {
+    if (findings.length === 0) return;
+    const draft = this.#inUse.open.get(note)?.session.draft ?? null;
+    const committed = this.#parts.notes.stamped(note);
+    if (draft !== null) draft.findings.add(findings);
+    else if (committed !== null) this.tell(note, committed, findings);
+  }
+
+  /** `version`: the text that the waiting edits of the note apply to. */
+  tell(note: NoteId, version: StampedNote, findings: readonly MergeFinding[]): void {
+    if (findings.length === 0 || this.#wasJustTold(note)) return;
+    const { host } = this.#parts;
+    const open = this.#inUse.open.get(note);
+    const { hasTwoVersions, doubtAt: at } = summarize(findings, version);
+    if (!hasTwoVersions && at === null) return;
+    const doubtAt = at === null ? null : (open?.session.localSelection({ anchor: at, head: at }).head ?? at);
+    this.#toldAtMs.set(note, host.now());
+    host.report({ type: 'merged', note, title: open?.title ?? version.title.text, hasTwoVersions, doubtAt });
+  }
+
+  #wasJustTold(note: NoteId): boolean {
+    const nowMs = this.#parts.host.now();
+    for (const [each, atMs] of this.#toldAtMs) {
+      if (Math.abs(nowMs - atMs) < sameReturnMs) break;
+      this.#toldAtMs.delete(each);
+    }
+    return this.#toldAtMs.has(note);
+  }
+}

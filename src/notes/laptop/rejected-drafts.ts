@@ -1,0 +1,47 @@
+import { isCount } from '../session/listed-commands.ts';
+import { decodeJson, encodeJson, rejectedKey, type OutboxEntries } from '../session/outbox-records.ts';
+import { covers, type Clock } from '../stamps/clock.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { NoteId } from '../types.ts';
+import type { OutboxWriter } from './outbox-writer.ts';
+
+const rememberedNotes = 200;
+
+/**
+ * Remembers the drafts that the log has rejected, also over a restart. Their text is a found text already. A neighbour may still offer
+ * such a draft, and the person must not get the text again.
+ */
+export class RejectedDrafts {
+  readonly #outbox: Pick<OutboxWriter, 'put'>;
+  /** Oldest first. */
+  readonly #clocks = new Map<NoteId, Clock>();
+
+  constructor(outbox: Pick<OutboxWriter, 'put'>) {
+    this.#outbox = outbox;
+  }
+
+  restore(entries: OutboxEntries): void {
+    for (const [note, clock] of pairsIn(decodeJson(entries.get(rejectedKey)))) {
+      const steps = pairsIn(clock).flatMap(([writer, step]) => (isCount(step) ? [[writer, step] as const] : []));
+      this.#clocks.set(note, new Map(steps));
+    }
+  }
+
+  has(note: NoteId, { clock }: StampedNote): boolean {
+    const rejected = this.#clocks.get(note);
+    return rejected !== undefined && covers(rejected, clock);
+  }
+
+  add(note: NoteId, { clock }: StampedNote): void {
+    this.#clocks.delete(note);
+    this.#clocks.set(note, clock);
+    for (const oldest of [...this.#clocks.keys()].slice(0, -rememberedNotes)) this.#clocks.delete(oldest);
+    this.#outbox.put(rejectedKey, encodeJson(Array.from(this.#clocks, ([id, steps]) => [id, [...steps]])));
+  }
+}
+
+/** Returns the entries of a map that was saved as JSON, without damaged ones. */
+function pairsIn(json: unknown): [string, unknown][] {
+  const isPair = (each: unknown): each is [string, unknown] => Array.isArray(each) && typeof each[0] === 'string';
+  return Array.isArray(json) ? json.filter(isPair) : [];
+}

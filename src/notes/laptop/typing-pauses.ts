@@ -1,0 +1,66 @@
+import { covers, firstStamp, hasSeen, isLogWriter, newestStamp, type Clock } from '../stamps/clock.ts';
+import { alignLines, type MergeSide } from '../stamps/merge.ts';
+import type { StampedNote } from '../stamps/stamped-note.ts';
+
+const pauseMs = 2_000;
+const longestWaitMs = 20_000;
+
+interface Wait {
+  readonly clocks: readonly [Clock, Clock];
+  readonly sinceMs: number;
+  readonly typedAtMs: number;
+  readonly askedAtMs: number;
+}
+
+/**
+ * Delays a merge until the people on both sides pause, if they have written at the same place. For example, Ana replaces "800" by
+ * "700" key by key while Bo returns with "950". A merge after her first key would keep "7" as her version.
+ */
+export class TypingPauses {
+  readonly #waits = new Map<string, Wait>();
+
+  /** Ask again at each tick while the answer is true. `key` names the merge. */
+  mustWait(key: string, theirs: StampedNote, own: StampedNote, nowMs: number): boolean {
+    if (covers(theirs.clock, own.clock) || covers(own.clock, theirs.clock)) return false;
+    const hasPassed = (durationMs: number, sinceMs: number): boolean => Math.abs(nowMs - sinceMs) >= durationMs;
+    const known = this.#waits.get(key);
+    const previous = known === undefined || hasPassed(longestWaitMs, known.askedAtMs) ? null : known;
+    if (previous === null && !touchSamePlace(theirs, own)) return false;
+    const isTyping =
+      previous === null || wasTyped(previous.clocks[0], theirs.clock) || wasTyped(previous.clocks[1], own.clock);
+    const [sinceMs, typedAtMs] = [previous?.sinceMs ?? nowMs, isTyping ? nowMs : previous.typedAtMs];
+    this.#waits.set(key, { clocks: [theirs.clock, own.clock], sinceMs, typedAtMs, askedAtMs: nowMs });
+    return !hasPassed(pauseMs, typedAtMs) && !hasPassed(longestWaitMs, sinceMs);
+  }
+
+  /** The merge is done or needless. */
+  forget(key: string): void {
+    this.#waits.delete(key);
+  }
+
+  clear(): void {
+    this.#waits.clear();
+  }
+}
+
+/** Returns true if both sides changed one line, one changed a line that the other deleted, or both added lines in one gap. */
+function touchSamePlace(theirs: StampedNote, own: StampedNote): boolean {
+  const earlier = [...theirs.earlier, ...own.earlier];
+  const onceCommon = earlier.filter(({ stamp }) => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp));
+  const oldLines = new Set(onceCommon.map(({ id }) => id));
+  const sidesInGap = new Set<MergeSide>();
+  for (const each of alignLines(theirs, own, firstStamp)) {
+    if (each.type === 'conflict') return true;
+    if (each.type === 'common') sidesInGap.clear();
+    if (each.type === 'unseen' && (oldLines.has(each.line.id) || sidesInGap.add(each.side).size === 2)) return true;
+  }
+  return false;
+}
+
+/** The commit of another laptop's draft is no typing. Otherwise, laptops that return together would wait for each other in turn. */
+function wasTyped(before: Clock, after: Clock): boolean {
+  const newest = newestStamp(after);
+  if (hasSeen(before, newest)) return false;
+  const hasNewDraft = [...after].some(([writer, step]) => !isLogWriter(writer) && !hasSeen(before, { writer, step }));
+  return !(isLogWriter(newest.writer) && hasNewDraft);
+}

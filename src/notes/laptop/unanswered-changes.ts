@@ -1,0 +1,47 @@
+import type { NoteSession } from '../session/note-session.ts';
+import { stalledMs } from '../session/waiting-commands.ts';
+import type { LocalHost } from './host.ts';
+
+/** A stand-in that waits for a pause in the typing must learn that a person still types. */
+const behindOfferMs = 1_000;
+
+/** Measures how long the changes of each note have waited for an answer of the log or the stand-in. */
+export class UnansweredChanges {
+  readonly #host: Pick<LocalHost, 'now'>;
+  readonly #sinceMs = new Map<NoteSession, number>();
+  /** While the log answers commands of this laptop, the other commands only stand in line. */
+  #logAnsweredAtMs = -Infinity;
+
+  constructor(host: Pick<LocalHost, 'now'>) {
+    this.#host = host;
+  }
+
+  get isEmpty(): boolean {
+    return this.#sinceMs.size === 0;
+  }
+
+  sessions(): NoteSession[] {
+    return [...this.#sinceMs.keys()];
+  }
+
+  /** Starts the time of a session, unless it runs already. */
+  watch(session: NoteSession): void {
+    if (!this.#sinceMs.has(session)) this.#sinceMs.set(session, this.#host.now());
+  }
+
+  /** The changes of a session are answered, or have become steps. */
+  forget(session: NoteSession): void {
+    this.#sinceMs.delete(session);
+  }
+
+  logAnswered(): void {
+    this.#logAnsweredAtMs = this.#host.now();
+  }
+
+  isLate(session: NoteSession): boolean {
+    const nowMs = this.#host.now();
+    const waitedMs = Math.abs(nowMs - (this.#sinceMs.get(session) ?? nowMs));
+    const limitMs = session.draft?.awaitsStandIn === true ? behindOfferMs : stalledMs;
+    return waitedMs > limitMs && Math.abs(nowMs - this.#logAnsweredAtMs) > stalledMs;
+  }
+}

@@ -1,0 +1,216 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { limits } from '../../../src/notes/types.ts';
+import { note } from '../support/commands.ts';
+import { Office } from './support/office.ts';
+import type { TestLaptop } from './support/test-laptop.ts';
+
+const { noteLength } = limits;
+afterEach(() => void Object.assign(limits, { noteLength }));
+
+const plan = 'Chen writes the text on Monday\nCatering 800\n';
+
+/** Five laptops that have been together, and are now in these rooms. */
+function officeIn(rooms: string[], featureLevel?: number) {
+  const office = new Office({ laptops: 5, text: plan, ...(featureLevel === undefined ? {} : { featureLevel }) });
+  move(office, 'ABCDE');
+  move(office, ...rooms);
+  const [ana, bo, chen] = office.laptops as [TestLaptop, TestLaptop, TestLaptop];
+  return { office, ana, bo, chen };
+}
+
+function move(office: Office, ...rooms: string[]): void {
+  office.arrange(...rooms);
+  office.wait(8_000);
+}
+
+/** Replaces `old` behind the first `before` in one step. */
+function change(laptop: TestLaptop, before: string, old: string, insert: string): void {
+  const from = laptop.text(note)!.indexOf(before + old) + before.length;
+  laptop.edit(note, { from, to: from + old.length, insert });
+}
+
+function type(office: Office, laptop: TestLaptop, before: string, letters: string): void {
+  for (const [i, letter] of Array.from(letters).entries()) {
+    change(laptop, before + letters.slice(0, i), '', letter);
+    office.wait(200, 100);
+  }
+}
+
+/** Returns the texts of a line's versions, sorted. */
+const versions = (laptop: TestLaptop, word: string): string[] =>
+  (laptop.text(note)!.match(new RegExp(`${word}.*`, 'g')) ?? []).sort();
+const noticesOf = (laptop: TestLaptop): string[] => laptop.notices.map(({ type }) => type);
+
+describe.each([2, 3])('a return at feature level %i', (level) => {
+  it('merges once, although the entries come before the news of the leader', () => {
+    const { office, ana, bo } = officeIn(['ACD'], level);
+    change(bo, 'on ', 'Monday', 'Friday');
+    type(office, ana, 'Chen ', 'or the agency ');
+    while (bo.stepLog()) expect(bo.text(note)).toBe('Chen writes the text on Friday\nCatering 800\n');
+    move(office, 'ABCDE');
+    expect(ana.text(note)).toBe('Chen or the agency writes the text on Friday\nCatering 800\n');
+  });
+
+  it.each([
+    ['with the leader', ['ABCD']],
+    ['with a neighbour of the leader', ['ACD', 'BD']],
+  ])('%s waits while a colleague types in the same line', (_name, rooms) => {
+    const { office, ana, bo } = officeIn(['ACD'], level);
+    change(bo, 'Catering ', '800', '950');
+    change(ana, 'Catering ', '800', '7');
+    office.drain();
+    office.arrange(...rooms);
+    type(office, ana, 'Catering 7', '00 with drinks and a cake');
+    expect(versions(bo, 'Catering')).toEqual(['Catering 950']);
+    office.wait(8_000);
+    expect(versions(ana, 'Catering')).toEqual(['Catering 700 with drinks and a cake', 'Catering 950']);
+  });
+});
+
+describe('a return', () => {
+  it('does not wait for a colleague who types in another line', () => {
+    const { office, ana, bo } = officeIn(['ACD']);
+    change(bo, 'Catering ', '800', '950');
+    type(office, ana, 'Chen ', 'or ');
+    office.arrange('ABCD');
+    type(office, ana, 'Chen or ', 'Eva ');
+    expect(ana.text(note)).toBe('Chen or Eva writes the text on Monday\nCatering 950\n');
+  });
+
+  it('waits at most twenty seconds for a pause', () => {
+    const { office, ana, bo } = officeIn(['ACD']);
+    change(bo, 'on ', 'Monday', 'Friday');
+    type(office, ana, 'Chen ', 'or ');
+    office.arrange('ABCD');
+    type(office, ana, 'Chen or ', 'la '.repeat(36));
+    expect(versions(ana, 'text on')).toEqual(['text on Friday']);
+  });
+
+  it('gets nothing from a neighbour that is still catching up', () => {
+    const { office, ana, bo } = officeIn(['ACE']);
+    const dee = office.laptop('D');
+    change(bo, 'Catering ', '800', '950');
+    change(ana, 'Catering ', '800', '7');
+    type(office, ana, 'Catering 7', '00');
+    dee.stepLog();
+    dee.stepLog = () => false;
+    move(office, 'ACDE');
+    move(office, 'ACDE', 'BD');
+    expect(versions(bo, 'Catering')).toEqual(['Catering 950']);
+  });
+
+  it('gives one notice for a note, although the stand-in merges twice', () => {
+    const office = new Office({ laptops: 7, text: plan });
+    move(office);
+    const [ana, bo, chen] = office.laptops as [TestLaptop, TestLaptop, TestLaptop];
+    change(ana, 'Catering ', '800', '700');
+    change(ana, 'on ', 'Monday', 'Sunday');
+    change(bo, 'Catering ', '800', '950');
+    change(chen, 'on ', 'Monday', 'Friday');
+    move(office, 'ABC');
+    expect([ana, bo, chen].map(noticesOf)).toEqual([['merged'], ['merged'], ['merged']]);
+  });
+});
+
+describe('a word that is changed right after waking', () => {
+  it.each([1, 2, 3])('is not glued to the word of the majority, at feature level %i', (level) => {
+    const { office, ana, bo } = officeIn(['ABCD'], level);
+    bo.isAsleep = true;
+    office.arrange('ACD');
+    change(ana, 'Catering ', '800', '700');
+    office.wait(30_000);
+    bo.isAsleep = false;
+    change(bo, 'Catering ', '800', '950');
+    move(office, 'ABCD');
+    expect(versions(ana, 'Catering')).toEqual(['Catering 700', 'Catering 950']);
+  });
+
+  it('is not glued to the word of the stand-in, whose steps never arrived', () => {
+    const { office, ana, bo } = officeIn(['AB']);
+    const { local } = bo;
+    const received = local.received.bind(local);
+    local.received = (peer, message) => (message.type === 'apart' ? received(peer, message) : undefined);
+    change(ana, 'Catering ', '800', '700');
+    office.wait(30_000);
+    local.received = received;
+    change(bo, 'Catering ', '800', '950');
+    move(office, 'AB');
+    expect(versions(ana, 'Catering')).toEqual(['Catering 700', 'Catering 950']);
+  });
+});
+
+describe('a deletion', () => {
+  const remove = (laptop: TestLaptop): void => laptop.change(note, (session, atMs) => session.delete(atMs));
+
+  it.each([
+    ['the stand-in', 'A', 'B'],
+    ['its neighbour', 'B', 'A'],
+  ])('by %s gives way to a change that the deleter carries to the log', (_name, deleterName, writerName) => {
+    const { office } = officeIn([]);
+    const [deleter, writer] = [office.laptop(deleterName), office.laptop(writerName)];
+    remove(deleter);
+    change(writer, 'Catering ', '800', '950');
+    move(office, 'AB');
+    expect(deleter.notices).toContainEqual({ type: 'returned', note, title: 'Plan', changedBy: writerName });
+    move(office, `${deleterName}CD`);
+    expect(office.laptop('C').notes.note(note)?.text).toContain('Catering 950');
+  });
+
+  it('gives way to a title that the deleter never saw', () => {
+    const { office, ana, bo } = officeIn(['ACD']);
+    remove(bo);
+    ana.change(note, (session, atMs) => session.rename('Final plan', atMs));
+    move(office, 'ACD');
+    move(office, 'ABCD');
+    expect(ana.notes.note(note)?.title).toBe('Final plan');
+  });
+
+  it('stands if the deleter has seen the change', () => {
+    const { office, ana, bo } = officeIn(['AB']);
+    change(bo, 'Catering ', '800', '950');
+    office.wait(1_000);
+    remove(ana);
+    move(office, 'ABC');
+    expect(bo.notes.deletedDocument(note)?.text.toString()).toContain('Catering 950');
+  });
+});
+
+it('two laptops rescue their changes of a note that has left the bin into one note', () => {
+  const { office, ana, bo, chen } = officeIn(['CDE', 'AB']);
+  change(ana, 'Catering 800', '', '\nFlowers 50');
+  move(office, 'CDE');
+  change(ana, 'on ', 'Monday', 'Friday');
+  change(bo, 'Catering ', '800', '950');
+  chen.change(note, (session, atMs) => session.delete(atMs));
+  office.drain();
+  office.log.push({ command: { type: 'empty-bin', upTo: office.log.length }, member: 'C' });
+  move(office, 'ACDE');
+  move(office, 'ABCDE');
+  expect(chen.notes.texts().map(({ title, text }) => [title, text.toString()])).toEqual([
+    ['Plan', 'Chen writes the text on Friday\nCatering 950\nFlowers 50\n'],
+  ]);
+});
+
+it('a rejected draft becomes a found text once, although a neighbour offers it again after a restart', () => {
+  const { office, ana, bo, chen } = officeIn(['CDE', 'AB']);
+  Object.assign(limits, { noteLength: plan.length + 12 });
+  change(ana, 'Catering 800', '', '\nFlowers 50');
+  change(chen, '', '', 'Fair 2026\n');
+  move(office, 'CDE', 'AB');
+  move(office, 'ACDE');
+  expect(ana.found).toHaveLength(1);
+  office.crash(ana);
+  move(office, 'CDE', 'AB');
+  expect(bo.text(note)).toContain('Flowers');
+  move(office, 'ACDE');
+  expect(ana.found).toHaveLength(1);
+});
+
+it('a refused edit that restores a version leaves no command behind', () => {
+  const { office, ana } = officeIn(['ABC']);
+  const session = ana.session(note);
+  const result = session.edit([{ from: 0, to: 0, insert: 'x'.repeat(noteLength) }], office.nowMs, {
+    beginsRevision: true,
+  });
+  expect([result.type, session.isWaiting]).toEqual(['refused', false]);
+});
