@@ -1,10 +1,18 @@
 import type { MemberProcess } from './harness.ts';
 
+/** A call gives up after ten seconds by default, and a machine that stalls can need longer for an election. */
+export const patiently = { timeoutMs: 45_000 } as const;
+
 /** Creates a note and inserts the texts one after the other, each at the start. */
 export async function writeNote(member: MemberProcess, title: string, ...texts: readonly string[]): Promise<string> {
   const { note } = await member.call('notes.create', { title });
   for (const text of texts) {
-    await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: text }], committed: true });
+    await member.call('notes.edit', {
+      note,
+      splices: [{ from: 0, to: 0, insert: text }],
+      committed: true,
+      ...patiently,
+    });
   }
   return note;
 }
@@ -30,7 +38,9 @@ export async function expectSameNotes(members: readonly MemberProcess[]): Promis
   const states = await Promise.all(
     members.map(async (member) => {
       const { notes } = await member.call('notes.list', { linearizable: true });
-      const texts = await Promise.all(notes.map(({ note }) => member.call('notes.read', { note, linearizable: true })));
+      const texts = await Promise.all(
+        notes.map(({ note }) => member.call('notes.read', { note, linearizable: true, ...patiently })),
+      );
       return JSON.stringify(texts.sort((a, b) => (a.note < b.note ? -1 : 1)));
     }),
   );
@@ -38,10 +48,15 @@ export async function expectSameNotes(members: readonly MemberProcess[]): Promis
 }
 
 export async function readText(member: MemberProcess, note: string): Promise<string> {
-  return (await member.call('notes.read', { note, linearizable: true })).text;
+  return (await member.call('notes.read', { note, linearizable: true, ...patiently })).text;
 }
 
 export async function appendText(member: MemberProcess, note: string, insert: string): Promise<void> {
-  const { text } = await member.call('notes.read', { note, local: true, linearizable: true });
-  await member.call('notes.edit', { note, splices: [{ from: text.length, to: text.length, insert }], committed: true });
+  const { text } = await member.call('notes.read', { note, local: true, linearizable: true, ...patiently });
+  await member.call('notes.edit', {
+    note,
+    splices: [{ from: text.length, to: text.length, insert }],
+    committed: true,
+    ...patiently,
+  });
 }

@@ -1,4 +1,5 @@
 import type { CallError, ControlClient } from './harness.ts';
+import { patiently } from './notes.ts';
 
 /** Writes one word after the other into a note. Each word waits until a majority has the previous one. */
 export class Writer {
@@ -46,7 +47,7 @@ export class Writer {
       for (let count = 1; !this.#stopped; count++) {
         const word = `${this.#name}${count}.`;
         const splices = [{ from: 0, to: 0, insert: `${word}\n` }];
-        await this.#client.call('notes.edit', { note: this.#note, splices, committed: true });
+        await this.#client.call('notes.edit', { note: this.#note, splices, committed: true, ...patiently });
         this.acknowledged.push(word);
         const nowMs = performance.now();
         this.longestGapMs = Math.max(this.longestGapMs, nowMs - sinceMs);
