@@ -1,7 +1,6 @@
 import type { LocalEvent } from '../../../notes/laptop/host.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { EditorId, NoteId } from '../../../notes/types.ts';
-import type { Clock } from '../../../system/clock.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import { Emitter } from '../../shared/emitter.ts';
