@@ -82,8 +82,9 @@ export function nextStamp(clock: Clock, writer: Writer): Stamp {
 
 /** Returns the step that made a version. A clock that has seen this step has seen the whole version. */
 export function newestStamp(clock: Clock): Stamp {
-  const last = [...clock].at(-1);
-  return last === undefined ? firstStamp : { writer: last[0], step: last[1] };
+  let writer: Writer | undefined;
+  for (writer of clock.keys());
+  return writer === undefined ? firstStamp : { writer, step: clock.get(writer) ?? 0 };
 }
 
 /**
