@@ -43,16 +43,20 @@ export class TypingPauses {
   }
 }
 
-/** Returns true if both sides changed one line, one changed a line that the other deleted, or both added lines in one gap. */
+/**
+ * Returns true if both sides changed one line or one table, one changed a line that the other deleted, or both added lines in one gap.
+ * A table counts as one place, because a new column of one side rewrites the half-typed row of the other.
+ */
 function touchSamePlace(theirs: StampedNote, own: StampedNote): boolean {
   const earlier = [...theirs.earlier, ...own.earlier];
   const onceCommon = earlier.filter(({ stamp }) => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp));
   const oldLines = new Set(onceCommon.map(({ id }) => id));
-  const sidesInGap = new Set<MergeSide>();
+  const sidesInPlace = new Set<MergeSide>();
   for (const each of alignLines(theirs, own, firstStamp)) {
-    if (each.type === 'conflict') return true;
-    if (each.type === 'common') sidesInGap.clear();
-    if (each.type === 'unseen' && (oldLines.has(each.line.id) || sidesInGap.add(each.side).size === 2)) return true;
+    if (each.type === 'conflict' || (each.type === 'unseen' && oldLines.has(each.line.id))) return true;
+    if (each.type === 'common' && !each.line.text.trimStart().startsWith('|')) sidesInPlace.clear();
+    else if (each.type !== 'deleted' && each.side !== null) sidesInPlace.add(each.side);
+    if (sidesInPlace.size === 2) return true;
   }
   return false;
 }
