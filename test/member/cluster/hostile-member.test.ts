@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asMemberId, asRequestId, asSequence, type LogEntry } from '../../../src/raft/types.ts';
@@ -58,12 +59,12 @@ describe('log entries of a hostile member', () => {
   it('commands that are unreadable or not enabled yet have no effect', async () => {
     const body = raftpad.Command.encode({ nameCluster: { name: 'Too early' } });
     await propose(
-      raftpad.CommandEnvelope.encode({ featureLevel: 3, body }),
+      raftpad.CommandEnvelope.encode({ featureLevel: supportedFeatureLevel + 1, body }),
       raftpad.CommandEnvelope.encode({ featureLevel: 1_000, body: Uint8Array.of(1) }),
       raftpad.CommandEnvelope.encode({ featureLevel: 1 }),
       new Uint8Array(0),
       new Uint8Array(100).fill(255),
-      { type: 'raise-feature-level', level: 3 },
+      { type: 'raise-feature-level', level: supportedFeatureLevel + 1 },
     );
     await expectMembersWork();
     expect(ana!.status.cluster?.name).toBe('Field team');

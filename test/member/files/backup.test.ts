@@ -2,6 +2,7 @@ import { watch } from 'node:fs';
 import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { readBackup } from '../../../src/storage/snapshot/backup-file.ts';
 import type { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
@@ -167,7 +168,9 @@ describe('A backup', () => {
     const path = join(await laptops.folder(), 'camp.raftpad');
     await ana!.call('backup.save', { path });
     const state = await stateIn(path);
-    expect(state.roster()).toEqual([{ member: idOf(ana!), name: 'Ana', addresses: [], featureLevel: 2 }]);
+    expect(state.roster()).toEqual([
+      { member: idOf(ana!), name: 'Ana', addresses: [], featureLevel: supportedFeatureLevel },
+    ]);
     const key = await readFile(join(ana!.dataDirectory, 'identity.key'));
     const pieces: Uint8Array[] = [await readFile(path)];
     for await (const piece of (await readBackup(path)).data()) pieces.push(Buffer.from(piece));

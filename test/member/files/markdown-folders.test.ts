@@ -1,6 +1,7 @@
 import { stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { markdownIn, writeFolder, type FolderContents } from '../support/folders.ts';
 import { Laptops, type MemberProcess } from '../support/harness.ts';
 import { appendText, readText, writeNote } from '../support/notes.ts';
@@ -14,7 +15,7 @@ describe('A member', () => {
 
   beforeAll(async () => {
     ana = (await laptops.cluster('Ana'))[0]!;
-    await ana.until('the level has risen', ({ cluster }) => cluster?.featureLevel.current === 2);
+    await ana.until('the level has risen', ({ cluster }) => cluster?.featureLevel.current === supportedFeatureLevel);
   });
   afterAll(() => laptops.close());
 

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
 import { fill } from '../../support/filled-log.ts';
 import { joinAt, Laptops, everyoneVotes, type MemberProcess } from '../../support/harness.ts';
 import { appendText, readText } from '../../support/notes.ts';
@@ -65,7 +66,11 @@ it('a new group has feature level 2 at once, so that a wipe keeps the text', asy
   await appendText(ana, note, 'Tents');
   await ana.call('notes.edit', { note, splices: [{ from: 0, to: 5, insert: 'a' }], committed: true });
   expect(await textsOf(ana)).toEqual(['a', 'Tents']);
-  expect((await ana.now()).cluster?.featureLevel).toEqual({ current: 2, supported: 2, heldBackBy: [] });
+  expect((await ana.now()).cluster?.featureLevel).toEqual({
+    current: supportedFeatureLevel,
+    supported: supportedFeatureLevel,
+    heldBackBy: [],
+  });
 });
 
 it('a version replaces a large text, which comes back too, and an unknown version is refused', async () => {

@@ -122,7 +122,7 @@ class Laptop {
       catchUp: () => new Promise((resolve) => this.#reads.push(resolve)),
       commitIndexChange: () => () => (this.#committed = Math.max(this.#committed, this.#applied)),
       notice: (notice) => {
-        if (!['note-rescued', 'two-versions', 'check-merge'].includes(notice.type))
+        if (!['note-rescued', 'note-returned', 'two-versions', 'check-merge'].includes(notice.type))
           throw new Error(JSON.stringify(notice));
       },
     });
@@ -142,7 +142,7 @@ class Laptop {
 /** Several people write, delete and restore notes, and empty the bin. */
 async function run(seed: number): Promise<void> {
   const random = new Random(seed);
-  const log = new Log(1 + (seed % 2));
+  const log = new Log(1 + (seed % 3));
   const laptops = names.map((name) => new Laptop(log, random, name));
   const known = (state: NotesState): NoteId[] => [...state.notes(), ...state.deletedNotes()].map(({ note }) => note);
   const written: string[] = [];

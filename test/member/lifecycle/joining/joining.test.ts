@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
 import { findCluster } from '../../../../src/member/lifecycle/joining/join-by-request.ts';
 import { Joining, type ClusterEntry } from '../../../../src/member/lifecycle/joining/joining.ts';
 import { MemberEvents } from '../../../../src/member/shared/member-events.ts';
@@ -69,7 +70,7 @@ it('An approved laptop stays in the phase `asking` until its disk is ready, and 
 });
 
 it('A laptop must be updated before it joins a cluster with newer features', async () => {
-  const cluster = { id: 'c'.repeat(32), name: 'Field team', memberCount: 1, featureLevel: 3 };
+  const cluster = { id: 'c'.repeat(32), name: 'Field team', memberCount: 1, featureLevel: supportedFeatureLevel + 1 };
   const network = { hello: () => Promise.resolve({ ...ana, cluster }) };
   await expect(findCluster(network as never, { address: '192.0.2.7:47101' })).rejects.toMatchObject({
     code: 'newer-version',
