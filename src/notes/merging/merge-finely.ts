@@ -14,6 +14,7 @@ import { derivedId, type LineId, type StampedLine } from '../stamps/lines.ts';
 import { mergeVersions } from '../stamps/merge.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { alignColumns } from './lines/columns.ts';
+import { followDistantJoins } from './lines/distant-joins.ts';
 import { doubtDisplacedLines } from './lines/doubts.ts';
 import { takeBackEarlyMerges } from './lines/early-merges.ts';
 import { pairMoves } from './lines/moves.ts';
@@ -62,6 +63,7 @@ function applyRules(alignment: AlignedLines, sign: Signer): void {
   alignColumns(alignment);
   settlePassages(alignment, sign, effort);
   keepRestoredTextOnce(alignment, parents, effort);
+  followDistantJoins(alignment, sign, effort);
   arrangeGaps(alignment);
   followMoves(alignment, moved, parents);
   doubtDisplacedLines(alignment, parents);

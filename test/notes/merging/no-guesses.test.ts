@@ -115,3 +115,15 @@ stories('splits and joins repeat no sentence', [
   ['a Chinese heading', '周五九点出发。大巴在北门等。午饭是汤和面包。', ['等。{>\n\n## 吃饭\n\n}'], ['{汤>米饭}'], '周五九点出发。大巴在北门等。\n\n## 吃饭\n\n午饭是米饭和面包。', 'silent'],
   ['a Chinese join on both sides', '周五九点出发。\n\n午饭是汤和面包。', ['{\n\n>}'], ['{\n\n>}', '{九>十}'], '周五十点出发。午饭是汤和面包。', 'silent'],
 ]);
+
+const steps = 'Pack up.\nPay.\nGo home.\nSleep.';
+const joinFarAway = ['{Go home.\n>}', paste('up.{> Go home.}')];
+
+// prettier-ignore
+stories('a line that is moved into another line stands once', [
+  ['with the change of the other side', steps, joinFarAway, ['Go {>straight }home'], 'Pack up. Go straight home.\nPay.\nSleep.', 'doubt'],
+  ['in two versions if the other side replaced half of it', steps, joinFarAway, ['{home>out}'], 'Pack up. Go home. ‖ Pack up. Go out.\nPay.\nSleep.', 'two-versions'],
+  ['if the other side moved it too', steps, joinFarAway, ['{Go home.\n>}', paste('Sleep.{>\nGo home.}')], 'Pack up. Go home.\nPay.\nSleep.', 'doubt'],
+  ['in two versions if one side also reworded it', 'Pack up.\nPay.\nGo home by bus.', ['{\nGo home by bus.>}', paste('up.{> Go home by bus.}'), '{bus>train}'], ['{\nGo home by bus.>}', paste('{>Go home by bus.\n}Pay')], 'Go home by bus. ‖ Pack up. Go home by train.\nPay.', 'two-versions'],
+  ['if both joined it to different lines', steps, joinFarAway, ['{Go home.\n>}', paste('Sleep.{> Go home.}')], ['Pack up. Go home.\nPay.\nSleep.', 'Pack up.\nPay.\nSleep. Go home.'], 'doubt'],
+]);

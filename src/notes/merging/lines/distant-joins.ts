@@ -1,0 +1,128 @@
+/**
+ * A side can move a line and then join it to another line, or write on in it. Then it is neither a plain move nor a join of
+ * neighbours. Its words must still not stand twice, so these rules look for the old text within other lines. Both give a notice.
+ */
+import type { Stamp } from '../../stamps/clock.ts';
+import type { StampedLine } from '../../stamps/lines.ts';
+import { mayHaveCriticMarks } from '../../text/critic-marks.ts';
+import { quoteVersion } from '../../text/second-version.ts';
+import { firstAddedId, type Signer } from '../passages/settle-passage.ts';
+import { resultText, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { isReplaced } from '../words/likeness.ts';
+import { isRow, saysSomething, splitMarker } from '../words/line-syntax.ts';
+import { mergeWords } from '../words/merge-words.ts';
+import { isAgreed } from '../words/merged-text.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { WordBag } from '../words/word-bag.ts';
+
+/** A single word is in another line by chance. */
+const fewestWords = 2;
+
+interface Context {
+  readonly stamp: Stamp;
+  readonly sign: Signer;
+  readonly effort: Effort;
+}
+
+export function followDistantJoins(alignment: AlignedLines, sign: Signer, effort: Effort): void {
+  const { places, deletedByBoth, stamp } = alignment;
+  const context = { stamp, sign, effort };
+  const isCandidate = (place: LinePlace, side: Side): boolean =>
+    place.isChanged[side] && place.result.length === 1 && !resultText(place).startsWith('>');
+  const candidates = forBoth((side) => places.filter((place) => isCandidate(place, side)));
+  const find = (old: string, side: Side): LinePlace | undefined => holderOf(old, candidates[side], side, effort);
+  for (const side of sides) {
+    for (const place of candidates[side]) {
+      if (place.base === null || place.lines[otherSide(side)] !== null) continue;
+      const holder = find(place.base, otherSide(side));
+      if (holder !== undefined) carryChange(place, holder, context);
+    }
+  }
+  for (const { text } of deletedByBoth) {
+    const [first, second] = forBoth((side) => find(text, side));
+    if (first !== undefined && second !== undefined && first !== second)
+      keepOneCopy(bodyOf(text), [first, second], context);
+  }
+}
+
+/** Returns the only line into which a side has put an old text word for word, or the only old line that has gained most of it. */
+function holderOf(old: string, candidates: readonly LinePlace[], side: Side, effort: Effort): LinePlace | undefined {
+  const [body, words] = [bodyOf(old), WordBag.of(old)];
+  if (words.size < fewestWords || isRow(old) || mayHaveCriticMarks(old)) return undefined;
+  const [holder, ...more] = candidates.filter((place) => {
+    if (place.result.length !== 1 || !effort.spend(textOn(place, side).length)) return false;
+    const gained = WordBag.of(textOn(place, side)).without(WordBag.of(place.base ?? ''));
+    const shared = gained.shared(words);
+    if (resultText(place).includes(body)) return shared === words.size;
+    return place.base !== null && shared > fewestWords && 3 * shared >= 2 * words.size;
+  });
+  return more.length === 0 ? holder : undefined;
+}
+
+/**
+ * One side has put the line into `holder`, and the other side has changed it. The change applies there, or becomes a second version.
+ *
+ *     base        side 0               side 1               result
+ *     Pack up.    Pack up. Go home.    Pack up.             Pack up. Go straight home.
+ *     Pay.        Pay.                 Pay.                 Pay.
+ *     Go home.                         Go straight home.
+ */
+function carryChange(place: LinePlace, holder: LinePlace, context: Context): void {
+  const { stamp, effort } = context;
+  const [[changed], [target], base] = [place.result, holder.result, place.base ?? ''];
+  if (changed === undefined || target === undefined) return;
+  // A tick stays with its own task, and a line without any old word is another line.
+  const hasOtherBox = splitMarker(changed.text).marker[2] !== splitMarker(base).marker[2];
+  if (hasOtherBox || WordBag.of(base).shared(WordBag.of(changed.text)) === 0) return;
+  const { marker, body } = splitMarker(target.text);
+  const merged = mergeWords(bodyOf(base), [body, bodyOf(changed.text)], effort);
+  if (isAgreed(merged) && !isReplaced(base, changed.text)) {
+    holder.result = [{ ...target, text: marker.join('') + merged.versions[0], stamp }];
+    holder.finding ??= 'doubt';
+  } else {
+    const isLiteral = target.text.includes(bodyOf(base));
+    const text = isLiteral ? target.text.replace(bodyOf(base), () => bodyOf(changed.text)) : changed.text;
+    addVersion(holder, { ...changed, text }, context);
+  }
+  holder.lines[place.owner ?? 0] ??= changed;
+  place.result = [];
+}
+
+/**
+ * Both sides took a line away, and at least one joined it to an old line. It stays there, and leaves the other place.
+ * If it was also reworded, its copy from a line of its own becomes a second version.
+ */
+function keepOneCopy(body: string, holders: Both<LinePlace>, context: Context): void {
+  const { stamp } = context;
+  const [kept, other] = holders[0].base === null ? [holders[1], holders[0]] : holders;
+  const [line] = other.result;
+  if (kept.base === null || line === undefined) return;
+  const { marker, body: whole } = splitMarker(line.text);
+  const text = whole.trim();
+  if (!resultText(kept).includes(body) || !isAtEdge(body, text)) {
+    if (other.base !== null) return;
+    addVersion(kept, line, context);
+    other.result = [];
+    return;
+  }
+  const rest = text.startsWith(body) ? text.slice(body.length) : text.slice(0, -body.length);
+  other.result = saysSomething(rest) ? [{ ...line, text: marker.join('') + rest.trim(), stamp }] : [];
+  kept.result = kept.result.map((each) => ({ ...each, stamp }));
+  kept.finding ??= 'doubt';
+}
+
+function addVersion(place: LinePlace, line: StampedLine, { stamp, sign }: Context): void {
+  const texts = line.edit === null ? [line.text] : quoteVersion([line.text], sign(line.edit), 1);
+  const added = texts.map((text, i) => ({ ...line, id: firstAddedId(line) + i, text, stamp }));
+  place.result = [...place.result.map((each) => ({ ...each, stamp })), ...added];
+  place.finding = 'two-versions';
+}
+
+function isAtEdge(part: string, text: string): boolean {
+  return text.startsWith(part) || text.endsWith(part);
+}
+
+function bodyOf(line: string): string {
+  return splitMarker(line).body.trim();
+}
