@@ -30,9 +30,13 @@ export async function playGroupDay(seed: number): Promise<DayResult & { readonly
     await work(place, random);
     const notes = await office.gather();
     for (const { note, title, text } of notes) office.trace.add(`${note.slice(0, 4)} ends as ${title}\n${text}`);
-    return { ...result, ...audit(place, notes), checksum: office.trace.checksum };
+    const found = audit(place, notes);
+    const untoldWords = wordsIn(notes.filter(({ note }) => !office.wasToldOfMerge(note)).map(({ text }) => text));
+    const repeatedUntold = found.repeated.filter((word) => untoldWords.includes(word)).length;
+    return { ...result, ...found, repeatedUntold, checksum: office.trace.checksum };
   } catch (error) {
-    return { ...result, problems: [String(error)], words: 0, repeated: [], checksum: office.trace.checksum };
+    const nothing = { words: 0, repeated: [], repeatedUntold: 0 };
+    return { ...result, ...nothing, problems: [String(error)], checksum: office.trace.checksum };
   } finally {
     await office.close();
   }

@@ -10,13 +10,14 @@ const [first = NaN, last = first] = process.argv.slice(2).map(Number);
 if (!Number.isSafeInteger(first) || !Number.isSafeInteger(last) || last < first)
   throw new Error('Usage: node test/virtual/days/main.ts FIRST_SEED [LAST_SEED]');
 
-const totals = { failed: 0, words: 0, repeated: 0 };
+const totals = { failed: 0, words: 0, repeated: 0, untold: 0 };
 for (let seed = first; seed <= last; seed++) {
-  const { description, problems, words, repeated, trace } = await playSeed(seed);
+  const { description, problems, words, repeated, repeatedUntold, trace } = await playSeed(seed);
   if (first === last) console.log(trace.join('\n'));
   if (problems.length > 0) console.log(`seed ${seed} (${description}) fails: ${problems.slice(0, 4).join('; ')}`);
   if (repeated.length > 0) console.log(`seed ${seed} (${description}) repeats ${repeated.slice(0, 8).join(' ')}`);
   totals.failed += problems.length > 0 ? 1 : 0;
+  totals.untold += repeatedUntold;
   totals.words += words;
   totals.repeated += repeated.length;
 }
@@ -27,4 +28,5 @@ console.log(
   `${totals.failed} of ${last - first + 1} seeds failed, in ${((user + system) / 1e6).toFixed(0)} s of processor time.`,
 );
 console.log(`${totals.repeated} of ${totals.words} words (${(100 * share).toFixed(3)} %) are repeated without a mark.`);
+console.log(`${totals.untold} of these are in notes without any notice.`);
 if (totals.failed > 0 || share >= mostRepeatedShare) process.exitCode = 1;

@@ -28,7 +28,8 @@ export async function playRandomStory(seed: number): Promise<DayResult> {
     if (!hasSameLines(ending.text, calm.text, base)) problems.push(calm.fault ?? 'the calm return gives other lines');
     trace.push(`--- calm return\n${calm.text}`);
   }
-  return { ...audit, problems, description: `two sides, ${order.name}`, trace };
+  const repeatedUntold = ending.isTold ? 0 : audit.repeated.length;
+  return { ...audit, problems, repeatedUntold, description: `two sides, ${order.name}`, trace };
 }
 
 function randomActions(base: string, words: Words, ledger: Ledger, random: Random): Action[] {

@@ -1,5 +1,5 @@
 import type { Laptop } from '../support/laptop.ts';
-import { Office } from '../support/office.ts';
+import { Office, type ShownNote } from '../support/office.ts';
 import type { Order } from './orders.ts';
 import { keysOf, type Story } from './story.ts';
 import { Typist } from './two-sided-day.ts';
@@ -18,10 +18,10 @@ export interface Ending {
 export async function playStory(story: Pick<Story, 'base' | 'a' | 'b'>, order: Order, seed: number): Promise<Ending> {
   const { base, a, b } = story;
   const office = await Office.open({ laptops: 5, seed, ...(order.snapshots && { snapshots: order.snapshots }) });
-  const ending = (text: string, fault: string | null): Ending => ({
-    text,
+  const ending = (shown: ShownNote | null, fault: string | null): Ending => ({
+    text: shown?.text ?? '',
     fault,
-    isTold: office.notices.some(({ type }) => type === 'two-versions' || type === 'check-merge'),
+    isTold: shown !== null && office.wasToldOfMerge(shown.note),
     snapshotsSent: office.network.snapshotsSent,
     trace: [...office.trace.lines],
   });
@@ -32,9 +32,9 @@ export async function playStory(story: Pick<Story, 'base' | 'a' | 'b'>, order: O
     const bo = new Typist(office, 'Bo', await office.time.finish(bosLaptop.open(note)), keysOf(base, b));
     await order.play({ office, ana, bo, bosLaptop, deesLaptop });
     const notes = await office.gather();
-    return notes.length === 1 ? ending(notes[0]!.text, null) : ending('', `There are ${notes.length} notes.`);
+    return notes.length === 1 ? ending(notes[0]!, null) : ending(null, `There are ${notes.length} notes.`);
   } catch (error) {
-    return ending('', String(error));
+    return ending(null, String(error));
   } finally {
     await office.close();
   }

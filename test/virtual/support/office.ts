@@ -110,9 +110,10 @@ export class Office {
     return note;
   }
 
-  /** The notices of all laptops. */
-  get notices(): readonly Notice[] {
-    return this.laptops.flatMap((laptop) => laptop.notices);
+  /** True if any laptop got a notice about a merge of this note. */
+  wasToldOfMerge(note: string): boolean {
+    const notices = this.laptops.flatMap((laptop) => laptop.notices);
+    return notices.some((each) => (each.type === 'two-versions' || each.type === 'check-merge') && each.note === note);
   }
 
   /**
