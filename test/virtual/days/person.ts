@@ -19,8 +19,8 @@ export interface Workplace {
   readonly titles: Map<string, readonly string[]>;
 }
 
-/** Errors that a person meets when the member has crashed, or when a colleague has just deleted the note. */
-const everydayErrors: ReadonlySet<string> = new Set(['disconnected', 'unknown-note', 'note-deleted']);
+/** Errors that a person meets when the member has crashed, or when a colleague has just deleted or changed the note. */
+const everydayErrors: ReadonlySet<string> = new Set(['disconnected', 'unknown-note', 'refused']);
 
 /** Works on one laptop, at the same time as everybody else. */
 export class Person {
