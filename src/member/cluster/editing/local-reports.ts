@@ -13,7 +13,6 @@ export interface LocalReportsOptions {
   readonly clock: LaptopClock;
   readonly editor: EditorId;
   readonly directory: Pick<MemberDirectory, 'authorName'>;
-  readonly clock: Clock;
   readonly noteList: Pick<NoteListChanges, 'changed' | 'binChanged'>;
   readonly events: Pick<ClusterEvents, 'notice' | 'updateCounters'>;
   readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;
