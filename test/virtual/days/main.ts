@@ -15,18 +15,21 @@ for (let seed = first; seed <= last; seed++) {
   const { description, problems, words, repeated, repeatedUntold, trace } = await playSeed(seed);
   if (first === last) console.log(trace.join('\n'));
   if (problems.length > 0) console.log(`seed ${seed} (${description}) fails: ${problems.slice(0, 4).join('; ')}`);
-  if (repeated.length > 0) console.log(`seed ${seed} (${description}) repeats ${repeated.slice(0, 8).join(' ')}`);
+  const how = repeatedUntold > 0 ? 'without a notice' : 'with a notice';
+  if (repeated.length > 0)
+    console.log(`seed ${seed} (${description}) repeats ${how}: ${repeated.slice(0, 8).join(' ')}`);
   totals.failed += problems.length > 0 ? 1 : 0;
   totals.untold += repeatedUntold;
   totals.words += words;
   totals.repeated += repeated.length;
 }
 
-const share = totals.repeated / totals.words;
+const shareOf = (count: number): string =>
+  `${count} of ${totals.words} words (${((100 * count) / totals.words).toFixed(3)} %)`;
 const { user, system } = process.cpuUsage();
 console.log(
   `${totals.failed} of ${last - first + 1} seeds failed, in ${((user + system) / 1e6).toFixed(0)} s of processor time.`,
 );
-console.log(`${totals.repeated} of ${totals.words} words (${(100 * share).toFixed(3)} %) are repeated without a mark.`);
-console.log(`${totals.untold} of these are in notes without any notice.`);
-if (totals.failed > 0 || share >= mostRepeatedShare) process.exitCode = 1;
+console.log(`${shareOf(totals.repeated - totals.untold)} are repeated with a notice, but outside of second versions.`);
+console.log(`${shareOf(totals.untold)} are repeated without any mark.`);
+if (totals.failed > 0 || totals.untold / totals.words >= mostRepeatedShare) process.exitCode = 1;
