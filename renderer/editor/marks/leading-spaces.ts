@@ -21,7 +21,7 @@ export function keepIndentation(state: EditorState, rewrite: Rewrite, position: 
   if (spaces !== null) rewrite.change(spaces);
 }
 
-/** One more space makes a line a block of code. */
+/** Four spaces at the start of a line make it a block of code. */
 const mostSpaces = 3;
 
 /**

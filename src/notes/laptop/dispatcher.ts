@@ -19,7 +19,8 @@ import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 /**
  * Decides where the changes of this laptop go: to the log, into a draft, or to the neighbours.
  *
- * An entry or a snapshot never starts a merge: it may show the middle of a word that someone finished days ago.
+ * Old log entries and snapshots can show the middle of a word that was finished days ago. So a draft is merged with the committed note
+ * only after this laptop has caught up.
  */
 export class Dispatcher {
   readonly #parts: LaptopParts;
@@ -66,7 +67,7 @@ export class Dispatcher {
     if (!this.#contact.checkSleep()) return;
     this.#neighbourhood.tick(this.#parts.host.now());
     if (this.#neighbourhood.hasNoLeader) this.#arrange();
-    this.#separateLateChanges();
+    this.#draftLateChanges();
   }
 
   changed(open: NoteInUse): void {
@@ -81,7 +82,7 @@ export class Dispatcher {
     this.#index = index;
     this.checkSleep();
     const isNews = this.#contact.isOutdated && member !== self && outcome.type === 'edited';
-    if (isNews && 'note' in command) this.#separateEdits(command.note);
+    if (isNews && 'note' in command) this.#draftWaitingEdits(command.note);
     for (const event of events) this.#committed.happened(event, index);
     if (command.type === 'raise-feature-level') return this.#refreshAll();
     if (!('note' in command)) return this.#advanceAll([]);
@@ -97,9 +98,9 @@ export class Dispatcher {
   snapshotInstalled(index: number): void {
     this.#index = index;
     this.checkSleep();
-    this.#separateLateChanges();
+    this.#draftLateChanges();
     for (const [note, { session }] of [...this.#inUse.open])
-      if (session.hasWaitingText && this.#missesEdits(session)) this.#separateEdits(note);
+      if (session.hasWaitingText && this.#missesEdits(session)) this.#draftWaitingEdits(note);
     this.#proposer.stop();
     this.#committed.snapshotInstalled(index);
     this.#refreshAll();
@@ -174,7 +175,7 @@ export class Dispatcher {
     this.checkSleep();
     neighbourhood.tick(nowMs);
     if (neighbourhood.hasNoLeader || contact.isLongLost) this.#arrange();
-    this.#separateLateChanges();
+    this.#draftLateChanges();
     this.#exchange.tick(nowMs);
     if (contact.isCaughtUp) this.#relay.tick();
     for (const session of this.#postponed) if (this.#isInUse(session)) this.#parts.outbox.save(session);
@@ -186,7 +187,7 @@ export class Dispatcher {
   }
 
   #leaderHeard(): void {
-    this.#separateLateChanges();
+    this.#draftLateChanges();
     this.#contact.leaderHeard();
     this.#neighbourhood.leave();
     this.#exchange.stop();
@@ -199,7 +200,7 @@ export class Dispatcher {
     this.#advanceAll(waiting);
   }
 
-  /** The write calls `launch`. */
+  /** Asks for a write of the outbox. Each write calls `launch`, which proposes the next command as soon as it is saved. */
   #sendWaitingCommands(session: NoteSession): void {
     if (session.isWaiting && !session.hasDraft) this.#parts.outbox.save(session);
   }
@@ -248,7 +249,7 @@ export class Dispatcher {
     const { session } = open;
     if (this.#inUse.isPurged(session.note)) return this.#drafts.purged(session.note, this.#index);
     this.#parts.outbox.save(session);
-    if (session.hasDraft || session.waitedMs(this.#parts.host.now()) > stalledMs) this.#separate(open);
+    if (session.hasDraft || session.waitedMs(this.#parts.host.now()) > stalledMs) this.#moveToDraft(open);
     this.#advance(open);
   }
 
@@ -268,7 +269,7 @@ export class Dispatcher {
     if (draft?.waiting.isEmpty === true) this.#drafts.endIfCommitted({ open, draft }, this.#index);
     this.#exchange.advance(open);
     // At feature level 1, no draft has taken the edits.
-    if (session.base !== null && !session.hasDraft) this.#separate(open);
+    if (session.base !== null && !session.hasDraft) this.#moveToDraft(open);
   }
 
   /** Commands without a draft need no step here: each write calls `launch`. */
@@ -286,13 +287,13 @@ export class Dispatcher {
   }
 
   /** Stops waiting for answers that have not come in time. */
-  #separateLateChanges(): void {
+  #draftLateChanges(): void {
     const { unanswered } = this.#parts;
     for (const session of unanswered.sessions()) {
       const open = this.#inUse.open.get(session.note);
       if (open === undefined || !this.#expectsAnswer(session)) unanswered.forget(session);
       else if (unanswered.isLate(session)) {
-        this.#separate(open);
+        this.#moveToDraft(open);
         this.#advance(open);
       }
     }
@@ -305,19 +306,20 @@ export class Dispatcher {
   }
 
   /** Keeps the waiting edits of a note from being rebased, letter by letter, over changes that their author could not see. */
-  #separateEdits(note: NoteId): void {
+  #draftWaitingEdits(note: NoteId): void {
     const open = this.#inUse.open.get(note);
     if (open === undefined) return;
     const { base, draft } = open.session;
-    if (draft === null ? base !== null : draft.waiting.hasText) this.#separate(open);
+    if (draft === null ? base !== null : draft.waiting.hasText) this.#moveToDraft(open);
   }
 
   /** Makes the waiting changes of a note steps of its draft. At feature level 1, they will be merged by line. */
-  #separate(open: NoteInUse): void {
+  #moveToDraft(open: NoteInUse): void {
     const { session, proposal } = open;
-    const each = this.#neighbourhood.hasNoLeader ? null : this.#drafts.begin(open);
-    if (each === null) this.#exchange.writeAlone(open);
-    else this.#drafts.takeWaiting(each);
+    const begun = this.#neighbourhood.hasNoLeader ? null : this.#drafts.begin(open);
+    if (begun === null) this.#exchange.writeAlone(open);
+    else this.#drafts.takeWaiting(begun);
+    // Feature level 1 has no drafts, so its edits are still waiting here.
     if (session.hasDraft || session.needsLineMerge || session.isNew || session.base === null) return;
     if (proposal?.type === 'edit-note') {
       this.#parts.host.withdraw(proposal);

@@ -32,6 +32,7 @@ export class Neighbourhood {
     this.neighbours = new Neighbours(parts.self, (editor) => parts.host.isAcceptedByAll(editor));
   }
 
+  /** True once this laptop has given up waiting for a leader, and has taken a place among its neighbours. */
   get hasNoLeader(): boolean {
     return this.#place !== null;
   }

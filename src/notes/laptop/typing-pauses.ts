@@ -4,11 +4,16 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 
 const pauseMs = 2_000;
 const longestWaitMs = 20_000;
+/** A wait that nobody has asked about for this long belongs to an earlier merge. */
+const forgetAfterMs = 20_000;
 
 interface Wait {
   readonly clocks: readonly [Clock, Clock];
+  /** The start of the wait. */
   readonly sinceMs: number;
+  /** The last time at which a clock showed typing. */
   readonly typedAtMs: number;
+  /** The last call of `mustWait`. */
   readonly askedAtMs: number;
 }
 
@@ -22,9 +27,10 @@ export class TypingPauses {
   /** Ask again at each tick while the answer is true. `key` names the merge. */
   mustWait(key: string, theirs: StampedNote, own: StampedNote, nowMs: number): boolean {
     if (covers(theirs.clock, own.clock) || covers(own.clock, theirs.clock)) return false;
+    // A clock that is set back must not prolong the wait.
     const hasPassed = (durationMs: number, sinceMs: number): boolean => Math.abs(nowMs - sinceMs) >= durationMs;
     const known = this.#waits.get(key);
-    const previous = known === undefined || hasPassed(longestWaitMs, known.askedAtMs) ? null : known;
+    const previous = known === undefined || hasPassed(forgetAfterMs, known.askedAtMs) ? null : known;
     if (previous === null && !touchSamePlace(theirs, own)) return false;
     const isTyping =
       previous === null || wasTyped(previous.clocks[0], theirs.clock) || wasTyped(previous.clocks[1], own.clock);
@@ -66,5 +72,6 @@ function wasTyped(before: Clock, after: Clock): boolean {
   const newest = newestStamp(after);
   if (hasSeen(before, newest)) return false;
   const hasNewDraft = [...after].some(([writer, step]) => !isLogWriter(writer) && !hasSeen(before, { writer, step }));
-  return !(isLogWriter(newest.writer) && hasNewDraft);
+  const isCommitOfDraft = isLogWriter(newest.writer) && hasNewDraft;
+  return !isCommitOfDraft;
 }

@@ -10,10 +10,10 @@ import { isHeading, saysSomething, splitMarker } from '../words/line-syntax.ts';
 import { otherSide, type Side } from '../words/sides.ts';
 
 /** Drops the line that `side` has in `twin`, because `kept` says the same. */
-export function keepOnce(kept: LinePlace, twin: LinePlace, side: Side, stamp: Stamp, tells = true): void {
-  const [own, dropped, remaining] = [kept.lines[otherSide(side)], twin.lines[side], twin.lines[otherSide(side)]];
-  const isOneEdit = own !== null && dropped !== null && sameEdit(own.edit, dropped.edit);
-  if (tells && !isOneEdit && saysSomething(resultText(kept))) kept.finding ??= 'doubt';
+export function keepOnce(kept: LinePlace, twin: LinePlace, side: Side, stamp: Stamp, addsNotice = true): void {
+  const [keptLine, dropped, remaining] = [kept.lines[otherSide(side)], twin.lines[side], twin.lines[otherSide(side)]];
+  const isOneEdit = keptLine !== null && dropped !== null && sameEdit(keptLine.edit, dropped.edit);
+  if (addsNotice && !isOneEdit && saysSomething(resultText(kept))) kept.finding ??= 'doubt';
   // Another merge may keep the twin instead. The new stamp protects the kept line from that deletion.
   kept.result = kept.result.map((line) => ({ ...line, stamp }));
   kept.lines[side] ??= dropped;
@@ -25,7 +25,8 @@ export function keepOnce(kept: LinePlace, twin: LinePlace, side: Side, stamp: St
 export function mayBeTwoAmounts(a: LinePlace, b: LinePlace): boolean {
   const text = resultText(a);
   const { marker, body } = splitMarker(text);
-  const isTask = marker[2] !== '';
+  const [, , checkbox] = marker;
+  const isTask = checkbox !== '';
   const isTyped = [...a.lines, ...b.lines].some((line) => line !== null && !isPasted(line));
   return isTyped && /\d/.test(body) && !isTask && !isHeading(text);
 }

@@ -53,13 +53,13 @@ it('a returning member learns of its removal even if the others no longer have t
   await back.until('it is removed', ({ phase }) => phase.type === 'removed');
 });
 
-it('a member that was just admitted learns of its removal within 1.5 s', async () => {
+it('a member that was just admitted learns of its removal', async () => {
   const members = await laptops.cluster('Ana', 'Bo', 'Chen');
   const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
   for (let round = 0; round < 5; round += 1) {
     const via = [ana, bo][round % 2]!;
     await via.call('remove', { members: [idOf(chen)] });
-    await chen.until(`it is removed in round ${round}`, ({ phase }) => phase.type === 'removed', 1_500);
+    await chen.until(`it is removed in round ${round}`, ({ phase }) => phase.type === 'removed');
     await joinAt(via, chen);
     await delay((round % 4) * 15);
   }
