@@ -81,12 +81,11 @@ export class DraftProposer {
     this.#propose();
   }
 
-  /** Gives up all attempts, because their answers may never come. */
+  /** Gives up all attempts, because their answers may never come. A wait for a pause goes on, so that snapshots cannot prolong it. */
   stop(): void {
     for (const { commands } of this.#underWay.values()) for (const each of commands) this.#parts.host.withdraw(each);
     this.#underWay.clear();
     this.#wanted.clear();
-    this.#pauses.clear();
     this.#unsent = [];
   }
 

@@ -3,11 +3,15 @@ import { alignLines, type MergeSide } from '../stamps/merge.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 
 const pauseMs = 2_000;
-const longestWaitMs = 20_000;
+/** New lines in one gap do not harm each other. Their wait only helps to recognise equal lines, so it is short. */
+const longestWaitMs = { 'same-text': 20_000, 'same-gap': 4_000 } as const;
 /** A wait that nobody has asked about for this long belongs to an earlier merge. */
 const forgetAfterMs = 20_000;
 
+type Overlap = keyof typeof longestWaitMs;
+
 interface Wait {
+  readonly overlap: Overlap;
   readonly clocks: readonly [Clock, Clock];
   /** The start of the wait. */
   readonly sinceMs: number;
@@ -31,12 +35,13 @@ export class TypingPauses {
     const hasPassed = (durationMs: number, sinceMs: number): boolean => Math.abs(nowMs - sinceMs) >= durationMs;
     const known = this.#waits.get(key);
     const previous = known === undefined || hasPassed(forgetAfterMs, known.askedAtMs) ? null : known;
-    if (previous === null && !touchSamePlace(theirs, own)) return false;
+    const overlap = previous?.overlap ?? overlapOf(theirs, own);
+    if (overlap === null) return false;
     const isTyping =
       previous === null || wasTyped(previous.clocks[0], theirs.clock) || wasTyped(previous.clocks[1], own.clock);
     const [sinceMs, typedAtMs] = [previous?.sinceMs ?? nowMs, isTyping ? nowMs : previous.typedAtMs];
-    this.#waits.set(key, { clocks: [theirs.clock, own.clock], sinceMs, typedAtMs, askedAtMs: nowMs });
-    return !hasPassed(pauseMs, typedAtMs) && !hasPassed(longestWaitMs, sinceMs);
+    this.#waits.set(key, { overlap, clocks: [theirs.clock, own.clock], sinceMs, typedAtMs, askedAtMs: nowMs });
+    return !hasPassed(pauseMs, typedAtMs) && !hasPassed(longestWaitMs[overlap], sinceMs);
   }
 
   /** The merge is done or needless. */
@@ -50,21 +55,25 @@ export class TypingPauses {
 }
 
 /**
- * Returns true if both sides changed one line or one table, one changed a line that the other deleted, or both added lines in one gap.
- * A table counts as one place, because a new column of one side rewrites the half-typed row of the other.
+ * `same-text`: both sides changed one line or one table, or one changed a line that the other deleted. A table counts as one text,
+ * because a new column of one side rewrites the half-typed row of the other. `same-gap`: both only added lines at one place.
  */
-function touchSamePlace(theirs: StampedNote, own: StampedNote): boolean {
+function overlapOf(theirs: StampedNote, own: StampedNote): Overlap | null {
   const earlier = [...theirs.earlier, ...own.earlier];
   const onceCommon = earlier.filter(({ stamp }) => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp));
   const oldLines = new Set(onceCommon.map(({ id }) => id));
   const sidesInPlace = new Set<MergeSide>();
+  let overlap: Overlap | null = null;
   for (const each of alignLines(theirs, own, firstStamp)) {
-    if (each.type === 'conflict' || (each.type === 'unseen' && oldLines.has(each.line.id))) return true;
-    if (each.type === 'common' && !each.line.text.trimStart().startsWith('|')) sidesInPlace.clear();
+    if (each.type === 'conflict' || (each.type === 'unseen' && oldLines.has(each.line.id))) return 'same-text';
+    const isRow = each.line.text.trimStart().startsWith('|');
+    if (each.type === 'common' && !isRow) sidesInPlace.clear();
     else if (each.type !== 'deleted' && each.side !== null) sidesInPlace.add(each.side);
-    if (sidesInPlace.size === 2) return true;
+    if (sidesInPlace.size < 2) continue;
+    if (isRow) return 'same-text';
+    overlap = 'same-gap';
   }
-  return false;
+  return overlap;
 }
 
 /** The commit of another laptop's draft is no typing. Otherwise, laptops that return together would wait for each other in turn. */

@@ -86,6 +86,20 @@ describe('a return', () => {
     expect(versions(ana, 'text on')).toEqual(['text on Friday']);
   });
 
+  it('waits only a few seconds for a script that adds lines at the same place, also across snapshots', () => {
+    const { office, ana, bo } = officeIn(['ACD']);
+    change(bo, '', '', 'Door open\n');
+    change(ana, '', '', 'Reading 0\n');
+    office.drain();
+    office.arrange('ABCD');
+    for (let second = 1; second <= 7; second += 1) {
+      change(ana, '', '', `Reading ${second}\n`);
+      office.wait(1_000);
+      bo.installSnapshot();
+    }
+    expect(ana.text(note)).toContain('Door open');
+  });
+
   it('gets nothing from a neighbour that is still catching up', () => {
     const { office, ana, bo } = officeIn(['ACE']);
     const dee = office.laptop('D');

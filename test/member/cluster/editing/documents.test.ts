@@ -53,6 +53,7 @@ it('the title of a new note is returned to its author if the cluster has too man
   const sent: Command[] = [];
   const { documents, notices, rejectAsTooMany } = documentsOf(new Machine(), (command) => sent.push(command));
   await documents.create(note, 'Camp', 1_000);
+  await expect.poll(() => sent).toHaveLength(1);
   rejectAsTooMany(sent[0]!);
   expect(notices).toEqual([{ type: 'edit-lost', note, title: 'Camp', reason: 'too-many', text: 'Camp' }]);
 });
