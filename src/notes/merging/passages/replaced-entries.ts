@@ -30,6 +30,8 @@ function riskInItem(base: string, texts: Both<string>, side: Side): Risk {
   if (hasSameWords(base, own)) return null;
   const changesState = isDone(other) !== isDone(base) && isDone(other) !== isDone(own);
   if (changesState) return isReplaced(base, own) && !isReplaced(base, other) ? 'two-entries' : 'doubt';
+  // A person who deletes a line and types another one writes a new line. The result must not differ if all keys come as one edit.
+  if (isWrittenAnew(base, own) && !isReplaced(base, other) && !hasSameWords(own, other)) return 'two-entries';
   const changesBody = splitMarker(other).body !== splitMarker(base).body;
   return isListItem(base) && changesBody && !hasSameWords(own, other) && isReplaced(base, own) ? 'doubt' : null;
 }
@@ -45,6 +47,20 @@ function riskInRow(base: string, texts: Both<string>, side: Side): Risk {
   const hasOwnValue = other.some((cell, i) => i !== nameAt && cell !== old[i] && cell !== own[i]);
   if (name === old[nameAt] || name === other[nameAt] || !hasOwnValue) return null;
   return isReplaced(old[nameAt] ?? '', name) && isReplaced(base, texts[side]) ? 'two-versions' : 'doubt';
+}
+
+/** Returns true if a plain line of several words has kept neither its start nor its end, and hardly any word. */
+function isWrittenAnew(base: string, text: string): boolean {
+  const [before, after] = [wordsOf(base), wordsOf(text)];
+  const isPlainLine = [base, text].every((each) => !each.includes('\n') && splitMarker(each).body === each);
+  const kept = before.filter((word) => after.includes(word));
+  return (
+    isPlainLine &&
+    before[0] !== after[0] &&
+    before.at(-1) !== after.at(-1) &&
+    before.length > 3 &&
+    4 * kept.length < before.length
+  );
 }
 
 /** People tick a task, or strike it through. */

@@ -62,12 +62,10 @@ function settle(passage: Passage, context: Context): void {
   const added = (text: string): StampedLine => ({ id: nextId++, text, stamp: context.stamp, edit: other.edit });
   const quote = (version: readonly string[], firstLines: number): StampedLine[] =>
     (other.edit === null ? version : quoteVersion(version, context.sign(other.edit), firstLines)).map(added);
-  // The lines keep the IDs of a side that has as many, so that later keystrokes find their lines.
-  const model =
-    [lines[first], lines[otherSide(first)]].find(({ length }) => length === texts.length) ?? lines[first].slice(0, 1);
+  const ids = keptIds(texts, lines[first], lines[otherSide(first)]);
   const { edit } = isAgreed(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
   let result = texts.map((text, i): StampedLine => ({
-    id: model[i]?.id ?? firstAddedId(other) + i,
+    id: ids.get(i) ?? firstAddedId(other) + i,
     text,
     stamp: context.stamp,
     edit,
@@ -85,6 +83,32 @@ function settle(passage: Passage, context: Context): void {
   host.result = result;
   if (isChoice) host.finding = 'two-versions';
   else if (merged.needsReading) host.finding = 'doubt';
+}
+
+/**
+ * Returns the IDs that the merged lines keep, by position, so that later keystrokes find their lines. They are those of a side with as
+ * many lines. Otherwise, the lines around each break of the first side keep theirs: if it split `A B C` into `A` and `B C`, and the
+ * result is `A`, `B` and `C`, a second Enter still lands between `A` and `B`.
+ */
+function keptIds(
+  texts: readonly string[],
+  first: readonly StampedLine[],
+  second: readonly StampedLine[],
+): Map<number, LineId> {
+  const model = [first, second].find(({ length }) => length === texts.length);
+  if (model !== undefined) return new Map(model.map(({ id }, i) => [i, id]));
+  const ids = new Map<number, LineId>();
+  let next = 0;
+  for (const [k, line] of first.entries()) {
+    const isPart = (text: string): boolean =>
+      text !== '' && (k === 0 ? line.text.endsWith(text) : line.text.startsWith(text));
+    const found = first.length > 1 ? texts.findIndex((text, i) => i >= next && isPart(text)) : -1;
+    if (found === -1 && k > 0) continue;
+    const position = Math.max(0, found);
+    ids.set(position, line.id);
+    next = position + 1;
+  }
+  return ids;
 }
 
 /** Quotes only the lines that differ, each below its counterpart. The other lines of a split paragraph stand once. */
