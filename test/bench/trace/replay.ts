@@ -34,6 +34,10 @@ interface Step {
 export async function replay(trace: Trace, seed: number): Promise<Replay> {
   const world = new UnreliableWorld(new Random(seed));
   const authors = authorsOf(trace, world);
+  // A member sends nothing until it has caught up.
+  await endOfTurn();
+  for (const { member } of authors) member.takeSome();
+  await endOfTurn();
   const startedAtMs = performance.now();
   while (authors.some((author) => !author.isDone)) {
     const author = world.random.pick(authors);
