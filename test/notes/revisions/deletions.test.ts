@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { rulesOf } from '../../../src/notes/feature-levels.ts';
+import { rulesOf, supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { NoteSession } from '../../../src/notes/session/note-session.ts';
 import { stepsBack } from '../../../src/notes/revisions/versions.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
@@ -192,10 +192,10 @@ it('a note of the greatest size keeps its text through a replacement, a wipe, la
 });
 
 it('endless wipes stay within the size and the number of revisions', () => {
-  const usual = { ...rulesOf(2) };
-  onTestFinished(() => void Object.assign(rulesOf(2), usual));
+  const usual = { ...rulesOf(supportedFeatureLevel) };
+  onTestFinished(() => void Object.assign(rulesOf(supportedFeatureLevel), usual));
   // The real number takes seconds.
-  const { noteRevisions, noteRevisionBytes } = Object.assign(rulesOf(2), { noteRevisions: 500 });
+  const { noteRevisions, noteRevisionBytes } = Object.assign(rulesOf(supportedFeatureLevel), { noteRevisions: 500 });
   const writing = new Writing();
   for (let n = 0; n < noteRevisions + 10; n += 1) writing.edit('eve', { from: 0, to: writing.length, insert: 'x' });
   expect(writing.versions).toHaveLength(noteRevisions);

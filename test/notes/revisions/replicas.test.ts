@@ -17,12 +17,12 @@ const commandsPerSeed = 60;
 const members = ['ann', 'ben', 'eve'];
 const imagesIn = (text: string): string[] => text.match(/attachments\/[0-9a-f]{64}\.png/g) ?? [];
 
-const usualLimits = [limits, rulesOf(1), rulesOf(2)].map((each) => [each, { ...each }] as const);
+const usualLimits = [limits, rulesOf(1), rulesOf(2), rulesOf(3)].map((each) => [each, { ...each }] as const);
 // A few dozen commands reach these limits.
 beforeAll(() => {
   Object.assign(limits, { revisionBytes: 600, binBytes: 700, historyLength: 8, historySize: 600 });
   Object.assign(rulesOf(1), { noteRevisionBytes: 350 });
-  Object.assign(rulesOf(2), { noteRevisionBytes: 500 });
+  for (const level of [2, 3]) Object.assign(rulesOf(level), { noteRevisionBytes: 500 });
 });
 afterAll(() => {
   for (const [changed, usual] of usualLimits) Object.assign(changed, usual);
