@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { limits } from '../../../src/notes/types.ts';
-import { note } from '../support/commands.ts';
+import { note, otherNote } from '../support/commands.ts';
 import { Office } from './support/office.ts';
 import type { TestLaptop } from './support/test-laptop.ts';
 
-const { noteLength } = limits;
-afterEach(() => void Object.assign(limits, { noteLength }));
+const { noteLength, notes } = limits;
+afterEach(() => void Object.assign(limits, { notes }));
 
 const plan = 'Chen writes the text on Monday\nCatering 800\n';
 
@@ -207,15 +207,16 @@ it('two laptops rescue their changes of a note that has left the bin into one no
 
 it('a rejected draft becomes a found text once, although a neighbour offers it again after a restart', () => {
   const { office, ana, bo, chen } = officeIn(['CDE', 'AB']);
-  Object.assign(limits, { noteLength: plan.length + 12 });
-  change(ana, 'Catering 800', '', '\nFlowers 50');
-  change(chen, '', '', 'Fair 2026\n');
+  Object.assign(limits, { notes: 2 });
+  ana.create(otherNote, 'Flowers');
+  ana.edit(otherNote, { from: 0, to: 0, insert: 'Roses' });
+  chen.create('c'.repeat(32), 'The last note that fits');
   move(office, 'CDE', 'AB');
   move(office, 'ACDE');
   expect(ana.found).toHaveLength(1);
   office.crash(ana);
   move(office, 'CDE', 'AB');
-  expect(bo.text(note)).toContain('Flowers');
+  expect(bo.text(otherNote)).toBe('Roses');
   move(office, 'ACDE');
   expect(ana.found).toHaveLength(1);
 });
