@@ -122,6 +122,7 @@ const joinFarAway = ['{Go home.\n>}', paste('up.{> Go home.}')];
 // prettier-ignore
 stories('a line that is moved into another line stands once', [
   ['with the change of the other side', steps, joinFarAway, ['Go {>straight }home'], 'Pack up. Go straight home.\nPay.\nSleep.', 'doubt'],
+  ['if one side joined it upwards, and the other side downwards', 'Pack up.\nGo home.\nSleep well.', ['up.{> Now.}', paste('home.{\n> }')], ['up.{\n> }', 'well{> tonight}'], 'Pack up. Go home. Now.\nSleep well tonight.', 'doubt'],
   ['in two versions if the other side replaced half of it', steps, joinFarAway, ['{home>out}'], 'Pack up. Go home. ‖ Pack up. Go out.\nPay.\nSleep.', 'two-versions'],
   ['if the other side moved it too', steps, joinFarAway, ['{Go home.\n>}', paste('Sleep.{>\nGo home.}')], 'Pack up. Go home.\nPay.\nSleep.', 'doubt'],
   ['in two versions if one side also reworded it', 'Pack up.\nPay.\nGo home by bus.', ['{\nGo home by bus.>}', paste('up.{> Go home by bus.}'), '{bus>train}'], ['{\nGo home by bus.>}', paste('{>Go home by bus.\n}Pay')], 'Go home by bus. ‖ Pack up. Go home by train.\nPay.', 'two-versions'],

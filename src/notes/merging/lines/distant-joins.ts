@@ -95,7 +95,7 @@ function carryChange(place: LinePlace, holder: LinePlace, context: Context): voi
  */
 function keepOneCopy(body: string, holders: Both<LinePlace>, context: Context): void {
   const { stamp } = context;
-  const [kept, other] = holders[0].base === null ? [holders[1], holders[0]] : holders;
+  const [kept, other] = keeperFirst(body, holders);
   const [line] = other.result;
   if (kept.base === null || line === undefined) return;
   const { marker, body: whole } = splitMarker(line.text);
@@ -110,6 +110,19 @@ function keepOneCopy(body: string, holders: Both<LinePlace>, context: Context): 
   other.result = saysSomething(rest) ? [{ ...line, text: marker.join('') + rest.trim(), stamp }] : [];
   kept.result = kept.result.map((each) => ({ ...each, stamp }));
   kept.finding ??= 'doubt';
+}
+
+/**
+ * An old line keeps the text rather than a new one, and the middle of a line rather than an edge, where the text is easy to take out.
+ * The order of the sides must not decide, because it depends on the way back.
+ */
+function keeperFirst(body: string, [first, second]: Both<LinePlace>): Both<LinePlace> {
+  const rank = (place: LinePlace): number => {
+    if (place.base === null) return 2;
+    return isAtEdge(body, bodyOf(resultText(place))) ? 1 : 0;
+  };
+  const isSwapped = rank(first) === rank(second) ? resultText(first) > resultText(second) : rank(first) > rank(second);
+  return isSwapped ? [second, first] : [first, second];
 }
 
 function addVersion(place: LinePlace, line: StampedLine, { stamp, sign }: Context): void {
