@@ -7,13 +7,19 @@ const maximumPlaces = 100;
 
 /** The places of text that one editor inserted recently, to set `Edit.continues`. */
 export class OwnText {
-  static readonly empty = new OwnText([]);
+  static readonly empty = new OwnText([], null);
 
   /** The last insertion comes last. */
   readonly #ranges: readonly (readonly [from: number, to: number])[];
+  /**
+   * The place of the last change, if that only deleted. A word that is typed there replaces the deleted one. So it must stay in front of
+   * a line that a colleague has begun behind the old word: `Back on Friday⏎Bring soup`, not `Back on ⏎Bring soupFriday`.
+   */
+  readonly #deletedAt: number | null;
 
-  private constructor(ranges: readonly (readonly [from: number, to: number])[]) {
+  private constructor(ranges: readonly (readonly [from: number, to: number])[], deletedAt: number | null) {
     this.#ranges = ranges;
+    this.#deletedAt = deletedAt;
   }
 
   /** The position after the last insertion, if any. */
@@ -21,29 +27,33 @@ export class OwnText {
     return this.#ranges.at(-1)?.[1] ?? null;
   }
 
-  /** Returns true if all insertions of `changes` start inside of this text or directly after it. */
+  /** Returns true if all insertions of `changes` start inside of this text, directly after it, or in place of the last deletion. */
   isContinuedBy(changes: ChangeSet): boolean {
     return insertionsOf(changes).every((position) => this.isContinuedAt(position));
   }
 
   isContinuedAt(position: number): boolean {
-    return this.#ranges.some(([from, to]) => from < position && position <= to);
+    return position === this.#deletedAt || this.#ranges.some(([from, to]) => from < position && position <= to);
   }
 
   /** Returns the places after `changes` by the same editor. */
   afterOwn(changes: ChangeSet): OwnText {
     const ranges = this.#mapped(changes, true);
+    let deletedAt: number | null = null;
     changes.desc.iterChangedRanges((_fromA, _toA, fromB, toB) => {
+      deletedAt = fromB === toB ? fromB : null;
       if (fromB === toB) return;
       const continued = ranges.findIndex(([from, to]) => from <= fromB && toB <= to);
       ranges.push(...(continued === -1 ? [[fromB, toB] as const] : ranges.splice(continued, 1)));
     });
-    return new OwnText(ranges.slice(-maximumPlaces));
+    return new OwnText(ranges.slice(-maximumPlaces), deletedAt);
   }
 
   /** Returns the places after `changes` by another editor. */
   afterOther(changes: ChangeSet): OwnText {
-    return changes.empty ? this : new OwnText(this.#mapped(changes, false));
+    if (changes.empty) return this;
+    const deletedAt = this.#deletedAt === null ? null : changes.mapPos(this.#deletedAt, -1);
+    return new OwnText(this.#mapped(changes, false), deletedAt);
   }
 
   #mapped(changes: ChangeSet, isOwn: boolean): (readonly [from: number, to: number])[] {

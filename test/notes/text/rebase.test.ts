@@ -89,8 +89,19 @@ describe('the text of one editor', () => {
     expect(moved.isContinuedBy(ChangeSet.of({ from: 11, insert: 'k' }, 11))).toBe(false);
     const shorter = typed.afterOwn(ChangeSet.of({ from: 6, to: 7 }, 7));
     expect(shorter.isContinuedBy(ChangeSet.of({ from: 6, insert: 'k' }, 6))).toBe(true);
-    const none = typed.afterOwn(ChangeSet.of({ from: 4, to: 7 }, 7));
+    const none = typed.afterOther(ChangeSet.of({ from: 4, to: 7 }, 7));
     expect(none.isContinuedBy(ChangeSet.of({ from: 4, insert: 'k' }, 4))).toBe(false);
+  });
+
+  it('includes the place of a deleted word, so that the new word stays in front of a line that a colleague begins there', () => {
+    const text = Text.of(['Back on Monday']);
+    const deletion = edit({ from: 8, to: 14 }, text);
+    const word = ChangeSet.of({ from: 8, insert: 'Friday' }, 8);
+    const continues = OwnText.empty.afterOwn(deletion.changes).isContinuedBy(word);
+    const colleague = edit({ from: 14, insert: '\nBring soup' }, text);
+    const { edits } = rebaseAll([deletion, { changes: word, continues }], colleague);
+    const result = edits.reduce((sum, { changes }) => changes.apply(sum), colleague.changes.apply(text));
+    expect(result.toString()).toBe('Back on Friday\nBring soup');
   });
 
   it('prevents that an edit which continues a word is joined with one that starts another word elsewhere', () => {
