@@ -47,7 +47,10 @@ export class Ledger {
     const startsOneOf = (words: ReadonlySet<string>, part: string): boolean =>
       [...words].some((word) => word.startsWith(part));
     const lost = [...this.#acknowledged].filter((word) => !this.#deleted.has(word) && !all.includes(word));
-    const torn = all.filter((part) => !startsOneOf(this.#begun, part));
+    // Two people can stop typing where two deletions then bring their letters together. No acknowledged word is among them.
+    const isLeftOver = (part: string): boolean =>
+      part.split(/(?=[A-Z])/).every((piece) => startsOneOf(this.#unfinished, piece));
+    const torn = all.filter((part) => !startsOneOf(this.#begun, part) && !isLeftOver(part));
     const isRepeated = (word: string): boolean => countOf(word, plain) > 1 || countOf(word, all) > this.#people + 1;
     // The first of two versions is plain text, and a merge may mark a half-typed word.
     const unmarked = wordsIn(texts.flatMap(linesWithoutVersions));
