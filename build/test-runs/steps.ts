@@ -21,19 +21,30 @@ export interface Stage {
   readonly beside?: Step;
 }
 
-/** The unit tests that take longest, because they start many members. A new folder belongs to the quick run. */
-const slowUnitFolders = [
+/** The beginnings of the paths of unit tests that start many members, or play many seeds. A new test belongs to the quick run. */
+const slowUnitPaths = [
   'test/bench/',
   'test/crash/',
+  'test/docs/api-examples',
+  'test/member/cluster/catalog/',
+  'test/member/cluster/disk-failures',
   'test/member/cluster/divergence/',
+  'test/member/cluster/drafts/',
+  'test/member/cluster/hostile-member',
   'test/member/cluster/images/',
   'test/member/cluster/membership/',
   'test/member/disk/',
+  'test/member/files/backup',
+  'test/member/files/mirror/',
   'test/member/lifecycle/',
   'test/member/monitoring/',
+  'test/network/peers/',
+  'test/notes/laptop/years',
+  'test/simulation/simulation',
+  'test/virtual/',
 ];
 const updatesFolder = 'test/releases/updates/';
-const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/shared-editing.test.ts'];
+const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/writing-together.test.ts'];
 const quickLanFiles = ['test/lan/joining.test.ts'];
 
 export function stagesOf(run: RunName): readonly Stage[] {
@@ -46,7 +57,9 @@ const build: Step = { title: 'Build', script: 'build' };
 // beside the desktop tests, whose apps need both cores.
 
 function quickStages(): Stage[] {
-  const excluded = [...slowUnitFolders, updatesFolder].map((folder) => `--exclude=${folder}**`);
+  const excluded = [...slowUnitPaths, updatesFolder].map(
+    (start) => `--exclude=${start}${start.endsWith('/') ? '**' : '*'}`,
+  );
   return [
     { steps: [build] },
     {
@@ -63,7 +76,7 @@ function quickStages(): Stage[] {
 function slowStages(): Stage[] {
   const otherLanFiles = testFiles('test/lan/**').filter((file) => !quickLanFiles.includes(file));
   const otherDesktopFiles = testFiles('test/desktop').filter((file) => !quickDesktopFiles.includes(file));
-  const unitFilters = [...slowUnitFolders, ...seededUnitFiles()];
+  const unitFilters = [...slowUnitPaths, ...seededUnitFiles()];
   return [
     { steps: [build] },
     {
