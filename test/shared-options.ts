@@ -19,7 +19,7 @@ const needs = [
   { name: 'no-mac', isMet: process.platform !== 'darwin', what: 'the keys of the menu, which macOS does not simulate' },
   { name: 'browser', isMet: process.env['RAFTPAD_BROWSER'] !== undefined, what: 'Chromium or Chrome' },
 ];
-const unmetNeeds = needs.filter(({ isMet }) => !isMet);
+export const unmetNeeds = needs.filter(({ isMet }) => !isMet);
 
 const skippedTests: Reporter = {
   onTestRunEnd(modules: readonly TestModule[]): void {

@@ -7,6 +7,7 @@ import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asMemberId, asRequestId, asSequence, type LogEntry } from '../../../src/raft/types.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { raftpad } from '../../../src/wire/generated/raftpad.js';
+import { step, story } from '../../story.ts';
 import { idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
 import { HostileMember } from '../support/hostile-member.ts';
 import { notesHere, writeNote } from '../support/notes.ts';
@@ -56,59 +57,61 @@ describe('log entries of a hostile member', () => {
     expect(await notesHere(one)).toEqual(await notesHere(other));
   }
 
-  it('commands that are unreadable or not enabled yet have no effect', async () => {
-    const body = raftpad.Command.encode({ nameCluster: { name: 'Too early' } });
-    await propose(
-      raftpad.CommandEnvelope.encode({ featureLevel: supportedFeatureLevel + 1, body }),
-      raftpad.CommandEnvelope.encode({ featureLevel: 1_000, body: Uint8Array.of(1) }),
-      raftpad.CommandEnvelope.encode({ featureLevel: 1 }),
-      new Uint8Array(0),
-      new Uint8Array(100).fill(255),
-      { type: 'raise-feature-level', level: supportedFeatureLevel + 1 },
-    );
-    await expectMembersWork();
-    expect(ana!.status.cluster?.name).toBe('Field team');
-  });
+  it('leave the others working, also after a restart', story, async () => {
+    await step('commands that are unreadable or not enabled yet have no effect', async () => {
+      const body = raftpad.Command.encode({ nameCluster: { name: 'Too early' } });
+      await propose(
+        raftpad.CommandEnvelope.encode({ featureLevel: supportedFeatureLevel + 1, body }),
+        raftpad.CommandEnvelope.encode({ featureLevel: 1_000, body: Uint8Array.of(1) }),
+        raftpad.CommandEnvelope.encode({ featureLevel: 1 }),
+        new Uint8Array(0),
+        new Uint8Array(100).fill(255),
+        { type: 'raise-feature-level', level: supportedFeatureLevel + 1 },
+      );
+      await expectMembersWork();
+      expect(ana!.status.cluster?.name).toBe('Field team');
+    });
 
-  it('invalid names, addresses and registers do not harm the others', async () => {
-    const addresses = ['garbage', '/ip4/1.2.3.4', '/ip4/127.0.0.1/tcp/1/p2p/1111', 'x'.repeat(299)];
-    const value = Uint8Array.of(255, 255);
-    const json = Buffer.from('{"epoch":0,"former":["x"],"forks":[{}]}');
-    await propose(
-      { type: 'introduce-member', member: mallory.self, name: 'Mallory', addresses, featureLevel: 2 ** 48 - 1 },
-      { type: 'introduce-member', member: idOf(ana!), name: 'Fool', addresses, featureLevel: 1 },
-      { type: 'introduce-member', member: 'ghost', name: 'Ghost', addresses: [], featureLevel: 1 },
-      { type: 'set-register', name: 'raftpad/recovery', value: json },
-      { type: 'set-register', name: 'raftpad/other', value },
-      { type: 'create-note', note: '__proto__', title: 'constructor' },
-      { type: 'digest-mark' } as never,
-    );
-    await expectMembersWork();
-    const { members = [] } = (await bo!.now()).cluster ?? {};
-    expect(members.map(({ name }) => name).sort()).toEqual(['Ana', 'Bo', 'Mallory']);
-    expect(members.find(({ member }) => member === mallory.self)?.addresses).toEqual(addresses);
-    expect((await ana!.call('createInvite', {})).invite).not.toBe('');
-  });
+    await step('invalid names, addresses and registers do not harm the others', async () => {
+      const addresses = ['garbage', '/ip4/1.2.3.4', '/ip4/127.0.0.1/tcp/1/p2p/1111', 'x'.repeat(299)];
+      const value = Uint8Array.of(255, 255);
+      const json = Buffer.from('{"epoch":0,"former":["x"],"forks":[{}]}');
+      await propose(
+        { type: 'introduce-member', member: mallory.self, name: 'Mallory', addresses, featureLevel: 2 ** 48 - 1 },
+        { type: 'introduce-member', member: idOf(ana!), name: 'Fool', addresses, featureLevel: 1 },
+        { type: 'introduce-member', member: 'ghost', name: 'Ghost', addresses: [], featureLevel: 1 },
+        { type: 'set-register', name: 'raftpad/recovery', value: json },
+        { type: 'set-register', name: 'raftpad/other', value },
+        { type: 'create-note', note: '__proto__', title: 'constructor' },
+        { type: 'digest-mark' } as never,
+      );
+      await expectMembersWork();
+      const { members = [] } = (await bo!.now()).cluster ?? {};
+      expect(members.map(({ name }) => name).sort()).toEqual(['Ana', 'Bo', 'Mallory']);
+      expect(members.find(({ member }) => member === mallory.self)?.addresses).toEqual(addresses);
+      expect((await ana!.call('createInvite', {})).invite).not.toBe('');
+    });
 
-  it('a hostile member cannot add a member that does not exist', async () => {
-    const change = { type: 'add-learner', member: asMemberId('1111111111') } as const;
-    const leader = await leaderOf(honest());
-    mallory.raft(leader, { type: 'change-request', request: asRequestId(5), changes: [change] });
-    await expectMembersWork();
-    expect((await leader.now()).cluster?.members).toHaveLength(3);
-  });
+    await step('a hostile member cannot add a member that does not exist', async () => {
+      const change = { type: 'add-learner', member: asMemberId('1111111111') } as const;
+      const leader = await leaderOf(honest());
+      mallory.raft(leader, { type: 'change-request', request: asRequestId(5), changes: [change] });
+      await expectMembersWork();
+      expect((await leader.now()).cluster?.members).toHaveLength(3);
+    });
 
-  it('the others can restart with these entries, and admit a newcomer', async () => {
-    await mallory.stop();
-    for (const each of honest()) await each.end('SIGKILL');
-    [ana, bo] = await Promise.all(honest().map((each) => laptops.restart(each)));
-    await expectMembersWork();
-    const eve = await laptops.start({ name: 'Eve' });
-    await joinAt(ana!, eve);
-    await bo!.until(
-      'Bo knows the name of Eve',
-      ({ cluster }) => cluster?.members.some(({ name }) => name === 'Eve') === true,
-    );
+    await step('the others can restart with these entries, and admit a newcomer', async () => {
+      await mallory.stop();
+      for (const each of honest()) await each.end('SIGKILL');
+      [ana, bo] = await Promise.all(honest().map((each) => laptops.restart(each)));
+      await expectMembersWork();
+      const eve = await laptops.start({ name: 'Eve' });
+      await joinAt(ana!, eve);
+      await bo!.until(
+        'Bo knows the name of Eve',
+        ({ cluster }) => cluster?.members.some(({ name }) => name === 'Eve') === true,
+      );
+    });
   });
 });
 

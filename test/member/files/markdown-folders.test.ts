@@ -1,6 +1,6 @@
 import { stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { markdownIn, writeFolder, type FolderContents } from '../support/folders.ts';
 import { Laptops, type MemberProcess } from '../support/harness.ts';
@@ -16,6 +16,9 @@ describe('A member', () => {
   beforeAll(async () => {
     ana = (await laptops.cluster('Ana'))[0]!;
     await ana.until('the level has risen', ({ cluster }) => cluster?.featureLevel.current === supportedFeatureLevel);
+  });
+  afterEach(async () => {
+    for (const { note } of await list()) await ana.call('notes.delete', { note });
   });
   afterAll(() => laptops.close());
 

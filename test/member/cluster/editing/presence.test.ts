@@ -9,6 +9,7 @@ import { NoteSession } from '../../../../src/notes/session/note-session.ts';
 import { asMemberId, type MemberId } from '../../../../src/raft/types.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { machineWithNote, note } from '../../../notes/support/commands.ts';
+import { step, story } from '../../../story.ts';
 import { ControlClient, idOf, Laptops, type MemberProcess } from '../../support/harness.ts';
 
 const bo = asMemberId('bo');
@@ -206,23 +207,25 @@ describe('two members', () => {
   });
   afterAll(() => laptops.close());
 
-  it('see each other’s cursor, which keeps its place in the text', async () => {
-    await Promise.all([ana.show(3), bo.show(7)]);
-    await ana.until(([person]) => person?.selection?.head === 7);
-    await bo.until(([person]) => person?.selection?.head === 3);
-    expect(ana.people).toMatchObject([{ member: idOf(members[1]!), note: shared }]);
-    await ana.insert(0, '## ');
-    await ana.until(([person]) => person?.selection?.head === 10);
-    await bo.until(([person]) => person?.selection?.head === 6);
-  });
+  it('see each other’s cursor until its window or its member is gone', story, async () => {
+    await step('a cursor keeps its place in the text', async () => {
+      await Promise.all([ana.show(3), bo.show(7)]);
+      await ana.until(([person]) => person?.selection?.head === 7);
+      await bo.until(([person]) => person?.selection?.head === 3);
+      expect(ana.people).toMatchObject([{ member: idOf(members[1]!), note: shared }]);
+      await ana.insert(0, '## ');
+      await ana.until(([person]) => person?.selection?.head === 10);
+      await bo.until(([person]) => person?.selection?.head === 6);
+    });
 
-  it('a cursor disappears when its window closes or its member ends', async () => {
-    bo.client.close();
-    await ana.until((people) => people.length === 0);
-    bo = await Window.open(members[1]!);
-    await bo.show(1);
-    await ana.until((people) => people.length === 1);
-    await members[1]!.end('SIGKILL');
-    await ana.until((people) => people.length === 0);
+    await step('a cursor disappears when its window closes or its member ends', async () => {
+      bo.client.close();
+      await ana.until((people) => people.length === 0);
+      bo = await Window.open(members[1]!);
+      await bo.show(1);
+      await ana.until((people) => people.length === 1);
+      await members[1]!.end('SIGKILL');
+      await ana.until((people) => people.length === 0);
+    });
   });
 });

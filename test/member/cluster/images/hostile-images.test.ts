@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { FrameConversation } from '../../../../src/network/transport/frame-conversation.ts';
 import { networkLimits, protocols } from '../../../../src/network/types.ts';
 import { raftpad } from '../../../../src/wire/generated/raftpad.js';
@@ -31,6 +31,10 @@ beforeAll(async () => {
       conversation.send(bytes);
     }
   });
+});
+beforeEach(() => {
+  answer = () => null;
+  bo.notices.length = 0;
 });
 afterAll(async () => {
   await mallory.stop();

@@ -1,12 +1,11 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, rm, rmdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { icon, iconAddress, markdownIn, writeFolder } from '../../support/folders.ts';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
 import { appendText, readText, writeNote } from '../../support/notes.ts';
 
-/** Each test continues where the last one ended. */
 describe('A mirror', () => {
   const laptops = new Laptops();
   let ana: MemberProcess;
@@ -18,10 +17,23 @@ describe('A mirror', () => {
   const untilFiles = (files: Record<string, string>) =>
     expect.poll(() => markdownIn(folder)).toEqual({ ...own, ...files });
 
+  /** Starts the mirror, which then has the note as `Tour.md`. */
+  async function startMirror(): Promise<void> {
+    await ana.call('notes.rename', { note, title: 'Tour' });
+    await ana.call('mirror.start', { path: folder });
+    await untilFiles({ 'Tour.md': 'a' });
+  }
+
   beforeAll(async () => {
     ana = (await laptops.cluster('Ana'))[0]!;
+  });
+  beforeEach(async () => {
     folder = await writeFolder(join(await laptops.folder(), 'mirror'), own);
     note = await writeNote(ana, 'Camp', 'a');
+  });
+  afterEach(async () => {
+    await ana.call('mirror.stop', {});
+    for (const { note } of (await ana.call('notes.list', {})).notes) await ana.call('notes.delete', { note });
   });
   afterAll(() => laptops.close());
 
@@ -46,56 +58,59 @@ describe('A mirror', () => {
   });
 
   it('continues after a crash, and after it was off', async () => {
+    await startMirror();
     await appendText(ana, note, 'b');
     await ana.end('SIGKILL');
     ana = await laptops.restart(ana);
-    await untilFiles({ 'Trip.md': 'ab' });
+    await untilFiles({ 'Tour.md': 'ab' });
     await ana.call('mirror.stop', {});
     await appendText(ana, note, 'c');
     expect(await check()).toBeNull();
     await ana.call('mirror.start', { path: folder });
-    await untilFiles({ 'Trip.md': 'abc' });
+    await untilFiles({ 'Tour.md': 'abc' });
   });
 
   it('leaves a changed file alone and lists it, until the file is gone', async () => {
-    await writeFile(join(folder, 'Trip.md'), 'mine');
-    await appendText(ana, note, 'd');
-    expect(await check()).toEqual({ folder, changedFiles: ['Trip.md'], isFailing: false });
-    await ana.call('notes.rename', { note, title: 'Tour' });
-    await untilFiles({ 'Trip.md': 'mine', 'Tour.md': 'abcd' });
-    expect(await readText(ana, note)).toBe('abcd');
+    await startMirror();
+    await writeFile(join(folder, 'Tour.md'), 'mine');
+    await appendText(ana, note, 'b');
+    expect(await check()).toEqual({ folder, changedFiles: ['Tour.md'], isFailing: false });
+    await ana.call('notes.rename', { note, title: 'Hike' });
+    await untilFiles({ 'Tour.md': 'mine', 'Hike.md': 'ab' });
+    expect(await readText(ana, note)).toBe('ab');
 
     await ana.end('SIGTERM');
     ana = await laptops.restart(ana);
-    expect((await check())?.changedFiles).toEqual(['Trip.md']);
-    await rm(join(folder, 'Trip.md'));
+    expect((await check())?.changedFiles).toEqual(['Tour.md']);
+    await rm(join(folder, 'Tour.md'));
     expect((await check())?.changedFiles).toEqual([]);
   });
 
   it('does not write through a symbolic link', { tags: 'posix' }, async () => {
+    await startMirror();
     await rm(join(folder, 'Tour.md'));
     await symlink('Camp.md', join(folder, 'Tour.md'));
     expect((await check())?.changedFiles).toEqual(['Tour.md']);
     await rm(join(folder, 'Tour.md'));
     expect((await check())?.changedFiles).toEqual([]);
-    await untilFiles({ 'Tour.md': 'abcd' });
+    await untilFiles({ 'Tour.md': 'a' });
   });
 
   it('waits for a folder that is unplugged', async () => {
-    await appendText(ana, note, 'e');
-    await untilFiles({ 'Tour.md': 'abcde' });
+    await startMirror();
     await rm(join(folder, 'Tour.md'));
     await rename(folder, `${folder} away`);
     expect((await check())?.isFailing).toBe(true);
     expect(existsSync(folder)).toBe(false);
     await rename(`${folder} away`, folder);
-    await untilFiles({ 'Tour.md': 'abcde' });
+    await untilFiles({ 'Tour.md': 'a' });
     expect((await check())?.isFailing).toBe(false);
   });
 
   it('writes nothing into the mount point of an absent disk, even at a start, and catches up later', async () => {
+    await startMirror();
     const gone = await writeNote(ana, 'Gone', 'x');
-    await untilFiles({ 'Tour.md': 'abcde', 'Gone.md': 'x' });
+    await untilFiles({ 'Tour.md': 'a', 'Gone.md': 'x' });
     await rename(folder, `${folder} away`);
     await mkdir(folder);
     await ana.call('notes.delete', { note: gone });
@@ -109,50 +124,53 @@ describe('A mirror', () => {
     await rmdir(folder);
     await rename(`${folder} away`, folder);
     expect(await check()).toEqual({ folder, changedFiles: [], isFailing: false });
-    expect(await markdownIn(folder)).toEqual({ ...own, 'Hike.md': 'abcde' });
-    await ana.call('notes.rename', { note, title: 'Tour' });
-    await untilFiles({ 'Tour.md': 'abcde' });
+    expect(await markdownIn(folder)).toEqual({ ...own, 'Hike.md': 'a' });
   });
 
   it('continues with its files if someone deletes only the marker', async () => {
+    await startMirror();
     await rm(join(folder, '.raftpad-mirror'));
     expect((await check())?.isFailing).toBe(false);
     await ana.call('mirror.stop', {});
     await rm(join(folder, '.raftpad-mirror'));
     await ana.call('mirror.start', { path: folder });
     await check();
-    expect(await markdownIn(folder)).toEqual({ ...own, 'Tour.md': 'abcde' });
+    expect(await markdownIn(folder)).toEqual({ ...own, 'Tour.md': 'a' });
   });
 
   it('is refused in the folder of another laptop', async () => {
+    await startMirror();
     const bo = (await laptops.cluster('Bo'))[0]!;
     await expect(bo.call('mirror.start', { path: folder })).rejects.toMatchObject({ code: 'refused' });
     expect(await bo.call('mirror.check', {})).toEqual({ mirror: null });
   });
 
   it('continues with its files in a folder that was moved, and after another folder', async () => {
+    await startMirror();
     await rename(folder, `${folder} moved`);
     folder = `${folder} moved`;
     await ana.call('mirror.start', { path: folder });
     await check();
-    expect(await markdownIn(folder)).toEqual({ ...own, 'Tour.md': 'abcde' });
+    expect(await markdownIn(folder)).toEqual({ ...own, 'Tour.md': 'a' });
 
-    const other = await writeFolder(await laptops.folder(), { 'Tour.md': 'abcde' });
+    const other = await writeFolder(await laptops.folder(), { 'Tour.md': 'a' });
     await ana.call('mirror.start', { path: other });
-    await appendText(ana, note, 'f');
+    await appendText(ana, note, 'b');
     await check();
-    expect(await markdownIn(other)).toEqual({ 'Tour.md': 'abcde', 'Tour (2).md': 'abcdef' });
+    expect(await markdownIn(other)).toEqual({ 'Tour.md': 'a', 'Tour (2).md': 'ab' });
     await ana.call('mirror.start', { path: folder });
-    await untilFiles({ 'Tour.md': 'abcdef' });
+    await untilFiles({ 'Tour.md': 'ab' });
   });
 
   it('gets the images of notes', async () => {
+    await startMirror();
     const path = await writeFolder(await laptops.folder(), { 'Map.md': '![[a.png]]', 'a.png': icon });
     await ana.call('notes.import', { path });
     await expect.poll(async () => icon.equals(await readFile(join(folder, iconAddress)))).toBe(true);
   });
 
   it('keeps its files and gets no others when the laptop changes its cluster', async () => {
+    await startMirror();
     const before = await markdownIn(folder);
     await ana.call('leave', {});
     await ana.call('create', { clusterName: 'Other' });

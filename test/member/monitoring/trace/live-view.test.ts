@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TraceLine } from '../../../../src/api/contract.ts';
+import { step, story } from '../../../story.ts';
 import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../support/harness.ts';
 import { writeNote } from '../../support/notes.ts';
 import { TraceViewer } from '../../support/trace-viewer.ts';
@@ -37,77 +38,79 @@ describe('a person watches the cluster', () => {
     }
   }
 
-  it('first come the kept changes of roles and votes of all members, and then their states', () => {
-    const [first] = viewer.batches;
-    expect(first?.isPast).toBe(true);
-    const types = new Set(first?.lines.map(({ event }) => event.type));
-    types.delete('vote'); // the founder of the cluster needs no vote of others
-    expect(types).toEqual(new Set(['role', 'group']));
-    expect(new Set(first?.lines.map(({ member }) => member)).size).toBe(3);
-    for (const member of members) {
-      expect(viewer.live.find((line) => line.member === idOf(member))?.event.type).toBe('state');
-    }
-  });
+  it('and sees a command, a crash and an election in their true order', story, async () => {
+    await step('first come the kept changes of roles and votes of all members, and then their states', () => {
+      const [first] = viewer.batches;
+      expect(first?.isPast).toBe(true);
+      const types = new Set(first?.lines.map(({ event }) => event.type));
+      types.delete('vote'); // the founder of the cluster needs no vote of others
+      expect(types).toEqual(new Set(['role', 'group']));
+      expect(new Set(first?.lines.map(({ member }) => member)).size).toBe(3);
+      for (const member of members) {
+        expect(viewer.live.find((line) => line.member === idOf(member))?.event.type).toBe('state');
+      }
+    });
 
-  it('a command travels to the leader, to the disks of a majority, and is committed', async () => {
-    const { lastIndex } = viewer.stateOf(leader)!;
-    await writeNote(followers[0]!, 'Camp', secret);
-    await expectAgreement();
-    const later = viewer.live.filter(({ event }) => event.type !== 'heartbeat' && event.type !== 'state');
-    const find = (member: MemberProcess, type: string, index: number): number =>
-      later.findIndex(
-        ({ member: id, event }) =>
-          id === idOf(member) &&
-          event.type === type &&
-          (('index' in event && event.index) || ('to' in event && event.to)) === index,
-      );
-    const index = lastIndex + 1;
-    const order = [
-      find(leader, 'appended', index),
-      find(followers[1]!, 'appended', index),
-      find(followers[1]!, 'stored', index),
-      find(followers[1]!, 'committed', index),
-    ];
-    expect(order).not.toContain(-1);
-    expect(order).toEqual([...order].sort((a, b) => a - b));
-  });
+    await step('a command travels to the leader, to the disks of a majority, and is committed', async () => {
+      const { lastIndex } = viewer.stateOf(leader)!;
+      await writeNote(followers[0]!, 'Camp', secret);
+      await expectAgreement();
+      const later = viewer.live.filter(({ event }) => event.type !== 'heartbeat' && event.type !== 'state');
+      const find = (member: MemberProcess, type: string, index: number): number =>
+        later.findIndex(
+          ({ member: id, event }) =>
+            id === idOf(member) &&
+            event.type === type &&
+            (('index' in event && event.index) || ('to' in event && event.to)) === index,
+        );
+      const index = lastIndex + 1;
+      const order = [
+        find(leader, 'appended', index),
+        find(followers[1]!, 'appended', index),
+        find(followers[1]!, 'stored', index),
+        find(followers[1]!, 'committed', index),
+      ];
+      expect(order).not.toContain(-1);
+      expect(order).toEqual([...order].sort((a, b) => a - b));
+    });
 
-  it('the events show a crash of the leader, the election and the return', async () => {
-    await leader.end('SIGKILL');
-    await viewer.until('the crash', () => viewer.states.get(idOf(leader)) === null);
-    await viewer.until('a new leader', () => followers.some((member) => viewer.stateOf(member)?.role === 'leader'));
-    const successor = followers.find((member) => viewer.stateOf(member)?.role === 'leader')!;
-    const voter = followers.find((member) => member !== successor)!;
-    const { term } = viewer.stateOf(successor)!;
-    const isVote = ({ member, event }: TraceLine): boolean =>
-      member === idOf(voter) && event.type === 'vote' && !event.isPreVote && event.granted && event.term === term;
-    const isElected = ({ member, event }: TraceLine): boolean =>
-      member === idOf(successor) && event.type === 'role' && event.role === 'leader';
-    expect(viewer.live.findIndex(isVote)).toBeGreaterThan(0);
-    expect(viewer.live.findIndex(isElected)).toBeGreaterThan(viewer.live.findIndex(isVote));
+    await step('the events show a crash of the leader, the election and the return', async () => {
+      await leader.end('SIGKILL');
+      await viewer.until('the crash', () => viewer.states.get(idOf(leader)) === null);
+      await viewer.until('a new leader', () => followers.some((member) => viewer.stateOf(member)?.role === 'leader'));
+      const successor = followers.find((member) => viewer.stateOf(member)?.role === 'leader')!;
+      const voter = followers.find((member) => member !== successor)!;
+      const { term } = viewer.stateOf(successor)!;
+      const isVote = ({ member, event }: TraceLine): boolean =>
+        member === idOf(voter) && event.type === 'vote' && !event.isPreVote && event.granted && event.term === term;
+      const isElected = ({ member, event }: TraceLine): boolean =>
+        member === idOf(successor) && event.type === 'role' && event.role === 'leader';
+      expect(viewer.live.findIndex(isVote)).toBeGreaterThan(0);
+      expect(viewer.live.findIndex(isElected)).toBeGreaterThan(viewer.live.findIndex(isVote));
 
-    const returned = await laptops.restart(leader);
-    members = [returned, ...followers];
-    await everyoneVotes(members);
-    await viewer.until('the return', () => viewer.stateOf(returned) !== null);
-    await writeNote(successor, 'Menu', secret);
-    await expectAgreement();
-  });
+      const returned = await laptops.restart(leader);
+      members = [returned, ...followers];
+      await everyoneVotes(members);
+      await viewer.until('the return', () => viewer.stateOf(returned) !== null);
+      await writeNote(successor, 'Menu', secret);
+      await expectAgreement();
+    });
 
-  it('times never decrease, and each message is received after it was sent', () => {
-    const sent = new Set<string>();
-    let lastMs = 0;
-    for (const { member, atMs, event } of viewer.live) {
-      expect(atMs).toBeGreaterThanOrEqual(lastMs);
-      lastMs = atMs;
-      if (event.type === 'sent') sent.add(`${member} ${event.id}`);
-      if (event.type === 'received') expect(sent).toContain(`${event.from} ${event.id}`);
-    }
-    const received = viewer.live.filter(({ event }) => event.type === 'received').length;
-    expect(received).toBeGreaterThan(0.8 * sent.size);
-  });
+    await step('times never decrease, and each message is received after it was sent', () => {
+      const sent = new Set<string>();
+      let lastMs = 0;
+      for (const { member, atMs, event } of viewer.live) {
+        expect(atMs).toBeGreaterThanOrEqual(lastMs);
+        lastMs = atMs;
+        if (event.type === 'sent') sent.add(`${member} ${event.id}`);
+        if (event.type === 'received') expect(sent).toContain(`${event.from} ${event.id}`);
+      }
+      const received = viewer.live.filter(({ event }) => event.type === 'received').length;
+      expect(received).toBeGreaterThan(0.8 * sent.size);
+    });
 
-  it('events contain no note text', () => {
-    expect(JSON.stringify(viewer.batches)).not.toContain('Steg');
+    await step('events contain no note text', () => {
+      expect(JSON.stringify(viewer.batches)).not.toContain('Steg');
+    });
   });
 });

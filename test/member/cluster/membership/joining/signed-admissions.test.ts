@@ -1,7 +1,7 @@
 import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import type { PrivateKey } from '@libp2p/interface';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
-import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RecordedAdmissions } from '../../../../../src/member/cluster/membership/joining/admission-record.ts';
 import {
   leadsToMember,
@@ -44,7 +44,7 @@ describe('a lineage of signed admissions', () => {
       isNamed: (member) => named.some(({ id }) => id === member),
     });
 
-  beforeAll(async () => {
+  beforeEach(async () => {
     [ana, bo, chen, mallory] = [await laptop(), await laptop(), await laptop(), await laptop()];
     log = new Log();
     await log.admit(ana, bo, 5);
