@@ -1,13 +1,14 @@
 import { writeFile } from 'node:fs/promises';
 import { beforeAll, describe, it, vi } from 'vitest';
 import { addressOf, askAt, everyoneVotes, idOf, type MemberProcess } from '../member/support/harness.ts';
+import { step, stepWith, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 import { checkScreen } from './support/appearance.ts';
 
 /**
  * Checks the appearance of all screens, except for storage problems (storage-problems.test.ts). The other laptops are
- * members without a window. Each test continues where the last one ended.
+ * members without a window.
  */
 describe('screens are accessible:', () => {
   const desktop = setUpDesktop();
@@ -32,212 +33,216 @@ describe('screens are accessible:', () => {
   };
   const appId = (): string => ana.status.joinRequests[0]?.member ?? '';
 
-  it('welcome', () => check('welcome'));
+  it('from the first start until the laptop leaves its cluster', story, async () => {
+    await step('welcome', () => check('welcome'));
 
-  it('an invalid backup file, and the confirmation before a restore', async () => {
-    await writeFile(desktop.file('letter.raftpad'), 'Dear friend');
-    await app.chooseInDialogs(desktop.file('letter.raftpad'));
-    await app.get('restore-backup').click();
-    await app.get('restore-error').waitFor();
-    await check('no-backup');
-    await ana.call('backup.save', { path: desktop.file('camp.raftpad') });
-    await app.chooseInDialogs(desktop.file('camp.raftpad'));
-    await app.get('restore-backup').click();
-    await app.get('backup-facts').waitFor();
-    await check('restore');
-    await app.page.keyboard.press('Escape');
-  });
+    await step('an invalid backup file, and the confirmation before a restore', async () => {
+      await writeFile(desktop.file('letter.raftpad'), 'Dear friend');
+      await app.chooseInDialogs(desktop.file('letter.raftpad'));
+      await app.get('restore-backup').click();
+      await app.get('restore-error').waitFor();
+      await check('no-backup');
+      await ana.call('backup.save', { path: desktop.file('camp.raftpad') });
+      await app.chooseInDialogs(desktop.file('camp.raftpad'));
+      await app.get('restore-backup').click();
+      await app.get('backup-facts').waitFor();
+      await check('restore');
+      await app.page.keyboard.press('Escape');
+    });
 
-  it('an unreachable address', async () => {
-    await app.requestJoinAt('127.0.0.1:9', 'This laptop');
-    await app.get('join-address-error').waitFor();
-    await check('unreachable');
-  });
+    await step('an unreachable address', async () => {
+      await app.requestJoinAt('127.0.0.1:9', 'This laptop');
+      await app.get('join-address-error').waitFor();
+      await check('unreachable');
+    });
 
-  it('an open join request', async () => {
-    await requestJoin();
-    await check('asking');
-  });
+    await step('an open join request', async () => {
+      await requestJoin();
+      await check('asking');
+    });
 
-  it('a rejected join request', async () => {
-    await ana.call('refuse', { member: appId() });
-    await app.get('refused').waitFor();
-    await check('refused');
-    await app.get('dismiss').click();
-  });
+    await step('a rejected join request', async () => {
+      await ana.call('refuse', { member: appId() });
+      await app.get('refused').waitFor();
+      await check('refused');
+      await app.get('dismiss').click();
+    });
 
-  it('no notes yet', async () => {
-    await requestJoin();
-    await ana.call('approve', { members: [appId()] });
-    await app.get('notes-empty').waitFor();
-    await check('no-notes');
-  });
+    await step('no notes yet', async () => {
+      await requestJoin();
+      await ana.call('approve', { members: [appId()] });
+      await app.get('notes-empty').waitFor();
+      await check('no-notes');
+    });
 
-  it('a note', async () => {
-    // Delays the text of the new note. The title must work before, and later input must go into the text.
-    const release = await app.holdCall('notes.open');
-    await app.createNote('实验记录 · 第三组');
-    await release();
-    await app.page.locator('[data-testid=editor]:focus').waitFor();
-    await app.type(
-      '# Field trip\n\nCheck the **tents** and count the *pegs*.\n\n- [ ] Copy the permit\n备用电池\n\n> A quote, `code` and https://example.org\n',
-    );
-    await app.untilSaved();
-    await check('note');
-  });
-
-  it('a received join request, and the menu of a note', async () => {
-    const dana = await desktop.members.start({ name: 'Dana’s laptop' });
-    await dana.call('requestJoin', { address: addressOf(ana) });
-    await app.get('join-request').waitFor();
-    await check('join-request');
-    await ana.call('refuse', { member: dana.status.self.member });
-    await app.get('join-request').waitFor({ state: 'detached' });
-    await dana.end('SIGTERM');
-    await app.get('menu-button').click();
-    await app.get('delete-note').waitFor();
-    await check('menu');
-    await app.page.keyboard.press('Escape');
-  });
-
-  it('several received join requests', async () => {
-    const newcomers = await Promise.all(['Emil’s laptop', '范文的电脑'].map((name) => desktop.members.start({ name })));
-    await askAt(ana, ...newcomers);
-    await app.get('join-request').nth(1).waitFor();
-    await app.get('compared').first().check();
-    await check('join-requests');
-    await app.get('compared').nth(1).check();
-    await app.get('approve-ticked').click();
-    await everyoneVotes([ana, ...newcomers], 4);
-    await app.get('join-request').waitFor({ state: 'detached' });
-    // Removes both at once, so that the log contains a joint configuration.
-    await ana.call('remove', { members: newcomers.map(idOf) });
-    await Promise.all(newcomers.map((member) => member.end('SIGTERM')));
-  });
-
-  it('the cluster, after a joint configuration', async () => {
-    await app.get('nav-cluster').click();
-    await app.get('log-row').first().waitFor();
-    await check('cluster');
-  });
-
-  it('a failed and a successful transfer of leadership', { tags: 'posix' }, async () => {
-    // The button disappears soon after the leader has stopped, so the click comes first.
-    const release = await app.holdCall('handOver');
-    await app.get('hand-over').click();
-    await app.get('hand-over-outcome').getByRole('status').waitFor();
-    await app.screenshot(`${screens}-handing-over`);
-    ana.child.kill('SIGSTOP');
-    try {
+    await step('a note', async () => {
+      // Delays the text of the new note. The title must work before, and later input must go into the text.
+      const release = await app.holdCall('notes.open');
+      await app.createNote('实验记录 · 第三组');
       await release();
-      await app.get('hand-over-outcome').getByRole('alert').waitFor();
-      await check('hand-over-failed');
-    } finally {
-      ana.child.kill('SIGCONT');
-    }
-    await ana.until(
-      'both members are connected',
-      ({ cluster }) => cluster?.writable === true && cluster.reachable === 2,
-    );
-    // Fails until the leader knows that both members are connected.
-    await vi.waitFor(() => ana.call('handOver', { to: idOf(ana) }), { timeout: 60_000 });
-    await app.handOverTo(app.page.locator('[data-testid=member-card][data-self=true]'));
-    await check('handed-over');
-  });
+      await app.page.locator('[data-testid=editor]:focus').waitFor();
+      await app.type(
+        '# Field trip\n\nCheck the **tents** and count the *pegs*.\n\n- [ ] Copy the permit\n备用电池\n\n> A quote, `code` and https://example.org\n',
+      );
+      await app.untilSaved();
+      await check('note');
+    });
 
-  it('the confirmations before the leader leaves or is removed', async () => {
-    await app.get('leave-button').click();
-    await app.get('confirm-dialog').waitFor();
-    await check('leave');
-    await app.page.keyboard.press('Escape');
-    await app.handOverTo(app.page.locator('[data-testid=member-card][data-self=false]'));
-    await app.get('remove-member').click();
-    await app.get('confirm-dialog').waitFor();
-    await check('remove-leader');
-    await app.page.keyboard.press('Escape');
-  });
+    await step('a received join request, and the menu of a note', async () => {
+      const dana = await desktop.members.start({ name: 'Dana’s laptop' });
+      await dana.call('requestJoin', { address: addressOf(ana) });
+      await app.get('join-request').waitFor();
+      await check('join-request');
+      await ana.call('refuse', { member: dana.status.self.member });
+      await app.get('join-request').waitFor({ state: 'detached' });
+      await dana.end('SIGTERM');
+      await app.get('menu-button').click();
+      await app.get('delete-note').waitFor();
+      await check('menu');
+      await app.page.keyboard.press('Escape');
+    });
 
-  it('settings', async () => {
-    await app.get('nav-settings').click();
-    await app.get('language-select').waitFor();
-    await check('settings');
-  });
+    await step('several received join requests', async () => {
+      const newcomers = await Promise.all(
+        ['Emil’s laptop', '范文的电脑'].map((name) => desktop.members.start({ name })),
+      );
+      await askAt(ana, ...newcomers);
+      await app.get('join-request').nth(1).waitFor();
+      await app.get('compared').first().check();
+      await check('join-requests');
+      await app.get('compared').nth(1).check();
+      await app.get('approve-ticked').click();
+      await everyoneVotes([ana, ...newcomers], 4);
+      await app.get('join-request').waitFor({ state: 'detached' });
+      // Removes both at once, so that the log contains a joint configuration.
+      await ana.call('remove', { members: newcomers.map(idOf) });
+      await Promise.all(newcomers.map((member) => member.end('SIGTERM')));
+    });
 
-  it('a saved backup, and the confirmation before an import', async () => {
-    await app.chooseInDialogs(desktop.file('own.raftpad'));
-    await app.get('save-backup').click();
-    await app.get('backup-outcome').filter({ hasText: 'own.raftpad' }).waitFor();
-    await app.get('backup-outcome').scrollIntoViewIfNeeded();
-    await check('backup-saved');
-    await app.chooseInDialogs(desktop.file('camp.raftpad'));
-    await app.get('import-backup').click();
-    await app.get('backup-facts').waitFor();
-    await check('import');
-    await app.page.keyboard.press('Escape');
-  });
+    await step('the cluster, after a joint configuration', async () => {
+      await app.get('nav-cluster').click();
+      await app.get('log-row').first().waitFor();
+      await check('cluster');
+    });
 
-  it('an open note that another laptop deletes, in the smallest window', async () => {
-    await app.openNote('实验记录 · 第三组');
-    await app.resize(900, 600);
-    await check('small-note');
-    const [line] = (await ana.call('notes.list', {})).notes;
-    await ana.call('notes.delete', { note: line?.note ?? '' });
-    await app.get('note-gone').waitFor();
-    await check('small-note-gone');
-    await app.get('restore-open').click();
-    await app.get('note-gone').waitFor({ state: 'detached' });
-    await app.type(' Restored.');
-    await app.untilPersisted(' Restored.');
-    await app.get('nav-cluster').click();
-    await check('small-cluster');
-  });
+    await stepWith('posix', 'a failed and a successful transfer of leadership', async () => {
+      // The button disappears soon after the leader has stopped, so the click comes first.
+      const release = await app.holdCall('handOver');
+      await app.get('hand-over').click();
+      await app.get('hand-over-outcome').getByRole('status').waitFor();
+      await app.screenshot(`${screens}-handing-over`);
+      ana.child.kill('SIGSTOP');
+      try {
+        await release();
+        await app.get('hand-over-outcome').getByRole('alert').waitFor();
+        await check('hand-over-failed');
+      } finally {
+        ana.child.kill('SIGCONT');
+      }
+      await ana.until(
+        'both members are connected',
+        ({ cluster }) => cluster?.writable === true && cluster.reachable === 2,
+      );
+      // Fails until the leader knows that both members are connected.
+      await vi.waitFor(() => ana.call('handOver', { to: idOf(ana) }), { timeout: 60_000 });
+      await app.handOverTo(app.page.locator('[data-testid=member-card][data-self=true]'));
+      await check('handed-over');
+    });
 
-  it('a deletion that the person undoes, and the bin', async () => {
-    const deleteNote = async (): Promise<void> => {
+    await step('the confirmations before the leader leaves or is removed', async () => {
+      await app.get('leave-button').click();
+      await app.get('confirm-dialog').waitFor();
+      await check('leave');
+      await app.page.keyboard.press('Escape');
+      await app.handOverTo(app.page.locator('[data-testid=member-card][data-self=false]'));
+      await app.get('remove-member').click();
+      await app.get('confirm-dialog').waitFor();
+      await check('remove-leader');
+      await app.page.keyboard.press('Escape');
+    });
+
+    await step('settings', async () => {
+      await app.get('nav-settings').click();
+      await app.get('language-select').waitFor();
+      await check('settings');
+    });
+
+    await step('a saved backup, and the confirmation before an import', async () => {
+      await app.chooseInDialogs(desktop.file('own.raftpad'));
+      await app.get('save-backup').click();
+      await app.get('backup-outcome').filter({ hasText: 'own.raftpad' }).waitFor();
+      await app.get('backup-outcome').scrollIntoViewIfNeeded();
+      await check('backup-saved');
+      await app.chooseInDialogs(desktop.file('camp.raftpad'));
+      await app.get('import-backup').click();
+      await app.get('backup-facts').waitFor();
+      await check('import');
+      await app.page.keyboard.press('Escape');
+    });
+
+    await step('an open note that another laptop deletes, in the smallest window', async () => {
       await app.openNote('实验记录 · 第三组');
-      await app.page.locator('article').getByTestId('menu-button').last().click();
-      await app.get('delete-note').click();
-    };
-    await deleteNote();
-    await app.get('toast-action').click();
-    await app.get('editor').filter({ hasText: 'Restored.' }).waitFor();
-    await deleteNote();
-    await app.get('nav-bin').click();
-    await app.get('bin-item').waitFor();
-    await check('small-bin');
-    await app.get('restore-note').press('Enter');
-    await app.get('bin-item').waitFor({ state: 'detached' });
-    await app.openNote('实验记录 · 第三组');
-    await app.untilPersisted(' Restored.');
-  });
+      await app.resize(900, 600);
+      await check('small-note');
+      const [line] = (await ana.call('notes.list', {})).notes;
+      await ana.call('notes.delete', { note: line?.note ?? '' });
+      await app.get('note-gone').waitFor();
+      await check('small-note-gone');
+      await app.get('restore-open').click();
+      await app.get('note-gone').waitFor({ state: 'detached' });
+      await app.type(' Restored.');
+      await app.untilPersisted(' Restored.');
+      await app.get('nav-cluster').click();
+      await check('small-cluster');
+    });
 
-  it('the removal of this laptop', async () => {
-    const self = ana.status.cluster?.members.find((member) => !member.self);
-    await ana.call('remove', { members: [self?.member ?? ''] });
-    await app.get('removed').waitFor();
-    await check('small-removed');
-    await app.get('put-away').click();
-  });
+    await step('a deletion that the person undoes, and the bin', async () => {
+      const deleteNote = async (): Promise<void> => {
+        await app.openNote('实验记录 · 第三组');
+        await app.page.locator('article').getByTestId('menu-button').last().click();
+        await app.get('delete-note').click();
+      };
+      await deleteNote();
+      await app.get('toast-action').click();
+      await app.get('editor').filter({ hasText: 'Restored.' }).waitFor();
+      await deleteNote();
+      await app.get('nav-bin').click();
+      await app.get('bin-item').waitFor();
+      await check('small-bin');
+      await app.get('restore-note').press('Enter');
+      await app.get('bin-item').waitFor({ state: 'detached' });
+      await app.openNote('实验记录 · 第三组');
+      await app.untilPersisted(' Restored.');
+    });
 
-  it('a lost majority, and leaving without it', async () => {
-    await requestJoin();
-    await ana.call('approve', { members: [appId()] });
-    await app.get('nav-cluster').click();
-    await ana.until('both vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
-    await ana.end('SIGKILL');
-    await app.page.locator('[data-testid=member-card][data-self=true]:not([data-role=follower])').waitFor();
-    await check('small-no-majority');
-    await app.get('leave-button').click();
-    const confirm = app.get('confirm-button');
-    const label = await confirm.innerText();
-    await confirm.click();
-    // After a timeout, the dialog offers to leave without telling the others.
-    await confirm
-      .filter({ hasNotText: new RegExp(`^\\s*${label}\\s*$`) })
-      .and(app.page.locator(':enabled'))
-      .waitFor();
-    await check('small-leave-anyway');
-    await confirm.click();
-    await app.get('welcome').waitFor();
+    await step('the removal of this laptop', async () => {
+      const self = ana.status.cluster?.members.find((member) => !member.self);
+      await ana.call('remove', { members: [self?.member ?? ''] });
+      await app.get('removed').waitFor();
+      await check('small-removed');
+      await app.get('put-away').click();
+    });
+
+    await step('a lost majority, and leaving without it', async () => {
+      await requestJoin();
+      await ana.call('approve', { members: [appId()] });
+      await app.get('nav-cluster').click();
+      await ana.until('both vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
+      await ana.end('SIGKILL');
+      await app.page.locator('[data-testid=member-card][data-self=true]:not([data-role=follower])').waitFor();
+      await check('small-no-majority');
+      await app.get('leave-button').click();
+      const confirm = app.get('confirm-button');
+      const label = await confirm.innerText();
+      await confirm.click();
+      // After a timeout, the dialog offers to leave without telling the others.
+      await confirm
+        .filter({ hasNotText: new RegExp(`^\\s*${label}\\s*$`) })
+        .and(app.page.locator(':enabled'))
+        .waitFor();
+      await check('small-leave-anyway');
+      await confirm.click();
+      await app.get('welcome').waitFor();
+    });
   });
 });

@@ -1,10 +1,10 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const paragraph = 'Check the tents for holes and count the pegs.';
 
-/** The main use, with real apps that find each other by mDNS. Each test continues where the last one ended. */
+/** The main use, with real apps that find each other by mDNS. */
 describe('three apps on one network share a note', { tags: 'linux' }, () => {
   const desktop = setUpDesktop();
   let ana: DesktopApp;
@@ -18,13 +18,6 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
       DesktopApp,
       DesktopApp,
     ];
-  });
-
-  const allShow = async (apps: readonly DesktopApp[], text: string): Promise<void> => {
-    await Promise.all(apps.map((app) => app.untilText(text)));
-  };
-
-  it('two laptops find the cluster of a third, and join after approval', async () => {
     await ana.screenshot('welcome');
     await ana.createCluster('Field team', 'Ana’s laptop');
     await bo.requestJoinNearby('Field team', 'Bo’s ThinkPad');
@@ -36,6 +29,34 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     await chen.requestJoinNearby('Field team', 'Chen’s Air');
     await ana.approve('Chen’s Air');
     await chen.get('sidebar').waitFor();
+  });
+
+  beforeEach(async () => {
+    await Promise.all(
+      all()
+        .filter((app) => !app.isRunning)
+        .map((app) => app.start()),
+    );
+    for (const app of all()) await app.untilHere(3, 3);
+  });
+
+  const allShow = async (apps: readonly DesktopApp[], text: string): Promise<void> => {
+    await Promise.all(apps.map((app) => app.untilText(text)));
+  };
+
+  /** Opens a new note with this text in all apps. */
+  async function share(title: string, text = paragraph): Promise<void> {
+    await ana.createNote(title);
+    await ana.insert(text);
+    for (const app of [bo, chen]) {
+      await app.openNote(title);
+      await expect.poll(() => app.get('note-title').inputValue()).toBe(title);
+    }
+    await allShow(all(), text);
+    await ana.untilSaved();
+  }
+
+  it('each lists the laptops that found the cluster and joined after approval', async () => {
     for (const app of all()) {
       await app.get('nav-cluster').click();
       await app.page.locator('[data-testid=member-card]').nth(2).waitFor();
@@ -59,10 +80,10 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
   });
 
   it('three people who type into the same paragraph get the same text', async () => {
+    await share('Paragraph note');
     const words = { ana: ' alpha'.repeat(12), bo: ' beta'.repeat(12), chen: ' gamma'.repeat(12) };
     await Promise.all([ana.type(words.ana), bo.type(words.bo), chen.type(words.chen)]);
-    const length =
-      `${paragraph} Bo was here. Chen too.`.length + words.ana.length + words.bo.length + words.chen.length;
+    const length = paragraph.length + words.ana.length + words.bo.length + words.chen.length;
     for (const app of all()) {
       await app.until(
         'all was typed',
@@ -75,16 +96,11 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     expect(third).toBe(first);
     // No word is lost, duplicated or split.
     const wordsOf = (text: string): string[] => text.split(' ').sort();
-    expect(wordsOf(first ?? '')).toEqual(
-      wordsOf(`${paragraph} Bo was here. Chen too.${words.ana}${words.bo}${words.chen}`),
-    );
+    expect(wordsOf(first ?? '')).toEqual(wordsOf(`${paragraph}${words.ana}${words.bo}${words.chen}`));
   });
 
   it('two people who add list items at the same time do not split each other’s item', async () => {
-    await ana.createNote('Packing list');
-    for (const app of [ana, bo]) await app.openNote('Packing list');
-    await ana.type('- [ ] tents');
-    await allShow([ana, bo], '- [ ] tents');
+    await share('Packing list', '- [ ] tents');
     for (const app of [ana, bo]) {
       await app.get('editor').click();
       await app.page.keyboard.press('ControlOrMeta+End');
@@ -106,16 +122,17 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
   });
 
   it('a task that two people tick at the same time is ticked once', async () => {
+    await share('Tasks note', '- [ ] tents\n- [ ] pegs');
     const before = await ana.text();
     // Both windows are blocked until the same moment, so neither can show the other's tick before its own click.
     const clickAtMs = Date.now() + 1_000;
     const click = `while (Date.now() < ${clickAtMs}); document.querySelector('[data-testid=editor] input').click()`;
     await Promise.all([ana, bo].map(({ page }) => page.evaluate(click)));
     await allShow([ana, bo], before.replace('- [ ] tents', '- [x] tents'));
-    for (const app of all()) await app.openNote('Field trip checklist');
   });
 
   it('a space at the start of a wrapped line does not become a line break', async () => {
+    await share('Wrapped note');
     const before = await ana.text();
     await ana.page.evaluate(`(() => {
       window.inputs = [];
@@ -130,6 +147,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
   });
 
   it('undo reverts only edits of the same person', async () => {
+    await share('Undo note');
     const before = await ana.text();
     await ana.insert(' MINE');
     await allShow(all(), `${before} MINE`);
@@ -141,6 +159,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
   });
 
   it('after the leader is killed, the others accept edits, and the old leader catches up later', async () => {
+    await share('Leader note');
     const leader = await leaderAmong(all());
     const [first, second] = all().filter((app) => app !== leader) as [DesktopApp, DesktopApp];
     const text = `${await first.text()} Without the leader.`;
@@ -151,18 +170,18 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     await first.get('nav-cluster').click();
     await first.screenshot('cluster-one-away');
     await leader.start();
-    await leader.openNote('Field trip checklist');
+    await leader.openNote('Leader note');
     await leader.untilText(text);
-    await first.openNote('Field trip checklist');
     await first.untilHere(3, 3);
   });
 
   it('notes, names and members are the same after all apps are restarted', async () => {
+    await share('Restart note');
     const before = await ana.text();
     await Promise.all(all().map((app) => app.close()));
     await Promise.all(all().map((app) => app.start()));
     for (const app of all()) {
-      await app.openNote('Field trip checklist');
+      await app.openNote('Restart note');
       await app.untilText(before);
       await app.get('nav-cluster').click();
       for (const name of ['Ana’s laptop', 'Bo’s ThinkPad', 'Chen’s Air']) {
@@ -174,7 +193,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
   });
 
   it('one of three laptops can write alone, and its edits are committed when a second one returns', async () => {
-    for (const app of all()) await app.openNote('Field trip checklist');
+    await share('Alone note');
     const before = await chen.text();
     await Promise.all([ana.kill(), bo.kill()]);
     await chen.untilHere(1, 3);
@@ -186,11 +205,11 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     // Uncommitted edits also survive a restart.
     await chen.close();
     await chen.start();
-    await chen.openNote('Field trip checklist');
+    await chen.openNote('Alone note');
     await chen.untilText(`${before} Typed alone.`);
 
     await bo.start();
-    await bo.openNote('Field trip checklist');
+    await bo.openNote('Alone note');
     await bo.untilText(`${before} Typed alone.`);
     await chen.untilSaved();
   });
@@ -199,6 +218,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     'the window shows that its member was killed, and keeps text that is typed until the member runs again',
     { tags: 'electron' },
     async () => {
+      await share('Member note');
       const before = await chen.text();
       process.kill(chen.memberPid()!, 'SIGKILL');
       await chen.get('process-banner').waitFor();

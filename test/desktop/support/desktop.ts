@@ -134,6 +134,12 @@ export class DesktopApp {
     await promisify(execFile)(executable, [...args, ...more], { env });
   }
 
+  /** Loads the page again, so that it has no open screen or dialog of an earlier test. */
+  async reload(): Promise<void> {
+    await this.page.reload();
+    await this.page.locator('main').first().waitFor();
+  }
+
   /** Changes the size of the page in the window. */
   async resize(width: number, height: number): Promise<void> {
     if (this.#running.browser !== undefined) await this.page.setViewportSize({ width, height });
