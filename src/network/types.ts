@@ -155,7 +155,12 @@ export type PeerFrame =
    * Sent when a raft stream opens and when the disk changes. `takesDrafts` holds until the stream ends. It is part of this frame
    * because earlier releases skip an unknown field, but reset the stream at an unknown frame.
    */
-  | { readonly type: 'condition'; readonly disk: DiskState; readonly takesDrafts?: true }
+  | {
+      readonly type: 'condition';
+      readonly disk: DiskState;
+      readonly takesDrafts?: true;
+      readonly inviteAges?: readonly InviteAge[];
+    }
   /** The next bytes of a message about drafts. */
   | { readonly type: 'draft-part'; readonly data: Uint8Array; readonly isLast: boolean }
   /** The sender has read so many more bytes of such parts. */
@@ -233,6 +238,12 @@ export type JoinAnswer =
   | { readonly type: 'unavailable'; readonly reason: 'other-epoch' }
   /** Answers a repair only: the sender of the request is no longer a member. `by` is empty if nobody knows it any more. */
   | Removed;
+
+/** The time since an open invite was created. `invite`: 32 hexadecimal digits. */
+export interface InviteAge {
+  readonly invite: string;
+  readonly ageMs: number;
+}
 
 /** Everything in an invite link. The names are not verified. */
 export interface Invitation {

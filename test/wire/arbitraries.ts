@@ -234,7 +234,14 @@ export const peerFrame: fc.Arbitrary<PeerFrame> = fc.oneof(
     removed: fc.array(note),
   }),
   fc.record(
-    { type: fc.constant('condition'), disk: fc.constantFrom('ok', 'low', 'full'), takesDrafts: fc.constant(true) },
+    {
+      type: fc.constant('condition'),
+      disk: fc.constantFrom('ok', 'low', 'full'),
+      takesDrafts: fc.constant(true),
+      inviteAges: fc.array(fc.record({ invite: fc.stringMatching(/^[0-9a-f]{32}$/), ageMs: fc.nat() }), {
+        minLength: 1,
+      }),
+    },
     { requiredKeys: ['type', 'disk'] },
   ),
   fc.record({ type: fc.constant('draft-part'), data: fc.uint8Array({ minLength: 1 }), isLast: fc.boolean() }),

@@ -1,4 +1,5 @@
 import type { Network } from '../../network/network.ts';
+import type { PeerFrame } from '../../network/types.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { Raft } from '../../raft/raft.ts';
 import { lanTiming } from '../../raft/types.ts';
@@ -6,6 +7,7 @@ import { backgroundDelay, type LaptopClock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { Admissions } from './membership/admissions.ts';
 import { Invitations } from './membership/joining/invitations.ts';
+import { InviteAges, type AgesFile } from './membership/joining/invite-ages.ts';
 import type { AttachmentStore } from './images/attachment-store.ts';
 import { Divergence, type DigestPolicy, type WrongDigest } from './divergence/divergence.ts';
 import { Quarantine } from './divergence/quarantine.ts';
@@ -55,6 +57,7 @@ export interface ClusterOptions {
   readonly metrics: MemberMetrics;
   readonly attachments: AttachmentStore;
   readonly found: FoundFolder;
+  readonly agesFile: AgesFile;
   /** The present name of this laptop. */
   readonly ownName: () => string;
   readonly snapshots: SnapshotPolicy;
@@ -112,8 +115,10 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
 
   const recovery = new MajorityRecovery(shared);
   const admissions = new Admissions({ ...shared, recovery });
+  const inviteAges = new InviteAges(clock, notes, options.agesFile);
   const invitations = new Invitations({
     ...shared,
+    ages: inviteAges,
     clusterId: identity.id,
     approvals: admissions.approvals,
     guests: admissions.guests,
@@ -155,6 +160,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     recovery,
     admissions,
     invitations,
+    inviteAges,
     snapshots,
     divergence,
     quarantine: new Quarantine({ clock, consensus, divergence, snapshots, connected, network }),
@@ -206,17 +212,27 @@ export function connectParts(parts: ClusterParts): void {
     for (const note of documents.waitingNotes()) parts.noteListChanges.changed(note);
     events.updateStatus();
   });
+  parts.inviteAges.corrected.listen(() => {
+    parts.connected.broadcast(conditionFrame(parts));
+    parts.invitations.changed();
+    events.updateStatus();
+  });
   documents.opened.listen((note) => parts.mends.watch(note));
   documents.noteChanged.listen((note) => parts.presence.draftChanged(note));
   parts.noteListChanges.reported.listen((change) => parts.memberEvents.noteListChanged.emit(change));
 }
 
 /** Runs after the committed entries are applied. */
-export function startParts({ noteListChanges, directory, disk, images }: ClusterParts): void {
+export function startParts({ noteListChanges, directory, invitations, disk, images }: ClusterParts): void {
   noteListChanges.replaced();
   directory.introduceSelf();
+  invitations.changed();
   disk.start();
   images.start();
+}
+
+export function conditionFrame({ disk, inviteAges }: ClusterParts): PeerFrame {
+  return { type: 'condition', disk: disk.status().state, inviteAges: inviteAges.ofOpenInvites() };
 }
 
 /** To be called when the leader or a connection has changed. */
@@ -238,6 +254,7 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
   for (const part of [parts.mends, documents, presence, images]) part.stop();
   await snapshots.stop();
   for (const part of [noteListChanges, search, logChanges]) part.stop();
+  await parts.inviteAges.stop();
   await parts.attachments.close();
   await documents.stopped();
   await parts.outbox.close();

@@ -193,6 +193,7 @@ export class LogApplier implements Replica {
     this.#parts.presence.snapshotInstalled();
     this.#parts.images.configured(snapshot.configuration);
     admissions.snapshotInstalled(snapshot);
+    this.#parts.invitations.changed();
     this.#parts.directory.completeIntroduction();
     this.#parts.noteListChanges.replaced();
     this.#parts.logChanges.ask();

@@ -2,7 +2,7 @@ import type { PeerFrame } from '../../network/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { Emitter } from '../shared/emitter.ts';
-import { checkLeader, type ClusterParts } from './cluster-parts.ts';
+import { checkLeader, conditionFrame, type ClusterParts } from './cluster-parts.ts';
 
 /** Another member knows a later start of this laptop than the data directory does. */
 export interface RestoredDirectory {
@@ -24,26 +24,15 @@ export class PeerProtocol {
   }
 
   connected(peer: MemberId): void {
-    const {
-      connected,
-      absences,
-      starts,
-      network,
-      admissions,
-      disk,
-      consensus,
-      presence,
-      progress,
-      quarantine,
-      events,
-    } = this.#parts;
+    const { connected, absences, starts, network, admissions, consensus, presence, progress, quarantine, events } =
+      this.#parts;
     if (events.isOver) return;
     connected.add(peer);
     absences.connected(peer);
     // This frame must arrive before any consensus message: see `StartCounters`.
     network.send(peer, { type: 'start-known', latest: starts.latestOf(peer), isPair: this.#isPairWith(peer) });
     admissions.peerConnected(peer);
-    network.send(peer, { type: 'condition', disk: disk.status().state });
+    network.send(peer, conditionFrame(this.#parts));
     presence.connected(peer);
     this.#parts.images.holders.connected(peer);
     consensus.input({ type: 'peer-connected', peer });
@@ -96,6 +85,7 @@ export class PeerProtocol {
         return streams.changed.emit();
       case 'condition':
         diskQuorum.received(from, frame.disk);
+        this.#parts.inviteAges.heard(frame.inviteAges ?? []);
         if (frame.takesDrafts === true) this.#parts.draftLinks.offered(from);
         return events.updateStatus();
       case 'draft-part':

@@ -11,8 +11,10 @@ import type { DigestPolicy } from '../cluster/divergence/divergence.ts';
 import { messageOf } from '../errors.ts';
 import type { MemberMetrics } from '../monitoring/metrics/member-metrics.ts';
 import type { ClusterIdentity } from '../cluster/membership/peers/member-directory.ts';
+import type { SavedAges } from '../cluster/membership/joining/invite-ages.ts';
+import type { Newcomer } from '../cluster/membership/peers/newcomers.ts';
 import type { ReadOnlyNotes } from './repair/read-only-notes.ts';
-import { SavedNewcomers } from './saved-newcomers.ts';
+import { ClusterFile, inviteAgesFile, newcomersFile } from './cluster-file.ts';
 import { Emitter, Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
@@ -59,14 +61,16 @@ export class CurrentCluster {
 
   readonly #parts: MemberParts;
   readonly #policies: ClusterPolicies;
-  readonly #savedNewcomers: SavedNewcomers;
+  readonly #savedNewcomers: ClusterFile<{ readonly newcomers: readonly Newcomer[] }>;
+  readonly #savedAges: ClusterFile<SavedAges>;
   #cluster: Cluster | null = null;
   #memberThrottle: Throttle | null = null;
 
   constructor(parts: MemberParts, policies: ClusterPolicies) {
     this.#parts = parts;
     this.#policies = policies;
-    this.#savedNewcomers = new SavedNewcomers(parts.directory);
+    this.#savedNewcomers = new ClusterFile(parts.directory, newcomersFile);
+    this.#savedAges = new ClusterFile(parts.directory, inviteAgesFile);
   }
 
   get cluster(): Cluster | null {
@@ -92,6 +96,10 @@ export class CurrentCluster {
       metrics,
       found: { texts: foundTextStore, directory },
       attachments: new AttachmentStore(directory.attachmentsPath, directory.files, clock),
+      agesFile: {
+        saved: await this.#savedAges.read(identity.id),
+        save: (ages: SavedAges) => this.#savedAges.save(identity.id, ages),
+      },
       ownName: () => record.file.name,
       isRepair: repair !== undefined,
       diverged,
@@ -112,8 +120,11 @@ export class CurrentCluster {
     this.#cluster = cluster;
     cluster.start();
     const { newcomers } = cluster.parts;
-    newcomers.restore(savedNewcomers);
-    newcomers.changed.listen(() => this.#savedNewcomers.save(identity.id, newcomers.all()));
+    newcomers.restore(savedNewcomers?.newcomers ?? []);
+    newcomers.changed.listen(() => {
+      const all = newcomers.all();
+      void this.#savedNewcomers.save(identity.id, all.length === 0 ? null : { newcomers: all });
+    });
     network.announce();
     events.updateStatus();
     for (const { what, keptIn } of cluster.setAside) events.notice({ type: 'set-aside', what, keptIn });

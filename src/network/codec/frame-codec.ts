@@ -5,6 +5,7 @@
 import type { LogIndex } from '../../raft/types.ts';
 import { DecodeError, decoding, known, required, text, texts, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
+import { conditionFromWire, conditionLimits, conditionToWire } from './condition-codec.ts';
 import { inverse, logIndex, maxMembers, memberId, termNumber } from './entry-codec.ts';
 import { imagesFromWire, imagesLimits, imagesToWire } from './images-codec.ts';
 import { messageFromWire, messageToWire } from './message-codec.ts';
@@ -68,13 +69,6 @@ export type JoinReply =
 
 // ------------------------------------------------------------------------------------------------------- raft stream
 
-const diskStates = {
-  ok: raftpad.DiskState.DISK_OK,
-  low: raftpad.DiskState.DISK_LOW,
-  full: raftpad.DiskState.DISK_FULL,
-} as const;
-const diskStateNames = inverse(diskStates);
-
 export function encodePeerFrame(frame: PeerFrame): Uint8Array {
   return raftpad.PeerFrame.encode(peerFrameToWire(frame));
 }
@@ -105,7 +99,7 @@ function peerFrameToWire(frame: PeerFrame): raftpad.PeerFrame {
     case 'started':
       return { started: frame.start };
     case 'condition':
-      return { condition: { disk: diskStates[frame.disk], ...takesDrafts(frame) } };
+      return { condition: conditionToWire(frame) };
     case 'draft-part':
       return { draftPart: { data: frame.data, isLast: frame.isLast } };
     case 'draft-receipt':
@@ -121,6 +115,7 @@ function peerFrameToWire(frame: PeerFrame): raftpad.PeerFrame {
 
 const knownMembersLimits = { members: maxMembers, members$: { addresses: fieldLimits.addresses } };
 const peerFrameLimits = {
+  condition: conditionLimits,
   raft: { propose: { commands: fieldLimits.commands } },
   joinAsked: { addresses: fieldLimits.addresses },
   progress: { matches: maxMembers },
@@ -154,10 +149,7 @@ export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
       return { type: 'start-known', latest: latest === undefined ? null : startFromWire(latest), isPair };
     }
     if (wire.started) return { type: 'started', start: startFromWire(wire.started) };
-    if (wire.condition) {
-      const disk = known(diskStateNames, wire.condition.disk, 'condition.disk');
-      return { type: 'condition', disk, ...takesDrafts(wire.condition) };
-    }
+    if (wire.condition) return conditionFromWire(wire.condition);
     if (wire.draftPart) return { type: 'draft-part', ...draftPartFromWire(wire.draftPart) };
     if (wire.draftReceipt) return { type: 'draft-receipt', size: wholeNumber(wire.draftReceipt.size, 'receipt.size') };
     if (wire.images) return imagesFromWire(wire.images);
@@ -169,9 +161,6 @@ export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
   });
 }
 
-function takesDrafts(condition: { readonly takesDrafts?: boolean }): { takesDrafts?: true } {
-  return condition.takesDrafts === true ? { takesDrafts: true } : {};
-}
 function draftPartFromWire(wire: raftpad.DraftPart): { data: Uint8Array; isLast: boolean } {
   const data = required(wire.data, 'part.data');
   if (data.byteLength === 0 || data.byteLength > networkLimits.draftPartBytes)

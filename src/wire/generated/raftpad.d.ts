@@ -734,8 +734,18 @@ export declare namespace raftpad {
     interface Condition {
         disk?: raftpad.DiskState;
         takesDrafts?: boolean;
+        inviteAges: raftpad.Condition.InviteAge[];
     }
     namespace Condition {
+        interface InviteAge {
+            invite?: Uint8Array;
+            ageMs?: number;
+        }
+        namespace InviteAge {
+            const codec: () => Codec<InviteAge>;
+            function encode(obj: Partial<InviteAge>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<InviteAge>): InviteAge;
+        }
         const codec: () => Codec<Condition>;
         function encode(obj: Partial<Condition>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Condition>): Condition;
@@ -1289,6 +1299,7 @@ export declare namespace raftpad {
         beginRevision?: raftpad.BeginRevision;
         mergeNote?: raftpad.MergeNote;
         updateLinks?: raftpad.UpdateLinks;
+        withholdLines?: raftpad.WithholdLines;
     }
     namespace Command {
         const codec: () => Codec<Command>;
@@ -1498,6 +1509,17 @@ export declare namespace raftpad {
         const codec: () => Codec<EndInvite>;
         function encode(obj: Partial<EndInvite>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<EndInvite>): EndInvite;
+    }
+    interface WithholdLines {
+        note?: string;
+        title?: string;
+        names: string[];
+        text?: string;
+    }
+    namespace WithholdLines {
+        const codec: () => Codec<WithholdLines>;
+        function encode(obj: Partial<WithholdLines>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<WithholdLines>): WithholdLines;
     }
     interface DigestMark {
     }

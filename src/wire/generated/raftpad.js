@@ -5833,6 +5833,60 @@ export var raftpad;
     })(StartKnown = raftpad.StartKnown || (raftpad.StartKnown = {}));
     let Condition;
     (function (Condition) {
+        let InviteAge;
+        (function (InviteAge) {
+            let _codec;
+            InviteAge.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.invite != null) {
+                            w.uint32(10);
+                            w.bytes(obj.invite);
+                        }
+                        if (obj.ageMs != null) {
+                            w.uint32(16);
+                            w.uint64Number(obj.ageMs);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.invite = reader.bytes();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.ageMs = reader.uint64Number();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, InviteAge.codec());
+            }
+            InviteAge.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, InviteAge.codec(), opts);
+            }
+            InviteAge.decode = decode;
+        })(InviteAge = Condition.InviteAge || (Condition.InviteAge = {}));
         let _codec;
         Condition.codec = () => {
             if (_codec == null) {
@@ -5848,11 +5902,19 @@ export var raftpad;
                         w.uint32(16);
                         w.bool(obj.takesDrafts);
                     }
+                    if (obj.inviteAges != null && obj.inviteAges.length > 0) {
+                        for (const value of obj.inviteAges) {
+                            w.uint32(26);
+                            raftpad.Condition.InviteAge.codec().encode(value, w);
+                        }
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
                 }, (reader, length, opts = {}) => {
-                    const obj = {};
+                    const obj = {
+                        inviteAges: []
+                    };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
                         const tag = reader.uint32();
@@ -5863,6 +5925,15 @@ export var raftpad;
                             }
                             case 2: {
                                 obj.takesDrafts = reader.bool();
+                                break;
+                            }
+                            case 3: {
+                                if (opts.limits?.inviteAges != null && obj.inviteAges.length === opts.limits.inviteAges) {
+                                    throw new MaxLengthError('Decode error - repeated field "inviteAges" had too many elements');
+                                }
+                                obj.inviteAges.push(raftpad.Condition.InviteAge.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.inviteAges$
+                                }));
                                 break;
                             }
                             default: {
@@ -9736,7 +9807,30 @@ export var raftpad;
                         w.fork();
                     }
                     obj = { ...obj };
+                    if (obj.withholdLines != null) {
+                        obj.updateLinks = undefined;
+                        obj.mergeNote = undefined;
+                        obj.beginRevision = undefined;
+                        obj.pinNote = undefined;
+                        obj.emptyBin = undefined;
+                        obj.restoreNote = undefined;
+                        obj.endInvite = undefined;
+                        obj.claimInvite = undefined;
+                        obj.createInvite = undefined;
+                        obj.raiseFeatureLevel = undefined;
+                        obj.digestReport = undefined;
+                        obj.digestMark = undefined;
+                        obj.nameCluster = undefined;
+                        obj.introduceMember = undefined;
+                        obj.compareAndSetRegister = undefined;
+                        obj.setRegister = undefined;
+                        obj.editNote = undefined;
+                        obj.deleteNote = undefined;
+                        obj.renameNote = undefined;
+                        obj.createNote = undefined;
+                    }
                     if (obj.updateLinks != null) {
+                        obj.withholdLines = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
@@ -9758,6 +9852,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.mergeNote != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.beginRevision = undefined;
                         obj.pinNote = undefined;
@@ -9779,6 +9874,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.beginRevision != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.pinNote = undefined;
@@ -9800,6 +9896,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.pinNote != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -9821,6 +9918,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.emptyBin != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -9842,6 +9940,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.restoreNote != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -9863,6 +9962,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.endInvite != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -9884,6 +9984,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.claimInvite != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -9905,6 +10006,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.createInvite != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -9926,6 +10028,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.raiseFeatureLevel != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -9947,6 +10050,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.digestReport != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -9968,6 +10072,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.digestMark != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -9989,6 +10094,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.nameCluster != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -10010,6 +10116,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.introduceMember != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -10031,6 +10138,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.compareAndSetRegister != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -10052,6 +10160,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.setRegister != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -10073,6 +10182,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.editNote != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -10094,6 +10204,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.deleteNote != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -10115,6 +10226,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.renameNote != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -10136,6 +10248,7 @@ export var raftpad;
                         obj.createNote = undefined;
                     }
                     if (obj.createNote != null) {
+                        obj.withholdLines = undefined;
                         obj.updateLinks = undefined;
                         obj.mergeNote = undefined;
                         obj.beginRevision = undefined;
@@ -10235,6 +10348,10 @@ export var raftpad;
                     if (obj.updateLinks != null) {
                         w.uint32(162);
                         raftpad.UpdateLinks.codec().encode(obj.updateLinks, w);
+                    }
+                    if (obj.withholdLines != null) {
+                        w.uint32(170);
+                        raftpad.WithholdLines.codec().encode(obj.withholdLines, w);
                     }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
@@ -10365,13 +10482,42 @@ export var raftpad;
                                 });
                                 break;
                             }
+                            case 21: {
+                                obj.withholdLines = raftpad.WithholdLines.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.withholdLines
+                                });
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
                             }
                         }
                     }
+                    if (obj.withholdLines != null) {
+                        delete obj.updateLinks;
+                        delete obj.mergeNote;
+                        delete obj.beginRevision;
+                        delete obj.pinNote;
+                        delete obj.emptyBin;
+                        delete obj.restoreNote;
+                        delete obj.endInvite;
+                        delete obj.claimInvite;
+                        delete obj.createInvite;
+                        delete obj.raiseFeatureLevel;
+                        delete obj.digestReport;
+                        delete obj.digestMark;
+                        delete obj.nameCluster;
+                        delete obj.introduceMember;
+                        delete obj.compareAndSetRegister;
+                        delete obj.setRegister;
+                        delete obj.editNote;
+                        delete obj.deleteNote;
+                        delete obj.renameNote;
+                        delete obj.createNote;
+                    }
                     if (obj.updateLinks != null) {
+                        delete obj.withholdLines;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
                         delete obj.pinNote;
@@ -10393,6 +10539,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.mergeNote != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.beginRevision;
                         delete obj.pinNote;
@@ -10414,6 +10561,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.beginRevision != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.pinNote;
@@ -10435,6 +10583,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.pinNote != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10456,6 +10605,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.emptyBin != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10477,6 +10627,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.restoreNote != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10498,6 +10649,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.endInvite != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10519,6 +10671,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.claimInvite != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10540,6 +10693,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.createInvite != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10561,6 +10715,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.raiseFeatureLevel != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10582,6 +10737,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.digestReport != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10603,6 +10759,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.digestMark != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10624,6 +10781,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.nameCluster != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10645,6 +10803,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.introduceMember != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10666,6 +10825,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.compareAndSetRegister != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10687,6 +10847,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.setRegister != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10708,6 +10869,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.editNote != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10729,6 +10891,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.deleteNote != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10750,6 +10913,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.renameNote != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -10771,6 +10935,7 @@ export var raftpad;
                         delete obj.createNote;
                     }
                     if (obj.createNote != null) {
+                        delete obj.withholdLines;
                         delete obj.updateLinks;
                         delete obj.mergeNote;
                         delete obj.beginRevision;
@@ -12122,6 +12287,83 @@ export var raftpad;
         }
         EndInvite.decode = decode;
     })(EndInvite = raftpad.EndInvite || (raftpad.EndInvite = {}));
+    let WithholdLines;
+    (function (WithholdLines) {
+        let _codec;
+        WithholdLines.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.note != null) {
+                        w.uint32(10);
+                        w.string(obj.note);
+                    }
+                    if (obj.title != null) {
+                        w.uint32(18);
+                        w.string(obj.title);
+                    }
+                    if (obj.names != null && obj.names.length > 0) {
+                        for (const value of obj.names) {
+                            w.uint32(26);
+                            w.string(value);
+                        }
+                    }
+                    if (obj.text != null) {
+                        w.uint32(34);
+                        w.string(obj.text);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        names: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.title = reader.string();
+                                break;
+                            }
+                            case 3: {
+                                if (opts.limits?.names != null && obj.names.length === opts.limits.names) {
+                                    throw new MaxLengthError('Decode error - repeated field "names" had too many elements');
+                                }
+                                obj.names.push(reader.string());
+                                break;
+                            }
+                            case 4: {
+                                obj.text = reader.string();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, WithholdLines.codec());
+        }
+        WithholdLines.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, WithholdLines.codec(), opts);
+        }
+        WithholdLines.decode = decode;
+    })(WithholdLines = raftpad.WithholdLines || (raftpad.WithholdLines = {}));
     let DigestMark;
     (function (DigestMark) {
         let _codec;

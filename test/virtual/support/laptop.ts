@@ -28,6 +28,8 @@ export class Laptop implements ProcessListener {
   readonly notices: Notice[] = [];
   /** The errors with which the member has halted. */
   readonly halts: Error[] = [];
+  /** The error of this laptop's date, from its next start on. */
+  dateErrorMs = 0;
   readonly #surroundings: Surroundings;
   readonly #random: Random;
   readonly #windows = new Map<string, NoteWindow>();
@@ -61,7 +63,7 @@ export class Laptop implements ProcessListener {
   async start(): Promise<void> {
     const { time, firstDateMs } = this.#surroundings;
     this.#log('starts');
-    const clock = new ProcessClock(time, firstDateMs);
+    const clock = new ProcessClock(time, firstDateMs + this.dateErrorMs);
     this.#clock = clock;
     const own = { name: this.name, clock, random: this.#random.fork(), disk: this.disk, listener: this };
     this.#process = await MemberProcess.start({ ...this.#surroundings, ...own });

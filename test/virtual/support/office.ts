@@ -94,6 +94,12 @@ export class Office {
     this.network = new MemoryNetwork(this.time, this.#random.fork(), this.trace);
   }
 
+  /** Starts the next laptop, which is in no group. Only `arrange` brings it into a room. */
+  async addLaptop(): Promise<Laptop> {
+    await this.#startLaptops([new Map()], workDateMs, { laptops: 1 });
+    return this.laptops.at(-1)!;
+  }
+
   /** Each argument is a room, with the first letters of its laptops: `arrange('AC', 'BD')`. Any other laptop is alone. */
   arrange(...rooms: readonly string[]): void {
     this.trace.add(`rooms: ${rooms.join(' | ')}`);
@@ -149,11 +155,11 @@ export class Office {
     const { snapshots = defaultSnapshotPolicy, awayMs = lanTiming.awayMs } = options;
     const { time, network, trace } = this;
     const surroundings = { time, firstDateMs, network, trace, snapshots, awayMs };
-    for (const [position, image] of images.entries()) {
+    for (const image of images) {
       const disk = await diskFrom(image, this.#random.fork().next);
-      this.laptops.push(new Laptop(names[position]!, disk, this.#random.fork(), surroundings));
+      this.laptops.push(new Laptop(names[this.laptops.length]!, disk, this.#random.fork(), surroundings));
     }
-    await time.finish(Promise.all(this.laptops.map((laptop) => laptop.start())));
+    await time.finish(Promise.all(this.laptops.slice(-images.length).map((laptop) => laptop.start())));
   }
 
   async #comeToRest(): Promise<void> {

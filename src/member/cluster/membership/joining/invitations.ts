@@ -6,6 +6,7 @@ import type { InvitedNewcomer, InviteRegistry, InviteRefusal, JoinAnswer } from 
 import { isOpen, type Invite } from '../../../../notes/state/invite-table.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { limits as notesLimits } from '../../../../notes/types.ts';
+import { isMember } from '../../../../raft/configuration.ts';
 import type { MemberId } from '../../../../raft/types.ts';
 import type { LaptopClock, Timer } from '../../../../system/clock.ts';
 import type { Randomness } from '../../../../system/randomness.ts';
@@ -16,6 +17,7 @@ import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { Guests } from './guests.ts';
+import type { InviteAges } from './invite-ages.ts';
 import type { JoinApprovals } from './join-approvals.ts';
 
 export interface InvitationsOptions {
@@ -24,6 +26,7 @@ export interface InvitationsOptions {
   readonly clusterId: string;
   readonly network: Pick<Network, 'self'>;
   readonly notes: NotesState;
+  readonly ages: Pick<InviteAges, 'update' | 'ageMs' | 'createdAtMs' | 'written'>;
   readonly consensus: Pick<Consensus, 'status' | 'run' | 'read' | 'change'>;
   readonly directory: Pick<MemberDirectory, 'clusterName' | 'members' | 'nameOf'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
@@ -43,21 +46,9 @@ const retryMs = 60_000;
 /** A member of an earlier level would let the first guest use up the invite. */
 const roomFeatureLevel = 2;
 
-/** When this member applied an invite. */
-interface Received {
-  readonly awakeMs: number;
-  readonly uptimeMs: number;
-  /** On this laptop's clock, for people only. */
-  readonly atMs: number;
-}
-
-/**
- * The invites of the cluster. They are in its log, so every member accepts them, even while the inviter is away. An invite
- * lasts for a duration, which each member measures itself. So a wrong clock on another laptop cannot end an invite early.
- */
+/** The invites of the cluster. They are in its log, so every member accepts them, even while the inviter is away. */
 export class Invitations implements InviteRegistry {
   readonly #options: InvitationsOptions;
-  readonly #received = new Map<string, Received>();
   readonly #arrivals: Arrivals;
   #timer: Timer | null = null;
 
@@ -66,19 +57,10 @@ export class Invitations implements InviteRegistry {
     this.#arrivals = new Arrivals(options.clock);
   }
 
-  /** To be called when the invites in the log have changed. After a restart, their durations begin anew. */
+  /** To be called when the invites in the log or their ages have changed. */
   changed(): void {
-    const open = this.#options.notes.invites().filter(isOpen);
-    for (const id of this.#received.keys()) if (this.#options.notes.invite(id) === null) this.#received.delete(id);
-    for (const { id } of open) {
-      if (this.#received.has(id)) continue;
-      this.#received.set(id, {
-        awakeMs: this.#options.clock.awakeMs(),
-        uptimeMs: this.#options.clock.uptimeMs(),
-        atMs: this.#options.clock.dateMs(),
-      });
-    }
-    this.#expireLater(open);
+    this.#options.ages.update();
+    this.#expireLater(this.#options.notes.invites().filter(isOpen));
   }
 
   stop(): void {
@@ -99,7 +81,7 @@ export class Invitations implements InviteRegistry {
       .map((invite): InviteLine => {
         const { state } = invite;
         const wasEnded = state.type === 'expired' || state.type === 'revoked';
-        const createdAtMs = this.#received.get(invite.id)?.atMs ?? null;
+        const createdAtMs = this.#options.ages.createdAtMs(invite.id);
         return {
           invite: invite.id,
           inviter: invite.inviter,
@@ -131,6 +113,7 @@ export class Invitations implements InviteRegistry {
       const most = notesLimits.openInvites;
       throw new ApiError('refused', `${most} invites are open already. Revoke one that you no longer need.`);
     }
+    await this.#options.ages.written();
     const [inviter, ...others] = directory.members();
     if (inviter === undefined) throw new Error('the directory has no entry for this laptop');
     const reachableFirst = [...others].sort(
@@ -235,7 +218,7 @@ export class Invitations implements InviteRegistry {
     return refused(lateEnd);
   }
 
-  /** Returns how an invite for a room has ended, or null. */
+  /** Returns how an unused invite has ended, or null. */
   #endOf(id: string): 'revoked' | 'expired' | null {
     const invite = this.#options.notes.invite(id);
     if (invite?.state.type === 'revoked') return 'revoked';
@@ -244,18 +227,23 @@ export class Invitations implements InviteRegistry {
 
   /** Reserves an invite for one laptop for this newcomer. Returns why that is not possible, or null. */
   async #claim(invite: Invite, newcomer: MemberId): Promise<InviteRefusal | null> {
-    const { configuration } = this.#options.consensus.status();
+    const { consensus, approvals } = this.#options;
+    const { configuration } = consensus.status();
+    const { state } = invite;
     // The newcomer may not have received its answer, so a learner may ask again. A laptop that was removed, or that already
     // had a vote, cannot return with its old invite.
-    const { state } = invite;
-    if (state.type === 'used' && state.member === newcomer && configuration.learners.includes(newcomer)) return null;
-    if (isOpen(invite) && this.#leftMs(invite) <= 0) return 'expired';
-    if (state.type === 'open' && !this.#options.approvals.hasRoomFor([newcomer])) return 'cluster-full';
-    const { outcome } = await this.#options.consensus.run(
-      { type: 'claim-invite', invite: invite.id, newcomer },
-      what,
-      stepTimeoutMs,
-    );
+    if (state.type === 'used')
+      return state.member === newcomer && configuration.learners.includes(newcomer) ? null : 'used';
+    const end = this.#endOf(invite.id);
+    if (end !== null) return end;
+    if (state.type === 'claimed' && state.member !== newcomer) return 'used';
+    if (state.type === 'open' && !approvals.hasRoomFor([newcomer])) return 'cluster-full';
+    if (state.type === 'open' && isMember(configuration, newcomer)) {
+      // The laptop has left without a majority, and has no log any more. Its removal would revoke an invite of its own.
+      if (invite.inviter === newcomer) return 'revoked';
+      await consensus.change([{ type: 'remove', member: newcomer }], stepTimeoutMs);
+    }
+    const { outcome } = await consensus.run({ type: 'claim-invite', invite: invite.id, newcomer }, what, stepTimeoutMs);
     if (outcome.type !== 'no-effect') return null;
     if (outcome.reason === 'invite-used') return 'used';
     return outcome.reason === 'invite-revoked' ? 'revoked' : 'expired';
@@ -264,15 +252,10 @@ export class Invitations implements InviteRegistry {
   // Expiry
 
   #leftMs({ id, durationMs }: Invite): number {
-    const received = this.#received.get(id);
-    if (received === undefined) return durationMs;
-    const awakeMs = this.#options.clock.awakeMs() - received.awakeMs;
-    // The uptime includes sleep, but some systems round it to seconds.
-    const upMs = this.#options.clock.uptimeMs() - received.uptimeMs - 1_000;
-    return durationMs - Math.max(awakeMs, upMs);
+    return durationMs - this.#options.ages.ageMs(id);
   }
 
-  /** Every member ends expired invites in the log. Otherwise a restart of one member would prolong them there. */
+  /** Every member ends expired invites in the log, because a member of an earlier release forgets their ages at each start. */
   #expireLater(open: readonly Invite[], soonestMs = 0): void {
     this.stop();
     if (open.length === 0) return;

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { InviteAges } from '../../../../../src/member/cluster/membership/joining/invite-ages.ts';
 import { Invitations } from '../../../../../src/member/cluster/membership/joining/invitations.ts';
 import { ApiError } from '../../../../../src/member/errors.ts';
 import { parseInviteLink } from '../../../../../src/network/invite/invite-link.ts';
@@ -41,6 +42,7 @@ class FakeCluster {
       random: systemRandomness,
       clusterId,
       notes: this.notes,
+      ages: new InviteAges(systemClock, this.notes, { saved: null, save: () => Promise.resolve() }),
       network: { self },
       directory: {
         clusterName: 'Field team',

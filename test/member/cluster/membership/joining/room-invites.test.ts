@@ -4,6 +4,7 @@ import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AdmissionRecord } from '../../../../../src/member/cluster/membership/joining/admission-record.ts';
 import { Guests } from '../../../../../src/member/cluster/membership/joining/guests.ts';
+import { InviteAges } from '../../../../../src/member/cluster/membership/joining/invite-ages.ts';
 import { Invitations } from '../../../../../src/member/cluster/membership/joining/invitations.ts';
 import {
   JoinApprovals,
@@ -90,6 +91,7 @@ function hostAt(featureLevel: number) {
     random: systemRandomness,
     clusterId,
     network: { self: host },
+    ages: new InviteAges(systemClock, notes, { saved: null, save: () => Promise.resolve() }),
     approvals,
     guests,
   });

@@ -1,0 +1,72 @@
+import { join } from 'node:path';
+import { z } from 'zod';
+import { asMemberId } from '../../raft/types.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
+import { readWhole } from '../../storage/files/file-layer.ts';
+import { messageOf } from '../errors.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
+
+/** The names of `Newcomers` outlast a restart, because the drafts with their lines do too. */
+export const newcomersFile = {
+  name: 'newcomers.json',
+  schema: z.object({
+    newcomers: z.array(z.object({ member: z.string().transform(asMemberId), name: z.string() })).readonly(),
+  }),
+};
+
+/** See `InviteAges`. */
+export const inviteAgesFile = {
+  name: 'invites.json',
+  schema: z.object({
+    dateMs: z.number(),
+    uptimeMs: z.number(),
+    ages: z.array(z.object({ invite: z.string(), ageMs: z.number().min(0) })).readonly(),
+  }),
+};
+
+/** A small JSON file with facts about one cluster that are not in its log. Other members can tell these facts again. */
+export class ClusterFile<Contents extends object> {
+  readonly #directory: Pick<DataDirectory, 'path' | 'files'>;
+  readonly #name: string;
+  readonly #schema: z.ZodType<Contents>;
+  readonly #writes = new SerialQueue();
+
+  constructor(
+    directory: Pick<DataDirectory, 'path' | 'files'>,
+    { name, schema }: { readonly name: string; readonly schema: z.ZodType<Contents> },
+  ) {
+    this.#directory = directory;
+    this.#name = name;
+    this.#schema = schema;
+  }
+
+  /** Null: the file is missing, unreadable, or about another cluster. */
+  async read(cluster: string): Promise<Contents | null> {
+    const { path, files } = this.#directory;
+    await this.written();
+    try {
+      await removeTemporaries(path, this.#name, files);
+      const json: unknown = JSON.parse(Buffer.from(await readWhole(join(path, this.#name), files)).toString('utf8'));
+      z.object({ cluster: z.literal(cluster) }).parse(json);
+      return this.#schema.parse(json);
+    } catch {
+      return null;
+    }
+  }
+
+  /** Null removes the file. A failure is only logged. */
+  async save(cluster: string, contents: Contents | null): Promise<void> {
+    const { path, files } = this.#directory;
+    const file = join(path, this.#name);
+    const bytes = Buffer.from(JSON.stringify({ cluster, ...contents }));
+    await this.#writes
+      .run(() => (contents === null ? files.removeTree(file) : writeFileDurably(file, bytes, files)))
+      .catch((error: unknown) => console.error(`raftpad: ${this.#name} could not be saved: ${messageOf(error)}`));
+  }
+
+  /** Resolves when all earlier calls of `save` have ended. */
+  written(): Promise<void> {
+    return this.#writes.run(() => Promise.resolve());
+  }
+}

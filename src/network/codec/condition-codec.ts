@@ -1,0 +1,41 @@
+/** Encodes and decodes the frame `condition`. */
+import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts';
+import { raftpad } from '../../wire/generated/raftpad.js';
+import type { InviteAge, PeerFrame } from '../types.ts';
+import { inverse } from './entry-codec.ts';
+
+type ConditionFrame = Extract<PeerFrame, { type: 'condition' }>;
+
+/** The log holds no more invites. */
+export const conditionLimits = { inviteAges: 200 };
+const inviteIdBytes = 16;
+
+const diskStates = {
+  ok: raftpad.DiskState.DISK_OK,
+  low: raftpad.DiskState.DISK_LOW,
+  full: raftpad.DiskState.DISK_FULL,
+} as const;
+const diskStateNames = inverse(diskStates);
+
+export function conditionToWire({ disk, takesDrafts, inviteAges = [] }: ConditionFrame): raftpad.Condition {
+  return {
+    disk: diskStates[disk],
+    ...(takesDrafts === true ? { takesDrafts } : {}),
+    inviteAges: inviteAges.map(({ invite, ageMs }) => ({ invite: Buffer.from(invite, 'hex'), ageMs })),
+  };
+}
+
+export function conditionFromWire({ disk, takesDrafts, inviteAges }: raftpad.Condition): ConditionFrame {
+  return {
+    type: 'condition',
+    disk: known(diskStateNames, disk, 'condition.disk'),
+    ...(takesDrafts === true ? { takesDrafts } : {}),
+    ...(inviteAges.length > 0 ? { inviteAges: inviteAges.map(ageFromWire) } : {}),
+  };
+}
+
+function ageFromWire({ invite, ageMs }: raftpad.Condition['inviteAges'][number]): InviteAge {
+  const id = required(invite, 'age.invite');
+  if (id.byteLength !== inviteIdBytes) throw new DecodeError('age.invite has the wrong length');
+  return { invite: Buffer.from(id).toString('hex'), ageMs: wholeNumber(ageMs, 'age.ageMs') };
+}

@@ -1,0 +1,34 @@
+import { afterEach, expect, it } from 'vitest';
+import { everyoneVotes, Laptops, leaderOf, type MemberProcess } from '../../support/harness.ts';
+import { notesOf, writeNote } from '../../support/notes.ts';
+
+const laptops = new Laptops();
+afterEach(() => laptops.close());
+
+it('a laptop that left while its cluster was away learns why old invites fail, and returns with a fresh one', async () => {
+  const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, MemberProcess, MemberProcess];
+  await writeNote(ana, 'Plan', 'tent');
+  const own = await chen.call('createInvite', {});
+  const expired = await ana.call('createInvite', { expiresInMs: 1_000 });
+  const revoked = await ana.call('createInvite', {});
+  await ana.call('revokeInvite', { invite: revoked.invite });
+  await ana.until('an invite has expired', ({ invites }) => invites.some(({ state }) => state === 'expired'));
+  await Promise.all([ana.end('SIGKILL'), bo.end('SIGKILL')]);
+  await chen.call('leave', { force: true, timeoutMs: 100 });
+  const team = [await laptops.restart(ana), await laptops.restart(bo)] as const;
+  await leaderOf([...team]);
+
+  const refusals = [
+    [expired, 'invite-expired'],
+    [revoked, 'invite-revoked'],
+    [own, 'invite-revoked'],
+  ] as const;
+  for (const [{ link }, code] of refusals)
+    await expect(chen.call('joinByInvite', { link })).rejects.toMatchObject({ code });
+  expect((await team[0].now()).cluster?.members).toHaveLength(3);
+
+  await chen.call('joinByInvite', { link: (await team[0].call('createInvite', {})).link });
+  await everyoneVotes([...team, chen]);
+  expect(await notesOf(chen)).toEqual([['Plan', 'tent']]);
+  expect((await team[0].now()).invites[0]).toMatchObject({ state: 'used', by: { name: 'Chen' } });
+});

@@ -1,0 +1,90 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { Office } from './support/office.ts';
+import type { Laptop } from './support/laptop.ts';
+
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
+
+let office: Office;
+afterEach(() => office.close());
+
+/** Ana, Bo and Chen are the group, and Dee holds the link. */
+async function groupAndStranger(): Promise<[Laptop, Laptop, Laptop, Laptop]> {
+  office = await Office.open({ laptops: 3 });
+  await office.addLaptop();
+  office.arrange('ABCD');
+  return office.laptops as [Laptop, Laptop, Laptop, Laptop];
+}
+
+const invite = (by: Laptop, room = false) =>
+  office.time.finish(by.call('createInvite', { expiresInMs: minuteMs, room }));
+
+function join(laptop: Laptop, link: string): Promise<string> {
+  const joined = laptop.call('joinByInvite', { link }).then(() => 'joined');
+  return office.time.finish(joined.catch((error: { code: string }) => error.code));
+}
+
+async function restart(laptops: readonly Laptop[], offMs: number): Promise<void> {
+  for (const laptop of laptops) laptop.cutPower();
+  await office.time.pass(offMs);
+  await office.time.finish(Promise.all(laptops.map((laptop) => laptop.start())));
+}
+
+const statusOf = (laptop: Laptop) => office.time.finish(laptop.call('status', {}));
+
+describe('the end of an invite', () => {
+  it.each([false, true])('comes on time while all laptops are off (for a room: %s)', async (room) => {
+    const [ana, bo, chen, dee] = await groupAndStranger();
+    const { link } = await invite(ana, room);
+    await restart([ana, bo, chen], 61_000);
+    expect(await join(dee, link)).toBe('invite-expired');
+  });
+
+  it('is not moved by laptops that restart in turn, or whose clocks differ', async () => {
+    const [ana, bo, chen, dee] = await groupAndStranger();
+    [bo.dateErrorMs, chen.dateErrorMs] = [5 * hourMs, -5 * hourMs];
+    await restart([bo, chen], 0);
+    const { link } = await invite(ana);
+    for (const laptop of [ana, bo, chen]) {
+      await office.time.pass(15_000);
+      await restart([laptop], 2_000);
+    }
+    await office.time.pass(3_000);
+    for (const laptop of [ana, bo, chen]) expect((await statusOf(laptop)).invites[0]?.state).toBe('open');
+    await office.time.pass(7_000);
+    expect(await join(dee, link)).toBe('invite-expired');
+  });
+
+  it('does not come early because of a restart', async () => {
+    const [ana, bo, chen, dee] = await groupAndStranger();
+    const { link, expiresAtMs } = await invite(ana);
+    await restart([ana, bo, chen], 30_000);
+    await office.time.pass(5_000);
+    expect(Math.abs((await statusOf(ana)).invites[0]!.expiresAtMs! - expiresAtMs)).toBeLessThan(1_000);
+    expect(await join(dee, link)).toBe('joined');
+  });
+
+  it('has come on a laptop whose clock was set back', async () => {
+    const [ana, bo, chen, dee] = await groupAndStranger();
+    const { link } = await invite(ana);
+    // The date has still moved forward since the last run.
+    for (const laptop of [ana, bo, chen]) laptop.dateErrorMs = -20_000;
+    await restart([ana, bo, chen], 30_000);
+    expect(await join(dee, link)).toBe('invite-expired');
+  });
+
+  it('is known to laptops that get the invite late, and outlast the inviter', async () => {
+    const [ana, bo, chen, dee] = await groupAndStranger();
+    office.arrange('AB');
+    await office.time.pass(5_000);
+    const { link } = await invite(ana, true);
+    await office.time.pass(40_000);
+    office.arrange('ABCD');
+    await office.time.pass(5_000);
+    expect(await join(dee, link)).toBe('joined');
+    await office.time.pass(3_000);
+    for (const laptop of [ana, bo]) laptop.cutPower();
+    await office.time.pass(13_000);
+    for (const laptop of [chen, dee]) expect((await statusOf(laptop)).invites[0]?.state).toBe('expired');
+  });
+});
