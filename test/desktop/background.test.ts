@@ -11,6 +11,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { appVersion } from '../../build/project.ts';
 import { askAt, everyoneVotes, idOf, type MemberProcess } from '../member/support/harness.ts';
 import { writeNote } from '../member/support/notes.ts';
+import { step, stepWith, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
 import { patienceMs, type DesktopApp } from './support/desktop.ts';
 import { killTree } from './support/processes.ts';
@@ -24,7 +25,6 @@ const written = {
 } as const;
 const patiently = { timeout: patienceMs };
 
-/** Each test continues where the last one ended. */
 describe('the app', () => {
   const desktop = setUpDesktop();
   let latestRelease = appVersion;
@@ -70,122 +70,127 @@ describe('the app', () => {
   });
   afterAll(() => void releasePage.close());
 
-  it('asks before its window closes, and then continues to vote without a window', async () => {
-    await app.closeWindow();
-    await app.get('background-question').waitFor();
-    await checkScreen(app, 'background-question');
-    await app.page.keyboard.press('Escape');
-    await app.get('background-question').waitFor({ state: 'detached' });
-    await app.closeWindow();
-    const closed = app.page.waitForEvent('close');
-    // An ordinary click can fail, because the window closes before Playwright gets the answer.
-    await app.get('answer-keep').evaluate((button: { click: () => void }) => void setTimeout(() => button.click()));
-    await closed;
-    await writeNote(boris, written.received.title, written.received.text);
-    await everyoneVotes([boris], 2);
-  });
-
-  it('announces a join request and a newer member without a window, and opens the window on a click', async () => {
-    await askAt(boris, chenxi);
-    await expect.poll(notified, patiently).toEqual(['Chenxi wants to join']);
-    await boris.call('approve', { members: [idOf(chenxi)] });
-    await expect.poll(notified, patiently).toEqual(['Chenxi wants to join', 'Raftpad 7.1.0 is available']);
-    await app.reopenWindow(() => notifications.evaluate((all) => all.at(-1)?.emit('click')));
-    await app.untilCommitted(written.received.text);
-    await app.get('update').filter({ hasText: 'Chenxi already uses it' }).waitFor();
-    await app.get('dismiss-update').click();
-    await app.get('update').waitFor({ state: 'detached' });
-  });
-
-  it('announces a newer version on the release page', async () => {
-    latestRelease = '7.2.0';
-    await app.get('nav-settings').click();
-    await app.get('check-for-updates').uncheck();
-    // The other systems would change the account of the person who runs the tests.
-    if (process.platform === 'linux') await app.get('start-at-login').check();
-    await app.get('check-for-updates').check();
-    await app.get('update').filter({ hasText: '7.2.0' }).waitFor();
-    await app.page.evaluate(`document.querySelector('section:has([data-testid=keep-running])').scrollIntoView()`);
-    await checkScreen(app, 'background-settings');
-  });
-
-  it('lists the licences of its packages', async () => {
-    await app.get('show-licences').click();
-    const licence = app.get('licence').filter({ hasText: '@codemirror/commands' });
-    await licence.click();
-    await licence.getByText('Permission is hereby granted').waitFor();
-    await checkScreen(app, 'licences');
-    await app.page.keyboard.press('Escape');
-  });
-
-  it('gives up its vote while the laptop sleeps', { tags: 'posix' }, async () => {
-    await everyoneVotes([boris], 3);
-    const pid = app.memberPid()!;
-    // The system freezes all processes as soon as the listeners return.
-    await app.electron.evaluate(({ powerMonitor }, member) => {
-      powerMonitor.emit('suspend');
-      process.kill(member, 'SIGSTOP');
-    }, pid);
-    await untilResting().finally(() => process.kill(pid, 'SIGCONT'));
-    await app.electron.evaluate(({ powerMonitor }) => powerMonitor.emit('resume'));
-    await everyoneVotes([boris], 3);
-  });
-
-  it('saves a report without any word that people wrote', async () => {
-    const client = await app.connectToMember();
-    const { link } = await client.call('createInvite', {});
-    client.close();
-    await app.electron.evaluate((_, secret) => console.error(`An error with ${secret}`), link);
-    await app.chooseInDialogs(desktop.file('report.json'));
-    await app.get('save-report').click();
-    await app.get('toast').filter({ hasText: 'report.json' }).waitFor();
-
-    const text = await readFile(desktop.file('report.json'), 'utf8');
-    expect(JSON.parse(text)).toMatchObject({
-      versions: { app: appVersion },
-      member: { status: { cluster: { reachable: 3 } } },
+  it('serves its group from the first closed window until the next login', story, async () => {
+    await step('asks before its window closes, and then continues to vote without a window', async () => {
+      await app.closeWindow();
+      await app.get('background-question').waitFor();
+      await checkScreen(app, 'background-question');
+      await app.page.keyboard.press('Escape');
+      await app.get('background-question').waitFor({ state: 'detached' });
+      await app.closeWindow();
+      const closed = app.page.waitForEvent('close');
+      // An ordinary click can fail, because the window closes before Playwright gets the answer.
+      await app.get('answer-keep').evaluate((button: { click: () => void }) => void setTimeout(() => button.click()));
+      await closed;
+      await writeNote(boris, written.received.title, written.received.text);
+      await everyoneVotes([boris], 2);
     });
-    for (const part of ['shell: An error with', 'member: raftpad: phase member', '"type": "group"'])
-      expect(text).toContain(part);
-    const { group, laptops, typed, received } = written;
-    const words = [group, ...laptops, ...Object.values(typed), ...Object.values(received)].join(' ').split(/[ ,]+/);
-    // Short words can be part of a random ID.
-    const searched = text.replace(/12D3[\w…]+/g, '').toLowerCase();
-    expect([...words, link.slice(-20)].filter((word) => searched.includes(word.toLowerCase()))).toEqual([]);
-  });
 
-  it('names a process that was killed', async () => {
-    process.kill(app.memberPid()!, 'SIGKILL');
-    await expect.poll(log, patiently).toMatch(/The process Raftpad member was killed.*is running/s);
-    await everyoneVotes([boris], 3);
-  });
-
-  it('does not ask again, and gives up its vote before the system shuts down', async () => {
-    await Promise.all([app.page.waitForEvent('close'), app.closeWindow()]);
-    await app.electron.evaluate(({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown')));
-    await app.ended();
-    await untilResting();
-  });
-
-  it('starts at login without a window, which a second start opens', { tags: 'linux' }, async () => {
-    const home = path.dirname(app.dataFolder);
-    const entry = await readFile(path.join(home, 'autostart', 'Raftpad-Anneke.desktop'), 'utf8');
-    const [executablePath = '', ...args] = /^Exec="(.*)"$/m.exec(entry)![1]!.split('" "');
-    const env = { ...process.env, XDG_CONFIG_HOME: home, XDG_STATE_HOME: path.join(home, 'state') };
-    const hidden = await _electron.launch({ executablePath, args, env, ...patiently });
-    onTestFinished(() => killTree(hidden.process().pid));
-    await everyoneVotes([boris], 3);
-    expect(hidden.windows()).toEqual([]);
-
-    await promisify(execFile)(
-      executablePath,
-      args.filter((argument) => argument !== '--hidden'),
-      { env },
+    await step(
+      'announces a join request and a newer member without a window, and opens the window on a click',
+      async () => {
+        await askAt(boris, chenxi);
+        await expect.poll(notified, patiently).toEqual(['Chenxi wants to join']);
+        await boris.call('approve', { members: [idOf(chenxi)] });
+        await expect.poll(notified, patiently).toEqual(['Chenxi wants to join', 'Raftpad 7.1.0 is available']);
+        await app.reopenWindow(() => notifications.evaluate((all) => all.at(-1)?.emit('click')));
+        await app.untilCommitted(written.received.text);
+        await app.get('update').filter({ hasText: 'Chenxi already uses it' }).waitFor();
+        await app.get('dismiss-update').click();
+        await app.get('update').waitFor({ state: 'detached' });
+      },
     );
-    const page = await hidden.firstWindow(patiently);
-    await page.getByTestId('nav-settings').click(patiently);
-    await page.getByTestId('about-update').filter({ hasText: '7.2.0' }).waitFor(patiently);
-    expect(await page.getByTestId('update').count()).toBe(0);
-    expect(await page.getByTestId('start-at-login').isChecked()).toBe(true);
+
+    await step('announces a newer version on the release page', async () => {
+      latestRelease = '7.2.0';
+      await app.get('nav-settings').click();
+      await app.get('check-for-updates').uncheck();
+      // The other systems would change the account of the person who runs the tests.
+      if (process.platform === 'linux') await app.get('start-at-login').check();
+      await app.get('check-for-updates').check();
+      await app.get('update').filter({ hasText: '7.2.0' }).waitFor();
+      await app.page.evaluate(`document.querySelector('section:has([data-testid=keep-running])').scrollIntoView()`);
+      await checkScreen(app, 'background-settings');
+    });
+
+    await step('lists the licences of its packages', async () => {
+      await app.get('show-licences').click();
+      const licence = app.get('licence').filter({ hasText: '@codemirror/commands' });
+      await licence.click();
+      await licence.getByText('Permission is hereby granted').waitFor();
+      await checkScreen(app, 'licences');
+      await app.page.keyboard.press('Escape');
+    });
+
+    await stepWith('posix', 'gives up its vote while the laptop sleeps', async () => {
+      await everyoneVotes([boris], 3);
+      const pid = app.memberPid()!;
+      // The system freezes all processes as soon as the listeners return.
+      await app.electron.evaluate(({ powerMonitor }, member) => {
+        powerMonitor.emit('suspend');
+        process.kill(member, 'SIGSTOP');
+      }, pid);
+      await untilResting().finally(() => process.kill(pid, 'SIGCONT'));
+      await app.electron.evaluate(({ powerMonitor }) => powerMonitor.emit('resume'));
+      await everyoneVotes([boris], 3);
+    });
+
+    await step('saves a report without any word that people wrote', async () => {
+      const client = await app.connectToMember();
+      const { link } = await client.call('createInvite', {});
+      client.close();
+      await app.electron.evaluate((_, secret) => console.error(`An error with ${secret}`), link);
+      await app.chooseInDialogs(desktop.file('report.json'));
+      await app.get('save-report').click();
+      await app.get('toast').filter({ hasText: 'report.json' }).waitFor();
+
+      const text = await readFile(desktop.file('report.json'), 'utf8');
+      expect(JSON.parse(text)).toMatchObject({
+        versions: { app: appVersion },
+        member: { status: { cluster: { reachable: 3 } } },
+      });
+      for (const part of ['shell: An error with', 'member: raftpad: phase member', '"type": "group"'])
+        expect(text).toContain(part);
+      const { group, laptops, typed, received } = written;
+      const words = [group, ...laptops, ...Object.values(typed), ...Object.values(received)].join(' ').split(/[ ,]+/);
+      // Short words can be part of a random ID.
+      const searched = text.replace(/12D3[\w…]+/g, '').toLowerCase();
+      expect([...words, link.slice(-20)].filter((word) => searched.includes(word.toLowerCase()))).toEqual([]);
+    });
+
+    await step('names a process that was killed', async () => {
+      process.kill(app.memberPid()!, 'SIGKILL');
+      await expect.poll(log, patiently).toMatch(/The process Raftpad member was killed.*is running/s);
+      await everyoneVotes([boris], 3);
+    });
+
+    await step('does not ask again, and gives up its vote before the system shuts down', async () => {
+      await Promise.all([app.page.waitForEvent('close'), app.closeWindow()]);
+      await app.electron.evaluate(({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown')));
+      await app.ended();
+      await untilResting();
+    });
+
+    await stepWith('linux', 'starts at login without a window, which a second start opens', async () => {
+      const home = path.dirname(app.dataFolder);
+      const entry = await readFile(path.join(home, 'autostart', 'Raftpad-Anneke.desktop'), 'utf8');
+      const [executablePath = '', ...args] = /^Exec="(.*)"$/m.exec(entry)![1]!.split('" "');
+      const env = { ...process.env, XDG_CONFIG_HOME: home, XDG_STATE_HOME: path.join(home, 'state') };
+      const hidden = await _electron.launch({ executablePath, args, env, ...patiently });
+      onTestFinished(() => killTree(hidden.process().pid));
+      await everyoneVotes([boris], 3);
+      expect(hidden.windows()).toEqual([]);
+
+      await promisify(execFile)(
+        executablePath,
+        args.filter((argument) => argument !== '--hidden'),
+        { env },
+      );
+      const page = await hidden.firstWindow(patiently);
+      await page.getByTestId('nav-settings').click(patiently);
+      await page.getByTestId('about-update').filter({ hasText: '7.2.0' }).waitFor(patiently);
+      expect(await page.getByTestId('update').count()).toBe(0);
+      expect(await page.getByTestId('start-at-login').isChecked()).toBe(true);
+    });
   });
 });

@@ -1,15 +1,18 @@
 import { ChangeSet } from '@codemirror/state';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { changesToJson } from '../../src/notes/text/change-json.ts';
 import type { Command } from '../../src/notes/types.ts';
 import { fill } from '../member/support/filled-log.ts';
 import type { MemberProcess } from '../member/support/harness.ts';
 import { appendText, readText } from '../member/support/notes.ts';
+import { step, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
 import { patienceMs, type DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const note = 'a'.repeat(32);
+/** A note with the same history. Each test leaves its text as it was. */
+const twin = 'b'.repeat(32);
 const firstText = `We meet at the **harbour** at ten, next to the [old lighthouse](https://example.org). If it rains we take the tram and have breakfast first.
 
 ## Bring
@@ -39,8 +42,8 @@ const revisions = [
 const textAfter = (count: number): string =>
   revisions.slice(0, count).reduce((text, [, old, insert]) => text.replace(old, insert), '');
 
-function* earlierWriting(): Generator<Command> {
-  yield { type: 'create-note', note, title: 'Offsite in Lisbon' };
+function* earlierWriting(note: string, title: string): Generator<Command> {
+  yield { type: 'create-note', note, title };
   for (const [base, [minutes, old, text]] of revisions.entries()) {
     const before = textAfter(base);
     const from = before.indexOf(old);
@@ -67,12 +70,18 @@ describe('the history', () => {
     bo = await desktop.members.start({ name: 'Bo', snapshotEntries: 6, trailingEntries: 0 });
     await bo.call('create', { clusterName: 'Design studio' });
     await bo.end('SIGTERM');
-    await fill(bo, earlierWriting());
+    await fill(bo, [...earlierWriting(note, 'Offsite in Lisbon'), ...earlierWriting(twin, 'Twin')]);
     bo = await desktop.members.restart(bo);
     await bo.until('the log is compacted', ({ cluster }) => (cluster?.snapshotIndex ?? 0) > 0);
     ana = await desktop.start('History', '--no-mdns');
     await ana.join(bo, 'Ana');
     await ana.resize(1280, 800);
+  });
+
+  beforeEach(async () => {
+    if (bo.child.killed) bo = await desktop.members.restart(bo);
+    await ana.untilHere(2, 2);
+    if (await ana.get('history').isVisible()) await ana.get('history-button').click();
   });
 
   it('is empty for a new note, and follows the writing', async () => {
@@ -83,88 +92,94 @@ describe('the history', () => {
     await ana.get('version').filter({ hasText: 'Began the note' }).waitFor();
   });
 
-  it('reaches a new member, with authors and descriptions', async () => {
-    await ana.openNote('Offsite');
-    await ana.untilText(textAfter(4));
-    await ana.page.mouse.move(0, 0);
-    await ana.type(' Done.');
-    await eventually(() => readText(bo, note)).toContain('Done.');
-    await appendText(bo, note, ' Thanks!');
-    await press('ControlOrMeta+Shift+H');
-    await eventually(() => ana.get('version').locator('b').allTextContents()).toEqual([
-      'You and Bo',
-      'Bo',
-      'Bo',
-      'Bo',
-      'Bo',
-    ]);
-    const descriptions = await ana.get('version').locator('small').allInnerTexts();
-    expect(descriptions.map((text) => text.replace(/\s+/g, ' '))).toEqual([
-      'Budget: + Done. Thanks!',
-      'Bring: + Rope and a head torch',
-      'Budget: + 3 lines',
-      '− ten + nine',
-      'Began the note',
-    ]);
-  });
+  it('lets a new member read, compare and restore the versions of others', story, async () => {
+    await step('reaches a new member, with authors and descriptions', async () => {
+      await ana.openNote('Offsite');
+      await ana.untilText(textAfter(4));
+      await ana.page.mouse.move(0, 0);
+      await ana.type(' Done.');
+      await eventually(() => readText(bo, note)).toContain('Done.');
+      await appendText(bo, note, ' Thanks!');
+      await press('ControlOrMeta+Shift+H');
+      await eventually(() => ana.get('version').locator('b').allTextContents()).toEqual([
+        'You and Bo',
+        'Bo',
+        'Bo',
+        'Bo',
+        'Bo',
+      ]);
+      const descriptions = await ana.get('version').locator('small').allInnerTexts();
+      expect(descriptions.map((text) => text.replace(/\s+/g, ' '))).toEqual([
+        'Budget: + Done. Thanks!',
+        'Bring: + Rope and a head torch',
+        'Budget: + 3 lines',
+        '− ten + nine',
+        'Began the note',
+      ]);
+    });
 
-  it('shows any version and compares any two, by keyboard', async () => {
-    for (const key of ['Tab', 'Tab', 'ArrowDown', 'ArrowDown']) await press(key);
-    await marked('ins').toContain('Dinner by the water');
-    await checkScreen(ana, 'history');
-    for (const key of ['Tab', 'ArrowLeft']) await press(key);
-    await marked('ins').toBe('nine');
-    await marked('del').toBe('ten');
-    for (const key of ['Tab', 'ArrowDown', 'ArrowDown']) await press(key);
-    await marked('del').toMatch(/Rope.*Trams.*Thanks/s);
-    await checkScreen(ana, 'history-compared');
-  });
+    await step('shows any version and compares any two, by keyboard', async () => {
+      for (const key of ['Tab', 'Tab', 'ArrowDown', 'ArrowDown']) await press(key);
+      await marked('ins').toContain('Dinner by the water');
+      await checkScreen(ana, 'history');
+      for (const key of ['Tab', 'ArrowLeft']) await press(key);
+      await marked('ins').toBe('nine');
+      await marked('del').toBe('ten');
+      for (const key of ['Tab', 'ArrowDown', 'ArrowDown']) await press(key);
+      await marked('del').toMatch(/Rope.*Trams.*Thanks/s);
+      await checkScreen(ana, 'history-compared');
+    });
 
-  it('restores a version, merges an edit of the same moment, and keeps the later versions', async () => {
-    const { epoch, version, text } = await bo.call('notes.open', { note });
-    for (const key of ['Tab', 'Enter']) await press(key);
-    await eventually(() => readText(bo, note)).toBe(textAfter(2));
-    const changes = changesToJson(ChangeSet.of({ from: text.indexOf(' and gas'), insert: ', pots' }, text.length));
-    await bo.call('notes.push', { note, epoch, version, updates: [{ clientId: 'bo', changes, continues: false }] });
-    await ana.untilText(textAfter(2).replace('Stove', 'Stove, pots'));
+    await step('restores a version, merges an edit of the same moment, and keeps the later versions', async () => {
+      const { epoch, version, text } = await bo.call('notes.open', { note });
+      for (const key of ['Tab', 'Enter']) await press(key);
+      await eventually(() => readText(bo, note)).toBe(textAfter(2));
+      const changes = changesToJson(ChangeSet.of({ from: text.indexOf(' and gas'), insert: ', pots' }, text.length));
+      await bo.call('notes.push', { note, epoch, version, updates: [{ clientId: 'bo', changes, continues: false }] });
+      await ana.untilText(textAfter(2).replace('Stove', 'Stove, pots'));
 
-    await ana.get('version').filter({ hasText: 'Brought an earlier version back' }).waitFor();
-    await ana.get('version').filter({ hasText: ', pots' }).waitFor();
-    expect(await ana.get('version').count()).toBe(7);
-    await ana.get('version').nth(2).click();
-    await ana.get('version-text').filter({ hasText: 'Done. Thanks!' }).waitFor();
-    await ana.get('restore-version').click();
-    await ana.untilText(text);
-    await ana.get('version-text').waitFor({ state: 'detached' });
-    await press('Escape');
-    await ana.page.locator('[data-testid=editor]:focus').waitFor();
+      await ana.get('version').filter({ hasText: 'Brought an earlier version back' }).waitFor();
+      await ana.get('version').filter({ hasText: ', pots' }).waitFor();
+      expect(await ana.get('version').count()).toBe(7);
+      await ana.get('version').nth(2).click();
+      await ana.get('version-text').filter({ hasText: 'Done. Thanks!' }).waitFor();
+      await ana.get('restore-version').click();
+      await ana.untilText(text);
+      await ana.get('version-text').waitFor({ state: 'detached' });
+      await press('Escape');
+      await ana.page.locator('[data-testid=editor]:focus').waitFor();
+    });
   });
 
   it.each(['the history', 'the editor', 'a button'])(
     'undoes a restoration from %s, and keeps what Bo wrote since',
     async (where) => {
-      const before = await readText(bo, note);
-      if (!(await ana.get('history').isVisible())) await ana.get('history-button').click();
+      const before = textAfter(4);
+      await ana.openNote('Twin');
+      await ana.untilText(before);
+      await ana.get('history-button').click();
       await ana.get('version').filter({ hasText: 'Began the note' }).click();
       await ana.get('restore-version').click();
-      await eventually(() => readText(bo, note)).toBe(firstText);
-      await bo.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Hi! ' }] });
+      await eventually(() => readText(bo, twin)).toBe(firstText);
+      await bo.call('notes.edit', { note: twin, splices: [{ from: 0, to: 0, insert: 'Hi! ' }] });
       await ana.untilText(`Hi! ${firstText}`);
       if (where === 'the editor') await ana.get('editor').focus();
       await (where === 'a button' ? ana.get('toast-action').click() : press('ControlOrMeta+z'));
-      await eventually(() => readText(bo, note)).toBe(`Hi! ${before}`);
+      await eventually(() => readText(bo, twin)).toBe(`Hi! ${before}`);
       await ana.get('toast').waitFor({ state: 'detached' });
-      await bo.call('notes.edit', { note, splices: [{ from: 0, to: 4, insert: '' }], committed: true });
+      await bo.call('notes.edit', { note: twin, splices: [{ from: 0, to: 4, insert: '' }], committed: true });
       await ana.untilText(before);
     },
   );
 
   it('keeps the text once if Bo has brought it back before Ana presses Ctrl+Z', async () => {
-    const before = await readText(bo, note);
+    const before = textAfter(4);
+    await ana.openNote('Twin');
+    await ana.untilText(before);
     await ana.get('editor').focus();
     for (const key of ['ControlOrMeta+a', 'x']) await press(key);
-    await eventually(() => readText(bo, note)).toBe('x');
-    await bo.call('notes.edit', { note, splices: [{ from: 0, to: 1, insert: before }] });
+    await eventually(() => readText(bo, twin)).toBe('x');
+    await bo.call('notes.edit', { note: twin, splices: [{ from: 0, to: 1, insert: before }] });
     await ana.untilText(before);
     await press('ControlOrMeta+z');
     await ana.untilText(before);
@@ -177,7 +192,7 @@ describe('the history', () => {
     const minutes = 'We meet on Friday.\nBo books the hall.\nAna brings the tents.';
     await ana.insert(minutes);
     for (const key of ['ControlOrMeta+a', 'x']) await press(key);
-    if (!(await ana.get('history').isVisible())) await ana.get('history-button').click();
+    await ana.get('history-button').click();
     await ana
       .get('version')
       .filter({ hasText: /Waiting.*Began the note/s })

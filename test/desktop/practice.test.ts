@@ -1,6 +1,7 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { labEn } from '../../renderer/i18n/en/lab.ts';
 import { labBugIds } from '../../src/simulation/lab/bugs.ts';
+import { step, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
@@ -15,6 +16,12 @@ describe('the practice lab', () => {
 
   beforeAll(async () => {
     app = await desktop.start('Practice', '--no-mdns');
+  });
+
+  beforeEach(async () => {
+    await app.reload();
+    await app.get('practice-without-group').click();
+    await app.get('lesson-start').waitFor();
   });
 
   const press = (key: string): Promise<void> => app.page.keyboard.press(key);
@@ -39,6 +46,10 @@ describe('the practice lab', () => {
     await app.get('moment-text').waitFor({ state: 'detached' });
   }
 
+  async function speedUp(steps: number): Promise<void> {
+    for (let faster = 0; faster < steps; faster += 1) await app.get('lab-faster').click();
+  }
+
   /** Looks back until the latest event has this type. */
   async function stepBackTo(type: LabEvent['type']): Promise<void> {
     const time = () => app.get('lab-time').getAttribute('data-ms');
@@ -50,8 +61,6 @@ describe('the practice lab', () => {
   }
 
   it('works without a group, and ticks off a lesson while a person solves it', async () => {
-    await app.get('practice-without-group').click();
-    await app.get('lesson-start').waitFor();
     await app.get('lesson-split-vote').click();
     await choose(0, 'stop');
     await app.get('lesson').filter({ hasText: 'Ana is off.' }).waitFor();
@@ -60,7 +69,7 @@ describe('the practice lab', () => {
     await press('a');
     await app.page.locator('[data-testid=lab-play][data-playing=true]').waitFor();
     await app.get('lesson-leader-crash').click();
-    for (let faster = 0; faster < 3; faster += 1) await app.get('lab-faster').click();
+    await speedUp(3);
     await choose(0, 'stop');
     for (const done of [1, 2, 3]) {
       await app.page.locator(`[data-testid=lesson][data-done="${done}"]`).waitFor();
@@ -75,6 +84,7 @@ describe('the practice lab', () => {
   });
 
   it('shows how a partition with text on both sides ends', async () => {
+    await speedUp(3);
     await open(anaLeads);
     await choose(0, 'isolate');
     await choose(0, 'write');
@@ -96,6 +106,7 @@ describe('the practice lab', () => {
   });
 
   it('lets a person split a vote with the keyboard, go back, and act differently', async () => {
+    await speedUp(3);
     await open(anaLeads);
     await member(0).focus();
     await press('Enter');
@@ -120,25 +131,28 @@ describe('the practice lab', () => {
     await member(0, '[data-role=leader]').waitFor();
   });
 
-  it('holds the message that a person clicks', async () => {
-    await open(`5;2;215;time-out,0@0;write,1,rope@208`);
-    await app.page.locator('[data-testid=lab-message].change').click();
-    expect(await app.get('fault-menu').innerText()).toMatch(/Bo.*Ana/);
-    await app.get('fault-hold').click();
-    await app.page.locator('[data-testid=lab-message].change.held').waitFor();
-  });
+  it('holds a message, and shows it without motion only during a pause', story, async () => {
+    await step('holds the message that a person clicks', async () => {
+      await open(`5;2;215;time-out,0@0;write,1,rope@208`);
+      await app.page.locator('[data-testid=lab-message].change').click();
+      expect(await app.get('fault-menu').innerText()).toMatch(/Bo.*Ana/);
+      await app.get('fault-hold').click();
+      await app.page.locator('[data-testid=lab-message].change.held').waitFor();
+    });
 
-  it('shows messages only during a pause if the system asks for reduced motion', async () => {
-    await app.page.emulateMedia({ reducedMotion: 'reduce' });
-    await press('.');
-    await app.page.getByText('Pause to see the messages').waitFor();
-    expect(await app.get('lab-message').count()).toBe(0);
-    await press('.');
-    await app.page.locator('[data-testid=lab-message].held').waitFor();
-    await app.page.emulateMedia({ reducedMotion: null });
+    await step('shows messages only during a pause if the system asks for reduced motion', async () => {
+      await app.page.emulateMedia({ reducedMotion: 'reduce' });
+      await press('.');
+      await app.page.getByText('Pause to see the messages').waitFor();
+      expect(await app.get('lab-message').count()).toBe(0);
+      await press('.');
+      await app.page.locator('[data-testid=lab-message].held').waitFor();
+      await app.page.emulateMedia({ reducedMotion: null });
+    });
   });
 
   it('offers to mend a cut line, but not to cut it again', async () => {
+    await open(anaLeads);
     await choose(0, 'isolate');
     await choose(0, 'lines');
     await app.get('fault-line-1').click();
@@ -174,7 +188,7 @@ describe('the practice lab', () => {
     await app.get('bug').selectOption('half-quorum');
     await open('half-quorum;paper;4;1;300;time-out,0@1;cut,0,2@150;cut,0,3@150;cut,1,2@150;cut,1,3@150;time-out,2@250');
     await choose(0, 'write');
-    for (let faster = 0; faster < 8; faster += 1) await app.get('lab-faster').click();
+    await speedUp(8);
     await app.get('lab-play').click();
     await app.get('challenge-copy').click();
     await app.get('toast').filter({ hasText: 'Copied' }).waitFor();

@@ -2,33 +2,31 @@ import { execFile as execFileWithCallback, execFileSync } from 'node:child_proce
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { readMemberFile, writeMemberFile } from '../../src/storage/identity/member-file.ts';
 import { fill, withNewerApp } from '../member/support/filled-log.ts';
 import { everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
+import { step, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 import { checkScreen } from './support/appearance.ts';
 
 const execFile = promisify(execFileWithCallback);
 
-/** Each test continues where the last one ended. */
 describe('the window shows', () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;
 
-  beforeAll(async () => {
-    app = await desktop.start('Storage', '--no-mdns');
-  });
+  afterEach(() => app.close());
 
-  let screens = 0;
-  const check = (name: string): Promise<void> => checkScreen(app, `storage-problems-${++screens}-${name}`);
+  const check = (name: string): Promise<void> => checkScreen(app, `storage-problems-${name}`);
 
   it('that the data folder is a copy', async () => {
+    app = await desktop.start('Original', '--no-mdns');
     await app.get('welcome').waitFor(); // the member is running
     // Both apps belong to the same person, and so share the state directory.
     for (const folder of ['member', '../state']) {
-      const [from, to] = ['Storage', 'Copy'].map((name) => join(desktop.dataFolder(name), folder)) as [string, string];
+      const [from, to] = ['Original', 'Copy'].map((name) => join(desktop.dataFolder(name), folder)) as [string, string];
       await cp(from, to, { recursive: true, filter: (path) => !path.endsWith('.sock') });
     }
     const copy = await desktop.start('Copy', '--no-mdns');
@@ -40,13 +38,14 @@ describe('the window shows', () => {
   });
 
   it('damaged files of the only member, and the confirmation before a new start', async () => {
+    app = await desktop.start('Alone', '--no-mdns');
     await app.createCluster('网络实验室', 'This laptop');
     await app.createNote('Packing list');
     await app.openNote('Packing list');
     await app.type('- two tents\n帐篷钉\nThe long rope');
     await app.untilCommitted('The long rope');
     await app.close();
-    const log = join(desktop.dataFolder('Storage'), 'member', 'log', '00000001.log');
+    const log = join(app.dataFolder, 'member', 'log', '00000001.log');
     const bytes = await readFile(log);
     let at = bytes.length - 1;
     while (bytes[at] === 0) at -= 1;
@@ -70,55 +69,57 @@ describe('the window shows', () => {
     await app.get('welcome').waitFor();
   });
 
-  let others: readonly MemberProcess[] = [];
+  it('how a member gets its notes from the others again', story, async () => {
+    let others: readonly MemberProcess[] = [];
 
-  it('the repair from other members: with none, too few and enough of them', async () => {
-    const [bo, chen] = await desktop.members.cluster('Bo’s laptop', 'Chen’s laptop');
-    if (bo === undefined || chen === undefined) throw new Error('the cluster has two members');
-    await app.join(bo, 'This laptop');
-    await everyoneVotes([bo, chen], 3);
-    await app.close();
-    await Promise.all([bo.end('SIGKILL'), chen.end('SIGKILL')]);
-    const log = join(desktop.dataFolder('Storage'), 'member', 'log', '00000001.log');
-    const bytes = await readFile(log);
-    bytes.write('damaged', 300);
-    await writeFile(log, bytes);
+    await step('the repair from other members: with none, too few and enough of them', async () => {
+      app = await desktop.start('Repaired', '--no-mdns');
+      const [bo, chen] = await desktop.members.cluster('Bo’s laptop', 'Chen’s laptop');
+      if (bo === undefined || chen === undefined) throw new Error('the cluster has two members');
+      await app.join(bo, 'This laptop');
+      await everyoneVotes([bo, chen], 3);
+      await app.close();
+      await Promise.all([bo.end('SIGKILL'), chen.end('SIGKILL')]);
+      const log = join(app.dataFolder, 'member', 'log', '00000001.log');
+      const bytes = await readFile(log);
+      bytes.write('damaged', 300);
+      await writeFile(log, bytes);
 
-    await app.start();
-    await app.page.locator('[data-testid=repairing][data-step=looking]').waitFor();
-    await check('repairing');
-    await app.get('leave-repair').click();
-    await app.get('confirm-dialog').waitFor();
-    await check('leave-repair');
-    await app.page.keyboard.press('Escape');
-    const boAgain = await desktop.members.restart(bo);
-    await app.page.locator('[data-testid=repairing][data-step=no-majority]').waitFor();
-    await app.page.locator('[data-testid=repairing] summary').click();
-    await check('repairing-no-majority');
-    const chenAgain = await desktop.members.restart(chen);
-    await app.page.locator('[data-testid=notice][data-type=repaired]').waitFor();
-    await everyoneVotes([boAgain, chenAgain], 3);
-    await check('repaired');
-    others = [boAgain, chenAgain];
-  });
+      await app.start();
+      await app.page.locator('[data-testid=repairing][data-step=looking]').waitFor();
+      await check('repairing');
+      await app.get('leave-repair').click();
+      await app.get('confirm-dialog').waitFor();
+      await check('leave-repair');
+      await app.page.keyboard.press('Escape');
+      const boAgain = await desktop.members.restart(bo);
+      await app.page.locator('[data-testid=repairing][data-step=no-majority]').waitFor();
+      await app.page.locator('[data-testid=repairing] summary').click();
+      await check('repairing-no-majority');
+      const chenAgain = await desktop.members.restart(chen);
+      await app.page.locator('[data-testid=notice][data-type=repaired]').waitFor();
+      await everyoneVotes([boAgain, chenAgain], 3);
+      await check('repaired');
+      others = [boAgain, chenAgain];
+    });
 
-  it('that the notes differ from the majority while no other member is available', async () => {
-    await app.close();
-    await Promise.all(others.map((other) => other.end('SIGTERM')));
-    // Simulates that the last run has found the difference.
-    const record = join(desktop.dataFolder('Storage'), 'member', 'member.json');
-    const found = await readMemberFile(record);
-    if (found === null) throw new Error('a member has a record');
-    await writeMemberFile(record, { ...found, diverged: { mark: 1, digest: 'd'.repeat(32) } });
-    await app.start();
-    await app.get('reloading').waitFor();
-    await check('reloading');
-    await app.get('nav-cluster').click();
-    await app.page.locator('[data-testid=condition][data-type=reloading]').waitFor();
+    await step('that the notes differ from the majority while no other member is available', async () => {
+      await app.close();
+      await Promise.all(others.map((other) => other.end('SIGTERM')));
+      // Simulates that the last run has found the difference.
+      const record = join(app.dataFolder, 'member', 'member.json');
+      const found = await readMemberFile(record);
+      if (found === null) throw new Error('a member has a record');
+      await writeMemberFile(record, { ...found, diverged: { mark: 1, digest: 'd'.repeat(32) } });
+      await app.start();
+      await app.get('reloading').waitFor();
+      await check('reloading');
+      await app.get('nav-cluster').click();
+      await app.page.locator('[data-testid=condition][data-type=reloading]').waitFor();
+    });
   });
 
   it('that the cluster needs a newer version of Raftpad', async () => {
-    await app.close();
     app = await desktop.start('Outdated', '--no-mdns');
     await app.createCluster('Field team', 'This laptop');
     await app.close();
@@ -139,7 +140,6 @@ describe('the window shows', () => {
   });
 
   it('low disk space and a full disk', { tags: 'linux' }, async () => {
-    await app.close();
     const folder = join(desktop.dataFolder('SmallDisk'), 'member');
     await mkdir(folder, { recursive: true });
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=16m,mode=700', 'tmpfs', folder]);
