@@ -92,7 +92,8 @@ export class NotePages {
     const webPreferences = { session: this.#session, sandbox: true };
     const window = new BrowserWindow({ show: false, webPreferences });
     const url = `${appOrigin}/${randomUUID()}`;
-    const printed = html.replace(linkToFile, '');
+    // Nobody can open details on paper.
+    const printed = html.replace(linkToFile, '').replaceAll('<details', '<details open');
     this.#pages.set(url, preamble("'self' blob:") + printed);
     try {
       return await new Promise<T>((resolve, reject) => {

@@ -23,6 +23,7 @@ import { hideToolbar, selectionToolbar, type ToolbarCommand, type ToolbarWords }
 import { steadyText } from './steady-text.ts';
 import { tableClicks } from './tables/table-clicks.ts';
 import { tableControls, type TableWords } from './tables/table-controls.ts';
+import { tagStyle } from './preview/html-tags.ts';
 import { tableStyle } from './preview/tables.ts';
 import { textLimit } from './text-limit.ts';
 import { theme } from './theme.ts';
@@ -135,6 +136,7 @@ export function formattedText(openLink: (address: string) => void): Extension {
   const nonce = document.querySelector('meta[name="csp-nonce"]')?.getAttribute('content') ?? '';
   return [
     tableStyle,
+    tagStyle,
     noteLanguage(),
     // Other marks, such as found text, must be inside the cells of a table.
     Prec.lowest(livePreview),

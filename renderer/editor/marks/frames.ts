@@ -6,7 +6,7 @@ import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { cellsOf } from './table-cells.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
 import { closest, contains, nodeAround, within } from './nodes.ts';
-import { isCommentBlock } from './pairs.ts';
+import { commentMarksOf, isCommentBlock } from './pairs.ts';
 
 export interface Frame extends SourceRange {
   readonly name: string;
@@ -42,9 +42,10 @@ export function contentOf(state: EditorState, { name, from, to, first, last }: F
   if (name === 'Table' || first.from === last.from) return null;
   const hasText = (start: number, end: number): boolean =>
     name === 'Comment' && /[^\s>]/.test(state.sliceDoc(start, end));
+  const { open, close } = commentMarksOf({ from, to }, parsedNoteOf(state));
   const content = {
-    from: hasText(from + 2, first.to) ? from + 2 : lineMarksAt(state, first.to + 1).textFrom,
-    to: hasText(last.from, to - 2) ? to - 2 : last.from - 1,
+    from: hasText(from + open.length, first.to) ? from + open.length : lineMarksAt(state, first.to + 1).textFrom,
+    to: hasText(last.from, to - close.length) ? to - close.length : last.from - 1,
   };
   return content.from <= content.to ? content : null;
 }

@@ -31,6 +31,8 @@ const kinds: Readonly<Record<string, PairKind>> = {
   Reference: 'wrapper',
   Subscript: 'wrapper',
   Superscript: 'wrapper',
+  TaggedText: 'wrapper',
+  Summary: 'wrapper',
   Comment: 'wrapper',
   InlineCode: 'code',
   Autolink: 'unit',
@@ -44,6 +46,8 @@ const kinds: Readonly<Record<string, PairKind>> = {
   Escape: 'symbol',
   Entity: 'symbol',
   LineBreak: 'symbol',
+  DetailsStart: 'symbol',
+  DetailsEnd: 'symbol',
 };
 
 export const textOf = ({ from, to, open, close }: Pair): SourceRange => ({
@@ -91,7 +95,7 @@ export function pairsIn(note: ParsedNote, range: SourceRange): Pair[] {
       const kind = kinds[name];
       // The marks of a comment are visible. But without one of them, an export would show the text.
       if (kind !== undefined && name === 'Comment' && !isCommentBlock(node.node, note))
-        pairs.push({ kind, from, to, open: '%%', close: '%%' });
+        pairs.push({ kind, from, to, ...commentMarksOf(node, note) });
       const marks = kind === undefined ? [] : hiddenMarksOf(node, note);
       const [first, last] = [marks[0], marks.at(-1)];
       if (kind === undefined || first === undefined || last === undefined) return;
@@ -107,6 +111,11 @@ export function pairsIn(note: ParsedNote, range: SourceRange): Pair[] {
     },
   });
   return pairs;
+}
+
+/** Returns the marks of a `Comment`. */
+export function commentMarksOf({ from }: SourceRange, note: ParsedNote): Pick<Pair, 'open' | 'close'> {
+  return note.slice(from, from + 1) === '%' ? { open: '%%', close: '%%' } : { open: '<!--', close: '-->' };
 }
 
 /** True if a `Comment` fills several lines. It can then contain blank lines, and keys treat its marks like the fences of code. */

@@ -2,6 +2,7 @@
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
 import type { EditorState, Line, Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
+import { detailsBelow } from './details.ts';
 
 export interface Heading {
   readonly level: number;
@@ -30,9 +31,10 @@ export function* headingsOf(tree: Tree, start = 0): Generator<Heading> {
   }
 }
 
-/** Returns the text below the heading or the item that begins in this line. Null: the line has nothing to fold. */
+/** Returns the text below the heading, the summary or the item that begins in this line. Null: the line has nothing to fold. */
 export function rangeBelow(tree: Tree, doc: Text, line: Line): FoldRange | null {
-  const range = sectionBelow(tree, doc, line) ?? { from: line.to, to: itemAt(tree, line)?.to ?? line.to };
+  const range = sectionBelow(tree, doc, line) ??
+    detailsBelow(tree, doc, line) ?? { from: line.to, to: itemAt(tree, line)?.to ?? line.to };
   return /\S/.test(doc.sliceString(range.from, Math.min(range.to, range.from + 1_000))) ? range : null;
 }
 
@@ -43,7 +45,7 @@ export function rangeAround(tree: Tree, doc: Text, position: number): FoldRange 
   for (let node: SyntaxNode | null = tree.resolveInner(line.to, -1); node !== null; node = node.parent)
     if (node.name === 'ListItem') items.push(node);
   const headings = [...headingsOf(tree)].filter(({ from }) => from <= line.to).reverse();
-  for (const { from } of [...items, ...headings]) {
+  for (const { from } of [line, ...items, ...headings]) {
     const range = rangeBelow(tree, doc, doc.lineAt(from));
     if (range !== null && range.to >= position) return range;
   }

@@ -4,6 +4,7 @@ import type { SyntaxNodeRef } from '@lezer/common';
 import { isFirstBlock } from '../../../src/notes/markdown/parsed-note.ts';
 import { highlightCode } from './code-highlighting.ts';
 import { decorateFormula } from './formulas.ts';
+import { decorateDetailsTag, decorateTaggedText } from './html-tags.ts';
 import { decorateImage } from './images.ts';
 import { decorateListItem } from './list-items.ts';
 import { decorateLink } from './links.ts';
@@ -35,6 +36,7 @@ const textStyles: Readonly<Partial<Record<string, Decoration>>> = {
   Highlight: mark('cm-highlight'),
   Subscript: mark('cm-subscript'),
   Superscript: mark('cm-superscript'),
+  Summary: mark('cm-summary'),
   Comment: mark('cm-comment'),
   BlockId: mark('cm-aside'),
   InlineFootnote: mark('cm-aside'),
@@ -84,6 +86,11 @@ export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting
     case 'PassageMark':
     case 'CriticComment':
       return void preview.hide(from, to);
+    case 'TaggedText':
+      return decorateTaggedText(node, preview);
+    case 'DetailsStart':
+    case 'DetailsEnd':
+      return decorateDetailsTag(node, preview);
     case 'Blockquote':
       return void nesting.addQuote(node.node);
     case 'CalloutTitle':
@@ -96,6 +103,8 @@ export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting
       return decorateBox(node, preview);
     case 'CodeText':
       return void nesting.addCode(node.node);
+    case 'CodeIndent':
+      return void (preview.isTouched(from, to - 1) || preview.hide(from, to));
     case 'InlineFormula':
     case 'BlockFormula':
       return decorateFormula(node, preview);

@@ -3,6 +3,7 @@ import type { Line, Range, RangeValue, SelectionRange, Text } from '@codemirror/
 import { Decoration } from '@codemirror/view';
 import type { BlockWrapper, DecorationSet, EditorView } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
+import { hasRightToLeft } from '../../../src/notes/markdown/direction.ts';
 import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
 import type { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
@@ -10,7 +11,6 @@ import { textInPlace } from './text-in-place.ts';
 
 const hidden = Decoration.replace({});
 const directionOfText = Decoration.line({ class: 'cm-own-direction', attributes: { dir: 'auto' } });
-const rightToLeft = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 
 export const repeatPreview = StateEffect.define();
 
@@ -144,7 +144,7 @@ export class Preview {
   /** Lines with Hebrew or Arabic letters have the direction of their own text. */
   markDirection(from: number, to: number): void {
     this.eachLine(from, to, (line) => {
-      if (rightToLeft.test(line.text)) this.add(directionOfText, line.from);
+      if (hasRightToLeft(line.text)) this.add(directionOfText, line.from);
     });
   }
 

@@ -4,10 +4,14 @@
  */
 import { BlockWrapper, Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import { directionOf, type Direction } from '../../../src/notes/markdown/direction.ts';
+import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 import { columnsOf, type Alignment } from '../../../src/notes/markdown/table-columns.ts';
 import type { Preview } from './preview.ts';
 
-const wrapper = BlockWrapper.create({ tagName: 'div', attributes: { class: 'cm-table', role: 'table' } });
+const wrapperFor = (dir: Direction): BlockWrapper =>
+  BlockWrapper.create({ tagName: 'div', attributes: { class: 'cm-table', role: 'table', dir } });
+const wrappers = { ltr: wrapperFor('ltr'), rtl: wrapperFor('rtl') };
 const alignmentRow = Decoration.line({ class: 'cm-row-alignment', attributes: { 'aria-hidden': 'true' } });
 
 /** In em, with the space to the next column. */
@@ -20,7 +24,8 @@ export function decorateTable(table: SyntaxNode, preview: Preview): undefined {
   const attributes = { role: 'row', style: `--columns: ${widths.join(' ')}` };
   const row = Decoration.line({ class: 'cm-row', attributes });
   const headRow = Decoration.line({ class: 'cm-row cm-row-head', attributes });
-  preview.wrap(wrapper, preview.doc.lineAt(table.from).from, table.to);
+  const direction = directionOf(new ShownText(preview.note, table.firstChild ?? table).text) ?? 'ltr';
+  preview.wrap(wrappers[direction], preview.doc.lineAt(table.from).from, table.to);
   preview.eachLine(table.from, table.to, (line) => {
     const part = table.childBefore(line.to);
     if (part === null || part.name === 'TableDelimiter') {
@@ -75,6 +80,8 @@ function cell(column: number, alignment: Alignment, kind: 'cell' | 'head' | 'emp
 }
 
 export const tableStyle = EditorView.theme({
+  // The head decides on which side the first column is, whatever the letters of a row are.
+  '.cm-row': { direction: 'inherit' },
   '.cm-cell': { paddingInlineEnd: '20px' },
   // Shows the columns of a new table.
   '.cm-cell-empty': { background: 'var(--paper-3) content-box' },

@@ -21,8 +21,8 @@ const styledParser = bodyParser.configure({
     styleTags({
       'Strikethrough/...': tags.strikethrough,
       'InlineFormula BlockFormula': tags.monospace,
-      'StrikethroughMark HighlightMark ScriptMark FormulaMark TableDelimiter': tags.processingInstruction,
-      'ImageSize LineBreak FrontMatterMark PropertyName': tags.processingInstruction,
+      'StrikethroughMark HighlightMark TagMark FormulaMark TableDelimiter': tags.processingInstruction,
+      'DetailsStart DetailsEnd ImageSize LineBreak FrontMatterMark PropertyName': tags.processingInstruction,
       // Most of these brackets are text.
       'Reference/LinkMark Reference/LinkLabel ImageReference/LinkMark ImageReference/LinkLabel': tags.content,
     }),

@@ -22,10 +22,13 @@ export function hiddenMarksOf(ref: SyntaxNodeRef, note: ParsedNote): readonly Hi
     case 'Highlight':
     case 'Subscript':
     case 'Superscript':
+    case 'TaggedText':
     case 'Autolink':
     case 'InlineFormula':
     case 'BlockFormula':
       return [mark(from, ref.node.firstChild?.to ?? from), mark(ref.node.lastChild?.from ?? to, to)];
+    case 'Summary':
+      return summaryMarks(ref.node, note);
     case 'InlineCode':
       return codeMarks(ref.node, note);
     case 'FencedCode':
@@ -71,6 +74,8 @@ export function hiddenMarksOf(ref: SyntaxNodeRef, note: ParsedNote): readonly Hi
       return [mark(from, to, ' ')];
     case 'HorizontalRule':
     case 'FrontMatterMark':
+    case 'DetailsStart':
+    case 'DetailsEnd':
     case 'PassageMark':
     case 'CriticComment':
       return [mark(from, to)];
@@ -81,6 +86,12 @@ export function hiddenMarksOf(ref: SyntaxNodeRef, note: ParsedNote): readonly Hi
 
 function withSpace({ from, to }: SourceRange, note: ParsedNote, shown = ''): HiddenMark {
   return mark(from, /[ \t]/.test(note.slice(to, to + 1)) ? to + 1 : to, shown);
+}
+
+/** Text behind a summary begins a new line. */
+function summaryMarks({ from, to, firstChild, lastChild }: SyntaxNode, note: ParsedNote): HiddenMark[] {
+  const endsLine = /^[ \t]*(?:$|\n)/.test(note.slice(to, to + 80));
+  return [mark(from, firstChild?.to ?? from), mark(lastChild?.from ?? to, to, endsLine ? '' : '\n')];
 }
 
 /** One space at both ends keeps backticks in the code apart from the marks. In a table, `\|` is a bar in code too. */

@@ -2,6 +2,9 @@
 import type { SyntaxNode } from '@lezer/common';
 import type { NoteLink } from '../text/tags-and-links.ts';
 import { calloutToneOf, showsCalloutType } from './callouts.ts';
+import { directionOf, hasRightToLeft, type Direction } from './direction.ts';
+import { elementOfTag } from './grammar/html-tags.ts';
+import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
 import { placeInAddress, placesOf, type LinkPlace } from './places.ts';
 import { ShownText } from './shown-text.ts';
@@ -59,6 +62,18 @@ const fixedMarkup: Readonly<Partial<Record<string, Markup>>> = {
 
 /** Text stands only in these blocks. Between blocks, there are only marks and white space. */
 const textBlock = /^(?:Paragraph|Task|CalloutTitle|TableCell|LinkReference|(?:ATX|Setext)Heading\d)$/;
+/** The blocks that have the direction of their own text. Rows and cells follow their table. */
+const directedBlock = /^(?:Paragraph|CalloutTitle|ListItem|Blockquote|Table|FootnoteDefinition|\w+Heading\d)$/;
+/** These begin and end a line by themselves, so the line breaks beside them are left out. */
+const partOfDetails = /^(?:DetailsStart|DetailsEnd|Summary)$/;
+
+/** The first text of an item stands directly in the item. */
+const hasOwnElement = (paragraph: SyntaxNode): boolean =>
+  paragraph.parent?.name !== 'ListItem' || !isFirstBlock(paragraph);
+
+/** Adds the direction to the first tag that is no anchor. */
+const withDirection = (tags: string, direction: Direction): string =>
+  tags.replace(/<(?!a |\/)\w+/, `$& dir="${direction}"`);
 
 class HtmlWriter {
   readonly #note: ParsedNote;
@@ -68,6 +83,8 @@ class HtmlWriter {
   readonly #anchors = new Map<string, string[]>();
   /** The starts of the definitions that a link uses. */
   readonly #used = new Set<number>();
+  readonly #open = new OpenElements();
+  readonly #hasRightToLeft: boolean;
   #columns: readonly TableColumn[] = [];
   #column = 0;
   /** The end of the last link. HTML allows no link in a link. */
@@ -77,6 +94,7 @@ class HtmlWriter {
     this.#note = note;
     this.#target = target;
     this.#shown = new ShownText(note);
+    this.#hasRightToLeft = hasRightToLeft(this.#shown.text);
     for (const { from, to, anchor } of places) {
       const anchors = this.#anchors.get(`${from} ${to}`) ?? [];
       anchors.push(target.idPrefix + anchor);
@@ -95,36 +113,52 @@ class HtmlWriter {
     let html = '';
     /** The end of the written text. Null between blocks. */
     let written: number | null = null;
-    const closing: string[] = [];
+    let isBehindDetails = false;
     const writeText = (to: number, isEnd = false): void => {
       if (written === null || to <= written) return;
-      const text = this.#textOf({ from: written, to });
+      const whole = this.#textOf({ from: written, to });
+      const text = isBehindDetails ? whole.trimStart() : whole;
       html += escapeHtml(isEnd ? text.trimEnd() : text).replaceAll('\n', '<br>\n');
       written = to;
+      isBehindDetails = false;
     };
     this.#note.tree.iterate({
       enter: ({ name, from, to, node }) => {
         if (name.endsWith('Mark')) return false;
-        writeText(from);
+        writeText(from, partOfDetails.test(name));
+        isBehindDetails = partOfDetails.test(name);
         const markup = this.#markupOf(node);
         if (typeof markup === 'string') {
           html += markup;
           if (written !== null) written = Math.max(written, to);
           return false;
         }
-        html += markup[0];
-        closing.push(markup[1]);
+        const direction = directedBlock.test(name) && markup !== contentOnly ? this.#directionOf(node) : undefined;
+        html += direction === undefined ? markup[0] : withDirection(markup[0], direction);
+        this.#open.push(markup[1], direction);
         if (textBlock.test(name)) written = from;
         return true;
       },
       leave: ({ name, to }) => {
         const endsText = textBlock.test(name);
-        writeText(to, endsText);
-        html += closing.pop() ?? '';
+        writeText(to, endsText || name === 'Summary');
+        isBehindDetails = name === 'Summary';
+        html += this.#open.pop();
         if (endsText) written = null;
       },
     });
-    return html;
+    // The tags of details and comments on lines of their own leave empty paragraphs.
+    return html.replace(/<p(?: dir="\w+")?><\/p>\n/g, '');
+  }
+
+  /** Returns undefined if the block has the direction of the blocks around it. */
+  #directionOf(node: SyntaxNode): Direction | undefined {
+    if (!this.#hasRightToLeft) return undefined;
+    // The type of a callout and the label of a footnote are English in any text.
+    const label =
+      node.getChild('CalloutTitle')?.firstChild ?? node.getChild('CalloutMark') ?? node.getChild('FootnoteLabel');
+    const direction = directionOf(this.#textOf({ from: label?.to ?? node.from, to: node.to }));
+    return direction === null || direction === this.#open.direction ? undefined : direction;
   }
 
   #textOf({ from, to }: SourceRange): string {
@@ -147,7 +181,7 @@ class HtmlWriter {
     const note = this.#note;
     switch (node.name) {
       case 'Paragraph':
-        return node.parent?.name === 'ListItem' && isFirstBlock(node) ? contentOnly : block('p');
+        return hasOwnElement(node) ? block('p') : contentOnly;
       case 'Task': {
         const tick = note.slice(node.from + 1, node.from + 2) === ' ' ? '' : '✓';
         return isFirstBlock(node) ? [`<span class="box">${tick}</span>`, ''] : block('p');
@@ -183,8 +217,9 @@ class HtmlWriter {
         this.#column = before === null ? 0 : this.#column + 1;
         const { alignment = 'start', least = 0 } = this.#columns[this.#column] ?? {};
         const isHead = node.parent?.name === 'TableHeader';
+        const end = this.#open.direction === 'rtl' ? 'left' : 'right';
         const styles = [
-          ...(alignment === 'start' ? [] : [`text-align: ${alignment === 'end' ? 'right' : 'center'}`]),
+          ...(alignment === 'start' ? [] : [`text-align: ${alignment === 'end' ? end : 'center'}`]),
           ...(isHead ? [`--least: ${least}`] : []),
         ];
         return element(isHead ? 'th' : 'td', attribute('style', styles.join('; ')));
@@ -209,6 +244,12 @@ class HtmlWriter {
         return target.formula(note.formulaOf(node), node.name === 'BlockFormula');
       case 'CriticComment':
         return target.comment?.(node.from) ?? '';
+      case 'TaggedText':
+        return element(elementOfTag(note.textOf(node.firstChild ?? node)));
+      case 'DetailsStart':
+      case 'DetailsEnd':
+      case 'Summary':
+        return this.#partOfDetails(node);
       case 'NoteTag':
         return isTag(node) ? element('span', ' class="tag"') : contentOnly;
       case 'NoteLink': {
@@ -223,6 +264,27 @@ class HtmlWriter {
       default:
         return this.#linkOrImage(node);
     }
+  }
+
+  /** HTML allows no details in a paragraph, so the paragraph ends before each part and begins again behind it. */
+  #partOfDetails(node: SyntaxNode): Markup {
+    const { parent } = node;
+    // Within a heading, a link or emphasis, the text of the details is simply shown.
+    if (parent === null || !/^(?:Paragraph|Task|TableCell)$/.test(parent.name)) return contentOnly;
+    const isInParagraph = parent.name !== 'TableCell' && hasOwnElement(parent);
+    const [leave, resume] = isInParagraph ? ['</p>\n', '<p>'] : ['', ''];
+    const levelsUp = parent.name === 'TableCell' ? 0 : 1;
+    if (node.name === 'Summary') return [`${leave}<summary>`, `</summary>\n${resume}`];
+    if (node.name === 'DetailsEnd') return leave + this.#open.endDetails(levelsUp) + resume;
+    this.#open.beginDetails(levelsUp);
+    const open = /\sopen\b/i.test(this.#note.textOf(node)) ? ' open' : '';
+    const direction = this.#hasRightToLeft ? ` dir="${this.#directionBehind(node)}"` : '';
+    return `${leave}<details${open}${direction}>${resume}`;
+  }
+
+  /** The summary may stand in the next paragraph. */
+  #directionBehind({ to }: SourceRange): Direction {
+    return directionOf(this.#textOf({ from: to, to: to + 200 })) ?? this.#open.direction;
   }
 
   #linkOrImage(node: SyntaxNode): Markup {

@@ -3,11 +3,14 @@
  * word, also if marks stand within the word. It may let other notes pass too.
  */
 import { decodeHTMLStrict } from 'entities/decode';
+import { hiddenTagPattern } from '../markdown/grammar/html-tags.ts';
 import { fold } from './fold.ts';
 
 /** Marks that contain letters: the address or title in a link, the size of an image, an HTML tag, an entity, a comment. */
-const letteredMarks =
-  /\]\((?:[^()\n]|\([^()\n]*\))*\)|\[\[[^[\]|]*\||\|\d+(?:x\d+)?(?=\])|<\/?su[bp]>|&#?\w+;|\{>>(?:(?!\{>>)[^])*?<<\}/g;
+const letteredMarks = new RegExp(
+  String.raw`\]\((?:[^()\n]|\([^()\n]*\))*\)|\[\[[^[\]|]*\||\|\d+(?:x\d+)?(?=\])|${hiddenTagPattern}|&#?\w+;|\{>>(?:(?!\{>>)[^])*?<<\}`,
+  'g',
+);
 /** Only the grammar knows whether the second brackets are a hidden label within a word. */
 const labelInWord = /\]\[[^[\]]*\][^\s.,;:()]/;
 const otherMarks = /[*_~=`[\]\\$^<>!{}]+/g;

@@ -30,7 +30,7 @@ describe('The editor and the export', () => {
     'grid[2][3] = 5, [TODO][urgent], as shown in [1][2]. Done![4] [^a-z]',
     '[Bo]: disagrees\n\n[Bo] calls\n\n[决定]: 周五发布\n\n[a]: https://example.org/unused',
     'a==b and c==d, 100%% sure, ____________________',
-    '<div class="a">\n<!-- remark -->\n</div> &unknown;',
+    '<div class="a">\n<span>remark</span>\n</div> &unknown;',
     '%%\nnever closed\n\ntext',
     '$$\nnever closed\n\ntext',
   ])('show %j as it is', (text) => {

@@ -140,12 +140,9 @@ it('words in brackets keep them', () => {
   expect(shownText(stateOf('\nan [optional] word'))).toBe('\nan [optional] word');
 });
 
-it.each(['$3, or 2$', 'costs $4 and $5', '$5$', '$2,50$', '$4 and x$', '$ a$', '$a $', '$a$5'])(
-  '%s is text',
-  (text) => {
-    expect(shownText(stateOf(`\n${text}`))).toBe(`\n${text}`);
-  },
-);
+it.each(['$3, or 2$', 'costs $4 and $5', '$4 and x$', '$ a$', '$a $', '$a$5'])('%s is text', (text) => {
+  expect(shownText(stateOf(`\n${text}`))).toBe(`\n${text}`);
+});
 
 it.each(['$a$', '$2x + 1$', '$x, y$', '$a \\$ b$'])('%s is a formula', (text) => {
   expect(shownText(stateOf(`\n${text}`))).toBe('\n');

@@ -1,4 +1,5 @@
 /** Writes the runs of one paragraph as Markdown that shows exactly their text. */
+import { isBetweenPrices } from '../../../../src/notes/markdown/grammar/prices.ts';
 import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
 import type { Mark, Picture, Run } from './content.ts';
@@ -115,7 +116,7 @@ function wrap(wrapper: string, inner: string): string {
 }
 
 function writePiece({ type, text, address = '' }: Piece): string {
-  if (type === 'formula') return /^[-+]?\d[\d.,]*(?:\s|,|$)/.test(text) ? `\${}${text}$` : `$${text}$`;
+  if (type === 'formula') return isBetweenPrices(text) ? `\${}${text}$` : `$${text}$`;
   if (type === 'picture') return `![${text === address ? '' : escape(text).replaceAll('|', '\\|')}](${address})`;
   const fence = '`'.repeat(longestRun(text, /`+/g) + 1);
   const space = /^`|`$|^ .* $/.test(text) ? ' ' : '';
@@ -127,7 +128,7 @@ export const longestRun = (text: string, pattern: RegExp): number =>
 
 /** Protects text that an export would leave out, and signs that could pair with one in the next cell. */
 const protectHidden = (text: string): string =>
-  text.replace(/`|\[(?=\[)|(?<=!)\[|%(?=%)|\{(?=>>|==)|(?<=^|\s)\^(?=[\w-]+ *$)/gm, '\\$&');
+  text.replace(/`|\[(?=\[)|(?<=!)\[|%(?=%)|<(?=!--)|\{(?=>>|==)|(?<=^|\s)\^(?=[\w-]+ *$)/gm, '\\$&');
 
 /** An underscore within a word, and a sign between spaces, need no backslash. */
 const escape = (text: string): string =>

@@ -9,9 +9,10 @@ export function clipboardHtml(markdown: string): string {
     markdownToHtml(markdown)
       .replaceAll('<table>', '<table border="1" cellpadding="6" style="border-collapse:collapse">')
       .replace(/<span class="box">(✓?)<\/span>/g, (_box, tick) => (tick === '' ? '☐ ' : '☑ '))
+      .replaceAll('<details', '<details open')
       // Only Raftpad can load the images of a note.
       .replace(/<img [^>]*><span class="caption">(.*?)<\/span>/gs, (_image, caption: string) => `[${caption || '🖼'}]`)
       // A few words join the paragraph into which they are pasted.
-      .replace(/^<p>((?:(?!<p>).)*)<\/p>\s*$/s, '$1')
+      .replace(/^<p(?: dir="rtl")?>((?:(?!<\/p>).)*)<\/p>\s*$/s, '$1')
   );
 }

@@ -68,7 +68,7 @@ export class NotePage {
       },
       places,
     );
-    this.#contents.push(`<li><a href="#${note}">${heading}</a></li>`);
+    this.#contents.push(`<li dir="auto"><a href="#${note}">${heading}</a></li>`);
     this.#articles += `<article id="${note}">\n<h1 class="title">${heading}</h1>\n${withChips(body)}${comments?.list ?? ''}</article>\n`;
   }
 

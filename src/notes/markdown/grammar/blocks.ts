@@ -1,5 +1,6 @@
 /** The blocks that notes have in addition to those of CommonMark, except for tables. */
 import type { BlockContext, BlockParser, Element, Line, MarkdownConfig } from '@lezer/markdown';
+import { isInSameContainer, restOf } from './lines.ts';
 
 /** A list counts twice. Deeper lines stay text, so that no reader of the tree overflows the stack. */
 const maxDepth = 64;
@@ -71,18 +72,54 @@ function continuesFootnote(context: BlockContext, line: Line): boolean {
 /** A line such as `$$x$$ is small` is text with a formula in it. */
 const beginsFormula = (line: Line): boolean => /^\$\$(?:(?!.*\$\$)|(?:(?!\$\$).)+\$\$\s*$)/.test(restOf(line));
 const beginsComment = (line: Line): boolean => /^%%(?!.*%%)/.test(restOf(line));
+/** A line such as `<!-- a --> b` is text with a comment in it. */
+const beginsHtmlComment = (line: Line): boolean => /^<!--(?!.*?-->\s*\S)/.test(restOf(line));
 
 const formula: BlockParser = {
   name: 'BlockFormula',
-  parse: (context, line) => beginsFormula(line) && addEnclosed(context, line, 'BlockFormula', 'FormulaMark'),
+  parse: (context, line) => beginsFormula(line) && addEnclosed(context, line, 'BlockFormula', '$$'),
   endLeaf: (_context, line) => beginsFormula(line),
 };
 
 const comment: BlockParser = {
   name: 'CommentBlock',
-  parse: (context, line) => beginsComment(line) && addEnclosed(context, line, 'Comment', 'CommentMark'),
+  parse: (context, line) => beginsComment(line) && addEnclosed(context, line, 'Comment', '%%'),
   // The mark may also close a comment that has begun within the paragraph.
   endLeaf: (_context, line, leaf) => beginsComment(line) && leaf.content.split('%%').length % 2 === 1,
+};
+
+const htmlComment: BlockParser = {
+  name: 'HtmlComment',
+  parse: (context, line) => beginsHtmlComment(line) && addEnclosed(context, line, 'Comment', '<!--', '-->'),
+};
+
+/** As a block of its own, the tag cannot become a heading with the rule below it. */
+const detailsEnd: BlockParser = {
+  name: 'DetailsEnd',
+  parse: (context, line) => /^<\/details>\s*$/i.test(restOf(line)) && addLine(context, line, 'Paragraph', []),
+};
+
+/** Keeps a summary in one paragraph with a `</summary>` that begins a later line. */
+const longSummary: BlockParser = {
+  name: 'LongSummary',
+  parse(context, line) {
+    let text = restOf(line);
+    if (!/^(?:<details[^<>]*>\s*)?<summary[\s>](?!.*<\/summary>)/i.test(text)) return false;
+    const from = context.lineStart + line.pos;
+    let isClosed = false;
+    while (
+      context.nextLine() &&
+      !isClosed &&
+      line.next >= 0 &&
+      line.markers.length === 0 &&
+      isInSameContainer(context, line)
+    ) {
+      text += `\n${line.text}`;
+      isClosed = /<\/summary>/i.test(line.text);
+    }
+    context.addElement(context.elt('Paragraph', from, from + text.length, context.parser.parseInline(text, from)));
+    return true;
+  },
 };
 
 /**
@@ -121,16 +158,22 @@ export const blockSyntax: MarkdownConfig = {
     { name: 'FootnoteDefinition', block: true, composite: continuesFootnote },
     ...['BlockFormula', 'TaskMarker', 'CalloutMark', 'FootnoteLabel'],
   ],
-  // HTML stays text, and Markdown between its tags is formatted.
+  // Markdown between the tags of HTML is formatted. A line that begins with the tag of a block still ends a paragraph.
   remove: ['HTMLBlock'],
-  parseBlock: [tooDeep, task, calloutTitle, footnote, formula, comment, emptyItem, quotedUnderline],
+  parseBlock: [
+    tooDeep,
+    task,
+    calloutTitle,
+    footnote,
+    formula,
+    comment,
+    htmlComment,
+    detailsEnd,
+    longSummary,
+    emptyItem,
+    quotedUnderline,
+  ],
 };
-
-const restOf = (line: Line): string => line.text.slice(line.pos);
-
-/** Returns false for a line that lacks the marks of an enclosing quote or list. Lezer has no public way to ask this. */
-export const isInSameContainer = (context: BlockContext, line: Line): boolean =>
-  (line as Line & { readonly depth: number }).depth >= context.depth;
 
 /** Makes a block of the rest of the line. */
 function addLine(context: BlockContext, line: Line, name: string, marks: readonly Element[]): true {
@@ -143,24 +186,34 @@ function addLine(context: BlockContext, line: Line, name: string, marks: readonl
 }
 
 /**
- * Reads from the two marks at the start of the line to the next two, also across empty lines. Without an end, the lines are a
+ * Reads from the mark at the start of the line to the closing mark, also across empty lines. Without an end, the lines are a
  * paragraph, so that nothing disappears.
  */
-function addEnclosed(context: BlockContext, line: Line, name: 'BlockFormula' | 'Comment', markName: string): true {
+function addEnclosed(
+  context: BlockContext,
+  line: Line,
+  name: 'BlockFormula' | 'Comment',
+  opening: string,
+  closing = opening,
+): true {
   const from = context.lineStart + line.pos;
-  const marks = restOf(line).slice(0, 2);
+  const markName = name === 'Comment' ? 'CommentMark' : 'FormulaMark';
   const inline = (start: number, end?: number): Element[] =>
     context.parser.parseInline(line.text.slice(start, end), context.lineStart + start);
   const content: Element[] = [];
-  for (let start = line.pos + 2; ; start = line.pos) {
-    const close = line.text.indexOf(marks, start);
+  for (let start = line.pos + opening.length; ; start = line.pos) {
+    const close = line.text.indexOf(closing, start);
     const lineEnd = context.lineStart + line.text.length;
     if (name === 'Comment') for (const each of inline(start, close < 0 ? undefined : close)) content.push(each);
     if (close >= 0) {
-      const to = context.lineStart + close + 2;
-      const children = [context.elt(markName, from, from + 2), ...content, context.elt(markName, to - 2, to)];
+      const to = context.lineStart + close + closing.length;
+      const children = [
+        context.elt(markName, from, from + opening.length),
+        ...content,
+        context.elt(markName, to - closing.length, to),
+      ];
       const element = context.elt(name, from, to, children);
-      context.addElement(context.elt('Paragraph', from, lineEnd, [element, ...inline(close + 2)]));
+      context.addElement(context.elt('Paragraph', from, lineEnd, [element, ...inline(close + closing.length)]));
       context.nextLine();
       return true;
     }

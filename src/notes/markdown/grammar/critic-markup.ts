@@ -11,6 +11,7 @@ import {
   signaturePattern,
   type CriticMark,
 } from '../../text/critic-marks.ts';
+import { childrenOf } from './inline-rule.ts';
 import { codePattern } from './literals.ts';
 
 const markOrCode = new RegExp(String.raw`${codePattern.source}|\\\x60|${criticPattern}`, 'g');
@@ -39,9 +40,6 @@ function marksOutsideCode({ text, offset }: InlineContext): CriticMark[] {
   });
 }
 
-/** Lezer has no public way to read the children of an element. */
-type Parent = Element & { readonly children: readonly Element[] };
-
 function parseAround(marks: readonly CriticMark[], context: InlineContext, inner: MarkdownParser): Element[] {
   const { offset, end } = context;
   const bare = [...marks, { from: end }].map(({ from }, i) => context.slice(marks[i - 1]?.to ?? offset, from));
@@ -59,7 +57,7 @@ function parseAround(marks: readonly CriticMark[], context: InlineContext, inner
     for (const element of elements) {
       takeMarks(element.from, result);
       const from = element.from + shift;
-      const children = withMarks((element as Parent).children, element.to - 1);
+      const children = withMarks(childrenOf(element), element.to - 1);
       result.push(context.elt(inner.nodeSet.types[element.type]?.name ?? '', from, element.to + shift, children));
     }
     takeMarks(last, result);

@@ -4,15 +4,10 @@ import type { InlineRule, InlineText } from './inline-rule.ts';
 
 const strikethrough: DelimiterType = { resolve: 'Strikethrough', mark: 'StrikethroughMark' };
 const highlight: DelimiterType = { resolve: 'Highlight', mark: 'HighlightMark' };
-const subscript: DelimiterType = { resolve: 'Subscript', mark: 'ScriptMark' };
-const superscript: DelimiterType = { resolve: 'Superscript', mark: 'ScriptMark' };
 
 const run = /([*_~=])\1*/y;
 /** Longer runs are lines to write on, or decoration. */
 const longestRun = 16;
-const script = /<(\/?)su([bp])>/iy;
-const attribute = String.raw`\s+[a-z:_][\w.:-]*(?:\s*=\s*(?:[^\s"'=<>\x60]+|'[^'<]*'|"[^"<]*"))?`;
-const htmlTag = new RegExp(String.raw`<[a-z][\w-]*(?:${attribute})*\s*/?>`, 'iy');
 
 export const emphasisRules: readonly InlineRule[] = [
   {
@@ -23,18 +18,6 @@ export const emphasisRules: readonly InlineRule[] = [
       const end = start + marks.length;
       if (marks.length <= longestRun) addRun(text, marks, start, end);
       return end;
-    },
-  },
-  {
-    nodes: ['Subscript', 'Superscript', 'ScriptMark', 'HTMLTag'],
-    starts: '<',
-    parse(text, start) {
-      const [tag, slash, letter] = text.match(script, start) ?? [];
-      // Other HTML stays text. The node keeps its attributes from being read as tags or emphasis.
-      if (tag === undefined) return text.addMatch('HTMLTag', htmlTag, start);
-      const type = letter?.toLowerCase() === 'b' ? subscript : superscript;
-      text.addDelimiter(type, start, start + tag.length, slash === '', slash === '/');
-      return start + tag.length;
     },
   },
 ];

@@ -1,5 +1,5 @@
 /** Runs the rules for the text within a block. The rules replace those of Lezer, which need minutes for some hostile texts. */
-import type { DelimiterType, InlineContext, MarkdownConfig } from '@lezer/markdown';
+import type { DelimiterType, Element, InlineContext, MarkdownConfig } from '@lezer/markdown';
 
 export interface InlineRule {
   /** The names of the nodes that the rule creates. */
@@ -14,6 +14,8 @@ export interface InlineRule {
 const maxMarks = 5_000;
 /** A block is parsed without a pause. After so many characters that may be marks, its rest is text. */
 const maxCandidates = 40_000;
+/** Lezer builds and reads trees by recursion. Brackets, emphasis and tags that lie deeper stay text. */
+const maxDepth = 64;
 
 /** The text of one paragraph, heading or cell while it is parsed. Positions refer to the note. */
 export class InlineText {
@@ -24,6 +26,8 @@ export class InlineText {
   readonly brackets: number[] = [];
   /** The start of the last link. Brackets around a link are no link. */
   lastLink = -1;
+  /** True once a search for `-->` has failed. Each further search would read the rest of the text again. */
+  lacksCommentEnd = false;
 
   constructor(context: InlineContext) {
     this.context = context;
@@ -46,13 +50,14 @@ export class InlineText {
     return this.context.addElement(this.context.elt(...element));
   }
 
-  /** Adds a node with a mark of `size` characters at each end. */
-  addEnclosed(name: string, mark: string, size: number, from: number, to: number, content: Children = []): number {
+  /** Adds a node with a mark at each end. `size`: the length of both marks, or of each. */
+  addEnclosed(name: string, mark: string, size: MarkSize, from: number, to: number, content: Children = []): number {
     const { context } = this;
+    const [open, close] = typeof size === 'number' ? [size, size] : size;
     return this.add(name, from, to, [
-      context.elt(mark, from, from + size),
+      context.elt(mark, from, from + open),
       ...content,
-      context.elt(mark, to - size, to),
+      context.elt(mark, to - close, to),
     ]);
   }
 
@@ -64,9 +69,29 @@ export class InlineText {
     this.context.addDelimiter(type, from, to, opens, closes);
     return true;
   }
+
+  /** Call this after the last rule. Most texts have too few marks to be deep. */
+  limitDepth(): void {
+    if (this.#marks <= maxDepth) return;
+    for (const element of this.#cut(this.context.takeContent(0), maxDepth)) this.context.addElement(element);
+  }
+
+  #cut(elements: Children, levels: number): Element[] {
+    return elements.flatMap((element) => {
+      const children = childrenOf(element);
+      if (children.length === 0) return element;
+      if (levels === 0) return [];
+      const name = this.context.parser.nodeSet.types[element.type]?.name ?? '';
+      return this.context.elt(name, element.from, element.to, this.#cut(children, levels - 1));
+    });
+  }
 }
 
-type Children = readonly ReturnType<InlineContext['elt']>[];
+/** Lezer has no public way to read the children of an element. */
+export const childrenOf = (element: Element): Children => (element as Element & { children: Children }).children;
+
+type Children = readonly Element[];
+type MarkSize = number | readonly [open: number, close: number];
 type ElementParts = [name: string, from: number, to: number, children?: Children];
 
 const lezerRules = ['Escape', 'Entity', 'InlineCode', 'HTMLTag', 'Emphasis', 'HardBreak', 'Link', 'Image', 'LinkEnd'];
@@ -89,6 +114,7 @@ export function inlineSyntax(rules: readonly InlineRule[]): MarkdownConfig {
       for (const rule of rulesAt.get(found[0]) ?? addressRules) end ??= rule.parse(text, start);
       found = text.match(candidates, end ?? start + 1);
     }
+    text.limitDepth();
     return context.end;
   };
   return {

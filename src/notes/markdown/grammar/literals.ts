@@ -1,19 +1,20 @@
 /** The constructs that need no partner elsewhere in the paragraph. Other marks have no effect across their borders. */
 import { tagAt } from '../../text/tags-and-links.ts';
 import type { InlineRule } from './inline-rule.ts';
+import { isBetweenPrices } from './prices.ts';
 
 /** The length of the backticks has a limit, because each length without a partner reads the rest of the paragraph. */
 export const codePattern = /(?<!(?<!\\)`)(`{1,16})(?!`)[^]*?(?<!`)\1(?!`)/y;
 
-/** The rule of Pandoc: no space within the marks, and no digit after them. Text that begins with a number, such as `$3, or 2$`, is a price. */
-export const formulaPattern =
-  /\$\$(?!\s*\$)(?:\\.|[^\\$\n])+\$\$|\$(?![\s$]|[-+]?\d[\d.,]*[\s,$])(?:\\.|[^\\$\n])+(?<!\s)\$(?!\d)/y;
+/** The rule of Pandoc: no space within the marks, and no digit after them. */
+export const formulaPattern = /\$\$(?!\s*\$)(?:\\.|[^\\$\n])+\$\$|\$(?![\s$])(?:\\.|[^\\$\n])+(?<!\s)\$(?!\d)/y;
 
 const escape = /\\[!-/:-@[-`{-~]/y;
 const hardBreak = /\\(?=\n)/y;
 const entity = /&(?:#\d{1,7}|#x[a-f\d]{1,6}|[a-z][a-z\d]{1,31});/iy;
 const lineBreak = /<br\s*\/?>/iy;
 const comment = /%%([^]*?)%%/y;
+const htmlComment = /<!--([^]*?)-->/y;
 const blockId = /(?<=^|\s|\]\])\^[a-z\d-]{1,64}(?=\s*$)/iy;
 
 export const literalRules: readonly InlineRule[] = [
@@ -39,7 +40,7 @@ export const literalRules: readonly InlineRule[] = [
     starts: '$',
     parse(text, start) {
       const [formula] = text.match(formulaPattern, start) ?? [];
-      if (formula === undefined) return null;
+      if (formula === undefined || isBetweenPrices(formula.slice(1, -1))) return null;
       const size = formula.startsWith('$$') ? 2 : 1;
       return text.addEnclosed('InlineFormula', 'FormulaMark', size, start, start + formula.length);
     },
@@ -52,6 +53,19 @@ export const literalRules: readonly InlineRule[] = [
       if (words === undefined) return null;
       const content = text.context.parser.parseInline(words, start + 2);
       return text.addEnclosed('Comment', 'CommentMark', 2, start, start + words.length + 4, content);
+    },
+  },
+  {
+    nodes: [],
+    starts: '<',
+    parse(text, start) {
+      if (text.lacksCommentEnd || text.match(/<!--/y, start) === null) return null;
+      const [whole, words = ''] = text.match(htmlComment, start) ?? [];
+      text.lacksCommentEnd = whole === undefined;
+      if (whole === undefined) return null;
+      const sizes = ['<!--'.length, '-->'.length] as const;
+      const content = text.context.parser.parseInline(words, start + sizes[0]);
+      return text.addEnclosed('Comment', 'CommentMark', sizes, start, start + whole.length, content);
     },
   },
   {

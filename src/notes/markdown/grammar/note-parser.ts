@@ -3,6 +3,8 @@ import { parser, type InlineParser } from '@lezer/markdown';
 import { blockSyntax } from './blocks.ts';
 import { criticSyntax } from './critic-markup.ts';
 import { emphasisRules } from './emphasis.ts';
+import { fenceSyntax } from './fences.ts';
+import { tagRules } from './html-tags.ts';
 import { inlineSyntax } from './inline-rule.ts';
 import { definitionSyntax, linkRules } from './links.ts';
 import { literalRules } from './literals.ts';
@@ -11,8 +13,9 @@ import { tableSyntax } from './tables.ts';
 
 /** The first rule that matches wins. */
 const withoutComments = parser.configure([
-  inlineSyntax([...literalRules, ...linkRules, ...emphasisRules]),
+  inlineSyntax([...literalRules, ...linkRules, ...emphasisRules, ...tagRules]),
   blockSyntax,
+  fenceSyntax,
   definitionSyntax,
   tableSyntax,
   { defineNodes: ['FrontMatter', 'FrontMatterMark', 'PropertyName'] },

@@ -128,7 +128,8 @@ class SectionedParse implements PartialParse {
     if (stoppedAt < this.#end) {
       const last = lastOfSeveralBlocks(tree);
       length = last === null ? 0 : this.#startOfLine(from + last) - from;
-      if (length <= 0) return this.#begin(size * 4); // a single block is longer than the section
+      // A single block is longer than the section. The parser never stops within a table or code, and has found their end.
+      if (length <= 0) return this.#begin(Math.max(size * 4, stoppedAt - from + this.#size));
       tree = beginningOf(tree, length);
     }
     this.#add(new Tree(sectionType, tree.children, tree.positions, length));

@@ -1,7 +1,10 @@
 /** The tables of GitHub. Unlike there, a bar in a link to a note, in code or in a formula need not be escaped. */
 import type { BlockContext, Element, LeafBlock, LeafBlockParser, Line, MarkdownConfig } from '@lezer/markdown';
-import { isInSameContainer } from './blocks.ts';
+import { isInSameContainer } from './lines.ts';
 import { codePattern, formulaPattern } from './literals.ts';
+
+/** The editor reads a table again after each letter in it. The rows beyond these limits stay text. */
+export const tableLimits = { cells: 50_000, columns: 1_000 } as const;
 
 /** Each pattern also matches what hides a bar: an escape, `[[Title|label]]` and `![plan|300](…)`. */
 const bars = /\\.|\[\[[^[\]]{1,600}\]\]|\|\d{1,4}(?:x\d{1,4})?\][([]|\|/g;
@@ -46,6 +49,7 @@ function splitAt(pattern: RegExp, text: string): Row {
 function columnsOf(head: string, dashes: string): number {
   if (!/^[|:-][\s|:-]*$/.test(dashes) || !dashes.includes('|')) return 0;
   const { cells } = splitAt(bars, dashes);
+  if (cells.length > tableLimits.columns) return 0;
   if (!cells.every((cell) => /^:?-+:?$/.test(dashes.slice(...cell)))) return 0;
   const row = splitRow(head, cells.length);
   return row.bars.length > 0 && row.cells.length === cells.length ? cells.length : 0;
@@ -55,6 +59,7 @@ class TableReader implements LeafBlockParser {
   /** Null before the second line. Zero: the paragraph is no table. */
   #columns: number | null = null;
   readonly #rows: Element[] = [];
+  #cells = 0;
 
   nextLine(context: BlockContext, line: Line, leaf: LeafBlock): boolean {
     const text = line.text.slice(line.pos);
@@ -66,9 +71,13 @@ class TableReader implements LeafBlockParser {
     if (this.#columns === null) {
       this.#columns = columnsOf(leaf.content, text);
       if (this.#columns === 0) return false;
-      this.#addRow(context, 'TableHeader', leaf.content, leaf.start);
+      this.#addRow(context, 'TableHeader', splitRow(leaf.content, this.#columns), leaf.content, leaf.start);
       this.#rows.push(context.elt('TableDelimiter', from, from + text.length));
-    } else if (this.#columns > 0) this.#addRow(context, 'TableRow', text, from);
+    } else if (this.#columns > 0) {
+      const row = splitRow(text, this.#columns);
+      if (!this.#hasRoomFor(row)) return this.finish(context, leaf);
+      this.#addRow(context, 'TableRow', row, text, from);
+    }
     return false;
   }
 
@@ -82,8 +91,12 @@ class TableReader implements LeafBlockParser {
     return this.#rows.length > 0;
   }
 
-  #addRow(context: BlockContext, name: string, text: string, start: number): void {
-    const row = splitRow(text, this.#columns ?? 0);
+  #hasRoomFor({ cells }: Row): boolean {
+    return cells.length <= tableLimits.columns && this.#cells + cells.length <= tableLimits.cells;
+  }
+
+  #addRow(context: BlockContext, name: string, row: Row, text: string, start: number): void {
+    this.#cells += Math.max(1, row.cells.length);
     const children = [
       ...row.cells.map(([from, to]) =>
         context.elt(

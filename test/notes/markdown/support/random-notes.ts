@@ -36,7 +36,7 @@ const picture = `attachments/${'ab'.repeat(32)}.png`;
 const word = fc.constantFrom('tent', 'Boats', 'rope', '帐篷', '出发', 'café').map((text) => part(text));
 
 const literal = fc.constantFrom(
-  ...['grid[2][3]', '[TODO]', '[^a-z]', 'Done![4]', 'a_b_c', 'C#', '2 * 3', 'AT&T', '<kbd>', 'x==y'].map((text) =>
+  ...['grid[2][3]', '[TODO]', '[^a-z]', 'Done![4]', 'a_b_c', 'C#', '2 * 3', 'AT&T', '<abbr>', 'x==y'].map((text) =>
     part(text),
   ),
   part('`a*b #no [[No]]`', 'a*b #no [[No]]'),
@@ -48,6 +48,9 @@ const literal = fc.constantFrom(
   part('&amp;', '&'),
   part('H<sub>2</sub>O', 'H2O'),
   part('m<sup>3</sup>', 'm3'),
+  part('$1 - p$', '1 - p'),
+  part('<kbd>Ctrl</kbd>+<kbd>*</kbd>', 'Ctrl+*'),
+  part('<u>under</u><mark class="a_b">lined</mark>', 'underlined'),
   part('swim<br>eat', 'swimeat'),
   part(`![plan](${picture})`, 'plan'),
   part(`![plan [2]|300](${picture})`, 'plan [2]'),
@@ -67,6 +70,7 @@ const link = fc.constantFrom(
   part('fact[^1]', 'fact1'),
   part('fact^[aside]', 'fact[aside]'),
   part('%%private%%', undefined, { exported: '' }),
+  part('<!-- private -->', undefined, { exported: '' }),
 );
 
 const comment = '{>>Ana · 2026-03-14T09:30:00Z · k3f9x2: **#no** [[No]] &#124; $5<<}';
@@ -124,6 +128,8 @@ const leaf = fc.oneof(
     part('```js\nlet a = *b* + #no;\n\n  [[No]]\n```', 'js let a = *b* + #no; [[No]]'),
     part('$$\na^2 +\nb_1\n$$', 'a^2 + b_1'),
     part('%%\nprivate\n\nstill\n%%', undefined, { exported: '' }),
+    part('<!-- private\n\n# still -->', undefined, { exported: '' }),
+    part('<details>\n<summary>Costs</summary>\n\ntent\n</details>', 'Costs tent'),
     part('[Bo]: disagrees'),
     part('[unused]: https://example.org/report'),
     part('tent ^abc123'),

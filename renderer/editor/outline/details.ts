@@ -1,0 +1,16 @@
+import type { Line, Text } from '@codemirror/state';
+import type { Tree } from '@lezer/common';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+
+/** Returns the lines from below a `<summary>` to its `</details>`. Null: no summary ends this line, or nothing closes it. */
+export function detailsBelow(tree: Tree, doc: Text, line: Line): SourceRange | null {
+  const summary = tree.resolveInner(line.from + line.text.trimEnd().length, -1).parent;
+  if (summary?.name !== 'Summary') return null;
+  let depth = 1;
+  for (const cursor = summary.cursor(); cursor.next();) {
+    if (cursor.name === 'DetailsStart') depth += 1;
+    else if (cursor.name === 'DetailsEnd') depth -= 1;
+    if (depth === 0) return { from: line.to, to: doc.lineAt(cursor.to).to };
+  }
+  return null;
+}

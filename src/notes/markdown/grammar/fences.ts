@@ -1,0 +1,79 @@
+/** Code between fences. Replaces the rule of Lezer, which leaves the indentation of the fence in each line of the code. */
+import type { BlockContext, Element, Line, MarkdownConfig } from '@lezer/markdown';
+import { isInSameContainer, restOf } from './lines.ts';
+
+const openingFence = /^(?:`{3,}(?=[^`]*$)|~{3,})/;
+
+export const fenceSyntax: MarkdownConfig = {
+  defineNodes: ['CodeIndent'],
+  parseBlock: [{ name: 'FencedCode', parse: addFencedCode }],
+};
+
+function addFencedCode(context: BlockContext, line: Line): boolean {
+  const [fence] = openingFence.exec(restOf(line)) ?? [];
+  if (fence === undefined) return false;
+  const from = context.lineStart + line.pos;
+  const indentation = line.indent - line.baseIndent;
+  const code = new CodeParts(context);
+  code.add('CodeMark', from, from + fence.length);
+  const infoFrom = line.skipSpace(line.pos + fence.length);
+  code.add('CodeInfo', context.lineStart + infoFrom, context.lineStart + line.text.trimEnd().length);
+  for (let count = 0; context.nextLine() && isInSameContainer(context, line); count += 1) {
+    const { lineStart } = context;
+    const closing = closingFenceIn(line, fence);
+    // A single empty line is code too, so that the cursor has a place in it.
+    const followsCode = closing === null ? count > 0 : count === 1 && !code.hasText;
+    if (followsCode) code.add('CodeText', lineStart - 1, lineStart);
+    code.addAll(line.markers);
+    if (closing !== null) {
+      code.add('CodeMark', lineStart + line.pos, lineStart + line.pos + closing.length);
+      context.nextLine();
+      break;
+    }
+    const textFrom = lineStart + startOfCode(line, indentation);
+    code.add('CodeIndent', lineStart + line.basePos, textFrom);
+    code.add('CodeText', textFrom, lineStart + line.text.length);
+  }
+  context.addElement(context.elt('FencedCode', from, context.prevLineEnd(), code.elements));
+  return true;
+}
+
+function closingFenceIn(line: Line, opening: string): string | null {
+  if (line.indent >= line.baseIndent + 4 || !line.text.startsWith(opening, line.pos)) return null;
+  return /^(?:`+|~+)(?=\s*$)/.exec(restOf(line))?.[0] ?? null;
+}
+
+/** A line loses as many columns of white space as the fence is indented. A tab that reaches further stays. */
+function startOfCode(line: Line, indentation: number): number {
+  const column = line.baseIndent + indentation;
+  const position = Math.min(line.pos, line.findColumn(column));
+  return Math.max(line.basePos, line.countIndent(position) > column ? position - 1 : position);
+}
+
+/** The children of a `FencedCode`. Lines without marks between them are one `CodeText`. */
+class CodeParts {
+  readonly elements: Element[] = [];
+  readonly #context: BlockContext;
+  #lastText: Element | null = null;
+
+  constructor(context: BlockContext) {
+    this.#context = context;
+  }
+
+  get hasText(): boolean {
+    return this.#lastText !== null;
+  }
+
+  /** Leaves out an empty range. */
+  add(name: 'CodeMark' | 'CodeInfo' | 'CodeIndent' | 'CodeText', from: number, to: number): void {
+    if (from >= to) return;
+    const continued = name === 'CodeText' && this.#lastText?.to === from ? this.elements.pop() : undefined;
+    const element = this.#context.elt(name, continued?.from ?? from, to);
+    if (name === 'CodeText') this.#lastText = element;
+    this.elements.push(element);
+  }
+
+  addAll(marks: readonly Element[]): void {
+    this.elements.push(...marks);
+  }
+}

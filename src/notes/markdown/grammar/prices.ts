@@ -1,0 +1,19 @@
+/** Tells the text between two prices from a formula. The dollar signs alone cannot: `$3, or 2$` is text, and `$1 - p$` a formula. */
+
+const number = /^[-+]?\d/;
+const tex = /\\[a-z,;]|[\^_{]/i;
+
+/** Each of these shows that a text is no formula. */
+const signsOfProse = [
+  // A word with no operator on either side: `$3, or 2$`, but not `$1 - np$`.
+  /[^-+*/=<>| ] +\(?(?!(?:sin|cos|tan|log|ln|mod) )\p{L}{2,}[,.;:!?)]* +\(?[\p{L}\d]/u,
+  // A script that formulas do not use: `$5或6$`.
+  /(?![\p{sc=Latin}\p{sc=Greek}\p{sc=Common}])\p{L}|[，。、；（）]/u,
+  // The end belongs to the next price: `$5 ($)`, `$5/$`, `$5 (US$)`.
+  /(?:[(/,;:]|\b(?:US|AU|CA|HK|MX|NT|NZ|SG))$/,
+];
+
+/** `text` stands between two single dollar signs. */
+export function isBetweenPrices(text: string): boolean {
+  return number.test(text) && !tex.test(text) && signsOfProse.some((sign) => sign.test(text));
+}

@@ -1,0 +1,53 @@
+import { expect, it } from 'vitest';
+import { markdownToHtml } from '../../../renderer/screens/files/export/note-markdown.ts';
+import { tableLimits } from '../../../src/notes/markdown/grammar/tables.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+
+function depthOf(text: string): number {
+  let [depth, deepest] = [0, 0];
+  ParsedNote.of(text).tree.iterate({
+    enter: () => void (deepest = Math.max(deepest, (depth += 1))),
+    leave: () => void (depth -= 1),
+  });
+  return deepest;
+}
+
+it.each([
+  ['[', ']'],
+  ['![', '](a)'],
+  ['^[', ']'],
+  ['*a ', ' b*'],
+  ['**', '**'],
+  ['<u>', '</u>'],
+  ['[~~a ', ' b~~]'],
+])('thousands of %s and %s in each other make a flat tree, and keep their text', (open, close) => {
+  for (const count of [300, 1_000, 5_000]) {
+    const text = `${open.repeat(count)}core${close.repeat(count)}`;
+    expect(depthOf(text)).toBeLessThan(72);
+    expect(depthOf(`{==a==}{>>b<<} %%${text}%%`)).toBeLessThan(72);
+    expect(markdownToHtml(text)).toContain('core');
+  }
+});
+
+it('thousands of nested lists in the properties are no error', () => {
+  expect(markdownToHtml(`---\na: ${'['.repeat(9_000)}${']'.repeat(9_000)}\n---\nText`)).toContain('Text');
+});
+
+it('a link works behind many brackets that never close', () => {
+  expect(markdownToHtml(`${'[0, 1) '.repeat(100)}[a](https://a.org)`)).toContain('<a href="https://a.org"');
+});
+
+it('the rows beyond the limit of a table stay text', () => {
+  const rows = tableLimits.cells / 5;
+  const html = markdownToHtml(`|a|b|c|d|e|\n|-|-|-|-|-|\n${'|1|2|3|4|5|\n'.repeat(rows)}|last|`);
+  expect(html.match(/<tr>/g)).toHaveLength(rows);
+  expect(html).toMatch(/<\/table><\/div>\n<p>\|1\|2\|3\|4\|5\|<br>\n\|last\|<\/p>\n$/);
+});
+
+it('a row with too many columns stays text', () => {
+  const row = (cell: string, columns: number): string => `${`|${cell}`.repeat(columns)}|\n`;
+  const { columns } = tableLimits;
+  expect(markdownToHtml(row('a', columns) + row('-', columns))).toContain('<table>');
+  expect(markdownToHtml(row('a', columns + 1) + row('-', columns + 1))).not.toContain('<table>');
+  expect(markdownToHtml(row('a', 2) + row('-', 2) + row('b', columns + 1))).toContain('<p>|b|b|');
+});
