@@ -93,7 +93,7 @@ function slowStages(): Stage[] {
         {
           title: 'The editor in a current Chromium',
           script: 'test:desktop',
-          args: ['--chromium', 'test/desktop/editor.test.ts'],
+          args: ['--chromium', 'test/desktop/editor.test.ts', 'test/desktop/hidden-text.test.ts'],
         },
         { title: 'Package', script: 'package' },
         { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },

@@ -2,6 +2,9 @@ import type { Transaction } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { isMac } from '../ui/input/shortcuts.ts';
 
+// With Android's EditContext, a change of another person above the cursor repeats the letters of the current word.
+Object.assign(EditorView, { EDIT_CONTEXT: false });
+
 /**
  * Inserts typed letters without Chromium's own editing, which lays out the text a second time. On macOS, the spelling
  * check and the menu of accents need that editing.

@@ -18,6 +18,10 @@ import { keymap } from '@codemirror/view';
 import type { Command, KeyBinding } from '@codemirror/view';
 import { wholeMarksOnClipboard } from './marks/clipboard.ts';
 import { cursorInText, edgeKeys } from './marks/cursor.ts';
+import { drops } from './marks/drops.ts';
+import { pairFences } from './marks/fences.ts';
+import { keepHiddenText } from './marks/hidden-text.ts';
+import { tripleClick } from './marks/line-clicks.ts';
 import { dropHardBreaks } from './marks/hard-breaks.ts';
 import { keepKinds } from './marks/keep-kinds.ts';
 import { keepMarks } from './marks/keep-marks.ts';
@@ -69,11 +73,15 @@ const textFieldKeys: readonly KeyBinding[] = [
 
 /** Filters run from the last to the first. */
 export const editing: Extension = [
+  keepHiddenText,
   dropHardBreaks,
   keepKinds,
   separateText,
+  pairFences,
   keepMarks,
+  drops,
   cursorInText,
+  tripleClick,
   wholeMarksOnClipboard,
   keymap.of([...tableKeys, ...enterKeys, ...listKeys, ...edgeKeys, ...moveKeys, ...formattingKeys, ...textFieldKeys]),
 ];

@@ -1,9 +1,9 @@
 /** The Markdown editor of a note. */
 import { history } from '@codemirror/commands';
-import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
+import { highlightSelectionMatches } from '@codemirror/search';
 import { Compartment, EditorState, Prec, Text, Transaction } from '@codemirror/state';
 import type { Extension, TransactionSpec } from '@codemirror/state';
-import { EditorView, keymap, placeholder } from '@codemirror/view';
+import { EditorView, placeholder } from '@codemirror/view';
 import type { FailureCode } from '../client/rpc.ts';
 import { comments } from './comments/comments.ts';
 import { commentLook } from './comments/look.ts';
@@ -80,12 +80,10 @@ export function makeEditor(options: EditorOptions): EditorView {
       tableClicks,
       rememberPlace(options.note),
       steadyText,
-      keymap.of(findKeys),
       editing,
       comments,
       commentLook,
       formattedText((address) => options.openLink(address)),
-      search({ top: true }),
       highlightSelectionMatches(),
       foundText,
       directTyping,
@@ -94,9 +92,6 @@ export function makeEditor(options: EditorOptions): EditorView {
   });
   return new EditorView({ parent: options.parent, state, ...(scrollTo === undefined ? {} : { scrollTo }) });
 }
-
-/** The other keys of the search package add cursors and jump to line numbers. */
-const findKeys = searchKeymap.filter(({ scope }) => scope?.includes('search-panel'));
 
 /** CodeMirror copies the list of steps at each change, so the list needs a limit. */
 const undoSteps = 10_000;

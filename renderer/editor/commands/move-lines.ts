@@ -3,6 +3,7 @@ import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { withFolds } from '../marks/folds.ts';
 import { frameAt, type Frame } from '../marks/frames.ts';
 import { endsWithHardBreak } from '../marks/hard-breaks.ts';
 import { asIndentation, blankLineOf, isBlank, itemAround, lineMarksAt, neighbourOf } from '../marks/line-marks.ts';
@@ -115,21 +116,21 @@ function exchangeOfItems(
 }
 
 /**
- * Other lines pass a whole block, and stay in their quote.
+ * Other lines pass a whole block or fold, and stay in their quote.
  *
  *     'a‸⏎```⏎b⏎```' Alt-ArrowDown → '```⏎b⏎```⏎a‸'
  *     'a⏎> b‸' Alt-ArrowUp → 'a⏎> b‸'
  */
 function exchangeOfBlocks(state: EditorState, first: Line, last: Line, direction: Direction): Exchange | null {
   const quotes = quotesOf(state, first);
-  const own = { from: blockOf(state, first, quotes).from, to: blockOf(state, last, quotes).to };
+  const own = withFolds(state, { from: blockOf(state, first, quotes).from, to: blockOf(state, last, quotes).to });
   const other = lineToPass(state, own, direction);
   if (other === null || !quotesOf(state, other).startsWith(quotes)) return null;
   // Front matter must stay first in its note, and the title of a callout in its quote.
   if (frameAt(state, other.from)?.name === 'FrontMatter') return null;
   const isTitle = (line: Line): boolean => quotes !== '' && lineMarksAt(state, line.from).heading.startsWith('[');
   if (isTitle(first) || isTitle(other)) return null;
-  const block = blockOf(state, other, quotes);
+  const block = withFolds(state, blockOf(state, other, quotes));
   const overlaps = block.from <= own.to && block.to >= own.from;
   return overlaps ? null : [own, block];
 }

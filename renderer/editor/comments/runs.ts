@@ -40,8 +40,3 @@ export function outsideOfMarks(state: EditorState, position: number): number {
   const run = runAt(state, position);
   return run === undefined ? position : betweenPassages(run);
 }
-
-/** Returns false for a hit of the find bar in a hidden mark. Replacing it would destroy the mark. */
-export function isShownHit(_match: string, state: EditorState, from: number, to: number): boolean {
-  return runsInLines(state, { from, to }).every((run) => run.to <= from || to <= run.from);
-}

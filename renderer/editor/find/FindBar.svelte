@@ -1,28 +1,29 @@
 <!-- Finds and replaces text in a note, and counts the hits. -->
 <script lang="ts">
-  import {
-    closeSearchPanel,
-    findNext,
-    findPrevious,
-    getSearchQuery,
-    replaceAll,
-    replaceNext,
-    SearchQuery,
-    setSearchQuery,
-  } from '@codemirror/search';
-  import { EditorView, runScopeHandlers } from '@codemirror/view';
+  import { SearchQuery } from '@codemirror/search';
+  import { runScopeHandlers, type EditorView } from '@codemirror/view';
   import { onMount } from 'svelte';
-  import { isShownHit } from '../comments/runs.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import type { IconName } from '../../ui/icons.ts';
-  import { countHits, nearestHit, type HitCount } from './hits.ts';
+  import {
+    closeFind,
+    findNearest,
+    findNext,
+    findPrevious,
+    queryOf,
+    replaceAll,
+    replaceNext,
+    setQuery,
+  } from './find-commands.ts';
+  import { countHits, type HitCount } from './hits.ts';
 
   let { view }: { view: EditorView } = $props();
   const t = $derived({ ...i18n.messages.editor.search, ...i18n.messages.findBar });
-  let query = $derived(getSearchQuery(view.state));
+  let query = $derived(queryOf(view.state));
   let count = $state.raw<HitCount | null>(null);
   let isReplacing = $state(false);
+  let hasLeftHits = $state(false);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const result = $derived.by(() => {
@@ -33,7 +34,7 @@
 
   /** Counting reads the whole note, so it waits for a pause. */
   export function refresh(): void {
-    query = getSearchQuery(view.state);
+    query = queryOf(view.state);
     clearTimeout(timer);
     timer = setTimeout(() => (count = query.valid ? countHits(view.state, query) : null), pauseMs());
   }
@@ -49,25 +50,14 @@
     const { search, replace, caseSensitive, wholeWord, regexp } = query;
     // A backslash is an ordinary letter, except in a regular expression.
     const literal = !(part.regexp ?? regexp);
-    const next = new SearchQuery({
-      search,
-      replace,
-      caseSensitive,
-      wholeWord,
-      regexp,
-      literal,
-      test: isShownHit,
-      ...part,
-    });
-    view.dispatch({ effects: setSearchQuery.of(next) });
-    const hit = next.valid && part.replace === undefined ? nearestHit(view.state, next) : null;
-    if (hit === null) return;
-    const selection = { anchor: hit.from, head: hit.to };
-    view.dispatch({
-      selection,
-      effects: EditorView.scrollIntoView(hit.from, { yMargin: 80 }),
-      userEvent: 'select.search',
-    });
+    const next = new SearchQuery({ search, replace, caseSensitive, wholeWord, regexp, literal, ...part });
+    view.dispatch({ effects: setQuery.of(next) });
+    hasLeftHits = false;
+    if (part.replace === undefined) findNearest(view);
+  }
+
+  function replaceEverywhere(): void {
+    hasLeftHits = replaceAll(view).left > 0;
   }
 
   function keydown(event: KeyboardEvent): void {
@@ -101,10 +91,8 @@
 <div class="find" role="search" aria-label={t.Find} data-testid="find-bar" onkeydown={keydown}>
   <label class="input">
     <Icon name="search" size={16} />
-    <!-- CodeMirror finds the field by `main-field`. -->
     <input
       name="search"
-      {...{ 'main-field': 'true' }}
       aria-label={t.Find}
       placeholder={t.Find}
       autocomplete="off"
@@ -123,7 +111,7 @@
     <button type="button" class="button quiet" aria-expanded={isReplacing} onclick={() => (isReplacing = !isReplacing)}
       >{t.showReplace}</button
     >
-    {@render action(t.close, 'close', closeSearchPanel)}
+    {@render action(t.close, 'close', closeFind)}
   </div>
   {#if isReplacing}
     <label class="input">
@@ -141,8 +129,9 @@
     </label>
     <div class="replace">
       <button type="button" class="button" onclick={() => replaceNext(view)}>{t.replace}</button>
-      <button type="button" class="button" onclick={() => replaceAll(view)}>{t['replace all']}</button>
+      <button type="button" class="button" onclick={replaceEverywhere}>{t['replace all']}</button>
     </div>
+    {#if hasLeftHits && count?.total !== 0}<p class="hint left" role="status">{t.leftInDrawings}</p>{/if}
   {/if}
 </div>
 
@@ -184,6 +173,11 @@
   .hint {
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
+  }
+  .left {
+    grid-column: 1 / -1;
+    margin: 0;
+    white-space: normal;
   }
   .replace {
     gap: 6px;

@@ -1,31 +1,61 @@
-import { getSearchQuery, search } from '@codemirror/search';
 import type { Extension } from '@codemirror/state';
-import { EditorView } from '@codemirror/view';
+import { Decoration, EditorView, keymap, showPanel } from '@codemirror/view';
+import type { Panel } from '@codemirror/view';
 import { mount, unmount } from 'svelte';
+import { within } from '../marks/nodes.ts';
+import { closeFind, findField, findNext, findPrevious, openFind, queryOf, setOpen } from './find-commands.ts';
 import FindBar from './FindBar.svelte';
+import { hitsNear } from './hits.ts';
 
-/** Replaces the panel of `@codemirror/search`, which keeps the query, marks the hits and carries out the commands. */
-const panel = search({
-  top: true,
-  createPanel(view) {
-    const dom = document.createElement('div');
-    const bar = mount(FindBar, { target: dom, props: { view } }) as { refresh(): void };
-    return {
-      dom,
-      top: true,
-      mount() {
-        const field = dom.querySelector('input');
-        if (field === null) return;
-        field.value = getSearchQuery(view.state).search;
-        field.focus();
-        field.select();
-      },
-      update({ docChanged, selectionSet, startState, state }) {
-        if (docChanged || selectionSet || getSearchQuery(startState) !== getSearchQuery(state)) bar.refresh();
-      },
-      destroy: () => void unmount(bar),
-    };
-  },
+function createPanel(view: EditorView): Panel {
+  const dom = document.createElement('div');
+  const bar = mount(FindBar, { target: dom, props: { view } }) as { refresh(): void };
+  const focusField = (): void => {
+    const field = dom.querySelector('input');
+    if (field === null) return;
+    field.value = queryOf(view.state).search;
+    field.focus();
+    field.select();
+  };
+  return {
+    dom,
+    top: true,
+    mount: focusField,
+    update({ docChanged, selectionSet, startState, state, transactions }) {
+      if (transactions.some(({ effects }) => effects.some((effect) => effect.is(setOpen)))) focusField();
+      if (docChanged || selectionSet || queryOf(startState) !== queryOf(state)) bar.refresh();
+    },
+    destroy: () => void unmount(bar),
+  };
+}
+
+const hitMark = Decoration.mark({ class: 'cm-searchMatch' });
+const selectedHitMark = Decoration.mark({ class: 'cm-searchMatch cm-searchMatch-selected' });
+
+const markedHits = EditorView.decorations.of(({ state, visibleRanges }) => {
+  const { query, isOpen } = state.field(findField);
+  if (!isOpen) return Decoration.none;
+  const { main } = state.selection;
+  const marks = visibleRanges.flatMap((range) =>
+    hitsNear(state, query, range).flatMap((hit) => {
+      const mark = hit.from === main.from && hit.to === main.to ? selectedHitMark : hitMark;
+      return within(range, hit.piecesOf()).map(({ from, to }) => mark.range(from, to));
+    }),
+  );
+  return Decoration.set(marks, true);
 });
 
-export const findBar: Extension = [panel, EditorView.theme({ '.cm-selectionMatch': { background: 'var(--paper-3)' } })];
+const scope = 'editor search-panel';
+
+export const findBar: Extension = [
+  findField,
+  showPanel.from(findField, ({ isOpen }) => (isOpen ? createPanel : null)),
+  markedHits,
+  keymap.of([
+    { key: 'Mod-f', run: openFind, scope },
+    { key: 'F3', run: findNext, shift: findPrevious, scope, preventDefault: true },
+    { key: 'Mod-g', run: findNext, shift: findPrevious, scope, preventDefault: true },
+    { key: 'Escape', run: closeFind, scope },
+  ]),
+  EditorView.theme({ '.cm-selectionMatch': { background: 'var(--paper-3)' } }),
+];

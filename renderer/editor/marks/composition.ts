@@ -1,22 +1,87 @@
-/** An input method loses its word if the text moves. So the rules for marks run before the word begins, with a sample letter. */
+/**
+ * Gives the word of an input method the result of plain typing. An input method loses its word if the text moves, so the rules for
+ * marks cannot run while it composes. They run before the word, with a sample letter, and after the word, with its real letters.
+ */
 import { ChangeSet } from '@codemirror/state';
-import type { EditorState, TransactionSpec } from '@codemirror/state';
+import type { EditorState, Extension, TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { setStyles, typingState } from './typing-state.ts';
 
-/** Returns the change that makes room for the word of an input method: all that a typed letter would change, but the letter. */
-export function roomForComposition(state: EditorState): TransactionSpec | null {
-  const letter = state.replaceSelection('字');
-  const { changes, newDoc, newSelection } = state.update(letter, { userEvent: 'input.type' });
-  if (state.readOnly || JSON.stringify(changes) === JSON.stringify(letter.changes)) return null;
-  const { head } = newSelection.main;
-  if (newDoc.sliceString(head - 1, head) !== '字') return null;
-  const withoutLetter = ChangeSet.of({ from: head - 1, to: head }, newDoc.length);
-  return { changes: changes.compose(withoutLetter), selection: { anchor: head - 1 }, userEvent: 'input.room' };
+interface Composition {
+  readonly before: EditorState;
+  /** Leads from `before` to `start`. */
+  readonly room: ChangeSet;
+  readonly start: EditorState;
 }
 
-export const beforeComposition = EditorView.domEventHandlers({
-  compositionstart(_event, view) {
-    const room = roomForComposition(view.state);
-    if (room !== null) view.dispatch({ ...room, filter: false });
-  },
+const compositions = new WeakMap<EditorView, Composition>();
+
+export function beginComposition(view: EditorView): void {
+  const before = view.state;
+  const room = roomForComposition(before);
+  if (room !== null) view.dispatch({ ...room, userEvent: 'input.room', filter: false });
+  compositions.set(view, { before, room: before.changes(room?.changes), start: view.state });
+}
+
+/**
+ * Corrects the note if typing `text` would have had another result. An empty text cancels the word.
+ *
+ *     '|a|⏎|-|⏎|b‸|' Compose:"|" → '|a|⏎|-|⏎|b\|‸|'
+ *     '**a‸**' Compose:"好 " → '**a好** ‸'
+ *     '‸' Mod-b Compose:"" → '‸'
+ */
+export function endComposition(view: EditorView, text: string): void {
+  const composition = compositions.get(view);
+  compositions.delete(view);
+  if (composition === undefined || view.state.readOnly) return;
+  const { before, room, start } = composition;
+  const composed = start.replaceSelection(text).changes;
+  const word = start.changes(composed);
+  // The keyboards of phones also compose words that are already there.
+  if (!word.apply(start.doc).eq(view.state.doc)) return;
+  const { state: wanted, changes } = typed(before, text);
+  const { styles } = wanted.field(typingState);
+  const isSame = wanted.doc.eq(view.state.doc);
+  if (isSame && styles.length === 0) return;
+  view.dispatch({
+    changes: isSame ? [] : room.compose(word).invert(before.doc).compose(changes),
+    selection: wanted.selection,
+    effects: styles.length === 0 ? [] : setStyles.of(styles),
+    // This event joins the word's step of undo.
+    userEvent: 'input.type.compose',
+    filter: false,
+  });
+}
+
+/** Returns all that a typed letter would change, but the letter. Null: the browser can replace the selection by itself. */
+function roomForComposition(state: EditorState): TransactionSpec | null {
+  const letter = state.replaceSelection('字');
+  const { changes, newDoc, newSelection } = state.update(letter, { userEvent: 'input.type' });
+  const { from, to } = state.selection.main;
+  const isPlain = to <= state.doc.lineAt(from).to && JSON.stringify(changes) === JSON.stringify(letter.changes);
+  const { head } = newSelection.main;
+  if (state.readOnly || isPlain || newDoc.sliceString(head - 1, head) !== '字') return null;
+  const withoutLetter = ChangeSet.of({ from: head - 1, to: head }, newDoc.length);
+  return { changes: changes.compose(withoutLetter), selection: { anchor: head - 1 } };
+}
+
+/** Types a text letter by letter. An empty text deletes the selection. */
+function typed(before: EditorState, text: string): { state: EditorState; changes: ChangeSet } {
+  let state = before;
+  let changes = before.changes();
+  const keys = text === '' && !before.selection.main.empty ? [''] : Array.from(text);
+  for (const letter of keys) {
+    const userEvent = letter === '' ? 'delete.selection' : 'input.type';
+    const transaction = state.update(state.replaceSelection(letter), { userEvent });
+    changes = changes.compose(transaction.changes);
+    ({ state } = transaction);
+  }
+  return { state, changes };
+}
+
+/** These observers run before CodeMirror's own, which deletes a selection of several lines. */
+export const compositionEvents: Extension = EditorView.domEventObservers({
+  compositionstart: (_event, view) => beginComposition(view),
+  // CodeMirror reads the last change of the word in a microtask of its own, which comes first.
+  compositionend: ({ data }, view) => queueMicrotask(() => queueMicrotask(() => endComposition(view, data))),
 });

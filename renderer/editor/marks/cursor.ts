@@ -1,10 +1,12 @@
-/** Keeps the cursor in the text: out of the marks of lists and quotes, and away from the bars of tables. */
-import { EditorSelection, EditorState } from '@codemirror/state';
-import type { Extension, Line } from '@codemirror/state';
+/** Keeps the cursor in the text: out of folds and the marks of lists and quotes, and away from the bars of tables. */
+import { unfoldEffect } from '@codemirror/language';
+import { EditorSelection, EditorState, Transaction } from '@codemirror/state';
+import type { Extension, Line, SelectionRange } from '@codemirror/state';
 import { Direction } from '@codemirror/view';
-import type { Command, KeyBinding } from '@codemirror/view';
+import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { cellsOf } from './table-cells.ts';
+import { foldAfter, foldHiding, shownPosition } from './folds.ts';
 import { frameAt, textsOfLine } from './frames.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { clamp } from './nodes.ts';
@@ -23,7 +25,7 @@ function placesIn(state: EditorState, line: Line): SourceRange[] {
  *     'a⏎- ‸b' ArrowLeft → 'a‸⏎- b'
  *     '| a‸ | b |⏎|-|-|' ArrowRight → '| a | ‸b |⏎|-|-|'
  */
-export const cursorInText: Extension = EditorState.transactionFilter.of((transaction) => {
+const outsideOfMarks = EditorState.transactionFilter.of((transaction) => {
   const { startState: state, selection, docChanged } = transaction;
   if (docChanged || selection === undefined || !selection.main.empty || !transaction.isUserEvent('select'))
     return transaction;
@@ -35,6 +37,58 @@ export const cursorInText: Extension = EditorState.transactionFilter.of((transac
   const cursor = EditorSelection.cursor(anchor ?? state.selection.main.head, side, undefined, goalColumn);
   return [transaction, { selection: EditorSelection.create([cursor]) }];
 });
+
+/**
+ * Behind the `…` of a fold, a selection seems to end in the heading, but it ends in the last hidden line. So it ends before the `…`, and
+ * only a step from there passes the fold. A hit of a search opens its fold instead.
+ *
+ *     '- a‸⏎  - b⏎- c' Fold ArrowRight → '- a⏎  - b⏎- ‸c'
+ *     '- a‸⏎  - b⏎- c' Fold ArrowRight ArrowLeft → '- a‸⏎  - b⏎- c'
+ */
+const outsideOfFolds = EditorState.transactionFilter.of((transaction) => {
+  const { startState: state, selection, docChanged } = transaction;
+  const isMove = transaction.isUserEvent('select') && !transaction.isUserEvent('select.search');
+  if (docChanged || selection === undefined || !isMove) return transaction;
+  const { main } = selection;
+  const head = headOutsideOfFolds(state, main, transaction.isUserEvent('select.pointer'));
+  const anchor = main.empty ? head : anchorOutsideOfFolds(state, main);
+  if (anchor === main.anchor && head === main.head) return transaction;
+  const side = head < main.head ? -1 : 1;
+  const range =
+    anchor === head
+      ? EditorSelection.cursor(head, side, undefined, main.goalColumn)
+      : EditorSelection.range(anchor, head, main.goalColumn);
+  return {
+    selection: EditorSelection.create([range]),
+    // CodeMirror extends the result of each filter, so the earlier place may have opened its fold.
+    effects: transaction.effects.filter((effect) => !effect.is(unfoldEffect)),
+    userEvent: transaction.annotation(Transaction.userEvent) ?? 'select',
+    scrollIntoView: transaction.scrollIntoView,
+  };
+});
+
+function headOutsideOfFolds(state: EditorState, { anchor, head, empty }: SelectionRange, isClick: boolean): number {
+  const { doc } = state;
+  const fold = foldHiding(state, head);
+  if (fold === null) return head;
+  const isStep = !isClick && state.selection.main.head === fold.from;
+  if (fold.to < doc.length) {
+    if (!isStep) return fold.from;
+    return empty ? (edgeOf(state, doc.lineAt(fold.to), 1) ?? fold.from) : fold.to + 1;
+  }
+  // No line follows, so a selection that is to include the last fold ends behind it.
+  const isToEnd = head === fold.to && (!isClick || anchor < doc.lineAt(fold.from).from);
+  return !empty && (isStep || isToEnd) ? fold.to : fold.from;
+}
+
+function anchorOutsideOfFolds(state: EditorState, { anchor, head }: SelectionRange): number {
+  const fold = foldHiding(state, anchor);
+  if (fold === null) return anchor;
+  return head > fold.to ? fold.to + 1 : fold.from;
+}
+
+/** Filters run from the last to the first. */
+export const cursorInText: Extension = [outsideOfFolds, outsideOfMarks];
 
 /** The marks between two texts of a line: the end of the text before them, and the start of the text after them. */
 interface Gap {
@@ -86,22 +140,40 @@ function textAt(state: EditorState, position: number): (SourceRange & { readonly
  *
  *     '- [ ] a‸' Home → '- [ ] ‸a'
  *     '| ‸ab | c |⏎|-|-|' End → '| ab‸ | c |⏎|-|-|'
+ *     '# a‸⏎b⏎# c' Fold End → '# a‸⏎b⏎# c'
+ *     '# ‸a⏎b' Fold Shift-End → '# ‸a‸⏎b'
  */
 const toEdge =
   (isForward: boolean, extend: boolean): Command =>
   (view) => {
     const { main } = view.state.selection;
-    const text = textAt(view.state, main.head);
-    if (text === null || (isForward && !text.isCell)) return false;
-    const wrap = text.isCell ? main.head : clamp(view.moveToLineBoundary(main, false).head, text);
-    const head = isForward ? text.to : wrap < main.head ? wrap : text.from;
-    // In `|a|b|`, the end of a cell is also the start of the next one.
-    const range = extend
-      ? EditorSelection.range(main.anchor, head)
-      : EditorSelection.cursor(head, text.isCell ? -1 : 1);
+    const edge = isForward ? endOfText(view) : startOfText(view);
+    if (edge === null) return false;
+    const range = extend ? EditorSelection.range(main.anchor, edge.head) : edge;
     view.dispatch({ selection: EditorSelection.create([range]), userEvent: 'select', scrollIntoView: true });
     return true;
   };
+
+/** In `|a|b|`, the end of a cell is also the start of the next one. So a cursor in a cell leans to the left. */
+function startOfText(view: EditorView): SelectionRange | null {
+  const { main } = view.state.selection;
+  const text = textAt(view.state, main.head);
+  if (text === null) return null;
+  if (text.isCell) return EditorSelection.cursor(text.from, -1);
+  const wrap = clamp(view.moveToLineBoundary(main, false).head, text);
+  return EditorSelection.cursor(wrap < main.head ? wrap : text.from, 1);
+}
+
+function endOfText(view: EditorView): SelectionRange | null {
+  const { state } = view;
+  const { main } = state.selection;
+  const text = textAt(state, main.head);
+  if (text?.isCell === true) return EditorSelection.cursor(text.to, -1);
+  const fold = foldAfter(state, state.doc.lineAt(main.head));
+  if (fold === null) return null;
+  const wrap = shownPosition(state, view.moveToLineBoundary(main, true).head);
+  return EditorSelection.cursor(wrap > main.head ? wrap : fold.from, -1);
+}
 
 const sideways =
   (isRight: boolean, extend: boolean): Command =>

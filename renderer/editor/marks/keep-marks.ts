@@ -13,7 +13,8 @@
  * - A **frame** is a block with marks in lines of their own, such as a table or code between its **fences** (`frames.ts`).
  *
  * An example has the text before, the keys, and the text after. `‸` is the cursor, two of them are the ends of a selection, and `⏎`
- * is a line break. `test/renderer/editor/examples.test.ts` runs all examples.
+ * is a line break. `Fold` folds at the cursor, and `Compose:` is the word of an input method.
+ * `test/renderer/editor/examples.test.ts` runs all examples.
  *
  *     '**ab‸** c' Backspace → '**a‸** c'
  *     '**a‸** c' Backspace → '‸ c'
@@ -21,7 +22,8 @@
 import { EditorState } from '@codemirror/state';
 import type { Extension, Transaction, TransactionSpec } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { beforeComposition } from './composition.ts';
+import { compositionEvents } from './composition.ts';
+import { frameAt } from './frames.ts';
 import { adoptPastedPairs, applyStyles } from './inserted-styles.ts';
 import { insertionOf, type Insertion } from './insertion.ts';
 import { editOf, hasLineBreak, type KeyEdit } from './key-edit.ts';
@@ -52,7 +54,7 @@ function rewritten(transaction: Transaction, edit: KeyEdit): Transaction | Trans
   const isPasted = edit.event === 'input.paste' || edit.event === 'input.drop';
 
   // 1. Decide which text goes, and where the new text arrives.
-  const range = withMarksOfPairs(state, outsideOfLineMarks(state, edit), edit);
+  const range = withMarksOfPairs(state, outsideOfLineMarks(state, withinLines(state, edit)), edit);
   const parts = removalOf(state, range, edit.text !== '');
   const start = startOfRemoval(state, range, parts);
   const isUnfitted = edit.text === '' || removesWholeLine(state, parts, start);
@@ -105,6 +107,21 @@ function startOfRemoval(state: EditorState, range: SourceRange, [first]: readonl
 function removesWholeLine(state: EditorState, parts: readonly SourceRange[], position: number): boolean {
   const line = state.doc.lineAt(position);
   return line.length > 0 && parts.some((part) => contains(part, line));
+}
+
+/**
+ * Three clicks and Shift+Down also select the line break, which nobody sees. A text that replaces such lines leaves the last line break,
+ * and the marks of the first line.
+ *
+ *     '‸# a⏎‸b' "c" → '# c‸⏎b'
+ *     '‸a⏎‸⏎b' "c" → 'c‸⏎⏎b'
+ */
+function withinLines(state: EditorState, edit: KeyEdit): KeyEdit {
+  const { from, to, text } = edit;
+  const { line, textFrom } = lineMarksAt(state, from);
+  const isWholeLines = from <= textFrom && to > line.to && to === state.doc.lineAt(to).from;
+  if (!isWholeLines || text === '' || text.includes('\n')) return edit;
+  return { ...edit, from: frameAt(state, from) === null ? textFrom : from, to: to - 1 };
 }
 
 /**
@@ -223,4 +240,4 @@ function cursorAfterRemoval(state: EditorState, parts: readonly SourceRange[], {
   return isWholeLines && second !== undefined ? second.from : first.from;
 }
 
-export const keepMarks: Extension = [typingState, filter, beforeComposition];
+export const keepMarks: Extension = [typingState, filter, compositionEvents];

@@ -9,7 +9,11 @@ export interface KeyEdit extends SourceRange {
 }
 
 /** Commands that change marks on purpose have other events. An input method would lose its word if its text moved. */
-const textEvents = /^(?:input(?:\.type|\.paste|\.drop)?|delete\.\w+)$/;
+export const textEvents = /^(?:input(?:\.type|\.paste|\.drop)?|delete\.\w+)$/;
+
+/** Unlike `isUserEvent`, this tests the whole name of the event. */
+export const isEvent = (transaction: Transaction, names: RegExp): boolean =>
+  names.test(transaction.annotation(Transaction.userEvent) ?? '');
 
 /** Returns null unless a key has replaced one range. */
 export function editOf(transaction: Transaction): KeyEdit | null {

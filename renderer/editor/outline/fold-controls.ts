@@ -1,8 +1,16 @@
-import { codeFolding, syntaxTree } from '@codemirror/language';
+import { codeFolding, foldedRanges, syntaxTree } from '@codemirror/language';
 import type { Extension, Line } from '@codemirror/state';
 import { EditorView, ViewPlugin } from '@codemirror/view';
-import { foldAfter, toggleFoldOfLine } from './folding.ts';
+import { foldAfter } from '../marks/folds.ts';
+import { contains } from '../marks/nodes.ts';
+import { toggleFoldOfLine } from './folding.ts';
 import { rangeBelow } from './sections.ts';
+
+interface FoldWords {
+  readonly fold: string;
+  readonly unfold: string;
+  lines(count: number): string;
+}
 
 /** In pixels. */
 const size = 32;
@@ -11,7 +19,7 @@ const size = 32;
  * A mark that stands for folded text, and a button in the margin that folds the line under the pointer. One button follows the
  * pointer, so typing costs nothing.
  */
-export function foldControls(words: () => Readonly<Record<'fold' | 'unfold', string>>): Extension {
+export function foldControls(words: () => FoldWords): Extension {
   const plugin = ViewPlugin.define((view) => {
     const { scrollDOM, contentDOM } = view;
     const handle = document.createElement('button');
@@ -67,7 +75,22 @@ export function foldControls(words: () => Readonly<Record<'fold' | 'unfold', str
         onclick,
       }),
   });
-  return [plugin, mark, style];
+  const selected = EditorView.updateListener.of(({ view, state, selectionSet, docChanged, viewportChanged }) => {
+    if (foldedRanges(state).size > 0 && (selectionSet || docChanged || viewportChanged))
+      showSelectedFolds(view, words());
+  });
+  return [plugin, mark, selected, style];
+}
+
+/** The mark of a selected fold says how many lines the next key would replace. */
+function showSelectedFolds(view: EditorView, words: FoldWords): void {
+  const { state } = view;
+  const { doc, selection } = state;
+  for (const element of view.contentDOM.querySelectorAll<HTMLElement>('.cm-folded')) {
+    const fold = foldAfter(state, doc.lineAt(view.posAtDOM(element)));
+    if (fold === null || !contains(selection.main, fold)) delete element.dataset['selected'];
+    else element.dataset['selected'] = words.lines(doc.lineAt(fold.to).number - doc.lineAt(fold.from).number);
+  }
 }
 
 const style = EditorView.theme({
@@ -99,4 +122,6 @@ const style = EditorView.theme({
     verticalAlign: '2px',
     cursor: 'pointer',
   },
+  '.cm-folded[data-selected]': { background: 'var(--selection)', color: 'var(--ink)' },
+  '.cm-folded[data-selected]::after': { content: '" " attr(data-selected)' },
 });

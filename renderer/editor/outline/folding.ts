@@ -1,13 +1,19 @@
 /** Folds the text below headings and items of lists. A fold belongs to one window and never changes the note. */
 import { codeFolding, foldedRanges, foldEffect, unfoldAll, unfoldEffect } from '@codemirror/language';
-import { EditorSelection, EditorState, Transaction } from '@codemirror/state';
-import type { Extension, Line, StateCommand, TransactionSpec } from '@codemirror/state';
-import type { EditorView } from '@codemirror/view';
-import { headingsOf, rangeAround, rangeBelow, wholeTree, type FoldRange } from './sections.ts';
+import { EditorState, Prec, Transaction } from '@codemirror/state';
+import type { Extension, Line, StateCommand, StateEffect, TransactionSpec } from '@codemirror/state';
+import { keymap, type EditorView } from '@codemirror/view';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { foldAfter, foldsTouching } from '../marks/folds.ts';
+import { movedFoldStart, revealFold } from '../marks/hidden-text.ts';
+import { lineMarksAt } from '../marks/line-marks.ts';
+import { contains } from '../marks/nodes.ts';
+import { sectionKeys } from './move-sections.ts';
+import { headingsOf, rangeAround, rangeBelow, wholeTree } from './sections.ts';
 
 export const folding: Extension = [
   codeFolding(),
-  EditorState.transactionFilter.of(keepCursorBeforeFolds),
+  Prec.high(keymap.of(sectionKeys)),
   EditorState.transactionExtender.of(openDisturbedFolds),
 ];
 
@@ -43,75 +49,84 @@ export function toggleAllFolds(view: EditorView): void {
   view.dispatch(fold(state, filled), { scrollIntoView: true });
 }
 
-/** Returns the fold that begins at the end of a line. */
-export function foldAfter(state: EditorState, line: Line): FoldRange | null {
-  return foldsTouching(state, line.to, line.to).find(({ from }) => from === line.to) ?? null;
-}
-
-function fold(state: EditorState, ranges: readonly FoldRange[]): TransactionSpec {
+function fold(state: EditorState, ranges: readonly SourceRange[]): TransactionSpec {
   const { main } = state.selection;
   const hiding = ranges.find(({ from, to }) => main.to > from && main.from <= to);
   return {
-    effects: ranges.map((range) => foldEffect.of(range)),
+    effects: ranges.map(closing),
     ...(hiding && { selection: { anchor: hiding.from } }),
   };
 }
 
-function foldsTouching(state: EditorState, start: number, end: number): FoldRange[] {
-  const folds: FoldRange[] = [];
-  foldedRanges(state).between(start, end, (from, to) => void folds.push({ from, to }));
-  return folds;
-}
-
-/** Behind the mark of a fold, the cursor seems to be in the heading, but it would write into the last hidden line. */
-function keepCursorBeforeFolds(transaction: Transaction): Transaction | readonly TransactionSpec[] {
-  const { startState, selection, docChanged } = transaction;
-  if (docChanged || selection?.main.empty !== true || !transaction.isUserEvent('select')) return transaction;
-  const { head } = selection.main;
-  const passed = foldsTouching(startState, head, head).find(({ to }) => to === head);
-  if (passed === undefined) return transaction;
-  const isStepOver = startState.selection.main.head === passed.from && !transaction.isUserEvent('select.pointer');
-  const position = isStepOver && head < startState.doc.length ? head + 1 : passed.from;
-  return [transaction, { selection: EditorSelection.cursor(position, -1) }];
-}
-
 /**
  * Nobody edits unseen text, and no text stays hidden without its heading. Other people may write within a fold, as long as it
- * still begins and ends with a line.
+ * still begins and ends with a line. A fold that is indented or moved with its first line stays closed.
  */
 function openDisturbedFolds(transaction: Transaction): Pick<TransactionSpec, 'effects'> | null {
-  const { startState, changes, selection } = transaction;
-  if (foldedRanges(startState).size === 0) return null;
+  const { startState: state, changes } = transaction;
+  if (foldedRanges(state).size === 0) return null;
+  const { disturbed, continued } = changedFolds(transaction);
+  const mapped = ({ from, to }: SourceRange, side: 1 | -1): SourceRange => ({
+    from: changes.mapPos(from, 1),
+    to: changes.mapPos(to, side),
+  });
+  const opened = [...disturbed, ...continued, ...requestedFolds(transaction)].map((range) => mapped(range, -1));
+  const closed = [
+    ...continued.filter(({ from }) => !disturbed.some((each) => each.from === from)).map((range) => mapped(range, 1)),
+    ...(transaction.isUserEvent('move.line') ? disturbed.flatMap((range) => movedFold(transaction, range) ?? []) : []),
+  ];
+  const distinct = new Map(closed.map((range) => [range.from, range]));
+  // CodeMirror extends the result of each filter, so this may be the second call.
+  for (const effect of transaction.effects) if (effect.is(foldEffect)) distinct.delete(effect.value.from);
+  return { effects: [...opened.map((each) => unfoldEffect.of(each)), ...Array.from(distinct.values(), closing)] };
+}
+
+const closing = (range: SourceRange): StateEffect<SourceRange> => foldEffect.of(range);
+
+/** `continued`: others have added text at the end of the fold, which would appear behind its `…`. */
+function changedFolds(transaction: Transaction): Record<'disturbed' | 'continued', SourceRange[]> {
+  const { startState: state, changes } = transaction;
   const isRemote = transaction.annotation(Transaction.remote) === true;
-  const disturbed: FoldRange[] = [];
-  /** Text that is added at the end of a fold would appear behind its mark. */
-  const continued: FoldRange[] = [];
+  const isIndent = transaction.isUserEvent('input.indent');
+  const disturbed: SourceRange[] = [];
+  const continued: SourceRange[] = [];
   changes.iterChanges((start, end, _from, _to, inserted) => {
-    const line = startState.doc.lineAt(end);
-    for (const range of foldsTouching(startState, start, line.to)) {
+    const line = state.doc.lineAt(end);
+    for (const range of foldsTouching(state, { from: start, to: line.to })) {
       const { from, to } = range;
       const isInside = start > from && end <= to;
       const isInHeading = start > line.from && end <= from && inserted.lines === 1;
       const isAbove = end === line.from && end < from && inserted.lines > 1;
-      if (!isInHeading && !isAbove && !(isRemote && isInside)) disturbed.push(range);
+      const followsItem = isIndent && start !== from && end < to && foldsItem(state, range);
+      if (!isInHeading && !isAbove && !followsItem && !(isRemote && isInside)) disturbed.push(range);
       else if (isInside && end === to) continued.push(range);
     }
   });
-  // A hit of a search may end with the fold, and CodeMirror looks only at the head of a selection.
-  if (selection !== undefined && changes.empty && !isRemote) {
-    const { from: start, to: end } = selection.main;
-    disturbed.push(...foldsTouching(startState, start, start).filter(({ from, to }) => start > from && end <= to));
-  }
-  const moved = ({ from, to }: FoldRange, side: 1 | -1): FoldRange => ({
-    from: changes.mapPos(from, 1),
-    to: changes.mapPos(to, side),
-  });
-  return {
-    effects: [
-      ...[...disturbed, ...continued].map((range) => unfoldEffect.of(moved(range, -1))),
-      ...continued
-        .filter(({ from }) => !disturbed.some((each) => each.from === from))
-        .map((range) => foldEffect.of(moved(range, 1))),
-    ],
-  };
+  return { disturbed, continued };
 }
+
+/** The folds that have refused a key, and those in which the app has put an end of the selection, such as a hit of a search. */
+function requestedFolds(transaction: Transaction): SourceRange[] {
+  const { startState: state, effects, selection, docChanged } = transaction;
+  const revealed = effects.flatMap((effect) =>
+    effect.is(revealFold) ? (foldAfter(state, state.doc.line(effect.value)) ?? []) : [],
+  );
+  if (selection === undefined || docChanged || transaction.annotation(Transaction.remote) === true) return revealed;
+  const { main } = selection;
+  const hidesAnEnd = (range: SourceRange): boolean => main.to > range.from && !contains(main, range);
+  return [...revealed, ...foldsTouching(state, main).filter(hidesAnEnd)];
+}
+
+/** A section takes the blank lines at its new place. */
+function movedFold(transaction: Transaction, range: SourceRange): SourceRange | null {
+  const { startState: state, newDoc: doc } = transaction;
+  const from = movedFoldStart(transaction, range);
+  if (from === null) return null;
+  let last = doc.lineAt(from + state.sliceDoc(range.from, range.to).trimEnd().length);
+  const isSection = !foldsItem(state, range);
+  while (isSection && last.number < doc.lines && doc.line(last.number + 1).length === 0)
+    last = doc.line(last.number + 1);
+  return { from, to: last.to };
+}
+
+const foldsItem = (state: EditorState, { from }: SourceRange): boolean => lineMarksAt(state, from).marker !== '';

@@ -2,16 +2,12 @@
 import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
 import type { EditorState, Line, Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { detailsBelow } from './details.ts';
 
 export interface Heading {
   readonly level: number;
   readonly node: SyntaxNode;
-  readonly from: number;
-  readonly to: number;
-}
-
-export interface FoldRange {
   readonly from: number;
   readonly to: number;
 }
@@ -32,14 +28,14 @@ export function* headingsOf(tree: Tree, start = 0): Generator<Heading> {
 }
 
 /** Returns the text below the heading, the summary or the item that begins in this line. Null: the line has nothing to fold. */
-export function rangeBelow(tree: Tree, doc: Text, line: Line): FoldRange | null {
+export function rangeBelow(tree: Tree, doc: Text, line: Line): SourceRange | null {
   const range = sectionBelow(tree, doc, line) ??
     detailsBelow(tree, doc, line) ?? { from: line.to, to: itemAt(tree, line)?.to ?? line.to };
   return /\S/.test(doc.sliceString(range.from, Math.min(range.to, range.from + 1_000))) ? range : null;
 }
 
 /** Returns the innermost range around a position, or below its line. */
-export function rangeAround(tree: Tree, doc: Text, position: number): FoldRange | null {
+export function rangeAround(tree: Tree, doc: Text, position: number): SourceRange | null {
   const line = doc.lineAt(position);
   const items = [];
   for (let node: SyntaxNode | null = tree.resolveInner(line.to, -1); node !== null; node = node.parent)
@@ -52,7 +48,7 @@ export function rangeAround(tree: Tree, doc: Text, position: number): FoldRange 
   return null;
 }
 
-function sectionBelow(tree: Tree, doc: Text, line: Line): FoldRange | null {
+function sectionBelow(tree: Tree, doc: Text, line: Line): SourceRange | null {
   const headings = headingsOf(tree, line.from);
   const own = headings.next();
   if (own.done === true || own.value.from > line.to) return null;

@@ -23,7 +23,7 @@ class LivePreview {
   hidden: DecorationSet;
   tables: RangeSet<BlockWrapper>;
   readonly #view: EditorView;
-  readonly #pressed: () => void;
+  readonly #pressed: (event: PointerEvent) => void;
   readonly #released: () => void;
   /** Marks that appear under a pressed mouse button would move the text and select some of it. */
   #isPressed = false;
@@ -36,15 +36,16 @@ class LivePreview {
   constructor(view: EditorView) {
     this.#view = view;
     ({ decorations: this.decorations, hidden: this.hidden, tables: this.tables } = previewOrText(view, this.#known));
-    this.#pressed = () => {
-      this.#isPressed = true;
+    // After a tap, the browser places the cursor itself. An update at the end of the tap would put the old cursor back.
+    this.#pressed = ({ pointerType }) => {
+      this.#isPressed = pointerType === 'mouse';
     };
     this.#released = () => {
       if (!this.#isPressed) return;
       this.#isPressed = false;
       view.dispatch({});
     };
-    view.contentDOM.addEventListener('mousedown', this.#pressed, true);
+    view.contentDOM.addEventListener('pointerdown', this.#pressed, true);
     window.addEventListener('mouseup', this.#released);
   }
 
@@ -70,7 +71,7 @@ class LivePreview {
   }
 
   destroy(): void {
-    this.#view.contentDOM.removeEventListener('mousedown', this.#pressed, true);
+    this.#view.contentDOM.removeEventListener('pointerdown', this.#pressed, true);
     window.removeEventListener('mouseup', this.#released);
   }
 }

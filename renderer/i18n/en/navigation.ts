@@ -4,6 +4,7 @@ export const navigationEn = {
     empty: 'No headings yet. Begin a line with # to make one.',
     fold: 'Fold',
     unfold: 'Unfold',
+    lines: (count: number): string => (count === 1 ? '1 line' : `${count} lines`),
   },
 
   findBar: {
@@ -12,6 +13,7 @@ export const navigationEn = {
     none: 'Not found',
     invalid: 'Incomplete',
     showReplace: 'Replace…',
+    leftInDrawings: 'Hits in formulas and diagrams were left. Choose Replace to see and change each one.',
   },
 
   people: {

@@ -5,6 +5,7 @@ export const navigationZhCN: typeof navigationEn = {
     empty: '还没有标题。在行首输入 # 即可添加。',
     fold: '折叠',
     unfold: '展开',
+    lines: (count) => `${count} 行`,
   },
 
   findBar: {
@@ -12,6 +13,7 @@ export const navigationZhCN: typeof navigationEn = {
     none: '未找到',
     invalid: '不完整',
     showReplace: '替换…',
+    leftInDrawings: '公式和图表中的匹配项未替换。请点击“替换”逐个查看并修改。',
   },
 
   people: {

@@ -1,5 +1,4 @@
 /** Carries out the commands that `src/api/shell/app-commands.ts` declares. */
-import { openSearchPanel } from '@codemirror/search';
 import type { EditorView } from '@codemirror/view';
 import { tick } from 'svelte';
 import { MediaQuery } from 'svelte/reactivity';
@@ -12,6 +11,7 @@ import {
 import { beginTag } from '../../editor/commands/note-completion.ts';
 import { beginComment, nextComment } from '../../editor/comments/commands.ts';
 import { undoAtFocus } from '../../editor/menu-undo.ts';
+import { openFind } from '../../editor/find/find-commands.ts';
 import { toggleAllFolds, toggleFold } from '../../editor/outline/folding.ts';
 import { chooseFiles, chooseImages } from '../../editor/paste/dropped-files.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -71,7 +71,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
     run: (app) => app.settings.change({ words: i18n.isTechnical ? 'plain' : 'raft' }),
   },
   language: { icon: 'pen', run: (app) => app.settings.change({ language: i18n.language === 'en' ? 'zh-CN' : 'en' }) },
-  find: { icon: 'search', run: inText(openSearchPanel) },
+  find: { icon: 'search', run: inText(openFind) },
   outline: { icon: 'list', run: (app) => app.edited?.toggleOutline() },
   fold: { icon: 'down', run: inText(toggleFold) },
   'fold-all': { icon: 'down', run: inText(toggleAllFolds) },

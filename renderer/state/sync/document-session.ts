@@ -12,7 +12,6 @@ import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, Member } from '../../client/rpc.ts';
 import { nextBatch, toChange } from './batches.ts';
 import { carryOver } from './carry-over.ts';
-import { disturbsComposition } from './composition.ts';
 import { pendingInEditor, revealRange, selectionAtMember, selectionInEditor, type Range } from './editor-positions.ts';
 import { EventQueue, type QueuedEvent } from './event-queue.ts';
 import { SyncedText } from './synced-text.ts';
@@ -88,7 +87,8 @@ export class DocumentSession {
   #pending: readonly Range[] = [];
   readonly #postponed = new EventQueue();
   /**
-   * - `composition`: all events wait, because a change in the composed word would repeat its letters.
+   * - `composition`: all events wait, because an input method repeats its letters if its line is drawn again. A change anywhere can
+   *   cause this, such as a new item above a numbered one.
    * - `window`: the edits of others wait and are drawn together. One by one, a busy window would fall further and further behind.
    */
   #waitsFor: 'composition' | 'window' | null = null;
@@ -275,7 +275,7 @@ export class DocumentSession {
     while (this.#editor !== null && this.#state.type === 'open' && this.#waitsFor !== 'composition') {
       const event = this.#postponed.first;
       if (event === undefined) return;
-      if (this.#editor.composing === true && disturbsComposition(this.#editor.state, event, this.#options.clientId))
+      if (this.#editor.composing === true && hasChangesOfOthers(event, this.#options.clientId))
         this.#waitsFor = 'composition';
       else {
         this.#postponed.removeFirst();
@@ -457,6 +457,9 @@ class EditorWithoutView implements Editor {
     this.state = transactions.at(-1)?.state ?? this.state;
   }
 }
+
+const hasChangesOfOthers = (event: QueuedEvent, ownClientId: string): boolean =>
+  event.type === 'updates' && event.updates.some(({ clientId }) => clientId !== ownClientId);
 
 type UpdatesEvent = Extract<QueuedEvent, { type: 'updates' }>;
 

@@ -23,11 +23,6 @@ describe('the examples in the comments of the editor', () => {
 
   it.each(examples)('%s: %s', (_file, example) => {
     const [, before, keys, after] = /^'(.*?)' (.*) → '(.*)'$/s.exec(example.replaceAll('⏎', '\n'))!;
-    const keyboard = Keyboard.at(before!);
-    for (const [key, pasted] of keys!.matchAll(/Paste:"([^"]*)"|"[^"]*"|\S+/g)) {
-      if (pasted !== undefined) keyboard.clipboard = pasted;
-      keyboard.press(pasted === undefined ? key : 'Paste');
-    }
-    expect(keyboard.text).toBe(after);
+    expect(Keyboard.at(before!).press(...keys!.match(/(?:\w+:)?"[^"]*"|\S+/g)!).text).toBe(after);
   });
 });

@@ -2,6 +2,7 @@ import { foldedRanges } from '@codemirror/language';
 import { EditorState, Transaction, type TransactionSpec } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { folding, toggleFold } from '../../../renderer/editor/outline/folding.ts';
+import { cursorInText } from '../../../renderer/editor/marks/cursor.ts';
 import { headingsOf, wholeTree } from '../../../renderer/editor/outline/sections.ts';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
 
@@ -10,7 +11,7 @@ function folded(text: string): EditorState {
   let state = EditorState.create({
     doc: text.replace('|', ''),
     selection: { anchor: text.indexOf('|') },
-    extensions: [noteLanguage(), folding],
+    extensions: [noteLanguage(), folding, cursorInText],
   });
   toggleFold({ state, dispatch: (transaction) => (state = transaction.state) });
   return state;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { editorKeys } from '../../../renderer/editor/marks/editor-keys.ts';
 import { insertBlock, quote } from '../../../renderer/editor/commands/formatting.ts';
 import { linkTo } from '../../../renderer/editor/commands/link-commands.ts';
-import { roomForComposition } from '../../../renderer/editor/marks/composition.ts';
+import { beginComposition } from '../../../renderer/editor/marks/composition.ts';
 import { progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
 import { completeAddress } from '../../../renderer/editor/syntax/addresses.ts';
 import { runTableCommand, tableCommandsAt } from '../../../renderer/editor/tables/table-commands.ts';
@@ -88,7 +88,7 @@ describe('typing', () => {
     ['| a |\n| - |\n‸', [], '| a |\n| - |\n\n‸'],
   ])('with an input method begins in the right place: %j', (before, keys, after) => {
     const keyboard = Keyboard.at(before).press(...keys);
-    keyboard.dispatch({ ...roomForComposition(keyboard.state), filter: false });
+    beginComposition(keyboard.view);
     expect(keyboard.text).toBe(after);
   });
 });

@@ -1,15 +1,27 @@
 /** An editor without a window. It has the keys, the filters and the grammar of the real one. */
 import { history } from '@codemirror/commands';
+import { SearchQuery } from '@codemirror/search';
 import { EditorSelection, EditorState, findClusterBreak, Transaction } from '@codemirror/state';
 import type { ChangeSet, Extension, SelectionRange, TransactionSpec } from '@codemirror/state';
 import { Direction, EditorView, runScopeHandlers } from '@codemirror/view';
 import { afterAll, beforeAll, vi } from 'vitest';
 import { editing } from '../../../../renderer/editor/editing.ts';
 import { comments } from '../../../../renderer/editor/comments/comments.ts';
+import {
+  findField,
+  findNearest,
+  queryOf,
+  replaceAll,
+  replaceNext,
+  setQuery,
+} from '../../../../renderer/editor/find/find-commands.ts';
+import { beginComposition, endComposition } from '../../../../renderer/editor/marks/composition.ts';
+import { withFolds } from '../../../../renderer/editor/marks/folds.ts';
+import { folding, toggleFold } from '../../../../renderer/editor/outline/folding.ts';
 import { noteLanguage } from '../../../../renderer/editor/syntax/markdown-language.ts';
 import { isMac } from '../../../../renderer/ui/input/shortcuts.ts';
 
-const extensions: Extension = [history(), editing, comments, noteLanguage()];
+const extensions: Extension = [history(), findField, folding, editing, comments, noteLanguage()];
 
 /** The parser stops after some milliseconds, and only a window lets it go on. */
 export function stopTheClock(): void {
@@ -49,14 +61,26 @@ export class Keyboard {
     return this as unknown as EditorView;
   }
 
-  /** `keys`: names such as `Mod-b`, `Cut`, `Copy` and `Paste`, or text in quotation marks. */
+  /** `keys`: names such as `Mod-b`, `Cut`, `Copy`, `Paste` and `Fold`, text in quotation marks, or an action with a text: `Find:"a"`. */
   press(...keys: readonly string[]): this {
     for (const key of keys) {
-      if (key.startsWith('"')) for (const letter of key.slice(1, -1)) this.#replace(letter, 'input.type');
+      const [, action, text = ''] = /^(\w+):"(.*)"$/s.exec(key) ?? [];
+      if (action !== undefined) this.#act(action, text);
+      else if (key === 'Fold') toggleFold(this);
+      else if (key.startsWith('"')) for (const letter of key.slice(1, -1)) this.#replace(letter, 'input.type');
       else if (key === 'Paste') this.#replace(this.clipboard, 'input.paste');
       else if (key === 'Copy' || key === 'Cut') this.#copy(key === 'Cut');
       else runScopeHandlers(this.view, eventOf(key), 'editor');
     }
+    return this;
+  }
+
+  /** Drags the selection to a position. */
+  drag(to: number): this {
+    const { main } = this.state.selection;
+    if (main.empty) return this;
+    this.#copy(false);
+    this.dispatch({ changes: [main, { from: to, insert: this.clipboard }], userEvent: 'move.drop' });
     return this;
   }
 
@@ -78,10 +102,42 @@ export class Keyboard {
     return EditorSelection.cursor(this.lineBlockAt(head)[isForward ? 'to' : 'from']);
   }
 
-  readonly lineBlockAt = (position: number): { from: number; to: number } => this.state.doc.lineAt(position);
+  /** As in a window, a heading and its folded text are one block. */
+  readonly lineBlockAt = (position: number): { from: number; to: number } =>
+    withFolds(this.state, this.state.doc.lineAt(position));
+
   readonly moveVertically = (range: SelectionRange): SelectionRange => range;
   readonly coordsAtPos = (): null => null;
   readonly textDirectionAt = (): Direction => Direction.LTR;
+
+  #act(action: string, text: string): void {
+    const { search, regexp, literal } = queryOf(this.state);
+    if (action === 'Compose') this.#compose(text);
+    else if (action === 'Paste') this.#replace((this.clipboard = text), 'input.paste');
+    else if (action === 'Find' || action === 'Pattern') {
+      const isLiteral = action === 'Find';
+      this.dispatch({
+        effects: setQuery.of(new SearchQuery({ search: text, literal: isLiteral, regexp: !isLiteral })),
+      });
+    } else if (action === 'Replace' || action === 'ReplaceAll') {
+      this.dispatch({ effects: setQuery.of(new SearchQuery({ search, regexp, literal, replace: text })) });
+      if (action === 'ReplaceAll') replaceAll(this.view);
+      else if (findNearest(this.view)) replaceNext(this.view);
+    } else throw new Error(`There is no action ${action}.`);
+  }
+
+  /** An input method shows Latin letters first, and then replaces them by its word. */
+  #compose(word: string): void {
+    beginComposition(this.view);
+    let { from, to } = this.state.selection.main;
+    for (const [index, insert] of ['h', 'ha o', word].entries()) {
+      const userEvent = index === 0 ? 'input.type.compose.start' : 'input.type.compose';
+      this.dispatch({ changes: { from, to, insert }, selection: { anchor: from + insert.length }, userEvent });
+      to = this.state.selection.main.head;
+      from = to - insert.length;
+    }
+    endComposition(this.view, word);
+  }
 
   #replace(text: string, userEvent: string): void {
     this.dispatch(this.state.replaceSelection(text), { userEvent });

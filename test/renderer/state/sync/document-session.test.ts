@@ -120,19 +120,19 @@ describe('an open note', () => {
     expect([document.text.toString(), client.state]).toEqual(['text!!', { type: 'open', unkept: null, refused: null }]);
   });
 
-  test('holds back changes in the line in which an input method is composing', async () => {
+  test('holds back the changes of others, in any line, while an input method is composing', async () => {
     const document = new LocalDocument('你\nother line');
     const client = await opened(document);
     client.editor!.update([client.editor!.state.update({ selection: { anchor: 1 } })]);
     client.editor!.composing = true;
     document.edit(2, 2, 'an');
     await client.settle();
-    expect(client.text).toBe('你\nanother line');
+    expect(client.text).toBe('你\nother line');
     document.edit(0, 0, 'x');
     document.edit(0, 0, 'y');
     client.type(1, 1, '好');
     await client.settle();
-    expect(client.text).toBe('你好\nanother line');
+    expect(client.text).toBe('你好\nother line');
     client.editor!.composing = false;
     client.session.compositionEnded();
     await client.settle();

@@ -1,0 +1,133 @@
+/** The state of the find bar, and its commands. Those of `@codemirror/search` would read the Markdown instead of the shown text. */
+import { isolateHistory } from '@codemirror/commands';
+import { SearchQuery } from '@codemirror/search';
+import { StateEffect, StateField } from '@codemirror/state';
+import type { ChangeSet, EditorState, StateEffectType } from '@codemirror/state';
+import { EditorView, type Command } from '@codemirror/view';
+import { hiddenTextAt, isChosen, replacementEvent } from '../marks/hidden-text.ts';
+import { hitsOf, shownTextIn, whollyParsed, type FindHit } from './hits.ts';
+import { replacementOf } from './replacement.ts';
+
+export const setQuery: StateEffectType<SearchQuery> = StateEffect.define();
+export const setOpen: StateEffectType<boolean> = StateEffect.define();
+
+export const findField = StateField.define<{ readonly query: SearchQuery; readonly isOpen: boolean }>({
+  create: () => ({ query: new SearchQuery({ search: '', literal: true }), isOpen: false }),
+  update: (before, { effects }) =>
+    effects.reduce((value, effect) => {
+      if (effect.is(setQuery)) return { ...value, query: effect.value };
+      return effect.is(setOpen) ? { ...value, isOpen: effect.value } : value;
+    }, before),
+});
+
+export const queryOf = (state: EditorState): SearchQuery => state.field(findField).query;
+
+/** A longer selection is not meant as a query. */
+const longestQuery = 100;
+
+/** Opens the bar, or returns to it, and offers the selected text as the query. */
+export const openFind: Command = (view) => {
+  const { state } = view;
+  const { main } = state.selection;
+  const { replace, caseSensitive, wholeWord, regexp, literal } = queryOf(state);
+  const isInLine = !main.empty && main.to <= state.doc.lineAt(main.from).to;
+  const selected = isInLine && view.hasFocus ? shownTextIn(state, main) : '';
+  const search = regexp ? selected.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : selected;
+  const query = new SearchQuery({ search, replace, caseSensitive, wholeWord, regexp, literal });
+  view.dispatch({
+    effects: [setOpen.of(true), ...(query.valid && selected.length <= longestQuery ? [setQuery.of(query)] : [])],
+  });
+  return true;
+};
+
+export const closeFind: Command = (view) => {
+  if (!view.state.field(findField).isOpen) return false;
+  view.focus();
+  view.dispatch({ effects: setOpen.of(false) });
+  return true;
+};
+
+/** Selects the first hit from the start of the selection on, while the person types the query. */
+export const findNearest: Command = (view) => select(view, hitFrom(view.state, view.state.selection.main.from));
+
+export const findNext: Command = (view) => {
+  const { state } = view;
+  if (!queryOf(state).valid) return openFind(view);
+  const { to } = state.selection.main;
+  const hit = hitFrom(state, to);
+  // A pattern such as `^` has empty hits.
+  return select(view, hit?.to === to && hit.from === to ? hitFrom(state, to + 1) : hit);
+};
+
+export const findPrevious: Command = (view) => {
+  const { state } = view;
+  if (!queryOf(state).valid) return openFind(view);
+  const { from } = state.selection.main;
+  let previous: FindHit | undefined;
+  for (const hit of hitsOf(state, queryOf(state))) {
+    if (hit.from >= from && previous !== undefined && previous.from < from) break;
+    previous = hit;
+  }
+  return select(view, previous);
+};
+
+/** Replaces the selected hit, and selects the next one. Without a selected hit, it only selects. */
+export const replaceNext: Command = (view) => {
+  const { state } = view;
+  const { from, to } = state.selection.main;
+  const hit = hitFrom(state, from);
+  if (state.readOnly || hit === undefined) return false;
+  if (hit.from !== from || hit.to !== to) return select(view, hit);
+  if (hit.isExact) {
+    const changes = replacementOf(state, queryOf(state), [hit]);
+    replace(view, changes, `${state.phrase('replaced match on line $', state.doc.lineAt(from).number)}.`);
+    view.dispatch({ selection: { anchor: Math.min(view.state.doc.length, changes.mapPos(to, 1)) } });
+  }
+  findNext(view);
+  return true;
+};
+
+/**
+ * Replaces all hits in one step of undo. `left`: the number of hits in formulas and diagrams, which stay because their source is hidden.
+ *
+ *     '‸2 [a 2](x.org/2) $2x$' Find:"2" ReplaceAll:"3" → '‸3 [a 3](x.org/2) $2x$'
+ */
+export function replaceAll(view: EditorView): { readonly left: number } {
+  const state = whollyParsed(view.state);
+  const query = queryOf(state);
+  const hits = state.readOnly ? [] : [...hitsOf(state, query)].filter(({ isExact }) => isExact);
+  const isShown = (position: number): boolean =>
+    hiddenTextAt(state, position).every((hidden) => isChosen(state, hidden));
+  const shown = hits.filter((hit) => hit.piecesOf().every(({ from, to }) => isShown(from) && isShown(to)));
+  if (shown.length > 0)
+    replace(view, replacementOf(state, query, shown), `${state.phrase('replaced $ matches', shown.length)}.`);
+  return { left: hits.length - shown.length };
+}
+
+function replace(view: EditorView, changes: ChangeSet, announcement: string): void {
+  const effects = EditorView.announce.of(announcement);
+  view.dispatch({ changes, effects, userEvent: replacementEvent, annotations: isolateHistory.of('full') });
+}
+
+/** Returns the first hit from a position on, or else the first one of the note. */
+function hitFrom(state: EditorState, position: number): FindHit | undefined {
+  const [next] = position > state.doc.length ? [] : hitsOf(state, queryOf(state), position);
+  if (next !== undefined) return next;
+  const [first] = hitsOf(state, queryOf(state));
+  return first;
+}
+
+function select(view: EditorView, hit: FindHit | undefined): boolean {
+  if (hit === undefined) return false;
+  const { state } = view;
+  const line = state.doc.lineAt(hit.from).number;
+  view.dispatch({
+    selection: { anchor: hit.from, head: hit.to },
+    effects: [
+      EditorView.scrollIntoView(hit.from, { yMargin: 80 }),
+      EditorView.announce.of(`${state.phrase('current match')}. ${hit.match[0]} ${state.phrase('on line')} ${line}.`),
+    ],
+    userEvent: 'select.search',
+  });
+  return true;
+}

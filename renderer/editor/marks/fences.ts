@@ -1,0 +1,137 @@
+/**
+ * A fence without its partner makes code or plain text of everything below it, in the windows of all people. So keys add and remove
+ * fences in pairs. `keep-marks.ts` explains the examples.
+ */
+import { EditorState } from '@codemirror/state';
+import type { ChangeSpec, Extension, Line, Transaction } from '@codemirror/state';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { isEvent, textEvents } from './key-edit.ts';
+import { asIndentation, lineMarksAt, linesBetween } from './line-marks.ts';
+import { contains, isParsed, nodeAround } from './nodes.ts';
+
+/** Code, a formula or a remark that begins a line and does not end in it. */
+interface FencedBlock {
+  readonly from: number;
+  readonly fence: string;
+  /** Begins a further line of the block. */
+  readonly lineBreak: string;
+  readonly closing: SourceRange | null;
+}
+
+const opening = /^(?:`{3,}|~{3,}|\$\$(?!.*\$\$)|%%(?!.*%%)|<!--(?!.*-->))/;
+const anyFence = /```|~~~|\$\$|%%|<!--|-->/;
+const isRemark = (fence: string): boolean => fence === '%%' || fence === '<!--';
+const partnerOf = (fence: string): string => (fence === '<!--' ? '-->' : fence);
+
+export const pairFences: Extension = EditorState.transactionFilter.of((transaction) => {
+  if (!transaction.docChanged || !isEvent(transaction, textEvents)) return transaction;
+  const { startState, newDoc } = transaction;
+  const [before, after] = changedRanges(transaction);
+  const texts = [startState.doc, newDoc].map((doc, index) => {
+    const { from, to } = index === 0 ? before : after;
+    return doc.sliceString(doc.lineAt(from).from, doc.lineAt(to).to);
+  });
+  if (!texts.some((text) => anyFence.test(text)) || !isParsed(transaction.state, after.to)) return transaction;
+  const block = closedBlockAround(startState, before);
+  const changes = block === null ? closeNewBlock(transaction, after) : keepClosed(transaction, block, before);
+  return changes === null ? transaction : [transaction, { changes, sequential: true }];
+});
+
+/**
+ * A new fence gets its partner at once. Text behind the cursor stays outside, except in a remark, which people type around a text.
+ *
+ *     '‸⏎# a' "```" → '```‸⏎```⏎# a'
+ *     '> ‸a' "$$" → '> $$‸⏎> $$⏎> a'
+ *     '‸⏎# a' Paste:"~~~⏎b" → '~~~⏎b‸⏎~~~⏎# a'
+ */
+function closeNewBlock({ startState, state, changes }: Transaction, changed: SourceRange): ChangeSpec | null {
+  const lines = linesBetween(state, changed.from, changed.to);
+  const last = state.doc.lineAt(changed.to);
+  // A pasted text that disturbs nothing stays as it is.
+  if (lines.length > 1 && last.to === state.doc.length) return null;
+  const block = lines
+    .flatMap((line) => blockBeginning(state, line) ?? [])
+    .find(({ closing }) => closing === null || closing.from > last.to);
+  if (block === undefined) return null;
+  const earlier = blockBeginning(startState, startState.doc.lineAt(changes.invertedDesc.mapPos(block.from, 1)));
+  if (earlier !== null && changes.mapPos(earlier.from, 1) === block.from) return null;
+  const { fence, lineBreak } = block;
+  const hasRest = !isRemark(fence) && changed.to >= block.from + fence.length && changed.to < last.to;
+  return { from: hasRest ? changed.to : last.to, insert: lineBreak + partnerOf(fence) + (hasRest ? lineBreak : '') };
+}
+
+/**
+ * The closing fence follows the opening one. A closing fence that is typed out of habit replaces the one below it, and one in the
+ * middle divides the block.
+ *
+ *     '‸' "````" → '````‸⏎````'
+ *     '‸' "```" Backspace → '``‸'
+ *     '‸⏎a' "$$b$$" → '$$b$$‸⏎a'
+ *     '```⏎a⏎‸⏎```' "```" → '```⏎a⏎```‸'
+ *     '```⏎‸⏎a⏎```' "```" → '```⏎```‸⏎```⏎a⏎```'
+ */
+function keepClosed({ state, changes }: Transaction, before: ClosedBlock, changed: SourceRange): ChangeSpec | null {
+  const { doc } = state;
+  const block = blockBeginning(state, doc.lineAt(changes.mapPos(before.from, 1)));
+  const closing = { from: changes.mapPos(before.closing.from, 1), to: changes.mapPos(before.closing.to, -1) };
+  const line = doc.lineAt(closing.to);
+  if (block?.closing && contains(line, block.closing)) return null;
+  if (changed.to > before.closing.from) return block && closeAgain(state, block, line);
+  const isAlone = !/[^\s>]/.test(state.sliceDoc(line.from, closing.from) + state.sliceDoc(closing.to, line.to));
+  const withoutClosing = isAlone ? { from: Math.max(0, line.from - 1), to: line.to } : closing;
+  if (block === null) return withoutClosing;
+  if (block.fence !== before.fence) return { ...closing, insert: partnerOf(block.fence) };
+  if (block.closing === null || block.closing.from > line.to) return null;
+  const end = doc.lineAt(block.closing.to);
+  return isAlone && end.to + 1 === line.from ? withoutClosing : { from: end.to, insert: block.lineBreak + block.fence };
+}
+
+/**
+ * The closing fence in `line` has become text. A block that this fence has divided becomes one again.
+ *
+ *     '```⏎‸⏎a⏎```' "```" Backspace → '```⏎``‸⏎a⏎```'
+ */
+function closeAgain(state: EditorState, { fence, lineBreak }: FencedBlock, line: Line): ChangeSpec {
+  const next = { from: line.to, to: state.doc.lineAt(Math.min(state.doc.length, line.to + 1)).to };
+  return state.sliceDoc(next.from, next.to) === lineBreak + fence
+    ? next
+    : { from: line.to, insert: lineBreak + partnerOf(fence) };
+}
+
+type ClosedBlock = FencedBlock & { readonly closing: SourceRange };
+
+function closedBlockAround(state: EditorState, range: SourceRange): ClosedBlock | null {
+  const names = /^(?:FencedCode|BlockFormula|Comment)$/;
+  const node = nodeAround(state, range.from, -1, names);
+  const block = node === null || range.to > node.to ? null : blockBeginning(state, state.doc.lineAt(node.from));
+  return block?.closing ? { ...block, closing: block.closing } : null;
+}
+
+function blockBeginning(state: EditorState, line: Line): FencedBlock | null {
+  if (!anyFence.test(line.text)) return null;
+  const { textFrom } = lineMarksAt(state, line.from);
+  const from = textFrom + state.sliceDoc(textFrom, line.to).search(/\S|$/);
+  const fence = opening.exec(state.sliceDoc(from, line.to))?.[0];
+  if (fence === undefined) return null;
+  const isCode = /^[`~]/.test(fence);
+  // A formula or a remark without an end is a paragraph.
+  const node = nodeAround(state, from, 1, isCode ? /^FencedCode$/ : /^(?:BlockFormula|Comment|Paragraph)$/);
+  if (node?.from !== from) return null;
+  const closing = isCode ? node.getChildren('CodeMark')[1] : node.name === 'Paragraph' ? null : node.lastChild;
+  return { from, fence, lineBreak: `\n${asIndentation(state.sliceDoc(line.from, from))}`, closing: closing ?? null };
+}
+
+/** Returns the range of all changes in the old text, and in the new one. */
+function changedRanges({ changes }: Transaction): [SourceRange, SourceRange] {
+  const ranges: [SourceRange, SourceRange][] = [];
+  changes.iterChangedRanges((from, to, newFrom, newTo) => {
+    const [first] = ranges;
+    ranges.push([
+      { from: first?.[0].from ?? from, to },
+      { from: first?.[1].from ?? newFrom, to: newTo },
+    ]);
+  });
+  return ranges.at(-1) ?? [nothing, nothing];
+}
+
+const nothing: SourceRange = { from: 0, to: 0 };

@@ -1,0 +1,31 @@
+/** A fold hides the text from the end of a line to the end of a later line. `outline/folding.ts` makes and opens folds. */
+import { foldedRanges } from '@codemirror/language';
+import type { EditorState, Line } from '@codemirror/state';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+
+/** Returns the outer folds first. */
+export function foldsTouching(state: EditorState, range: SourceRange): SourceRange[] {
+  const folds: SourceRange[] = [];
+  foldedRanges(state).between(range.from, range.to, (from, to) => void folds.push({ from, to }));
+  return folds.sort((one, other) => one.from - other.from || other.to - one.to);
+}
+
+/** Returns the fold that begins at the end of a line. */
+export function foldAfter(state: EditorState, { to }: Line): SourceRange | null {
+  return foldsTouching(state, { from: to, to }).find(({ from }) => from === to) ?? null;
+}
+
+/** Returns the outermost fold that hides a position. The place behind the `…` of a fold is the end of its last hidden line. */
+export function foldHiding(state: EditorState, position: number): SourceRange | null {
+  return foldsTouching(state, { from: position, to: position }).find(({ from }) => from < position) ?? null;
+}
+
+/** Returns the place that a person means by pointing at a position. */
+export const shownPosition = (state: EditorState, position: number): number =>
+  foldHiding(state, position)?.from ?? position;
+
+/** Adds the heading of a fold in which whole lines begin, and the folded text at their end. */
+export function withFolds(state: EditorState, lines: SourceRange): SourceRange {
+  const [last] = foldsTouching(state, { from: lines.to, to: lines.to });
+  return { from: state.doc.lineAt(shownPosition(state, lines.from)).from, to: last?.to ?? lines.to };
+}

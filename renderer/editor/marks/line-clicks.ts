@@ -1,0 +1,27 @@
+import { EditorSelection } from '@codemirror/state';
+import type { Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { foldAfter, shownPosition } from './folds.ts';
+import { lineMarksAt } from './line-marks.ts';
+
+/** Three clicks on a heading or a folded item select its text. CodeMirror would add the marks, the folded text and the line break. */
+export const tripleClick: Extension = EditorView.mouseSelectionStyle.of((view, start) => {
+  if (start.button !== 0 || start.detail < 3) return null;
+  const positionOf = (point: { x: number; y: number }): number =>
+    shownPosition(view.state, view.posAtCoords(point, false));
+  let clicked = positionOf(start);
+  const { line, heading } = lineMarksAt(view.state, clicked);
+  if (heading === '' && foldAfter(view.state, line) === null) return null;
+  return {
+    update({ changes }) {
+      clicked = changes.mapPos(clicked);
+    },
+    get(event) {
+      const first = lineMarksAt(view.state, clicked);
+      const last = lineMarksAt(view.state, event === start ? clicked : positionOf(event));
+      return last.line.from < first.line.from
+        ? EditorSelection.single(first.line.to, last.textFrom)
+        : EditorSelection.single(first.textFrom, last.line.to);
+    },
+  };
+});

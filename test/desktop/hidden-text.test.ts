@@ -1,0 +1,184 @@
+import type { CDPSession } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { ControlClient } from '../member/support/harness.ts';
+import {
+  commonKeys,
+  editAtRandom,
+  type EditorUnderTest,
+  type Sight,
+} from '../renderer/editor/support/random-editing.ts';
+import { fixedSeed } from '../seeded-random.ts';
+import { expectAccessible } from './support/appearance.ts';
+import { wordKey, type DesktopApp } from './support/desktop.ts';
+import { setUpDesktop } from './support/set-up.ts';
+
+const view = `document.querySelector('[data-testid=editor]').cmTile.root.view`;
+
+class EditorInWindow implements EditorUnderTest {
+  readonly keys = [...commonKeys, 'ArrowUp', 'ArrowDown', 'Shift-ArrowUp', 'Shift-ArrowDown', 'Mod-b'];
+  readonly #app: DesktopApp;
+  readonly #member: ControlClient;
+  readonly #devTools: CDPSession;
+  #note = '';
+  #notes = 0;
+
+  constructor(app: DesktopApp, member: ControlClient, devTools: CDPSession) {
+    this.#app = app;
+    this.#member = member;
+    this.#devTools = devTools;
+  }
+
+  async open(text: string): Promise<void> {
+    const title = `Note ${(this.#notes += 1)}.`;
+    ({ note: this.#note } = await this.#member.call('notes.create', { title }));
+    await this.#member.call('notes.edit', { note: this.#note, splices: [{ from: 0, to: 0, insert: text }] });
+    await this.#app.openNote(title);
+    await this.#app.untilText(text);
+    await this.#app.get('editor').focus();
+  }
+
+  /** A heading and its folded text are one block. */
+  look(): Promise<Sight> {
+    return this.#app.page.evaluate<Sight>(`(() => {
+      const view = ${view};
+      const { doc, selection: { main } } = view.state;
+      const folds = [];
+      for (let at = 0; at <= doc.length; at = view.lineBlockAt(at).to + 1) {
+        const [from, to] = [doc.lineAt(at).to, view.lineBlockAt(at).to];
+        if (from < to) folds.push({ from, to });
+      }
+      return { text: doc.toString(), selection: { ...main.toJSON(), from: main.from, to: main.to }, folds };
+    })()`);
+  }
+
+  async select(anchor: number, head: number): Promise<void> {
+    const spec = { selection: { anchor, head }, userEvent: 'select.pointer', scrollIntoView: true };
+    await this.#app.page.evaluate(`${view}.dispatch(${JSON.stringify(spec)}); new Promise(requestAnimationFrame)`);
+  }
+
+  async press(key: string): Promise<void> {
+    const { keyboard } = this.#app.page;
+    if (key.startsWith('"')) return keyboard.type(key.slice(1, -1));
+    const name = { Fold: 'Mod-j', Cut: 'Mod-x', Paste: 'Mod-v' }[key] ?? key;
+    return keyboard.press(
+      name.replace('Word', wordKey).replace('Mod', 'ControlOrMeta').replace('Shift-z', 'Shift-Z').replaceAll('-', '+'),
+    );
+  }
+
+  async compose(word: string, meanwhile = (): Promise<void> => Promise.resolve()): Promise<void> {
+    for (const text of ['h', 'he', 'he s']) {
+      await this.#devTools.send('Input.imeSetComposition', {
+        text,
+        selectionStart: text.length,
+        selectionEnd: text.length,
+      });
+      if (text === 'he') await meanwhile();
+    }
+    await this.#devTools.send('Input.insertText', { text: word });
+  }
+
+  async replaceAll(search: string, replacement: string): Promise<void> {
+    const { page } = this.#app;
+    await this.press('Mod-f');
+    await page.locator('input[name=search]').fill(search);
+    await page.getByRole('button', { name: 'Replace…' }).press('Enter');
+    await page.locator('input[name=replace]').fill(replacement);
+    await page.getByRole('button', { name: 'Replace all' }).press('Enter');
+    await this.press('Escape');
+  }
+
+  async colleagueInserts(at: number, insert: string): Promise<void> {
+    const text = await this.#app.text();
+    await this.sendAsColleague(at, insert);
+    await this.#app.untilText(text.slice(0, at) + insert + text.slice(at));
+  }
+
+  async sendAsColleague(from: number, insert: string): Promise<void> {
+    const note = this.#note;
+    const text = await this.#app.text();
+    await expect.poll(async () => (await this.#member.call('notes.read', { note, local: true })).text).toBe(text);
+    await this.#member.call('notes.edit', { note, splices: [{ from, to: from, insert }] });
+  }
+}
+
+describe('keys, clicks and input methods in a window', () => {
+  const desktop = setUpDesktop();
+  let app: DesktopApp;
+  let member: ControlClient;
+  let devTools: CDPSession;
+  let editor: EditorInWindow;
+
+  beforeAll(async () => {
+    app = await desktop.start('Hidden', '--no-mdns');
+    await app.createCluster('Team', 'Ana');
+    member = await app.connectToMember();
+    devTools = await app.page.context().newCDPSession(app.page);
+    editor = new EditorInWindow(app, member, devTools);
+  });
+  afterAll(() => member.close());
+
+  const line = (text: string): ReturnType<DesktopApp['get']> => app.page.locator('.cm-line', { hasText: text });
+
+  it('three clicks and typing replace only the text of a heading, also of a folded one', async () => {
+    await editor.open('Start\n\n## Budget\nWe have 2000.\n\n## Venue\nThe hall.');
+    await line('Budget').click({ clickCount: 3, position: { x: 40, y: 20 } });
+    await editor.press('"Costs"');
+    await app.untilText('Start\n\n## Costs\nWe have 2000.\n\n## Venue\nThe hall.');
+    await editor.press('Fold');
+    await line('Costs').click({ clickCount: 3 });
+    await editor.press('"Money"');
+    await app.untilText('Start\n\n## Money\nWe have 2000.\n\n## Venue\nThe hall.');
+  });
+
+  it('a selected fold says how many lines it hides', async () => {
+    await editor.open('# Budget\none\ntwo\n# Venue');
+    for (const key of ['Mod-Home', 'Fold', 'Shift-ArrowDown']) await editor.press(key);
+    await app.page.locator('.cm-folded[data-selected="2 lines"]').waitFor();
+    await app.screenshot('selected-fold');
+  });
+
+  it('find marks a phrase across bold text and a link, and Replace all names what it leaves', async () => {
+    await editor.open('Take **warm** [clothes](https://example.org/warm) along. $warm clothes$');
+    await editor.press('Mod-f');
+    await editor.press('"warm clothes"');
+    await app.get('find-count').getByText('1 of 2').waitFor();
+    expect((await app.page.locator('.cm-searchMatch-selected').allTextContents()).join('')).toBe('warm clothes');
+    await app.page.getByRole('button', { name: 'Replace…' }).click();
+    await editor.press('"dry socks"');
+    await app.page.getByRole('button', { name: 'Replace all' }).click();
+    await app.untilText('Take **dry** [socks](https://example.org/warm) along. $warm clothes$');
+    await app.get('find-bar').getByText('formulas and diagrams').waitFor();
+    await expectAccessible(app, 'replace');
+  });
+
+  it('a composed word stays whole while a colleague renumbers its list', async () => {
+    await editor.open('1. 帐篷\n2. 地图');
+    await editor.press('Mod-End');
+    await editor.compose('和水', async () => {
+      await editor.sendAsColleague('1. 帐篷'.length, '\n2. 绳子');
+      await app.get('note-item').filter({ hasText: '绳子' }).waitFor();
+    });
+    await app.untilText('1. 帐篷\n2. 绳子\n2. 地图和水');
+  });
+
+  it('the first tap places the cursor', async () => {
+    await editor.open('First line\n\nLast line');
+    await editor.press('Mod-Home');
+    await app.get('editor').blur();
+    const { x, y, height } = (await line('Last line').boundingBox())!;
+    await devTools.send('Emulation.setTouchEmulationEnabled', { enabled: true });
+    await devTools.send('Input.dispatchTouchEvent', {
+      type: 'touchStart',
+      touchPoints: [{ x: x + 300, y: y + height / 2 }],
+    });
+    await devTools.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await devTools.send('Emulation.setTouchEmulationEnabled', { enabled: false });
+    await expect.poll(async () => (await editor.look()).selection.from).toBe('First line\n\nLast line'.length);
+  });
+
+  it('random editing changes hidden text only if it is chosen', { tags: 'no-mac' }, async () => {
+    const first = fixedSeed(1);
+    for (let seed = first; seed < first + Number(process.env['RAFTPAD_NOTES'] ?? 5); seed += 1)
+      expect.soft(await editAtRandom(editor, seed, 15)).toBe(null);
+  });
+});
