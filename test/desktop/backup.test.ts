@@ -1,9 +1,8 @@
 import { readdir, readFile } from 'node:fs/promises';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
-/** Each test continues where the last one ended. */
 describe('a backup', () => {
   const desktop = setUpDesktop();
   let ana: DesktopApp;
@@ -13,22 +12,30 @@ describe('a backup', () => {
   beforeAll(async () => {
     [ana, bo] = await Promise.all([desktop.start('Ana', '--no-mdns'), desktop.start('Bo', '--no-mdns')]);
     file = desktop.file('camp.raftpad');
+    await ana.createCluster('Field team', 'Ana');
+    await ana.createNote('Camp');
+    await ana.openNote('Camp');
+    await ana.type('two tents');
+    await ana.untilCommitted('two tents');
+    const member = await ana.connectToMember();
+    await member.call('backup.save', { path: file }).finally(() => member.close());
+  });
+
+  beforeEach(async () => {
+    await ana.reload();
+    await ana.get('sidebar').waitFor();
   });
 
   const outcome = (app: DesktopApp, text: string): Promise<void> =>
     app.get('backup-outcome').filter({ hasText: text }).waitFor();
 
   it('is saved to the chosen file', async () => {
-    await ana.createCluster('Field team', 'Ana');
-    await ana.createNote('Camp');
-    await ana.openNote('Camp');
-    await ana.type('two tents');
-    await ana.untilCommitted('two tents');
+    const chosen = desktop.file('chosen.raftpad');
     await ana.get('nav-settings').click();
-    await ana.chooseInDialogs(file);
+    await ana.chooseInDialogs(chosen);
     await ana.get('save-backup').click();
     await outcome(ana, 'Saved 1 note');
-    expect((await readFile(file)).subarray(0, 8).toString()).toBe('RAFTBKUP');
+    expect((await readFile(chosen)).subarray(0, 8).toString()).toBe('RAFTBKUP');
   });
 
   it('can be restored as a new cluster with another name', async () => {

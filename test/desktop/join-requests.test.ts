@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
@@ -8,10 +8,7 @@ import { ScriptedLaptop } from './support/scripted-laptop.ts';
 const clusterName = '网络实验室';
 const otherCluster = { id: '00112233445566778899aabbccddeeff', name: 'Reading group', memberCount: 2 };
 
-/**
- * Join requests that fail, sent and received by one app. The other laptops are scripted. Each test continues where the
- * last one ended.
- */
+/** Join requests that fail, sent and received by one app. The other laptops are scripted. */
 describe('the window, when a join request fails,', () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;
@@ -26,6 +23,11 @@ describe('the window, when a join request fails,', () => {
   afterAll(async () => {
     client.close();
     await Promise.all(laptops.map((laptop) => laptop.stop()));
+  });
+
+  beforeEach(async () => {
+    if ((await client.call('status', {})).cluster !== null) await client.call('leave', {});
+    await app.get('welcome').waitFor();
   });
 
   const check = (name: string): Promise<void> => checkScreen(app, `join-requests-${name}`);
@@ -63,14 +65,14 @@ describe('the window, when a join request fails,', () => {
     await app.get('dismiss').click();
   });
 
-  let clusterId = '';
-  let address = '';
-
-  it('rejects an approval if the verification code has changed', async () => {
+  async function createCluster(): Promise<{ clusterId: string; address: string }> {
     await app.createCluster(clusterName, 'Ana’s laptop');
     const { self, cluster } = await client.call('status', {});
-    clusterId = cluster?.id ?? '';
-    address = self.addresses[0] ?? '';
+    return { clusterId: cluster!.id, address: self.addresses[0]! };
+  }
+
+  it('rejects an approval if the verification code has changed', async () => {
+    const { clusterId, address } = await createCluster();
     const chen = await startLaptop('Chen’s Air');
     await chen.requestJoin(address, clusterId);
     await app.get('join-request').waitFor();
@@ -93,6 +95,7 @@ describe('the window, when a join request fails,', () => {
   });
 
   it('keeps the focus in the text when a join request arrives, and folds the request', async () => {
+    const { clusterId, address } = await createCluster();
     await app.createNote('Packing list');
     await app.page.locator('[data-testid=editor]:focus').waitFor();
     const eva = await startLaptop('Eva');
@@ -107,6 +110,7 @@ describe('the window, when a join request fails,', () => {
   });
 
   it('warns the last member that the cluster ends when it leaves', async () => {
+    await createCluster();
     await app.get('nav-cluster').click();
     await app.get('cluster-standing').filter({ hasText: '1 voter' }).waitFor();
     await app.get('leave-button').click();

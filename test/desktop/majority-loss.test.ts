@@ -1,13 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { MemberProcess } from '../member/support/harness.ts';
 import { notesOf } from '../member/support/notes.ts';
+import { step, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 import { checkScreen } from './support/appearance.ts';
 
 const clusterName = '网络实验室';
 
-/** The app and then the other member recover from a lost majority. Each test continues where the last one ended. */
+/** The app and then the other member recover from a lost majority. */
 describe('after the loss of a majority', () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;
@@ -29,82 +30,84 @@ describe('after the loss of a majority', () => {
 
   const banner = (type: string) => app.page.locator(`[data-testid=recovery-banner][data-type=${type}]`);
 
-  it('the window names the missing members and what still works', async () => {
-    await ana.end('SIGKILL');
-    await banner('lost').waitFor();
-    await app.type(' Typed without a majority.');
-    await app.get('pending-mark').waitFor();
-    expect((await app.get('saved').innerText()).trim()).toBe('Saved here');
-    expect(await app.page.locator('.warn, .banner:not(.news)').count(), 'warnings').toBe(0);
-    await checkScreen(app, 'recovery-1-lost');
-    await banner('lost').getByTestId('recovery-banner-button').click();
-    await app.get('missing-member').filter({ hasText: 'Ana’s laptop' }).waitFor();
-    await checkScreen(app, 'recovery-2-missing');
-  });
+  it('each laptop goes on alone once, and no text is lost', story, async () => {
+    await step('the window names the missing members and what still works', async () => {
+      await ana.end('SIGKILL');
+      await banner('lost').waitFor();
+      await app.type(' Typed without a majority.');
+      await app.get('pending-mark').waitFor();
+      expect((await app.get('saved').innerText()).trim()).toBe('Saved here');
+      expect(await app.page.locator('.warn, .banner:not(.news)').count(), 'warnings').toBe(0);
+      await checkScreen(app, 'recovery-1-lost');
+      await banner('lost').getByTestId('recovery-banner-button').click();
+      await app.get('missing-member').filter({ hasText: 'Ana’s laptop' }).waitFor();
+      await checkScreen(app, 'recovery-2-missing');
+    });
 
-  it('this laptop can continue alone after a warning, and keeps uncommitted text', async () => {
-    await app.get('recover-button').click();
-    await app.get('recover-name').fill('网络实验');
-    expect(await app.get('confirm-button').isDisabled()).toBe(true);
-    await checkScreen(app, 'recovery-3-warning');
-    await app.get('recover-name').fill(clusterName);
-    await app.get('confirm-button').click();
-    await app.get('confirm-dialog').waitFor({ state: 'detached' });
-    ana = await desktop.members.restart(ana);
-    await app.get('former-member').filter({ hasText: 'here now' }).waitFor();
-    await checkScreen(app, 'recovery-4-recovered');
-    await app.get('to-notes').click();
-    await app.openNote('Field trip');
-    await app.untilText('Shared before it happened. Typed without a majority.');
-  });
+    await step('this laptop can continue alone after a warning, and keeps uncommitted text', async () => {
+      await app.get('recover-button').click();
+      await app.get('recover-name').fill('网络实验');
+      expect(await app.get('confirm-button').isDisabled()).toBe(true);
+      await checkScreen(app, 'recovery-3-warning');
+      await app.get('recover-name').fill(clusterName);
+      await app.get('confirm-button').click();
+      await app.get('confirm-dialog').waitFor({ state: 'detached' });
+      ana = await desktop.members.restart(ana);
+      await app.get('former-member').filter({ hasText: 'here now' }).waitFor();
+      await checkScreen(app, 'recovery-4-recovered');
+      await app.get('to-notes').click();
+      await app.openNote('Field trip');
+      await app.untilText('Shared before it happened. Typed without a majority.');
+    });
 
-  it('the other laptop rejoins, and later continues alone while this one is down', async () => {
-    const { cluster } = await ana.until(
-      'it discovers the recovered cluster',
-      (status) => status.cluster?.elsewhere.length === 1,
-    );
-    const rejoins = ana.until('it is rejoining', ({ phase }) => phase.type === 'rejoining');
-    await ana.call('rejoin', { epoch: cluster?.elsewhere[0]?.epoch ?? 0 });
-    await rejoins;
-    await ana.until(
-      'it is a member again',
-      ({ phase, cluster: now }) => phase.type === 'member' && now?.members.length === 2,
-    );
-    await ana.until('both vote', ({ cluster: now }) => now?.members.every(({ vote }) => vote) === true);
-    expect(await notesOf(ana)).toEqual([['Field trip', 'Shared before it happened. Typed without a majority.']]);
-    await ana.end('SIGKILL');
-    await banner('lost').waitFor();
-    await app.type(' Only here.');
-    await app.get('saved').filter({ hasText: 'Saved here' }).waitFor();
-    await app.untilPersisted(' Only here.');
-    await app.kill();
-    ana = await desktop.members.restart(ana);
-    await ana.until('its majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null);
-    await ana.call('recover', { clusterName });
-    await ana.until('it leads', (status) => status.cluster?.writable === true);
-    await app.start();
-  });
+    await step('the other laptop rejoins, and later continues alone while this one is down', async () => {
+      const { cluster } = await ana.until(
+        'it discovers the recovered cluster',
+        (status) => status.cluster?.elsewhere.length === 1,
+      );
+      const rejoins = ana.until('it is rejoining', ({ phase }) => phase.type === 'rejoining');
+      await ana.call('rejoin', { epoch: cluster?.elsewhere[0]?.epoch ?? 0 });
+      await rejoins;
+      await ana.until(
+        'it is a member again',
+        ({ phase, cluster: now }) => phase.type === 'member' && now?.members.length === 2,
+      );
+      await ana.until('both vote', ({ cluster: now }) => now?.members.every(({ vote }) => vote) === true);
+      expect(await notesOf(ana)).toEqual([['Field trip', 'Shared before it happened. Typed without a majority.']]);
+      await ana.end('SIGKILL');
+      await banner('lost').waitFor();
+      await app.type(' Only here.');
+      await app.get('saved').filter({ hasText: 'Saved here' }).waitFor();
+      await app.untilPersisted(' Only here.');
+      await app.kill();
+      ana = await desktop.members.restart(ana);
+      await ana.until('its majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null);
+      await ana.call('recover', { clusterName });
+      await ana.until('it leads', (status) => status.cluster?.writable === true);
+      await app.start();
+    });
 
-  it('the window offers to rejoin, and then offers the text that only this laptop has', async () => {
-    await app.get('elsewhere').waitFor();
-    await checkScreen(app, 'recovery-5-elsewhere');
-    await app.get('not-now').click();
-    await banner('elsewhere').getByTestId('recovery-banner-button').click();
-    await ana.end('SIGKILL');
-    await app.get('rejoin-button').click();
-    await app.get('rejoining').waitFor();
-    await checkScreen(app, 'recovery-6-rejoining');
-    ana = await desktop.members.restart(ana);
-    await banner('found').waitFor();
-    await banner('found').getByTestId('recovery-banner-button').click();
-    await app.get('found-text').filter({ hasText: 'Only here.' }).waitFor();
-    await checkScreen(app, 'recovery-7-found');
-    await app.get('found-add').click();
-    await app.get('found-none').waitFor();
-    await app.get('to-notes').click();
-    await ana.until('both vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
-    expect((await notesOf(ana)).map(([, text]) => text)).toContain(
-      'Shared before it happened. Typed without a majority. Only here.',
-    );
+    await step('the window offers to rejoin, and then offers the text that only this laptop has', async () => {
+      await app.get('elsewhere').waitFor();
+      await checkScreen(app, 'recovery-5-elsewhere');
+      await app.get('not-now').click();
+      await banner('elsewhere').getByTestId('recovery-banner-button').click();
+      await ana.end('SIGKILL');
+      await app.get('rejoin-button').click();
+      await app.get('rejoining').waitFor();
+      await checkScreen(app, 'recovery-6-rejoining');
+      ana = await desktop.members.restart(ana);
+      await banner('found').waitFor();
+      await banner('found').getByTestId('recovery-banner-button').click();
+      await app.get('found-text').filter({ hasText: 'Only here.' }).waitFor();
+      await checkScreen(app, 'recovery-7-found');
+      await app.get('found-add').click();
+      await app.get('found-none').waitFor();
+      await app.get('to-notes').click();
+      await ana.until('both vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
+      expect((await notesOf(ana)).map(([, text]) => text)).toContain(
+        'Shared before it happened. Typed without a majority. Only here.',
+      );
+    });
   });
 });

@@ -2,11 +2,12 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
 import { notesOf } from '../member/support/notes.ts';
 import { ageSightings } from '../member/support/sightings.ts';
+import { step, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
-/** Ana uses the app. The others run the same member without a window. Each test continues where the last one ended. */
+/** Ana uses the app. The others run the same member without a window. */
 describe('in a group of five that the app created', () => {
   const desktop = setUpDesktop();
   let ana: DesktopApp;
@@ -29,48 +30,53 @@ describe('in a group of five that the app created', () => {
     await ana.untilSaved();
   });
 
-  it('all quit one after another, and with two back, an invitation at once names the missing laptops', async () => {
-    await ana.close();
-    for (const member of others) await member.end('SIGTERM');
-    await ageSightings(`${ana.dataFolder}/member`, 15);
-    await Promise.all([ana.start(), desktop.members.restart(others[0]!)]);
-    await ana.untilHere(2, 5);
-    await ana.get('nav-cluster').click();
-    await ana.get('invite-button').click();
-    await ana.get('make-invite').click();
-    expect(await ana.get('invite-dialog').getByRole('alert').innerText()).toMatch(/(\w+, ){2}and \w+ are away/);
-    await ana.get('close-button').click();
-  });
+  it('three come back the next morning, write, and remove the other two', story, async () => {
+    await step(
+      'all quit one after another, and with two back, an invitation at once names the missing laptops',
+      async () => {
+        await ana.close();
+        for (const member of others) await member.end('SIGTERM');
+        await ageSightings(`${ana.dataFolder}/member`, 15);
+        await Promise.all([ana.start(), desktop.members.restart(others[0]!)]);
+        await ana.untilHere(2, 5);
+        await ana.get('nav-cluster').click();
+        await ana.get('invite-button').click();
+        await ana.get('make-invite').click();
+        expect(await ana.get('invite-dialog').getByRole('alert').innerText()).toMatch(/(\w+, ){2}and \w+ are away/);
+        await ana.get('close-button').click();
+      },
+    );
 
-  it('the offer to go on without them says that the other laptop can follow', async () => {
-    await ana.get('recovery-banner-button').click();
-    await ana.get('recover-button').click();
-    await ana.get('confirm-dialog').filter({ hasText: 'Bo is here, and can follow with one click' }).waitFor();
-    await ana.get('cancel-button').click();
-  });
+    await step('the offer to go on without them says that the other laptop can follow', async () => {
+      await ana.get('recovery-banner-button').click();
+      await ana.get('recover-button').click();
+      await ana.get('confirm-dialog').filter({ hasText: 'Bo is here, and can follow with one click' }).waitFor();
+      await ana.get('cancel-button').click();
+    });
 
-  it('the three that quit first commit', async () => {
-    const chen = await desktop.members.restart(others[1]!);
-    await ana.get('to-notes').click();
-    await ana.openNote('Plan');
-    await ana.type('Tuesday');
-    await ana.untilPersisted('Tuesday');
-    await ana.untilSaved();
-    expect(await notesOf(chen)).toEqual([['Plan', 'Tuesday']]);
-  });
+    await step('the three that quit first commit', async () => {
+      const chen = await desktop.members.restart(others[1]!);
+      await ana.get('to-notes').click();
+      await ana.openNote('Plan');
+      await ana.type('Tuesday');
+      await ana.untilPersisted('Tuesday');
+      await ana.untilSaved();
+      expect(await notesOf(chen)).toEqual([['Plan', 'Tuesday']]);
+    });
 
-  it('the page of the laptops removes those that were not seen for two weeks', async () => {
-    await ana.get('nav-cluster').click();
-    await ana
-      .get('unseen-laptops')
-      .filter({ hasText: /(Dee and Eli|Eli and Dee) have not been seen/ })
-      .waitFor();
-    expect(await ana.get('member-card').filter({ hasText: 'Dee' }).innerText()).toContain('its log is not known');
-    await ana.get('remove-unseen').scrollIntoViewIfNeeded();
-    await checkScreen(ana, 'next-morning-unseen');
-    await ana.get('remove-unseen').click();
-    await ana.get('confirm-button').click();
-    await ana.untilHere(3, 3);
-    await ana.get('unseen-laptops').waitFor({ state: 'detached' });
+    await step('the page of the laptops removes those that were not seen for two weeks', async () => {
+      await ana.get('nav-cluster').click();
+      await ana
+        .get('unseen-laptops')
+        .filter({ hasText: /(Dee and Eli|Eli and Dee) have not been seen/ })
+        .waitFor();
+      expect(await ana.get('member-card').filter({ hasText: 'Dee' }).innerText()).toContain('its log is not known');
+      await ana.get('remove-unseen').scrollIntoViewIfNeeded();
+      await checkScreen(ana, 'next-morning-unseen');
+      await ana.get('remove-unseen').click();
+      await ana.get('confirm-button').click();
+      await ana.untilHere(3, 3);
+      await ana.get('unseen-laptops').waitFor({ state: 'detached' });
+    });
   });
 });

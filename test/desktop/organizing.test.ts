@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { MemberProcess } from '../member/support/harness.ts';
 import { appendText, writeNote } from '../member/support/notes.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
@@ -19,6 +19,13 @@ describe('two people who organize their notes', () => {
     await bo.untilHere(2, 2);
     await ana.join(chen, 'Ana');
     await ana.untilHere(3, 3);
+  });
+
+  beforeEach(async () => {
+    const { notes } = await chen.call('notes.list', {});
+    await Promise.all(notes.map(({ note }) => chen.call('notes.delete', { note })));
+    await chen.call('bin.empty', {});
+    for (const app of [ana, bo]) await app.get('note-item').first().waitFor({ state: 'detached' });
     await write('Offsite', 'We meet at the harbour. #travel\n\n## Budget\n\nBoat and dinner');
     await write('读书笔记', '下次#旅行 带上这本书。`#code`');
     await write('Packing', '---\ntags: [travel]\n---\nRope');
@@ -47,6 +54,8 @@ describe('two people who organize their notes', () => {
   });
 
   it('filter by a tag from the text or from the menu, and see newly tagged notes', async () => {
+    await ana.openNote('Offsite');
+    await ana.chooseInMenu('pin-note');
     await ana.page.locator('.cm-tag').click();
     await list(ana).toEqual(['Pinned', 'Offsite', 'today', 'Packing']);
     await ana.get('tag-menu').press('Enter');
@@ -83,6 +92,10 @@ describe('two people who organize their notes', () => {
   });
 
   it('are warned about a title that exists, and keep their links', async () => {
+    await write('Tuesday', 'See [[Packing]] first');
+    await bo.openNote('Tuesday');
+    await ana.openNote('Offsite');
+    await openTitle().toBe('Offsite');
     await ana.get('note-title').fill('packing');
     await ana.get('title-taken').waitFor();
     await checkScreen(ana, 'title-taken');
@@ -96,6 +109,8 @@ describe('two people who organize their notes', () => {
   });
 
   it('create the note that a link misses', async () => {
+    await ana.openNote('Offsite');
+    await openTitle().toBe('Offsite');
     await ana.type(' [[Menu]]');
     await press('Alt+Enter');
     await ana.page.getByRole('button', { name: 'Create it' }).click();

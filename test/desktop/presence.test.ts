@@ -1,13 +1,14 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { checkScreen } from './support/appearance.ts';
 import { wordKey, type DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
-/** Each test continues where the last one ended. */
 describe('two people in one note', () => {
   const desktop = setUpDesktop();
   let ana: DesktopApp;
   let bo: DesktopApp;
+  let title: string;
+  let notes = 0;
 
   beforeAll(async () => {
     // Both apps restart. With the first free port they could swap their ports, and not find each other without mDNS.
@@ -17,9 +18,14 @@ describe('two people in one note', () => {
     ]);
     await ana.createCluster('Design studio', 'Ana');
     await bo.joinApp(ana, 'Bo');
-    await ana.createNote('Offsite');
-    for (const app of [ana, bo]) await app.openNote('Offsite');
-    await ana.type('Bring the tents and the stove.\nWe meet at nine.');
+  });
+
+  beforeEach(async () => {
+    if (!ana.isRunning) await ana.start();
+    title = `Offsite ${++notes}`;
+    await ana.createNote(title);
+    for (const app of [ana, bo]) await app.openNote(title);
+    await ana.insert('Bring the tents and the stove.\nWe meet at nine.');
     await bo.untilText('Bring the tents and the stove.\nWe meet at nine.');
   });
 
@@ -55,12 +61,14 @@ describe('two people in one note', () => {
   });
 
   it('a cursor stays at its word while the other person types before it', async () => {
+    await putCursorBehind(ana, 'tents');
+    await bo.get('editor').focus();
     await bo.page.keyboard.press('ControlOrMeta+Home');
     await bo.page.keyboard.type('Please: ', { delay: 30 });
     await untilCursorBehind(ana, 'Bo', 'Please: ');
     await untilCursorBehind(bo, 'Ana', 'tents');
     await ana.page.keyboard.type('!');
-    await bo.untilText('Please: Bring the tents! and the stove.\nWe meet at nine. Bo brings tea.');
+    await bo.untilText('Please: Bring the tents! and the stove.\nWe meet at nine.');
     await untilCursorBehind(bo, 'Ana', 'tents!');
     for (let i = 0; i < 4; i += 1) await ana.page.keyboard.press(`${wordKey}+Shift+ArrowRight`);
     await bo.page.locator('.cm-person-selection').first().waitFor();
@@ -72,6 +80,8 @@ describe('two people in one note', () => {
       const shown = async (): Promise<string> => (await bo.get('line-author').allTextContents()).join(' ');
       return bo.until(`the margin shows ${names}`, async () => (await shown()) === names, shown);
     };
+    await bo.type(' Bo brings tea.');
+    await bo.untilSaved();
     await bo.chooseInMenu('show-authors');
     await untilAuthors('Ana Bo');
     await bo.get('editor').press('ControlOrMeta+End');
@@ -97,24 +107,27 @@ describe('two people in one note', () => {
   });
 
   it('text that others wrote since the last visit is marked', async () => {
-    await ana.openNote('Offsite');
+    await ana.untilSaved();
+    await bo.createNote('Elsewhere');
     await ana.type(' And cake.');
-    await ana.untilCommitted('Please');
-    await bo.openNote('Offsite');
+    await ana.untilPersisted(' And cake.');
+    await ana.untilSaved();
+    await bo.openNote(title);
     await bo.get('new-text').filter({ hasText: 'And cake.' }).waitFor();
     expect((await bo.get('new-text').allTextContents()).join('').trim()).toBe('And cake.');
     expect(await bo.get('new-text').first().getAttribute('title')).toBe('New from Ana');
   });
 
   it('text that arrives only after the note was opened is marked too', async () => {
+    await ana.untilSaved();
     await bo.close();
     await ana.type(' And forks.');
     await ana.untilSaved();
     await ana.close();
     await bo.start();
-    await bo.openNote('Offsite');
+    await bo.openNote(title);
     await ana.start();
-    await ana.openNote('Offsite');
+    await ana.openNote(title);
     await bo.get('new-text').filter({ hasText: 'And forks.' }).waitFor();
     expect((await bo.get('new-text').allTextContents()).join('').trim()).toBe('And forks.');
   });

@@ -3,7 +3,6 @@ import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
-/** Each test continues where the last one ended. */
 describe('the settings', () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;
