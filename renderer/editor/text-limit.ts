@@ -18,7 +18,9 @@ export function textLimit(onRefused: () => void): Extension {
       if (!docChanged || transaction.annotation(Transaction.remote) === true) return transaction;
       if (newDoc.length <= longestNote || newDoc.length <= startState.doc.length) return transaction;
       queueMicrotask(onRefused);
-      return { effects: tooLong.of(null), annotations: Transaction.userEvent.of('input.refused') };
+      // The next key must not replace the selection that the refused text was meant for.
+      const selection = { anchor: startState.selection.main.to };
+      return { selection, effects: tooLong.of(null), annotations: Transaction.userEvent.of('input.refused') };
     }),
     invertedEffects.of(({ effects }) => effects.filter((effect) => effect.is(tooLong))),
   ];

@@ -6,6 +6,7 @@ import { criticMarksOf } from '../../../src/notes/markdown/note-comments.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/notes/text/comment-threads.ts';
 import { mayHaveCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
+import { isParsed } from '../marks/nodes.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 
 /** Null until the note has a mark. A keystroke then costs only a look at the typed text. */
@@ -35,6 +36,10 @@ function addsMarks(transaction: Transaction): boolean {
 
 export const threadsIn = (state: EditorState): readonly CommentThread[] => state.field(threadsField)?.threads ?? [];
 
+/** In a long note, the first thread may lie behind the parsed part. */
+export const mayHaveCards = (state: EditorState): boolean =>
+  cardsOf(state).length > 0 || (state.field(threadsField) !== null && !isParsed(state, state.doc.length));
+
 /** Returns the thread with the shortest passage around a position. */
 export function threadAt(state: EditorState, position: number): CommentThread | undefined {
   const around = threadsIn(state).flatMap((thread) =>
@@ -52,6 +57,13 @@ export interface CommentDraft extends SourceRange {
   readonly text: string;
   /** The comments that the person answers. They return with the reply if someone resolves the thread meanwhile. */
   readonly earlier: readonly NoteComment[];
+  readonly edit: CommentEdit | null;
+}
+
+/** An unsaved change of a comment. */
+export interface CommentEdit {
+  readonly comment: NoteComment;
+  readonly text: string;
 }
 
 export const setDraft = StateEffect.define<CommentDraft>();
@@ -77,16 +89,17 @@ export const draftsField = StateField.define<readonly CommentDraft[]>({
   },
 });
 
-/** `wantsFocus`: the next input belongs to the field of this thread. */
-export const activate = StateEffect.define<{ readonly key: string; readonly wantsFocus: boolean }>();
+/** `wantsFocus`: the next input belongs to the field of this thread. Without a key, no thread is active. */
+export const activate = StateEffect.define<{ readonly key: string | null; readonly wantsFocus: boolean }>();
 
-/** The key of the thread at the cursor, or of the one that the person has turned to. */
+/** The key of the thread at the cursor, or of the one that the person has turned to. Typing elsewhere ends that. */
 export const activeField = StateField.define<string | null>({
   create: () => null,
   update(key, transaction) {
     const chosen = transaction.effects.find((effect) => effect.is(activate));
     if (chosen !== undefined) return chosen.value.key;
-    if (!transaction.isUserEvent('select')) return key;
+    const isTypingOn = key !== null && transaction.isUserEvent('input');
+    if (!transaction.isUserEvent('select') && !isTypingOn) return key;
     return threadAt(transaction.state, transaction.newSelection.main.head)?.key ?? null;
   },
 });
@@ -96,6 +109,7 @@ export interface CommentCard extends SourceRange {
   readonly key: string;
   readonly comments: readonly NoteComment[];
   readonly draft: string;
+  readonly edit: CommentEdit | null;
   /** `resolved`: only the draft keeps the thread in sight. */
   readonly status: 'new' | 'open' | 'resolved';
 }
@@ -104,10 +118,10 @@ export interface CommentCard extends SourceRange {
 export function cardsOf(state: EditorState): CommentCard[] {
   const cards = new Map<string, CommentCard>();
   for (const { key, comments, places } of threadsIn(state))
-    cards.set(key, { key, comments, from: places[0].from, to: places[0].to, draft: '', status: 'open' });
-  for (const { key, from, to, text, earlier } of state.field(draftsField)) {
+    cards.set(key, { key, comments, from: places[0].from, to: places[0].to, draft: '', edit: null, status: 'open' });
+  for (const { key, from, to, text, earlier, edit } of state.field(draftsField)) {
     const status = earlier.length === 0 ? 'new' : 'resolved';
-    cards.set(key, { ...(cards.get(key) ?? { key, from, to, comments: earlier, status }), draft: text });
+    cards.set(key, { ...(cards.get(key) ?? { key, from, to, comments: earlier, status }), draft: text, edit });
   }
   return [...cards.values()].sort((a, b) => a.from - b.from);
 }

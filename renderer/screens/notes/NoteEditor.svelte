@@ -327,10 +327,10 @@
     position: relative;
     min-height: 0;
   }
-  /* The text and the cards of comments beside it, 950 px together. */
+  /* The text moves aside only as far as the cards of comments need. */
   .text:has(:global(.comment-margin)) {
-    --start: max(40px, (100% - 950px) / 2);
-    --end: max(296px, (100% - 410px) / 2);
+    --start: max(40px, min((100% - 670px) / 2, 100% - 976px));
+    --end: max(296px, (100% - 690px) / 2);
   }
   .heading {
     position: absolute;

@@ -42,6 +42,30 @@ export function passageText(shown: ShownText, { from, to }: ThreadPlace): string
   return shown.text.slice(shown.positionOf(from), shown.positionOf(to)).replace(/\s+/g, ' ').trim();
 }
 
+export interface CommentPart {
+  readonly text: string;
+  readonly isAddress: boolean;
+}
+
+/** Splits the plain text of a comment at its web and mail addresses, which end where they would in a note. */
+export function partsOfComment(text: string): CommentPart[] {
+  const parts: CommentPart[] = [];
+  let done = 0;
+  // Each word is read alone, so that no Markdown around an address hides it.
+  for (const { 0: word, index } of text.matchAll(/[^\s`]+/g)) {
+    if (!/:\/\/|www\.|@/i.test(word)) continue;
+    ParsedNote.of(word).tree.iterate({
+      enter({ name, from, to }) {
+        if (name !== 'URL' || !/^(?:https?:\/\/|www\.|(?:mailto:)?[^:/]+@)/i.test(word.slice(from, to))) return;
+        parts.push({ text: text.slice(done, index + from), isAddress: false });
+        parts.push({ text: word.slice(from, to), isAddress: true });
+        done = index + to;
+      },
+    });
+  }
+  return [...parts, { text: text.slice(done), isAddress: false }].filter((part) => part.text !== '');
+}
+
 /** Returns a text in which each comment is a visible remark, for readers without a margin. */
 export function withSpelledOutComments(text: string): string {
   if (!mayHaveCriticMarks(text)) return text;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
-import { begin, cardTexts, resolve, say } from '../../renderer/editor/support/commenting.ts';
+import { begin, cardTexts, edit, remove, resolve, say } from '../../renderer/editor/support/commenting.ts';
 import { Keyboard, stopTheClock } from '../../renderer/editor/support/keyboard.ts';
 import { Office } from '../laptop/support/office.ts';
 import type { TestLaptop } from '../laptop/support/test-laptop.ts';
@@ -42,6 +42,8 @@ const replace =
   (keys: Keyboard) =>
     void selected(keys, words).press(...pressed);
 const resolved = (keys: Keyboard): void => resolve(keys, thread);
+const edited = (text: string) => (keys: Keyboard) => edit(keys, thread, 'Why?', text);
+const deleted = (keys: Keyboard): void => remove(keys, thread, 'Why?');
 const comment = (words: string, text: string) => (keys: Keyboard) => say(keys, begin(selected(keys, words))!, text);
 
 describe.each([
@@ -72,6 +74,24 @@ describe.each([
       actions: [reply('Yes'), reply('No'), replace('at nine', 'Backspace')],
       shown: 'We meet  sharp. Bring tea.',
       cards: [['', 'No', 'Why?', 'Yes']],
+    },
+    {
+      name: 'two edit one comment, and one edits the passage',
+      actions: [edited('Why not?'), edited('Why so?'), replace('nine', '"ten"')],
+      shown: 'We meet at ten sharp. Bring tea.',
+      cards: [['at ten', 'Why not?', 'Why so?']],
+    },
+    {
+      name: 'two make the same edit of a comment, and one replies',
+      actions: [edited('When?'), edited('When?'), reply('Soon')],
+      shown: 'We meet at nine sharp. Bring tea.',
+      cards: [['at nine', 'Soon', 'When?']],
+    },
+    {
+      name: 'one edits a comment, one deletes it, and one resolves',
+      actions: [edited('When?'), deleted, resolved],
+      shown: 'We meet at nine sharp. Bring tea.',
+      cards: [['', 'When?']],
     },
     {
       name: 'two comment on a word, and one replaces it',
@@ -123,6 +143,24 @@ it.each([1, 2])('at feature level %i, two versions of a passage show one thread 
   expect(keys.state.doc.toString()).toMatch(/^We meet at ten sharp[^{}]+We meet at six sharp[^{}]+$/);
 });
 
+it.each([1, 2, 3])('at feature level %i, two edits of a comment in drafts both stay before its reply', (level) => {
+  const office = commentedOffice(level);
+  act(office, office.laptop('B'), (keys) => say(keys, thread, 'The bus', 'Bo'));
+  office.wait(1_000);
+  move(office, 'AC');
+  act(office, office.laptop('A'), edited('Why not?'));
+  act(office, office.laptop('B'), edited('Why so?'));
+  office.wait(5_000);
+  move(office, 'ABC');
+  const [[passage, ...comments] = [], ...others] = cardTexts(new Keyboard(office.laptop('C').text(note)!));
+  expect([passage, ...comments.slice(0, 2).sort(), ...comments.slice(2), ...others]).toEqual([
+    'at nine',
+    'Why not?',
+    'Why so?',
+    'The bus',
+  ]);
+});
+
 const start = [
   '# Trip to the coast',
   'We meet at **nine sharp** by the [old bridge](https://example.org/map). Nobody waits.',
@@ -143,7 +181,7 @@ it.each(seeds)('in changing rooms, no reply is lost and no mark becomes visible 
   const office = new Office({ seed, laptops: 3 + 2 * (seed % 2), text: start });
   const { random, names } = office;
   const everyone = names.join('');
-  /** The comments that nobody has resolved, or deleted with their line, while seeing them. */
+  /** The comments that nobody has resolved, edited, deleted, or deleted with their line, while seeing them. */
   const expected = new Set<string>();
   const textsIn = (keys: Keyboard): string[] => cardTexts(keys).flatMap((card) => card.slice(1));
 
@@ -162,7 +200,9 @@ it.each(seeds)('in changing rooms, no reply is lost and no mark becomes visible 
       select(40);
       const key = begin(keys, random.next);
       if (key !== null) say(keys, key, words);
-    } else if (dice < 0.55) say(keys, card.key, words);
+    } else if (dice < 0.4) say(keys, card.key, words);
+    else if (dice < 0.52) edit(keys, card.key, random.pick(card.comments).text, words);
+    else if (dice < 0.57) remove(keys, card.key, random.pick(card.comments).text);
     else if (dice < 0.63) resolve(keys, card.key);
     else {
       select(12);

@@ -2,10 +2,23 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import { markdownToHtml } from '../../../renderer/screens/files/export/note-markdown.ts';
+import { partsOfComment } from '../../../src/notes/markdown/note-comments.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { randomNote } from '../../notes/markdown/support/random-notes.ts';
 import { editorText } from '../../notes/markdown/support/seen-text.ts';
-import { begin, cardTexts, resolve, say, send, time, write } from './support/commenting.ts';
+import {
+  begin,
+  cardTexts,
+  edit,
+  remove,
+  resolve,
+  rewrite,
+  save,
+  say,
+  send,
+  time,
+  write,
+} from './support/commenting.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 import { fixedSeed } from '../../seeded-random.ts';
 
@@ -39,9 +52,14 @@ describe('A new comment', () => {
     expect(short(keys.text)).toBe(after);
   });
 
-  it.each(['```\n‸code‸\n```', '---\n‸a: b‸\n---', '‸[a]: https://a.org‸', '‸'])('is refused in %j', (text) => {
-    expect(begin(editorWith(text))).toBeNull();
-  });
+  it.each(['```\n‸code‸\n```', '---\n‸a: b‸\n---', '‸[a]: https://a.org‸', '‸'])(
+    'is refused in %j, and the question that follows replaces nothing',
+    (text) => {
+      const keys = editorWith(text);
+      expect(begin(keys)).toBeNull();
+      expect(keys.press('"?"').state.doc.toString().replace('?', '')).toBe(text.replaceAll('‸', ''));
+    },
+  );
 
   it('changes nothing that readers see, whatever its passage and text, and can be resolved', () => {
     const signs = [
@@ -132,6 +150,61 @@ it('a reply that was begun opens a thread again that someone else has resolved',
   expect(cardsOf(keys.state)).toMatchObject([{ status: 'resolved', draft: 'The bus' }]);
   send(keys, 'k3f9x2', 'Bo');
   expect(cardTexts(keys)).toEqual([['nine', 'Why?', 'The bus']]);
+});
+
+describe('A comment with a reply', () => {
+  const key = 'k3f9x2';
+  function answered(): Keyboard {
+    const keys = editorWith('at ⟦nine⟧‸.');
+    say(keys, key, 'The bus', 'Bo');
+    return keys;
+  }
+
+  it('keeps its place and its signature when it is edited, and undo takes the edit back', () => {
+    const keys = answered();
+    const before = keys.state.doc.toString();
+    write(keys, key, 'Half a reply');
+    edit(keys, key, 'Why?', 'Why {so}\nearly?');
+    expect(cardTexts(keys)).toEqual([['nine', 'Why {so}\nearly?', 'The bus']]);
+    expect(cardsOf(keys.state)).toMatchObject([
+      { draft: 'Half a reply', edit: null, comments: [{ signature: { name: 'Ana', time } }, {}] },
+    ]);
+    expect(keys.press('Mod-z').state.doc.toString()).toBe(before);
+  });
+
+  it('is deleted alone, and the passage goes with the last comment', () => {
+    const keys = answered();
+    remove(keys, key, 'Why?');
+    expect(cardTexts(keys)).toEqual([['nine', 'The bus']]);
+    remove(keys, key, 'The bus');
+    expect(keys.state.doc.toString()).toBe('at nine.');
+    expect(cardTexts(keys.press('Mod-z', 'Mod-z'))).toEqual([['nine', 'Why?', 'The bus']]);
+  });
+
+  it.each([
+    ['edits it', (other: Keyboard) => edit(other, key, 'Why?', 'How?'), ['How?', 'The bus', 'When?']],
+    ['deletes it', (other: Keyboard) => remove(other, key, 'Why?'), ['The bus', 'When?']],
+    ['resolves it', (other: Keyboard) => resolve(other, key), ['When?', 'The bus']],
+  ])('keeps the words in its field if someone else %s meanwhile', (_name, action, comments) => {
+    const keys = answered();
+    const other = new Keyboard(keys.state.doc.toString());
+    rewrite(keys, key, 'Why?', 'When?');
+    action(other);
+    keys.dispatch({ changes: other.changes });
+    save(keys, key);
+    expect(cardTexts(keys)).toEqual([['nine', ...comments]]);
+  });
+});
+
+it.each([
+  ['See https://a.org/x_(y), or www.b.org.', ['https://a.org/x_(y)', 'www.b.org']],
+  ['请看https://a.org/计划，然后问 bo@b.org', ['https://a.org/计划', 'bo@b.org']],
+  ['    `https://a.org` costs $5 (https://b.org) $', ['https://a.org', 'https://b.org']],
+  ['[a](javascript:alert@1) <file:///etc> @Bo', []],
+])('the comment %j has the addresses %j, and keeps all its text', (text, addresses) => {
+  const parts = partsOfComment(text);
+  expect(parts.filter(({ isAddress }) => isAddress).map((part) => part.text)).toEqual(addresses);
+  expect(parts.map((part) => part.text).join('')).toBe(text);
 });
 
 it('the CriticMarkup of other apps keeps its words, and takes replies', () => {

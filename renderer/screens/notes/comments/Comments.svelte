@@ -1,20 +1,27 @@
-<!-- The threads of the open note as cards that scroll with the text, and a button that leads from one to the next. -->
+<!--
+  The threads of the open note, and a button that leads from one to the next. With room in the margin, each thread is a card there.
+  Otherwise it is a bubble, and the opened one has its card in a sheet below the text. So a card never covers text.
+-->
 <script lang="ts">
-  import type { EditorView, ViewUpdate } from '@codemirror/view';
-  import { onMount, tick } from 'svelte';
-  import { cardHeights, setCardHeights, watchCards } from '../../../editor/comments/look.ts';
-  import { activate, activeField, cardsOf, type CommentCard } from '../../../editor/comments/threads.ts';
+  import { EditorView, type ViewUpdate } from '@codemirror/view';
+  import { onMount, tick, untrack } from 'svelte';
+  import { on } from 'svelte/events';
+  import { watchCards } from '../../../editor/comments/look.ts';
+  import { activate, activeField, cardsOf, mayHaveCards, type CommentCard } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { command } from '../../commands/commands.ts';
-  import { topsBelowPassages, topsInMargin } from './card-layout.ts';
+  import { topsInMargin } from './card-layout.ts';
   import Thread from './Thread.svelte';
+  import ThreadBubble from './ThreadBubble.svelte';
 
   let { view, isReadOnly }: { view: EditorView; isReadOnly: boolean } = $props();
 
-  /** In pixels. The window has room for the margin at its first size. */
+  /** In pixels. From this width on, the cards fit if the text moves aside. The window has it at its first size. */
   const leastWidthForMargin = 900;
+  /** From this width on, the cards fit beside the centred text. */
+  const widthWithFreeMargin = 1300;
 
   const app = useApp();
   const t = $derived(i18n.messages.comments);
@@ -23,28 +30,53 @@
   /** Only the cards near the screen exist. */
   let cards = $state.raw<readonly CommentCard[]>([]);
   let active = $state<string | null>(null);
-  let isWide = $state(true);
+  /** The active thread, if the person has asked for it. The arrow keys make a thread active without opening it. */
+  let opened = $state<string | null>(null);
+  let width = $state(untrack(() => view.dom.clientWidth));
+  /** The text moves aside when the note opens, or when the person opens a thread. The comments of others never move it. */
+  let mayMoveText = $state(untrack(() => mayHaveCards(view.state)));
+  const hasMargin = $derived(width >= (mayMoveText ? leastWidthForMargin : widthWithFreeMargin));
+  const inSheet = $derived(hasMargin ? undefined : cards.find(({ key }) => key === opened));
   let layer: HTMLElement;
+  let sheet: HTMLElement;
 
   const measure = { key: 'comments', read: readLayout, write: applyLayout };
   const sizes = new ResizeObserver(() => {
-    isWide = view.dom.clientWidth >= leastWidthForMargin;
+    width = view.dom.clientWidth;
     view.requestMeasure(measure);
   });
 
   onMount(() => {
     view.scrollDOM.append(layer);
+    view.scrollDOM.after(sheet);
     sizes.observe(view.dom);
     // An editor may be updated while Svelte renders.
-    const stop = watchCards(view, (update) => queueMicrotask(() => void refresh(update)));
+    const stopWatching = watchCards(view, (update) => queueMicrotask(() => void refresh(update)));
+    const stopClicks = on(view.contentDOM, 'click', openClickedPassage);
     void refresh();
     return () => {
-      stop();
+      stopWatching();
+      stopClicks();
       sizes.disconnect();
-      // eslint-disable-next-line svelte/no-dom-manipulating -- the layer was moved into the editor, out of Svelte's reach
-      layer.remove();
+      // Both were moved into the editor, out of Svelte's reach.
+      for (const element of [layer, sheet]) element.remove();
     };
   });
+
+  /** Waits for the click, because text that moves under a pressed button gets selected. */
+  function openClickedPassage({ target }: Event): void {
+    const isPassage = target instanceof Element && target.closest('.cm-passage') !== null;
+    if (isPassage && view.state.selection.main.empty) turnTo(view.state.field(activeField), false);
+  }
+
+  function turnTo(key: string | null, wantsFocus: boolean): void {
+    view.dispatch({ effects: activate.of({ key, wantsFocus }) });
+  }
+
+  function closeSheet(): void {
+    turnTo(null, false);
+    view.focus();
+  }
 
   async function refresh(update?: ViewUpdate): Promise<void> {
     const { state, visibleRanges } = view;
@@ -53,42 +85,42 @@
       visibleRanges.some((range) => range.from <= to && from <= range.to) ||
       // The marks of a passage without text are no visible range.
       (from === to && view.viewport.from <= from && from <= view.viewport.to);
+    const request = update?.transactions.flatMap(({ effects }) => effects).find((effect) => effect.is(activate))?.value;
     count = all.filter(({ status }) => status === 'open').length;
     active = state.field(activeField);
+    opened = request !== undefined || opened === active ? active : null;
+    mayMoveText ||= opened !== null;
     cards = all.filter((card) => card.key === active || isNear(card));
     await tick();
-    const effects = update?.transactions.flatMap((each) => each.effects) ?? [];
-    if (effects.some((effect) => effect.is(activate) && effect.value.wantsFocus)) focusActive();
+    if (request !== undefined) reveal(request.wantsFocus);
     view.requestMeasure(measure);
   }
 
-  function focusActive(): void {
-    const card = layer.querySelector('[data-active=true]');
-    card?.querySelector('textarea')?.focus({ preventScroll: true });
-    // The card has its place after the next measurement, and its room after one more.
-    requestAnimationFrame(() => requestAnimationFrame(() => card?.scrollIntoView({ block: 'nearest' })));
+  function reveal(wantsFocus: boolean): void {
+    const card = hasMargin ? layer.querySelector('[data-active=true]') : sheet;
+    const field = wantsFocus ? card?.querySelector('textarea') : null;
+    field?.focus({ preventScroll: hasMargin });
+    field?.setSelectionRange(field.value.length, field.value.length);
+    // The sheet may have taken the place of the passage.
+    if (inSheet !== undefined) view.dispatch({ effects: EditorView.scrollIntoView(inSheet.to) });
+    // A card in the margin has its place after the next measurement.
+    else if (wantsFocus)
+      requestAnimationFrame(() => requestAnimationFrame(() => card?.scrollIntoView({ block: 'nearest' })));
   }
 
-  function readLayout(): { element: HTMLElement; key: string; height: number; top: number }[] {
+  function readLayout(): { element: HTMLElement; top: number }[] {
     const elements = [...layer.querySelectorAll<HTMLElement>(':scope > *')];
     const measured = elements.flatMap((element, i) => {
       const card = cards[i];
       const isCurrent = card !== undefined && card.to <= view.state.doc.length;
-      return isCurrent ? { element, card, key: card.key, height: element.offsetHeight } : [];
+      return isCurrent ? { element, card, height: element.offsetHeight } : [];
     });
-    const tops = isWide ? topsInMargin(view, measured, active) : topsBelowPassages(view, measured);
-    return measured.map((each, i) => ({ ...each, top: tops[i] ?? 0 }));
+    const tops = topsInMargin(view, measured, hasMargin ? active : null);
+    return measured.map(({ element }, i) => ({ element, top: tops[i] ?? 0 }));
   }
 
   function applyLayout(layout: ReturnType<typeof readLayout>): void {
     for (const { element, top } of layout) element.style.top = `${top}px`;
-    queueMicrotask(() => {
-      const known = view.state.field(cardHeights);
-      const isKnown = isWide ? known === null : layout.every(({ key, height }) => known?.get(key) === height);
-      const heights = layout.map(({ key, height }) => [key, height] as const);
-      if (!isKnown)
-        view.dispatch({ effects: setCardHeights.of(isWide ? null : new Map([...(known ?? []), ...heights])) });
-    });
   }
 
   function observed(element: HTMLElement): () => void {
@@ -100,7 +132,7 @@
 {#if count > 0}
   <button
     type="button"
-    class="button quiet"
+    class="button quiet next"
     aria-label="{t.count(count)} {next.label}"
     title="{next.label} ({next.shortcut})"
     data-testid="next-comment"
@@ -108,28 +140,50 @@
   >
 {/if}
 
-<!-- Svelte removes the elements between the first and the last one of a component, so the moved one needs a parent. -->
+<!-- Svelte removes the elements between the first and the last one of a component, so the moved ones need a parent. -->
 <div hidden>
-  <div class="cards" class:comment-margin={isWide && (count > 0 || cards.length > 0)} bind:this={layer}>
+  <div class="cards" class:comment-margin={hasMargin} bind:this={layer}>
     {#each cards as card (card.key)}
       <div class="place" data-active={card.key === active} {@attach observed}>
-        <Thread {view} {card} {isReadOnly} isActive={card.key === active} />
+        {#if hasMargin}
+          <Thread {view} {card} {isReadOnly} isActive={card.key === active} />
+        {:else}
+          {@const isOpen = card.key === opened}
+          <ThreadBubble {card} {isOpen} onclick={() => (isOpen ? closeSheet() : turnTo(card.key, true))} />
+        {/if}
       </div>
+    {/each}
+  </div>
+  <div class="sheet" class:open={inSheet !== undefined} data-testid="comment-sheet" bind:this={sheet}>
+    {#each inSheet === undefined ? [] : [inSheet] as card (card.key)}
+      <Thread {view} {card} {isReadOnly} isActive />
+      <button
+        type="button"
+        class="button quiet square close"
+        aria-label={i18n.messages.app.close}
+        title={i18n.messages.app.close}
+        data-testid="close-comments"
+        onclick={closeSheet}><Icon name="close" /></button
+      >
     {/each}
   </div>
 </div>
 
 <style>
-  button {
+  .next {
     padding-inline: 8px;
+  }
+  .cards,
+  .sheet {
+    font: var(--text-ui) / 1.45 var(--sans);
+    white-space: normal;
   }
   .cards {
     position: absolute;
     z-index: 2;
     top: 0;
-    inset-inline: var(--start) var(--end);
-    font: var(--text-ui) / 1.45 var(--sans);
-    white-space: normal;
+    inset-inline: calc(100% - var(--end) + 2px) 2px;
+    container-type: inline-size;
   }
   .comment-margin {
     inset-inline: calc(100% - var(--end) + 24px) auto;
@@ -140,5 +194,27 @@
     width: 100%;
     padding-block: 4px;
     scroll-margin-block: 16px;
+  }
+  /* The middle of a bubble is at the height of its line. */
+  .cards:not(.comment-margin) .place {
+    margin-top: 5px;
+  }
+  .sheet.open {
+    display: grid;
+    flex: none;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: start;
+    gap: 3px;
+    max-height: 45%;
+    padding-block: 12px;
+    padding-inline: var(--start) calc(var(--end) - 27px);
+    overflow-y: auto;
+    border-top: 1px solid var(--line);
+    background: var(--paper-2);
+    scroll-padding-block: 12px 56px;
+  }
+  .close {
+    position: sticky;
+    top: 0;
   }
 </style>

@@ -1,15 +1,20 @@
-<!-- One thread: its comments, a button that resolves it, and the field for a reply. -->
+<!-- One thread: its comments, a button that resolves it, and while it is active the field for a reply. -->
 <script lang="ts">
+  import type { TransactionSpec } from '@codemirror/state';
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
+  import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
-  import { editDraft, resolveThread, sendDraft } from '../../../editor/comments/commands.ts';
-  import { activate, dropDraft, type CommentCard } from '../../../editor/comments/threads.ts';
+  import { deleteComment, editDraft, resolveThread, saveEdit, sendDraft } from '../../../editor/comments/commands.ts';
+  import { activate, dropDraft, type CommentCard, type CommentEdit } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';
+  import type { IconName } from '../../../ui/icons.ts';
   import { shortcutName } from '../../../ui/input/shortcuts.ts';
+  import CommentAuthor from './CommentAuthor.svelte';
+  import CommentField from './CommentField.svelte';
+  import CommentText from './CommentText.svelte';
 
   interface Props {
     view: EditorView;
@@ -21,51 +26,82 @@
 
   const app = useApp();
   const t = $derived(i18n.messages.comments);
-  const isNew = $derived(card.status === 'new');
+  const undoKey = shortcutName(editorKeys.undo);
+  const ownName = $derived(app.member.nameOf(app.member.self ?? ''));
+  const hasField = $derived(isActive && !isReadOnly);
+  const unsent = $derived(card.edit?.text ?? card.draft);
+  /** A comment stays in its field if someone else changes or deletes it meanwhile. */
+  const comments = $derived.by(() => {
+    const edited = card.edit?.comment;
+    const isGone = edited !== undefined && card.comments.every(({ source }) => source !== edited.source);
+    return isGone ? [...card.comments, edited] : card.comments;
+  });
 
-  /** The active card moves to its passage. So a button does not activate it: the button would leave the pointer. */
-  function turnTo(): void {
-    if (!isActive) view.dispatch({ effects: activate.of({ key: card.key, wantsFocus: false }) });
+  /** The active card moves to its passage. So a button or a link does not activate it: it would leave the pointer. */
+  function turnTo({ target }: Event): void {
+    if (isActive || (target instanceof Element && target.closest('button, a') !== null)) return;
+    const isSelecting = document.getSelection()?.isCollapsed === false;
+    view.dispatch({ effects: activate.of({ key: card.key, wantsFocus: !isSelecting }) });
+  }
+
+  /** Returns false if the editor has refused the change, because the note would be too long. */
+  function written(change: TransactionSpec): boolean {
+    const { doc } = view.state;
+    view.dispatch(change);
+    return view.state.doc !== doc;
   }
 
   function send(): void {
-    const name = app.member.nameOf(app.member.self ?? '');
     const time = new Date().toISOString().replace(/\.\d+/, '');
-    const { doc } = view.state;
-    view.dispatch(sendDraft(view.state, card.key, { name, time }));
-    // The editor refuses a change that makes the note too long.
-    if (view.state.doc !== doc) close();
+    if (written(sendDraft(view.state, card.key, { name: ownName, time }))) discard();
   }
 
-  function close(): void {
+  function discard(): void {
     view.dispatch({ effects: dropDraft.of(card.key) });
     view.focus();
   }
 
-  function resolve(): void {
-    view.dispatch(resolveThread(view.state, card.key));
+  /** Only the button discards written words. */
+  function leave(): void {
+    if (card.draft === '') discard();
+    view.dispatch({ effects: activate.of({ key: null, wantsFocus: false }) });
     view.focus();
-    app.toast.show(t.resolved(shortcutName(editorKeys.undo)));
   }
 
-  function keydown(event: KeyboardEvent): void {
-    const sends = event.key === 'Enter' && !event.shiftKey;
-    if (event.isComposing || (!sends && event.key !== 'Escape')) return;
-    event.preventDefault();
-    if (sends) send();
-    // Only the button discards written words.
-    else if (card.draft === '') close();
-    else view.focus();
+  function beginEdit(comment: NoteComment): void {
+    const focus = activate.of({ key: card.key, wantsFocus: true });
+    view.dispatch(editDraft(card, { edit: { comment, text: comment.text } }), { effects: focus });
+  }
+
+  function save({ comment, text }: CommentEdit): void {
+    if (text.trim() === comment.text || written(saveEdit(view.state, card.key))) endEdit();
+  }
+
+  function endEdit(): void {
+    view.dispatch(editDraft(card, { edit: null }));
+    view.focus();
+  }
+
+  function remove(change: TransactionSpec, message: string): void {
+    view.dispatch(change);
+    view.focus();
+    app.toast.show(message);
   }
 
   /** An empty field for a new comment closes when the person turns away, but not when the window loses the focus. */
   function left({ currentTarget, relatedTarget }: FocusEvent & { currentTarget: HTMLElement }): void {
     const staysInside = relatedTarget instanceof Node && currentTarget.contains(relatedTarget);
-    const { key, draft, status } = card;
-    if (status !== 'open' && draft === '' && !staysInside && document.hasFocus())
+    const { key, status } = card;
+    if (status !== 'open' && unsent === '' && !staysInside && document.hasFocus())
       queueMicrotask(() => view.dispatch({ effects: dropDraft.of(key) }));
   }
 </script>
+
+{#snippet button(icon: IconName, label: string, testId: string, onclick: () => void)}
+  <button type="button" class="button quiet square" aria-label={label} title={label} data-testid={testId} {onclick}
+    ><Icon name={icon} size={16} /></button
+  >
+{/snippet}
 
 <div
   class="thread"
@@ -74,116 +110,120 @@
   aria-label={t.thread}
   data-testid="comment-thread"
   onfocusout={left}
+  {@attach (element) => on(element, 'click', turnTo)}
 >
-  {#each card.comments as { source, signature, text } (source)}
-    <div class="comment" data-testid="comment" {@attach (element) => on(element, 'click', turnTo)}>
+  {#each comments as comment, index (comment.source)}
+    {@const { signature } = comment}
+    {@const edit = hasField && card.edit?.comment.source === comment.source ? card.edit : null}
+    <div class="comment" data-testid="comment">
       <header>
         {#if signature === null}
           <span class="hint">{t.unsigned}</span>
         {:else}
           {@const atMs = Date.parse(signature.time)}
-          {@const person = app.member.people.find(({ name }) => name === signature.name)}
-          <Face name={signature.name} color={person?.color ?? 8} initials={person?.initials} size={20} />
+          <CommentAuthor name={signature.name} />
           <b class="one-line" dir="auto">{signature.name}</b>
           {#if atMs > 0}
-            <time class="hint" datetime={signature.time} title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>
+            <time class="hint one-line" datetime={signature.time} title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>
           {/if}
         {/if}
+        {#if !isReadOnly && card.status === 'open' && card.edit === null}
+          <span class="buttons">
+            {#if signature?.name === ownName}
+              <span class="own">
+                {@render button('pen', t.edit, 'edit-comment', () => beginEdit(comment))}
+                {@render button('trash', t.delete, 'delete-comment', () =>
+                  remove(deleteComment(view.state, card.key, comment), t.deleted(undoKey)),
+                )}
+              </span>
+            {/if}
+            {#if index === 0}
+              {@render button('check', t.resolve, 'resolve-comment', () =>
+                remove(resolveThread(view.state, card.key), t.resolved(undoKey)),
+              )}
+            {/if}
+          </span>
+        {/if}
       </header>
-      <p dir="auto">{text}</p>
+      {#if edit === null}
+        <CommentText text={comment.text} isShortened={!isActive} />
+      {:else}
+        <CommentField
+          text={edit.text}
+          label={t.edit}
+          action={t.save}
+          oninput={(text) => view.dispatch(editDraft(card, { edit: { comment, text } }))}
+          onsend={() => save(edit)}
+          oncancel={endEdit}
+          onescape={() => (edit.text === comment.text ? endEdit() : view.focus())}
+        />
+      {/if}
     </div>
   {/each}
   {#if card.status === 'resolved'}<p class="hint" role="status">{t.resolvedMeanwhile}</p>{/if}
-  {#if !isReadOnly}
-    <textarea
-      class="input"
-      rows={Math.min(8, card.draft.split('\n').length + Math.floor(card.draft.length / 40))}
-      dir="auto"
-      maxlength="10000"
-      aria-label={isNew ? t.write : t.reply}
-      placeholder={isNew ? t.write : t.reply}
-      data-testid="comment-field"
-      value={card.draft}
-      oninput={({ currentTarget }) => view.dispatch(editDraft(card, currentTarget.value))}
-      onfocus={turnTo}
-      onkeydown={keydown}></textarea>
-    {#if card.draft !== '' || card.status !== 'open'}
-      <div class="actions">
-        <button type="button" class="button quiet" onclick={close}>{i18n.messages.app.cancel}</button>
-        <button
-          type="button"
-          class="button primary"
-          disabled={card.draft.trim() === ''}
-          data-testid="send-comment"
-          onclick={send}>{isNew ? t.send : t.reply}</button
-        >
-      </div>
-    {/if}
-    {#if card.status === 'open'}
-      <button
-        type="button"
-        class="button quiet square resolve"
-        aria-label={t.resolve}
-        title={t.resolve}
-        data-testid="resolve-comment"
-        onclick={resolve}><Icon name="check" /></button
-      >
-    {/if}
+  {#if hasField && card.edit === null}
+    {@const isNew = card.status === 'new'}
+    <CommentField
+      text={card.draft}
+      label={isNew ? t.write : t.reply}
+      action={isNew ? t.send : card.draft === '' && card.status === 'open' ? null : t.reply}
+      oninput={(draft) => view.dispatch(editDraft(card, { draft }))}
+      onsend={send}
+      oncancel={discard}
+      onescape={leave}
+    />
+  {:else if !hasField && (unsent !== '' || card.status === 'new')}
+    <p class="hint one-line" dir="auto" data-testid="unsent-comment">{t.unsent(unsent)}</p>
   {/if}
 </div>
 
 <style>
-  .thread {
-    position: relative;
+  .thread,
+  .comment {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
+    gap: 4px;
+  }
+  .thread {
     gap: 8px;
     padding: 10px 12px;
     border-radius: 10px;
     background: var(--raised);
     box-shadow: 0 0 0 1px var(--line);
+    cursor: pointer;
   }
   .active {
     box-shadow:
       0 0 0 1px var(--gold),
       var(--float);
+    cursor: auto;
   }
   header {
     display: flex;
     align-items: center;
     gap: 6px;
-    padding-inline-end: 24px;
+    height: 22px;
   }
   b {
     font-weight: 600;
   }
+  /* The time gives way before the name. */
   time {
-    flex: none;
+    flex-shrink: 100;
   }
-  .comment p {
-    margin-top: 4px;
-    overflow-wrap: anywhere;
-    white-space: pre-wrap;
-    user-select: text;
-  }
-  textarea {
-    min-height: 32px;
-    padding-inline: 8px;
-    border-radius: var(--radius-small);
-    font: inherit;
-    resize: none;
-  }
-  .thread:not(.active) textarea {
-    box-shadow: inset 0 0 0 1px var(--line);
-  }
-  .actions {
+  .buttons,
+  .own {
     display: flex;
-    justify-content: end;
-    gap: 4px;
   }
-  .resolve {
-    position: absolute;
-    top: 3px;
-    inset-inline-end: 3px;
+  .buttons {
+    margin-inline: auto -8px;
+  }
+  .buttons .button {
+    width: 28px;
+    min-height: 32px;
+  }
+  .thread:not(.active, :hover, :focus-within) .own {
+    width: 0;
+    opacity: 0;
   }
 </style>

@@ -1,6 +1,5 @@
-/** Places the cards of comments: in the margin beside their passages, or in the room below them. */
+/** Places the cards of comments in the margin, beside their passages. */
 import type { EditorView } from '@codemirror/view';
-import { roomPosition } from '../../../editor/comments/look.ts';
 import type { CommentCard } from '../../../editor/comments/threads.ts';
 
 export interface MeasuredCard {
@@ -24,19 +23,6 @@ export function topsInMargin(view: EditorView, cards: readonly MeasuredCard[], a
     free = top + height;
     return top;
   });
-}
-
-/** The room is the last part of the block of its line. */
-export function topsBelowPassages(view: EditorView, cards: readonly MeasuredCard[]): number[] {
-  const offset = topOfText(view);
-  const bottoms = new Map<number, number>();
-  const fromLast = [...cards].reverse().map(({ card, height }) => {
-    const at = roomPosition(view.state, card);
-    const top = (bottoms.get(at) ?? offset + view.lineBlockAt(at).bottom) - height;
-    bottoms.set(at, top);
-    return top;
-  });
-  return fromLast.reverse();
 }
 
 function topOfText({ documentTop, scrollDOM }: EditorView): number {

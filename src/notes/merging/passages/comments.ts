@@ -24,7 +24,8 @@ interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
 
 /** `merged`: the merge of `texts` without their marks. Without a `base`, no mark counts as removed. */
 export function withComments(merged: MergedText, base: string | null, texts: Both<string>, effort: Effort): MergedText {
-  const old = new Set(placedMarks(base ?? '').map(({ id }) => id));
+  const oldMarks = placedMarks(base ?? '');
+  const old = new Set(oldMarks.map(({ id }) => id));
   const marks = [placedMarks(texts[0]), placedMarks(texts[1])] as const;
   const ids = marks.map((side) => new Set(side.map(({ id }) => id)));
   const isKept = ({ id }: PlacedMark): boolean => !old.has(id) || ids.every((side) => side.has(id));
@@ -34,7 +35,7 @@ export function withComments(merged: MergedText, base: string | null, texts: Bot
       const own = marks[side].filter((mark) => isKept(mark) && (side === first || ids[first]?.has(mark.id) !== true));
       return own.map((mark) => ({ ...mark, at: map(mark) }));
     });
-    return inserted(text, arranged(kept, old));
+    return inserted(text, arranged(kept, oldMarks));
   };
   const [a, b] = merged.versions;
   if (a !== b) return { ...merged, versions: [versionOf(0, a), versionOf(1, b)] };
@@ -88,10 +89,14 @@ function behindMarker(text: string, position: number): number {
 }
 
 /** Gathers the comments of each thread behind its end: the old ones, and then the new ones by their time. */
-function arranged(marks: readonly PlacedMark[], old: ReadonlySet<string>): PlacedMark[] {
+function arranged(marks: readonly PlacedMark[], old: readonly PlacedMark[]): PlacedMark[] {
+  // An edited comment has the signature of the old one, and takes its place.
+  const signed = ({ source, id }: PlacedMark): string => JSON.stringify(readComment(source).signature ?? id);
+  const oldPlaces = new Map(old.flatMap((mark, place) => [mark.id, signed(mark)].map((key) => [key, place] as const)));
   const timeOf = ({ source }: PlacedMark): number =>
     Number(readComment(source).signature?.time.replace(/\D/g, '') ?? 0);
-  const rank = (mark: PlacedMark): number => (mark.type === 'end' ? -1 : old.has(mark.id) ? 0 : timeOf(mark));
+  const rank = (mark: PlacedMark): number =>
+    mark.type === 'end' ? -1 : (oldPlaces.get(mark.id) ?? oldPlaces.get(signed(mark)) ?? old.length + timeOf(mark));
   const groups = [...groupBy(marks, ({ thread }) => thread).values()].flatMap((thread) => {
     const starts = thread.filter(({ type }) => type === 'start');
     const tail = thread.filter(({ type }) => type !== 'start').sort((a, b) => rank(a) - rank(b));

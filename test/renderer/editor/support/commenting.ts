@@ -1,6 +1,13 @@
-import { beginComment, editDraft, resolveThread, sendDraft } from '../../../../renderer/editor/comments/commands.ts';
-import { activeField, cardsOf, dropDraft } from '../../../../renderer/editor/comments/threads.ts';
-import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
+import {
+  beginComment,
+  deleteComment,
+  editDraft,
+  resolveThread,
+  saveEdit,
+  sendDraft,
+} from '../../../../renderer/editor/comments/commands.ts';
+import { activeField, cardsOf, dropDraft, type CommentCard } from '../../../../renderer/editor/comments/threads.ts';
+import { withoutCriticMarks, type NoteComment } from '../../../../src/notes/text/critic-marks.ts';
 import type { Keyboard } from './keyboard.ts';
 
 export const time = '2026-03-14T09:30:00Z';
@@ -10,13 +17,31 @@ export function begin(keys: Keyboard, random?: () => number): string | null {
   return beginComment(keys.view, random) ? keys.state.field(activeField) : null;
 }
 
+const cardOf = (keys: Keyboard, key: string): CommentCard => cardsOf(keys.state).find((card) => card.key === key)!;
+const commentOf = (keys: Keyboard, key: string, words: string): NoteComment =>
+  cardOf(keys, key).comments.find(({ text }) => text === words)!;
+
 export function write(keys: Keyboard, key: string, text: string): void {
-  keys.dispatch(
-    editDraft(
-      cardsOf(keys.state).find((card) => card.key === key)!,
-      text,
-    ),
-  );
+  keys.dispatch(editDraft(cardOf(keys, key), { draft: text }));
+}
+
+/** Changes the words of a comment in its field. */
+export function rewrite(keys: Keyboard, key: string, words: string, text: string): void {
+  keys.dispatch(editDraft(cardOf(keys, key), { edit: { comment: commentOf(keys, key, words), text } }));
+}
+
+export function save(keys: Keyboard, key: string): void {
+  keys.dispatch(saveEdit(keys.state, key));
+  keys.dispatch(editDraft(cardOf(keys, key), { edit: null }));
+}
+
+export function edit(keys: Keyboard, key: string, words: string, text: string): void {
+  rewrite(keys, key, words, text);
+  save(keys, key);
+}
+
+export function remove(keys: Keyboard, key: string, words: string): void {
+  keys.dispatch(deleteComment(keys.state, key, commentOf(keys, key, words)));
 }
 
 export function send(keys: Keyboard, key: string, name = 'Ana'): void {

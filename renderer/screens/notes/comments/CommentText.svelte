@@ -1,0 +1,41 @@
+<!-- The plain text of a comment. Its addresses open in the browser. -->
+<script lang="ts">
+  import { partsOfComment } from '../../../../src/notes/markdown/note-comments.ts';
+  import { completeAddress } from '../../../editor/syntax/addresses.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+
+  let { text, isShortened }: { text: string; isShortened: boolean } = $props();
+  const app = useApp();
+
+  function open(event: MouseEvent, address: string): void {
+    event.preventDefault();
+    void app.shell.openLink(address);
+  }
+</script>
+
+<p dir="auto" class:shortened={isShortened}>
+  {#each partsOfComment(text) as part, index (index)}
+    {#if part.isAddress}
+      {@const address = completeAddress(part.text)}
+      <a href={address} draggable="false" onclick={(event) => open(event, address)}>{part.text}</a>
+    {:else}{part.text}{/if}
+  {/each}
+</p>
+
+<style>
+  p {
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
+    user-select: text;
+  }
+  .shortened {
+    display: -webkit-box;
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 5;
+    line-clamp: 5;
+  }
+  a {
+    color: var(--accent);
+  }
+</style>
