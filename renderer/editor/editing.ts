@@ -31,6 +31,7 @@ import { formattingKeys } from './commands/formatting.ts';
 import { deleteFrame, deleteLineMark, enterKeys, enterPairs } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';
 import { moveKeys } from './commands/move-lines.ts';
+import { typedSigns } from './commands/typed-signs.ts';
 import { undoOnce } from './undo-once.ts';
 
 const backward = [backToTable, deleteLineMark, deleteFrame(-1), enterPairs(-1)];
@@ -67,8 +68,6 @@ const textFieldKeys: readonly KeyBinding[] = [
   { key: 'Escape', run: simplifySelection },
   { key: 'Mod-z', run: undoOnce, shift: redo, preventDefault: true },
   { win: 'Ctrl-y', linux: 'Ctrl-y', run: redo, preventDefault: true },
-  // Markdown has no underline, but Chromium would draw one.
-  { key: 'Mod-u', run: () => true },
 ];
 
 /** Filters run from the last to the first. */
@@ -80,6 +79,7 @@ export const editing: Extension = [
   pairFences,
   keepMarks,
   drops,
+  typedSigns,
   cursorInText,
   tripleClick,
   wholeMarksOnClipboard,

@@ -11,15 +11,19 @@ import { directTyping } from './direct-typing.ts';
 import { droppedFiles, type DroppedFileWords } from './paste/dropped-files.ts';
 import { foundText } from './found-text.ts';
 import { editing } from './editing.ts';
-import { insertMenu, type InsertMenuWords } from './insert-menu.ts';
+import { formatsOf, pictureBar, textBar, type FormatWords } from './formats.ts';
+import { formatCompletion, insertMenu } from './insert-menu.ts';
+import { onRefusedFormat } from './marks/refusal.ts';
 import { openLinks } from './preview/links.ts';
 import { livePreview } from './preview/live-preview.ts';
 import { noteLanguage } from './syntax/markdown-language.ts';
-import { tagCompletion, titleCompletion } from './commands/note-completion.ts';
+import { linkCompletion, tagCompletion } from './commands/note-completion.ts';
 import { openNoteLinks, type LinkTargets } from './preview/note-links.ts';
 import { pastedContent, type PasteWords } from './paste/pasted-content.ts';
 import { rememberedPlace, rememberPlace } from './reading-place.ts';
-import { hideToolbar, selectionToolbar, type ToolbarCommand, type ToolbarWords } from './commands/selection-toolbar.ts';
+import type { BarButton } from './commands/format-bar.ts';
+import { menuStyle } from './commands/menu-style.ts';
+import { hideToolbar, selectionToolbar } from './commands/selection-toolbar.ts';
 import { steadyText } from './steady-text.ts';
 import { tableClicks } from './tables/table-clicks.ts';
 import { tableControls, type TableWords } from './tables/table-controls.ts';
@@ -31,8 +35,7 @@ import { theme } from './theme.ts';
 export interface EditorWords {
   readonly label: string;
   readonly placeholder: string;
-  readonly toolbar: ToolbarWords;
-  readonly insertMenu: InsertMenuWords;
+  readonly formatting: FormatWords;
   readonly table: TableWords;
   readonly paste: PasteWords;
   readonly droppedFiles: DroppedFileWords;
@@ -47,8 +50,8 @@ export interface EditorVisit {
   readonly parent: HTMLElement;
   readonly words: EditorWords;
   readonly targets: LinkTargets;
-  /** The command that begins a comment. */
-  readonly comment: ToolbarCommand;
+  /** The button that begins a comment. */
+  readonly comment: BarButton;
   onLocalChange(): void;
   /** An input method has finished a word. */
   onCompositionEnd(): void;
@@ -100,14 +103,18 @@ const currentVisit = new Compartment();
 const writeProtection = new Compartment();
 
 function extensionsOf(visit: EditorVisit): Extension {
-  const { words, targets } = visit;
+  const { words, targets, comment } = visit;
+  const { formatting } = words;
+  const formats = formatsOf(formatting);
   return [
     // Filters with a higher precedence run later, so this one sees the final change.
     Prec.high(textLimit(() => visit.onTooLong())),
     droppedFiles({ ...words.droppedFiles, failures: words.failures, notify: (message) => visit.notify(message) }),
     pastedContent(words.paste, (message) => visit.notify(message)),
-    insertMenu({ ...words.toolbar, ...words.insertMenu }, [titleCompletion(targets), tagCompletion(targets)]),
-    selectionToolbar(words.toolbar, visit.comment),
+    insertMenu([formatCompletion(formatting, formats), linkCompletion(targets), tagCompletion(targets)]),
+    selectionToolbar(textBar(formatting, formats, comment), pictureBar(formatting, comment), formatting.address),
+    onRefusedFormat.of(() => visit.notify(formatting.refused)),
+    menuStyle,
     tableControls(words.table),
     EditorState.phrases.of(words.search),
     placeholder(words.placeholder),

@@ -1,73 +1,19 @@
-/** The menu that `/` opens at the beginning of a line or after a space. */
+/** The menu that `/` opens at the beginning of a line or after a space. With a Chinese input method, that key writes `、`. */
 import { autocompletion, insertCompletionText } from '@codemirror/autocomplete';
-import type { Completion, CompletionContext, CompletionResult, CompletionSource } from '@codemirror/autocomplete';
+import type { Completion, CompletionSource } from '@codemirror/autocomplete';
 import { Prec } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
-import type { Command } from '@codemirror/view';
-import { editorKeys } from './marks/editor-keys.ts';
 import { shortcutName } from '../ui/input/shortcuts.ts';
-import { chooseFiles, chooseImages } from './paste/dropped-files.ts';
-import { bulletList, heading, insertBlock, numberedList, quote, task, toggleBlock } from './commands/formatting.ts';
-import { askForAddress, type ToolbarWords } from './commands/selection-toolbar.ts';
-import { bold, italic } from './commands/styles.ts';
-import { lineMarksAt } from './marks/line-marks.ts';
 import { asTyped, completionKeys, isInCode } from './commands/note-completion.ts';
-import { insertTable } from './tables/table-commands.ts';
+import type { Format, FormatWords } from './formats.ts';
+import { editorKeys } from './marks/editor-keys.ts';
+import { lineMarksAt } from './marks/line-marks.ts';
 
-export interface InsertMenuWords {
-  readonly title: string;
-  readonly heading: string;
-  readonly list: string;
-  readonly numberedList: string;
-  readonly task: string;
-  readonly quote: string;
-  readonly image: string;
-  readonly file: string;
-  readonly table: string;
-  readonly code: string;
-  readonly formula: string;
-  readonly rule: string;
-  readonly keepText: string;
-  /** Explains the key that ticks a task. */
-  ticks(key: string): string;
-}
-
-/** `others`: further suggestions that use the same menu. */
-export function insertMenu(words: InsertMenuWords & ToolbarWords, others: readonly CompletionSource[]): Extension {
-  const options: readonly Completion[] = [
-    { ...command(words.task, task), detail: words.ticks(shortcutName(editorKeys.tick)) },
-    command(words.list, bulletList),
-    command(words.numberedList, numberedList),
-    command(words.heading, heading),
-    command(words.title, toggleBlock('# ')),
-    command(words.quote, quote),
-    command(words.image, chooseImages),
-    command(words.file, chooseFiles),
-    command(words.table, insertTable),
-    command(words.code, insertBlock('```\n\n```', 4)),
-    command(words.formula, insertBlock('$$\n\n$$', 3)),
-    command(words.rule, insertBlock('---\n', 4)),
-    command(words.bold, bold),
-    command(words.italic, italic),
-    command(words.link, askForAddress(words.address)),
-  ];
-  const source = (context: CompletionContext): CompletionResult | null => {
-    const { state, pos } = context;
-    const line = state.doc.lineAt(pos);
-    const typed = /(?:^|\s)\/([^\s/]*)$/.exec(line.text.slice(0, pos - line.from))?.[1];
-    if (typed === undefined || isInCode(context)) return null;
-    // The slash belongs to the replaced text, but not to the searched words.
-    const from = pos - typed.length - 1;
-    const found = options.filter(({ label }) => label.toLocaleLowerCase().includes(typed.toLocaleLowerCase()));
-    // Behind other words, a slash is often text: `cd /`, `yes / no`, `cd /code`.
-    const isBehindText = state.sliceDoc(lineMarksAt(state, pos).textFrom, from).trim() !== '';
-    const first = isBehindText && found.length > 0 ? [{ ...asTyped(`/${typed}`), displayLabel: words.keepText }] : [];
-    return { from, options: [...first, ...found], filter: false };
-  };
+export function insertMenu(sources: readonly CompletionSource[]): Extension {
   return [
     autocompletion({
-      override: [source, ...others],
+      override: sources,
       icons: false,
       tooltipClass: () => 'cm-insert-menu',
       defaultKeymap: false,
@@ -78,10 +24,39 @@ export function insertMenu(words: InsertMenuWords & ToolbarWords, others: readon
   ];
 }
 
-const command = (label: string, run: Command): Completion => ({
-  label,
-  apply: (view, _completion, from, to) => {
-    view.dispatch(insertCompletionText(view.state, '', from, to));
-    run(view);
-  },
-});
+export function formatCompletion(words: FormatWords, formats: readonly Format[]): CompletionSource {
+  const optionOf = ({ id, label, run }: Format): Completion => ({
+    label,
+    ...(id === 'task' && { detail: words.ticks(shortcutName(editorKeys.tick)) }),
+    apply: (view, _completion, from, to) => {
+      view.dispatch(insertCompletionText(view.state, '', from, to));
+      run(view);
+    },
+  });
+  return (context) => {
+    const { state, pos } = context;
+    const line = state.doc.lineAt(pos);
+    const typed = /(?<=^|\s)[/、／][^\s/、／]*$/.exec(line.text.slice(0, pos - line.from))?.[0];
+    if (typed === undefined || isInCode(context)) return null;
+    const from = pos - typed.length;
+    const found = formatsFor(typed.slice(1), formats).map(optionOf);
+    // Behind other words, a slash is often text: `cd /`, `yes / no`, `cd /code`.
+    const isBehindText = state.sliceDoc(lineMarksAt(state, pos).textFrom, from).trim() !== '';
+    const first = isBehindText && found.length > 0 ? [{ ...asTyped(typed), displayLabel: words.keepText }] : [];
+    return { from, options: [...first, ...found], filter: false };
+  };
+}
+
+/** Whole words come first, then the beginnings of words, then parts of a name. Input methods put `'` between syllables. */
+function formatsFor(typed: string, formats: readonly Format[]): Format[] {
+  const query = typed.toLowerCase().replaceAll("'", '');
+  const nameOf = ({ label }: Format): string => label.toLowerCase().replaceAll(' ', '');
+  const wordsOf = (format: Format): string[] => [nameOf(format), ...format.keywords];
+  return [
+    ...new Set([
+      ...formats.filter((format) => wordsOf(format).includes(query)),
+      ...formats.filter((format) => wordsOf(format).some((word) => word.startsWith(query))),
+      ...formats.filter((format) => nameOf(format).includes(query)),
+    ]),
+  ];
+}

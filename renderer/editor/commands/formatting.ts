@@ -1,5 +1,5 @@
 /** Commands that change the kind of lines, or insert a block. */
-import type { ChangeSpec } from '@codemirror/state';
+import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { frameAt } from '../marks/frames.ts';
@@ -13,7 +13,8 @@ import {
 } from '../marks/line-marks.ts';
 import { outsideOfPairs, pairsAround } from '../marks/pairs.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
-import { bold, italic } from './styles.ts';
+import { refuseFormat } from '../marks/refusal.ts';
+import { bold, inlineCode, italic, strikethrough, underline, type FormatSwitch } from './styles.ts';
 
 /**
  * Inserts a block between blank lines. Without them, a rule makes a heading of the text above, and a table makes a row of the
@@ -45,24 +46,29 @@ export const insertBlock =
   };
 
 /** Begins the text of all selected lines with a mark, in place of their marker or heading. Removes the mark if all have it. */
-export const toggleBlock =
-  (mark: string): Command =>
-  (view) => {
+export function toggleBlock(mark: string): FormatSwitch {
+  const isQuote = mark === '> ';
+  const rangeOf = (state: EditorState, { from }: Line): SourceRange =>
+    (isQuote ? quoteOf : markOf)(lineMarksAt(state, from));
+  const hasMark = (state: EditorState, { from, to }: SourceRange): boolean =>
+    normalized(state.sliceDoc(from, to)) === mark;
+  const run: Command = (view) => {
     const { state } = view;
     if (state.readOnly) return false;
-    const { from, to } = state.selection.main;
-    // A selection of whole lines ends at the start of the next one.
-    const lines = linesBetween(state, from, to > from && to === state.doc.lineAt(to).from ? to - 1 : to);
-    const isQuote = mark === '> ';
-    const changed = lines
-      .filter((line) => isQuote || ((lines.length === 1 || !isBlank(line)) && frameAt(state, line.from) === null))
-      .map((line) => (isQuote ? quoteOf : markOf)(lineMarksAt(state, line.from)));
-    const isMarked = changed.every((each) => normalized(state.sliceDoc(each.from, each.to)) === mark);
+    const { first, last } = selectedBlockLines(state);
+    const takesMark = (line: Line): boolean => {
+      const frame = frameAt(state, line.from);
+      return isQuote ? frame?.name !== 'FrontMatter' : frame === null && (first.from === last.from || !isBlank(line));
+    };
+    const changed = linesBetween(state, first.from, last.to)
+      .filter(takesMark)
+      .map((line) => rangeOf(state, line));
+    if (changed.length === 0) return refuseFormat(view);
+    const isMarked = changed.every((each) => hasMark(state, each));
     const changes = state.changes(
-      changed.map((each): ChangeSpec => {
-        const hasMark = normalized(state.sliceDoc(each.from, each.to)) === mark;
-        return hasMark && !isMarked ? [] : { ...each, insert: isMarked ? '' : mark };
-      }),
+      changed.map((each): ChangeSpec =>
+        hasMark(state, each) && !isMarked ? [] : { ...each, insert: isMarked ? '' : mark },
+      ),
     );
     // The cursor stays behind a new mark.
     const { anchor, head } = state.selection.main;
@@ -70,6 +76,21 @@ export const toggleBlock =
     view.dispatch({ changes, selection, userEvent: 'input.format', scrollIntoView: true });
     return true;
   };
+  const isOn = (state: EditorState): boolean =>
+    hasMark(state, rangeOf(state, state.doc.lineAt(state.selection.main.from)));
+  return Object.assign(run, { isOn });
+}
+
+/** Returns the first and the last selected line. A table or a block of code counts as a whole. */
+export function selectedBlockLines(state: EditorState): { readonly first: Line; readonly last: Line } {
+  const { from, to } = state.selection.main;
+  // A selection of whole lines ends at the start of the next one.
+  const end = to > from && to === state.doc.lineAt(to).from ? to - 1 : to;
+  return {
+    first: frameAt(state, from)?.first ?? state.doc.lineAt(from),
+    last: frameAt(state, end)?.last ?? state.doc.lineAt(end),
+  };
+}
 
 const markOf = ({ line, outer, textFrom }: LineMarks): SourceRange => ({
   from: line.from + outer.length,
@@ -98,6 +119,9 @@ export const quote = toggleBlock('> ');
 export const formattingKeys: readonly KeyBinding[] = [
   { key: editorKeys.bold, run: bold },
   { key: editorKeys.italic, run: italic, preventDefault: true },
+  { key: editorKeys.underline, run: underline, preventDefault: true },
+  { key: editorKeys.strikethrough, run: strikethrough },
+  { key: editorKeys.code, run: inlineCode },
   { key: editorKeys.heading, run: heading },
   { key: editorKeys.list, run: bulletList },
   { key: editorKeys.numberedList, run: numberedList },

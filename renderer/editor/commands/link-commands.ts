@@ -4,6 +4,7 @@ import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { escapeAddress, isAddress } from '../syntax/addresses.ts';
+import { isInCode } from '../marks/nodes.ts';
 import { pairsAt } from '../marks/pairs.ts';
 import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';
 
@@ -12,6 +13,14 @@ export function addressToEdit(state: EditorState): string {
   const { from, to } = selectedAddress(state) ?? state.selection.main;
   const text = state.sliceDoc(from, to);
   return isAddress(text) || selectedAddress(state) !== null ? text : '';
+}
+
+/** False in code, and for a selection without text. */
+export function canLink(state: EditorState): boolean {
+  const { main } = state.selection;
+  return main.empty
+    ? !isInCode(state, main.head)
+    : linkable(state, main) !== undefined || selectedAddress(state) !== null;
 }
 
 /**

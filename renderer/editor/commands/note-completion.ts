@@ -1,4 +1,4 @@
-/** Suggests titles after `[[` and tags after `#`. */
+/** Suggests titles after `[[`, headings after `[[Title#`, and tags after `#`. */
 import {
   acceptCompletion,
   closeCompletion,
@@ -8,14 +8,20 @@ import {
   selectedCompletion,
   startCompletion,
 } from '@codemirror/autocomplete';
-import type { Completion, CompletionContext, CompletionSource } from '@codemirror/autocomplete';
+import type { Completion, CompletionContext, CompletionResult, CompletionSource } from '@codemirror/autocomplete';
 import { syntaxTree } from '@codemirror/language';
-import type { EditorView, KeyBinding } from '@codemirror/view';
+import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import fuzzysort from 'fuzzysort';
+import { findPlace, placesOf, type LinkPlace } from '../../../src/notes/markdown/places.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { tagAt, tagKey, titleInLink } from '../../../src/notes/text/tags-and-links.ts';
+import { passageIn } from '../comments/passages.ts';
+import { refuseFormat } from '../marks/refusal.ts';
 import type { LinkTargets } from '../preview/note-links.ts';
+import { noteLink } from './styles.ts';
 
 const limit = 10;
+const mostHeadings = 100;
 
 /** The first choice of a menu whose text may be complete already. With it, Enter begins a new line as usual. */
 export const asTyped = (label: string): Completion => ({ label, type: 'typed' });
@@ -34,18 +40,45 @@ export const completionKeys: readonly KeyBinding[] = [
   { key: 'Escape', run: (view) => completionStatus(view.state) === 'active' && closeCompletion(view) },
 ];
 
-export function titleCompletion(targets: LinkTargets): CompletionSource {
-  return (context) => {
-    const match = context.matchBefore(/\[\[[^[\]|]*/);
+const openLink = /\[\[[^[\]|]*/;
+
+export function linkCompletion(targets: LinkTargets): CompletionSource {
+  return async (context) => {
+    const match = context.matchBefore(openLink);
     if (match === null || isInCode(context)) return null;
-    const typed = match.text.slice(2).trim();
-    const titles = [...new Set(targets.titles())].filter((title) => title.trim() !== '');
-    const found =
-      typed === ''
-        ? titles.slice(0, limit)
-        : fuzzysort.go(typed, titles, { limit, threshold: 0.3 }).map(({ target }) => target);
-    return { from: match.from + 2, options: found.map((label) => ({ label, apply: insertTitle })), filter: false };
+    const [from, typed] = [match.from + '[['.length, match.text.slice('[['.length)];
+    const [title = '', heading] = typed.split(/#(.*)/);
+    // Without a note of that title, the `#` is a part of the title: `[[C# basics]]`.
+    const text =
+      heading === undefined ? null : title.trim() === '' ? context.state.doc.toString() : await targets.textOf(title);
+    if (text !== null) return headingsIn(text, from + title.length + '#'.length, context);
+    const titles = [...new Set(targets.titles())].filter((each) => each.trim() !== '');
+    const found = matching(typed, titles, limit);
+    return { from, options: found.map((label) => ({ label, apply: inserting(label, restOfTitle) })), filter: false };
   };
+}
+
+/** Parses the note once, and filters its headings at each further letter. */
+function headingsIn(text: string, from: number, context: CompletionContext): CompletionResult | null {
+  const places = placesOf(ParsedNote.of(text)).filter(({ name }) => name !== '' && !name.startsWith('[^'));
+  // A link finds the second of two equal headings by its anchor.
+  const nameOf = (place: LinkPlace): string => (findPlace(places, place.name) === place ? place.name : place.anchor);
+  const names = places.map(nameOf);
+  const resultAt = (start: number, { state, pos }: CompletionContext): CompletionResult | null => {
+    const typed = state.sliceDoc(start, pos);
+    if (pos < start || /[[\]|\n]/.test(typed)) return null;
+    const options = matching(typed, names, mostHeadings).map((label) => ({
+      label,
+      apply: inserting(label, restOfHeading),
+    }));
+    return { from: start, options, filter: false, update: (_result, moved, _to, next) => resultAt(moved, next) };
+  };
+  return resultAt(from, context);
+}
+
+function matching(typed: string, names: readonly string[], most: number): string[] {
+  if (typed.trim() === '') return names.slice(0, most);
+  return fuzzysort.go(typed.trim(), names, { limit: most, threshold: 0.3 }).map(({ target }) => target);
 }
 
 export function tagCompletion(targets: LinkTargets): CompletionSource {
@@ -53,6 +86,7 @@ export function tagCompletion(targets: LinkTargets): CompletionSource {
     const match = context.matchBefore(/#[^\s#]*/);
     // A single `#` usually begins a heading.
     if (match === null || (match.text === '#' && !context.explicit) || isInCode(context)) return null;
+    if (context.matchBefore(openLink) !== null) return null;
     const line = context.state.doc.lineAt(match.from);
     if (match.text !== '#' && tagAt(line.text, match.from - line.from) !== match.text) return null;
     const typed = tagKey(match.text.slice(1));
@@ -74,12 +108,37 @@ export function beginTag(view: EditorView): void {
   startCompletion(view);
 }
 
-/** In an existing link, the heading and the label stay. */
-function insertTitle(view: EditorView, { label }: Completion, from: number, to: number): void {
-  const after = view.state.sliceDoc(to, view.state.doc.lineAt(to).to);
-  const [rest = '', ending = ']]'] = /^[^[\]]*?((?:(?:#|\\?\|)[^[\]]*)?\]\])/.exec(after) ?? [];
-  view.dispatch(insertCompletionText(view.state, titleInLink(label) + ending, from, to + rest.length));
-}
+/** Makes a tag of the first selected word, or begins a tag at the cursor. */
+export const beginTagAtCursor: Command = (view) => {
+  const { state } = view;
+  const { main } = state.selection;
+  const from = main.empty ? main.head : passageIn(state, main)?.from;
+  if (from === undefined) return refuseFormat(view);
+  const insert = /[^\s*]/.test(state.sliceDoc(Math.max(0, from - 1), from)) ? ' #' : '#';
+  const selection = { anchor: (main.empty ? from : main.to) + insert.length };
+  view.dispatch({ changes: { from, insert }, selection, userEvent: 'input.format' });
+  return !main.empty || startCompletion(view);
+};
+
+/** Makes the selection a link to the note with that title, or begins such a link at the cursor. */
+export const beginNoteLink: Command = (view) => {
+  const { state } = view;
+  if (!state.selection.main.empty) return noteLink(view);
+  view.dispatch(state.replaceSelection('[['), { userEvent: 'input.format' });
+  return startCompletion(view);
+};
+
+/** Match the rest of a link that exists already. The group stays: the heading and the label, or only the label. */
+const restOfTitle = /^[^[\]]*?((?:(?:#|\\?\|)[^[\]]*)?\]\])/;
+const restOfHeading = /^[^[\]]*?((?:\\?\|[^[\]]*)?\]\])/;
+
+const inserting =
+  (name: string, restOfLink: RegExp) =>
+  (view: EditorView, _completion: Completion, from: number, to: number): void => {
+    const after = view.state.sliceDoc(to, view.state.doc.lineAt(to).to);
+    const [rest = '', ending = ']]'] = restOfLink.exec(after) ?? [];
+    view.dispatch(insertCompletionText(view.state, titleInLink(name) + ending, from, to + rest.length));
+  };
 
 export function isInCode({ state, pos }: CompletionContext): boolean {
   return /Code|Formula|URL/.test(syntaxTree(state).resolve(pos, -1).name);

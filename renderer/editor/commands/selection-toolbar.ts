@@ -4,48 +4,33 @@ import type { EditorState, Extension, Transaction } from '@codemirror/state';
 import { Decoration, EditorView, keymap, showTooltip } from '@codemirror/view';
 import type { Command, Tooltip, TooltipView } from '@codemirror/view';
 import { completeAddress } from '../syntax/addresses.ts';
-import { shortcutName } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
-import { bulletList, heading, task } from './formatting.ts';
-import { addressToEdit, linkTo } from './link-commands.ts';
-import { bold, italic } from './styles.ts';
-import { toolbarButton, type ToolbarIcon } from './toolbar-button.ts';
-
-export interface ToolbarWords {
-  readonly toolbar: string;
-  readonly bold: string;
-  readonly italic: string;
-  readonly link: string;
-  readonly address: string;
-  readonly heading: string;
-  readonly list: string;
-  readonly task: string;
-}
-
-/** A command of the app. `shortcut`: the name of its key. */
-export interface ToolbarCommand {
-  readonly label: string;
-  readonly shortcut: string | null;
-  readonly run: () => void;
-}
+import { refuseFormat } from '../marks/refusal.ts';
+import { isPictureSelected } from '../preview/picture-size.ts';
+import { formatBar, type BarContents } from './format-bar.ts';
+import { addressToEdit, canLink, linkTo } from './link-commands.ts';
 
 const show = StateEffect.define<Tooltip | null>();
 const linkTarget = Decoration.mark({ class: 'cm-link-target' });
 
-export function selectionToolbar(words: ToolbarWords, comment: ToolbarCommand): Extension {
-  const buttons: readonly Button[] = [
-    { icon: 'heading', label: words.heading, run: heading },
-    { icon: 'bold', label: words.bold, run: bold },
-    { icon: 'italic', label: words.italic, run: italic },
-    { icon: 'link', label: words.link, run: askForAddress(words.address) },
-    { icon: 'list', label: words.list, run: bulletList },
-    { icon: 'task', label: words.task, run: task },
-  ];
-  // CodeMirror keeps the elements of a tooltip as long as this function is the same.
-  const createButtons = (view: EditorView): TooltipView => ({ dom: buttonBar(view, words.toolbar, buttons, comment) });
+/** `addressLabel`: the name of the field for a link. */
+export function selectionToolbar(forText: BarContents, forPicture: BarContents, addressLabel: string): Extension {
+  // CodeMirror keeps the elements of a tooltip as long as its function is the same.
+  const textBar = (view: EditorView): TooltipView => formatBar(view, emptyBar(view), forText);
+  const pictureBar = (view: EditorView): TooltipView => formatBar(view, emptyBar(view), forPicture);
+  const isBar = ({ create }: Tooltip): boolean => create === textBar || create === pictureBar;
 
-  const buttonsFor = ({ selection, readOnly }: EditorState): Tooltip | null =>
-    selection.main.empty || readOnly ? null : { pos: selection.main.from, above: true, create: createButtons };
+  const buttonsFor = (state: EditorState): Tooltip | null => {
+    const { empty, from } = state.selection.main;
+    if (empty || state.readOnly) return null;
+    return { pos: from, above: true, create: isPictureSelected(state) ? pictureBar : textBar };
+  };
+  const focusBar: Command = (view) => {
+    view.dispatch({ effects: show.of(buttonsFor(view.state)) });
+    // A tooltip has its place after the next measurement.
+    requestAnimationFrame(() => view.dom.querySelector<HTMLElement>('.cm-toolbar > button:enabled')?.focus());
+    return true;
+  };
   const update = (shown: Tooltip | null, transaction: Transaction): Tooltip | null => {
     const { changes, docChanged, effects, selection, state } = transaction;
     const effect = effects.find((each) => each.is(show));
@@ -53,7 +38,7 @@ export function selectionToolbar(words: ToolbarWords, comment: ToolbarCommand): 
     // The app also selects text, for example where a search found it.
     if (transaction.isUserEvent('select') && !transaction.isUserEvent('select.search')) return buttonsFor(state);
     if (shown === null || (!docChanged && selection === undefined)) return shown;
-    return shown.create === createButtons ? buttonsFor(state) : { ...shown, pos: changes.mapPos(shown.pos) };
+    return isBar(shown) ? buttonsFor(state) : { ...shown, pos: changes.mapPos(shown.pos) };
   };
   const tooltip = StateField.define<Tooltip | null>({ create: () => null, update });
   return [
@@ -63,11 +48,14 @@ export function selectionToolbar(words: ToolbarWords, comment: ToolbarCommand): 
     EditorView.decorations.compute([tooltip, 'selection'], (state) => {
       const { from, to } = state.selection.main;
       const shown = state.field(tooltip);
-      const isMarked = shown !== null && shown.create !== createButtons && from < to;
+      const isMarked = shown !== null && !isBar(shown) && from < to;
       return isMarked ? Decoration.set(linkTarget.range(from, to)) : Decoration.none;
     }),
     EditorView.domEventHandlers({ blur: (_event, view) => hideWithoutFocus(view) }),
-    keymap.of([{ key: editorKeys.link, run: askForAddress(words.address) }]),
+    keymap.of([
+      { key: editorKeys.link, run: askForAddress(addressLabel) },
+      { key: editorKeys.toolbar, run: focusBar },
+    ]),
   ];
 }
 
@@ -76,6 +64,7 @@ export const askForAddress =
   (view) => {
     const { selection, readOnly } = view.state;
     if (readOnly) return false;
+    if (!canLink(view.state)) return refuseFormat(view);
     const create = (): TooltipView => addressField(view, label);
     view.dispatch({ effects: show.of({ pos: selection.main.from, above: true, create }) });
     return true;
@@ -93,34 +82,10 @@ function hideWithoutFocus(view: EditorView): void {
   });
 }
 
-interface Button {
-  readonly icon: ToolbarIcon & keyof typeof editorKeys;
-  readonly label: string;
-  readonly run: Command;
-}
-
 function emptyBar(view: EditorView): HTMLElement {
   const bar = document.createElement('div');
   bar.className = 'cm-toolbar';
   bar.addEventListener('focusout', () => hideWithoutFocus(view));
-  return bar;
-}
-
-function buttonBar(view: EditorView, name: string, buttons: readonly Button[], comment: ToolbarCommand): HTMLElement {
-  const bar = emptyBar(view);
-  bar.setAttribute('role', 'toolbar');
-  bar.setAttribute('aria-label', name);
-  for (const { icon, label, run } of buttons) {
-    const button = toolbarButton(view, icon, label, run);
-    button.title += ` (${shortcutName(editorKeys[icon])})`;
-    bar.append(button);
-  }
-  const last = toolbarButton(view, 'comment', comment.label, () => {
-    comment.run();
-    return true;
-  });
-  if (comment.shortcut !== null) last.title += ` (${comment.shortcut})`;
-  bar.append(last);
   return bar;
 }
 

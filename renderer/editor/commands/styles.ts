@@ -1,60 +1,151 @@
-/** Bold and italic. */
+/** The formats within a line: bold, code, a subscript and the like. */
 import type { EditorState, Text, TransactionSpec } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ignoringComments } from '../comments/bare-copy.ts';
 import { contains, isInCode, without } from '../marks/nodes.ts';
 import { adjoiningPairsAt, marksOf, outsideOfPairs, pairsAround, pairsAt, styleOf, textOf } from '../marks/pairs.ts';
+import type { Pair } from '../marks/pairs.ts';
+import { refuseFormat } from '../marks/refusal.ts';
 import { Rewrite } from '../marks/rewrite.ts';
 import { setStyles, typingState } from '../marks/typing-state.ts';
 import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';
 
+/** A command that gives a format or takes it away. */
+export type FormatSwitch = Command & { readonly isOn: (state: EditorState) => boolean };
+
+type PairMarks = Pick<Pair, 'kind' | 'open' | 'close'>;
+
 /** Texts in which nothing was typed after the last mark. The same key then takes the mark back. */
 const justMarked = new WeakSet<Text>();
 
-/** Switches a style for the selection, for the word at the cursor, or for the text that is typed next. */
-const toggleStyle =
-  (style: string): Command =>
-  (view) => {
+/** Switches a format for the selection, for the word at the cursor, or for the text that is typed next. */
+function toggleStyle(marksFor: (state: EditorState) => PairMarks): FormatSwitch {
+  const run: Command = (view) => {
     const { state } = view;
     if (state.readOnly) return false;
-    view.dispatch(ignoringComments(state, (bare) => toggled(bare, style)));
-    if (view.state.doc !== state.doc) justMarked.add(view.state.doc);
+    const change = state.update(ignoringComments(state, (bare) => toggled(bare, marksFor(bare))));
+    const { main } = state.selection;
+    if (main.empty ? isInCode(state, main.head) : !change.docChanged) return refuseFormat(view);
+    view.dispatch(change);
+    if (change.docChanged) justMarked.add(view.state.doc);
     return true;
   };
+  return Object.assign(run, { isOn: (state: EditorState) => hasFormat(state, marksFor(state)) });
+}
 
-export const bold = toggleStyle('**');
-export const italic = toggleStyle('*');
+const style = (mark: string): PairMarks => ({ kind: 'style', open: mark, close: mark });
+const tag = (name: string): PairMarks => ({ kind: 'wrapper', open: `<${name}>`, close: `</${name}>` });
 
-function toggled(state: EditorState, style: string): TransactionSpec {
+export const bold = toggleStyle(() => style('**'));
+export const italic = toggleStyle(() => style('*'));
+export const strikethrough = toggleStyle(() => style('~~'));
+export const highlight = toggleStyle(highlightMarks);
+export const underline = toggleStyle(() => tag('u'));
+export const keyboardKey = toggleStyle(() => tag('kbd'));
+export const subscript = toggleStyle(() => tag('sub'));
+export const superscript = toggleStyle(() => tag('sup'));
+export const remark = toggleStyle(() => ({ kind: 'wrapper', open: '%%', close: '%%' }));
+export const inlineCode = toggleStyle(codeMarks);
+export const inlineFormula = toggleStyle(() => ({ kind: 'unit', open: '$', close: '$' }));
+export const aside = toggleStyle(() => ({ kind: 'unit', open: '^[', close: ']' }));
+export const noteLink = toggleStyle(() => ({ kind: 'unit', open: '[[', close: ']]' }));
+
+/** `a==b` is a comparison, so a part of a word needs the tags. */
+function highlightMarks(state: EditorState): PairMarks {
+  const { from, to, empty } = state.selection.main;
+  const isInWord = (at: number): boolean => /^[a-z\d]{2}$/i.test(state.sliceDoc(Math.max(0, at - 1), at + 1));
+  const needsTags = !empty && (isInWord(from) || isInWord(to)) && !hasFormat(state, style('=='));
+  return needsTags || hasFormat(state, tag('mark')) ? tag('mark') : style('==');
+}
+
+/**
+ * The marks are longer than any backticks in the code.
+ *
+ *     '‸a`b‸' Mod-e → '`` ‸a`b‸ ``'
+ */
+function codeMarks(state: EditorState): PairMarks {
   const { main } = state.selection;
-  const change = main.empty ? toggleAtCursor(state, main.head, style) : toggleIn(state, main, style);
+  const code = pairsAt(state, main).filter(({ kind }) => kind === 'code');
+  const runs = without(main, code).flatMap(({ from, to }) => state.sliceDoc(from, to).match(/`+/g) ?? []);
+  if (runs.length === 0) return { kind: 'code', open: '`', close: '`' };
+  const ticks = `${runs.reduce((longest, run) => (run.length > longest.length ? run : longest))}\``;
+  return { kind: 'code', open: `${ticks} `, close: ` ${ticks}` };
+}
+
+function isOf(pair: Pair, { kind, open }: PairMarks): boolean {
+  if (kind === 'style') return styleOf(pair) === open;
+  return kind === 'code' ? pair.kind === 'code' : pair.open.toLowerCase().startsWith(open);
+}
+
+function hasFormat(state: EditorState, marks: PairMarks): boolean {
+  const { main } = state.selection;
+  const around = pairsAt(state, { from: main.from, to: main.from });
+  return around.some((pair) => isOf(pair, marks) && contains(pair, main));
+}
+
+function toggled(state: EditorState, marks: PairMarks): TransactionSpec {
+  const { main } = state.selection;
+  const atCursor = marks.kind === 'style' ? toggleAtCursor : togglePairAtCursor;
+  const change = main.empty ? atCursor(state, main.head, marks) : toggleIn(state, main, marks);
   return { ...change, userEvent: 'input.format', scrollIntoView: true };
 }
 
-function toggleAtCursor(state: EditorState, head: number, style: string): TransactionSpec {
+function toggleAtCursor(state: EditorState, head: number, marks: PairMarks): TransactionSpec {
   const { styles } = state.field(typingState);
-  if (isInCode(state, head)) return {};
-  if (styles.includes(style)) return { effects: setStyles.of(styles.filter((each) => each !== style)) };
+  const { open } = marks;
+  if (styles.includes(open)) return { effects: setStyles.of(styles.filter((each) => each !== open)) };
   const around = pairsAround(state, head);
-  const pair = around.find((each) => styleOf(each) === style);
+  const pair = around.find((each) => isOf(each, marks));
   if (pair !== undefined) {
     const inner = around.filter((each) => contains(pair, each) && each !== pair);
     const isAtEnd = outsideOfPairs(state, head) >= pair.to && inner.every((each) => head >= textOf(each).to);
-    if (!isAtEnd || justMarked.has(state.doc)) return toggleIn(state, pair, style);
+    if (!isAtEnd || justMarked.has(state.doc)) return toggleIn(state, pair, marks);
     return { selection: { anchor: pair.to }, effects: setStyles.of(inner.flatMap((each) => styleOf(each) ?? [])) };
   }
-  const word = state.wordAt(head);
-  // Chinese has no spaces, so the "word" before the cursor would be half a sentence.
-  const isWriting = word === null || (head === word.to && /\p{Script=Han}/u.test(state.sliceDoc(word.from, word.to)));
-  return isWriting || styles.length > 0 ? { effects: setStyles.of([...styles, style]) } : toggleIn(state, word, style);
+  const word = wordToFormat(state, head);
+  return word === null || styles.length > 0
+    ? { effects: setStyles.of([...styles, open]) }
+    : toggleIn(state, word, marks);
 }
 
-/** Gives the style to the text of each line and cell in a range. Takes it away if all of them have it. */
-function toggleIn(state: EditorState, range: SourceRange, style: string): TransactionSpec {
+/** Stands in a new pair until the person types over it. Most pairs are plain text while they are empty. */
+const sample = '…';
+
+/**
+ * Only styles can wait for the next letter. Any other pair begins with a selected sample, and the same key leaves it at its end.
+ *
+ *     'a ‸' Mod-e → 'a `‸…‸`'
+ *     'a ‸' Mod-e "b" Mod-e " c" → 'a `b` c‸'
+ */
+function togglePairAtCursor(state: EditorState, head: number, marks: PairMarks): TransactionSpec {
+  const pair = pairsAround(state, head).find((each) => isOf(each, marks));
+  if (pair !== undefined) {
+    const isLeaving = head >= textOf(pair).to && !justMarked.has(state.doc);
+    return isLeaving ? { selection: { anchor: pair.to } } : toggleIn(state, pair, marks);
+  }
+  // A subscript follows its word.
+  const word = wordToFormat(state, head);
+  if (word !== null && !(head === word.to && /^<su[bp]>$/.test(marks.open))) return toggleIn(state, word, marks);
+  const from = withWholeUnits({ from: head, to: head }, pairsAround(state, head)).to;
+  const anchor = from + marks.open.length;
+  return {
+    changes: { from, insert: marks.open + sample + marks.close },
+    selection: { anchor, head: anchor + sample.length },
+  };
+}
+
+function wordToFormat(state: EditorState, head: number): SourceRange | null {
+  const word = state.wordAt(head);
+  // Chinese has no spaces, so the "word" before the cursor would be half a sentence.
+  return word !== null && head === word.to && /\p{Script=Han}/u.test(state.sliceDoc(word.from, word.to)) ? null : word;
+}
+
+/** Gives the format to the text of each line and cell in a range. Takes it away if all of them have it. */
+function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): TransactionSpec {
   const texts = inlineTexts(state, range).map((part) => {
     const text = withWholeUnits(part, pairsAt(state, part));
-    const styled = pairsAt(state, text).filter((pair) => styleOf(pair) === style);
+    const styled = pairsAt(state, text).filter((pair) => isOf(pair, marks));
     const all = {
       from: Math.min(text.from, styled[0]?.from ?? Infinity),
       to: Math.max(text.to, ...styled.map(({ to }) => to)),
@@ -72,12 +163,13 @@ function toggleIn(state: EditorState, range: SourceRange, style: string): Transa
   const starts = new Set(texts.flatMap(({ styled }) => styled.map(({ from }) => from)));
   const unwrapped = rewrite.unwrap(pairs.filter(({ from }) => starts.has(from)));
   const parts = texts.flatMap(({ text, styled, all, pairs: near }) => {
-    const others = near.filter((pair) => styleOf(pair) !== style);
+    const others = near.filter((pair) => !isOf(pair, marks));
     const wanted = isRemoved ? styled.flatMap((pair) => without(pair, [text])) : [all];
-    return wanted.flatMap((part) => nestedParts(part, others));
+    const containsPairs = marks.kind === 'style' || marks.kind === 'wrapper';
+    return wanted.flatMap((part) => (containsPairs ? nestedParts(part, others) : plainParts(part, others)));
   });
   const moved = parts.map(({ from, to }) => trimmed(rewrite.doc, unwrapped.mapPos(from), unwrapped.mapPos(to)));
-  rewrite.wrap(apart(moved), { kind: 'style', open: style, close: style });
+  rewrite.wrap(apart(moved), marks);
   rewrite.tidy();
   rewrite.repair('shrink');
 
@@ -89,14 +181,28 @@ function toggleIn(state: EditorState, range: SourceRange, style: string): Transa
   return { changes, selection: main.anchor > main.head ? { anchor: to, head: from } : { anchor: from, head: to } };
 }
 
-function trimmed(doc: Text, from: number, to: number): SourceRange {
+/**
+ * Code and formulas would show the marks of other pairs, so they go between these.
+ *
+ *     '‸a **b** $c$‸' Mod-e → '`‸a` **`b`** $c$‸'
+ */
+function plainParts(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
+  const hasText = ({ kind, close }: Pair): boolean =>
+    (kind === 'style' || kind === 'wrapper') && !close.includes('](attachments/');
+  return without(
+    range,
+    pairs.flatMap((pair): SourceRange[] => (hasText(pair) ? marksOf(pair) : [pair])),
+  );
+}
+
+export function trimmed(doc: Text, from: number, to: number): SourceRange {
   const text = doc.sliceString(from, to);
   const start = from + text.length - text.trimStart().length;
   return { from: start, to: start + text.trim().length };
 }
 
 /** Drops empty ranges, and those that overlap an earlier one. */
-function apart(ranges: readonly SourceRange[]): SourceRange[] {
+export function apart(ranges: readonly SourceRange[]): SourceRange[] {
   const kept: SourceRange[] = [];
   for (const range of ranges) if (range.from < range.to && range.from >= (kept.at(-1)?.to ?? 0)) kept.push(range);
   return kept;

@@ -14,6 +14,8 @@ import { editorKeys } from '../marks/editor-keys.ts';
 export interface LinkTargets {
   /** The last changed note comes first. */
   titles(): readonly string[];
+  /** Returns the text of the note that a link with this title opens. Null: there is none. */
+  textOf(title: string): Promise<string | null>;
   tags(): Promise<readonly string[]>;
   openLink(link: Pick<NoteLink, 'title' | 'heading'>): void;
   openTag(tag: string): void;

@@ -2,6 +2,7 @@
 import { commentsEn } from './comments.ts';
 import { failuresEn } from './failures.ts';
 import { filesEn } from './files.ts';
+import { formattingEn } from './formatting.ts';
 import { frameEn } from './frame.ts';
 import { groupEn } from './group.ts';
 import { labEn } from './lab.ts';
@@ -22,6 +23,7 @@ export const en = {
   ...filesEn,
   ...settingsEn,
   comments: commentsEn,
+  formatting: formattingEn,
   network: networkEn,
   lab: labEn,
   stage: stageEn,

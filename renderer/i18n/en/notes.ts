@@ -21,32 +21,6 @@ export const notesEn = {
   },
 
   editor: {
-    toolbar: {
-      toolbar: 'Format the selected text',
-      bold: 'Bold',
-      italic: 'Italic',
-      link: 'Link',
-      address: 'Paste or type an address',
-      heading: 'Heading',
-      list: 'List',
-      task: 'Task',
-    },
-    insertMenu: {
-      title: 'Title',
-      heading: 'Heading',
-      list: 'List',
-      numberedList: 'Numbered list',
-      task: 'Task',
-      quote: 'Quote',
-      image: 'Image',
-      file: 'File',
-      table: 'Table',
-      code: 'Code',
-      formula: 'Formula',
-      rule: 'Line',
-      keepText: 'Keep as typed',
-      ticks: (key: string) => `${key} ticks it`,
-    },
     table: {
       insert: 'Insert a table',
       controls: 'Rows and columns',

@@ -3,6 +3,7 @@ import type { Messages } from '../en/index.ts';
 import { commentsZhCN } from './comments.ts';
 import { failuresZhCN } from './failures.ts';
 import { filesZhCN } from './files.ts';
+import { formattingZhCN } from './formatting.ts';
 import { frameZhCN } from './frame.ts';
 import { groupZhCN } from './group.ts';
 import { labZhCN } from './lab.ts';
@@ -23,6 +24,7 @@ export const zhCN: Messages = {
   ...filesZhCN,
   ...settingsZhCN,
   comments: commentsZhCN,
+  formatting: formattingZhCN,
   network: networkZhCN,
   lab: labZhCN,
   stage: stageZhCN,

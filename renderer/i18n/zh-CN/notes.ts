@@ -20,32 +20,6 @@ export const notesZhCN: typeof notesEn = {
   },
 
   editor: {
-    toolbar: {
-      toolbar: '设置所选文字的格式',
-      bold: '粗体',
-      italic: '斜体',
-      link: '链接',
-      address: '粘贴或输入网址',
-      heading: '标题',
-      list: '列表',
-      task: '任务',
-    },
-    insertMenu: {
-      title: '大标题',
-      heading: '标题',
-      list: '列表',
-      numberedList: '编号列表',
-      task: '任务',
-      quote: '引用',
-      image: '图片',
-      file: '文件',
-      table: '表格',
-      code: '代码',
-      formula: '公式',
-      rule: '分隔线',
-      keepText: '保留输入的文字',
-      ticks: (key) => `按 ${key} 勾选`,
-    },
     table: {
       insert: '插入表格',
       controls: '行和列',

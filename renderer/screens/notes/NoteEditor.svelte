@@ -19,8 +19,8 @@
   import { twoVersions } from '../../editor/preview/two-versions.ts';
   import CommandButton from '../commands/CommandButton.svelte';
   import CommandItem from '../commands/CommandItem.svelte';
-  import { command } from '../commands/commands.ts';
   import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
+  import { commentButton } from './comments/comment-button.ts';
   import Comments from './comments/Comments.svelte';
   import { noteImages } from './images/note-images.ts';
   import Backlinks from './organizing/Backlinks.svelte';
@@ -80,9 +80,15 @@
     const visit: EditorVisit = {
       note,
       parent,
-      words: { label: t.notes.text, placeholder: t.notes.placeholder, failures: t.failures, ...t.editor },
+      words: {
+        label: t.notes.text,
+        placeholder: t.notes.placeholder,
+        failures: t.failures,
+        formatting: t.formatting,
+        ...t.editor,
+      },
       targets: linkTargets(app, note),
-      comment: command(app, 'comment'),
+      comment: commentButton(app),
       onLocalChange() {
         isTooLong = false;
         opened.send();

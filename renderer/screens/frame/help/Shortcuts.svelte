@@ -7,7 +7,12 @@
   import { keysOf } from '../../commands/commands.ts';
 
   const t = $derived(i18n.messages);
-  const editorNames = $derived({ ...t.editor.toolbar, ...t.editor.insertMenu, ...t.help.keys });
+  const editorNames = $derived({
+    ...t.formatting.names,
+    ...t.formatting.picture,
+    toolbar: t.formatting.toolbar,
+    ...t.help.keys,
+  });
   const editorIds = Object.keys(editorKeys) as readonly (keyof typeof editorKeys)[];
 </script>
 

@@ -31,6 +31,7 @@
 <span class="frame" data-testid="picture" style:width="{width}px" style:aspect-ratio={ratio ?? 4}>
   {#if isShown}
     <img src={attachmentAddress(name)} alt={t.image} draggable="false" decoding="async" onerror={failed} />
+    <span class="cm-picture-handle" title={i18n.messages.formatting.picture.handle} data-testid="picture-handle"></span>
   {:else}
     <span class="absent">{isHere ? t.broken : line === null ? t.missing : t.arriving}</span>
   {/if}
@@ -44,7 +45,8 @@
     overflow: hidden;
     border-radius: 10px;
   }
-  .frame > * {
+  img,
+  .absent {
     position: absolute;
     width: 100%;
     height: 100%;

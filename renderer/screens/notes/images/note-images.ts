@@ -3,8 +3,11 @@ import { mount, unmount } from 'svelte';
 import { attachments, type AttachmentPart } from '../../../editor/preview/attachments.ts';
 import { fileChips } from '../../../editor/preview/file-chips.ts';
 import { pictureStyle } from '../../../editor/preview/images.ts';
+import { pictureSizes } from '../../../editor/preview/picture-size.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import Icon from '../../../ui/Icon.svelte';
+import EnlargedPicture from './EnlargedPicture.svelte';
 import { actOnFile } from './file-actions.ts';
 import FileDetails from './FileDetails.svelte';
 import Picture from './Picture.svelte';
@@ -20,7 +23,15 @@ export function noteImages(app: AppState): Extension {
       return () => void unmount(component);
     },
   });
-  return [host, pictureStyle, fileChips];
+  return [host, pictureStyle, pictureSizes((name, label) => enlarge(app, name, label)), fileChips];
+}
+
+function enlarge(app: AppState, name: string, label: string): void {
+  const line = app.images.find(name);
+  if (line?.here !== true) return app.toast.show(i18n.messages.images.missing);
+  const { width, height } = line;
+  const onclose = (): void => void unmount(dialog);
+  const dialog = mount(EnlargedPicture, { target: document.body, props: { name, label, width, height, onclose } });
 }
 
 function mountPart(

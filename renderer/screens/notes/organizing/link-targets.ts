@@ -10,6 +10,7 @@ import type { Range } from '../../../state/sync/editor-positions.ts';
 export function linkTargets(app: AppState, note: string): LinkTargets {
   return {
     titles: () => app.notes.notes?.map(({ title }) => title) ?? [],
+    textOf: (title) => textOf(app, title).catch(() => null),
     tags: () =>
       app.connection.call('tags.list', {}).then(
         ({ tags }) => tags.map(({ tag }) => tag),
@@ -18,6 +19,11 @@ export function linkTargets(app: AppState, note: string): LinkTargets {
     openLink: (link) => void app.toasting(() => openLink(app, note, link)),
     openTag: (tag) => app.tagFilter.set(tag),
   };
+}
+
+async function textOf({ connection }: AppState, title: string): Promise<string | null> {
+  const [target] = (await connection.call('links.targets', { title })).targets;
+  return target === undefined ? null : (await connection.call('notes.read', { note: target.note, local: true })).text;
 }
 
 async function openLink(

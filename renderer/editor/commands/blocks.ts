@@ -1,0 +1,201 @@
+/** Commands for the formats that consist of several lines or places: callouts, code, footnotes and properties. */
+import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
+import type { Command, EditorView } from '@codemirror/view';
+import type { SyntaxNode } from '@lezer/common';
+import type { CalloutTone } from '../../../src/notes/markdown/callouts.ts';
+import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
+import { passageIn } from '../comments/passages.ts';
+import { runsInLines } from '../comments/runs.ts';
+import { contentOf, frameAt, type Frame } from '../marks/frames.ts';
+import { withWholeUnits } from '../marks/inline-text.ts';
+import { asIndentation, isBlank, lineMarksAt, linesBetween } from '../marks/line-marks.ts';
+import { isInCode, nodeAround } from '../marks/nodes.ts';
+import { outsideOfPairs, pairsAround } from '../marks/pairs.ts';
+import { refuseFormat } from '../marks/refusal.ts';
+import { insertBlock, selectedBlockLines } from './formatting.ts';
+
+/** Puts the selected lines into a callout. In a callout, changes its type, or removes it if it has this type. */
+export const toggleCallout =
+  (tone: CalloutTone, titles: Readonly<Record<CalloutTone, string>>): Command =>
+  (view) => {
+    const { state } = view;
+    if (state.readOnly) return false;
+    const { first, last } = selectedBlockLines(state);
+    const title = calloutTitleAt(state, first);
+    if (title === null) {
+      if (frameAt(state, first.from)?.name === 'FrontMatter') return refuseFormat(view);
+      return format(view, newCallout(state, first, last, `[!${tone}] ${titles[tone]}`));
+    }
+    const { from, to } = title.firstChild ?? title;
+    // A title that the person has written stays.
+    const hasUsualTitle = ['', ...Object.values(titles)].includes(state.sliceDoc(to, title.to).trim());
+    if (state.sliceDoc(from, to).toLowerCase() === `[!${tone}]`)
+      return format(view, withoutCallout(state, title, hasUsualTitle));
+    return format(
+      view,
+      hasUsualTitle ? { from, to: title.to, insert: `[!${tone}] ${titles[tone]}` } : { from, to, insert: `[!${tone}]` },
+    );
+  };
+
+function calloutTitleAt(state: EditorState, { from, text }: Line): SyntaxNode | null {
+  const title = nodeAround(state, from + text.trimEnd().length, -1, /^Blockquote$/)?.firstChild?.nextSibling;
+  return title?.name === 'CalloutTitle' ? title : null;
+}
+
+/** Without blank lines, the callout would join a quote above it, and take in the text below. */
+function newCallout(state: EditorState, first: Line, last: Line, title: string): ChangeSpec {
+  const { doc } = state;
+  const lines = linesBetween(state, first.from, last.to);
+  const isQuoted = lines.every(({ text }) => text.startsWith('>'));
+  const above = first.number > 1 && doc.line(first.number - 1).text.trim() !== '' ? '\n' : '';
+  const below = last.number < doc.lines && doc.line(last.number + 1).text.trim() !== '' ? '\n' : '';
+  return [
+    { from: first.from, insert: `${above}> ${title}\n` },
+    isQuoted ? [] : lines.map(({ from }) => ({ from, insert: '> ' })),
+    below === '' ? [] : { from: last.to + 1, insert: below },
+  ];
+}
+
+function withoutCallout(state: EditorState, title: SyntaxNode, dropsTitle: boolean): ChangeSpec {
+  const quote = title.parent ?? title;
+  const titleLine = state.doc.lineAt(title.from);
+  const depth = state.sliceDoc(titleLine.from, quote.from).split('>').length - 1;
+  const ownMark = new RegExp(`^((?:[^>]*>){${depth}} *?)(> ?)`);
+  const body = linesBetween(state, quote.from, quote.to).slice(1);
+  const marks = body.flatMap(({ from, text }) => {
+    const [found, outer = ''] = ownMark.exec(text) ?? [];
+    return found === undefined ? [] : { from: from + outer.length, to: from + found.length };
+  });
+  const titleEnd = dropsTitle ? (marks[0]?.from ?? title.to) : lineMarksAt(state, title.from).textFrom;
+  return [{ from: quote.from, to: titleEnd }, marks];
+}
+
+/** Puts the selected lines between fences, or takes their fences away. Without a selection, inserts an empty block. */
+export const toggleFences =
+  (fence: '```' | '$$'): Command =>
+  (view) => {
+    const { state } = view;
+    const { main } = state.selection;
+    if (state.readOnly) return false;
+    if (main.empty) return insertBlock(`${fence}\n\n${fence}`, fence.length + 1)(view);
+    const own = frameAt(state, main.from);
+    if (own?.name === (fence === '$$' ? 'BlockFormula' : 'FencedCode') && main.to <= own.last.to)
+      return format(view, fencesOf(state, own));
+    const { first, last } = selectedBlockLines(state);
+    const lines = linesBetween(state, first.from, last.to);
+    // Code would show the marks of comments and the addresses of files.
+    const hasHiddenText =
+      runsInLines(state, { from: first.from, to: last.to }).length > 0 ||
+      lines.some(({ text }) => text.includes('](attachments/'));
+    if (hasHiddenText || lines.some(({ to, text }) => isInCode(state, to) || text.includes(fence)))
+      return refuseFormat(view);
+    return enclose(view, [fence], [fence]);
+  };
+
+function fencesOf(state: EditorState, frame: Frame): ChangeSpec {
+  const { from, to } = contentOf(state, frame) ?? { from: frame.last.to, to: frame.last.to };
+  return [
+    { from: frame.from, to: from },
+    { from: to, to: frame.last.to },
+  ];
+}
+
+/** Puts the selected lines into a section that readers can fold. */
+export const insertDetails =
+  (summary: string): Command =>
+  (view) => {
+    const { state } = view;
+    if (state.readOnly) return false;
+    const above = ['<details>', `<summary>${summary}</summary>`, ''];
+    const below = ['', '</details>'];
+    if (state.selection.main.empty)
+      return insertBlock([...above, '', ...below].join('\n'), above.join('\n').length + 1)(view);
+    const { first, last } = selectedBlockLines(state);
+    if (frameAt(state, first.from)?.name === 'FrontMatter') return refuseFormat(view);
+    const isApart = (number: number): boolean =>
+      number < 1 || number > state.doc.lines || isBlank(state.doc.line(number));
+    return enclose(
+      view,
+      isApart(first.number - 1) ? above : ['', ...above],
+      isApart(last.number + 1) ? below : [...below, ''],
+    );
+  };
+
+/** Adds lines above and below the selected ones, within the same quotes and items. */
+function enclose(view: EditorView, above: readonly string[], below: readonly string[]): boolean {
+  const { state } = view;
+  const { first, last } = selectedBlockLines(state);
+  const indentation = asIndentation(lineMarksAt(state, first.from).outer);
+  const indented = (line: string): string => (indentation + line).trimEnd();
+  const changes = state.changes([
+    { from: first.from, insert: `${above.map(indented).join('\n')}\n` },
+    { from: last.to, insert: `\n${below.map(indented).join('\n')}` },
+  ]);
+  const { from, to } = state.selection.main;
+  const selection = { anchor: changes.mapPos(from, 1), head: changes.mapPos(Math.min(to, last.to), -1) };
+  view.dispatch({ changes, selection, userEvent: 'input.format', scrollIntoView: true });
+  return true;
+}
+
+/** Puts the next free number behind the selection, and the cursor into its footnote at the end of the note. */
+export const insertFootnote: Command = (view) => {
+  const { state } = view;
+  const { doc, selection } = state;
+  if (state.readOnly) return false;
+  const end = passageIn(state, selection.main)?.to ?? selection.main.to;
+  if (isInCode(state, end)) return refuseFormat(view);
+  const used = new Set(doc.toString().match(/(?<=\[\^)\d+(?=\])/g));
+  let number = 1;
+  while (used.has(String(number))) number += 1;
+  const at = outsideOfPairs(state, withWholeUnits({ from: end, to: end }, pairsAround(state, end)).to);
+  // The menu needs a space before its slash, but the number belongs to the word.
+  const isBehindSpace =
+    selection.main.empty && /^\S $/.test(state.sliceDoc(Math.max(lineMarksAt(state, at).textFrom, at - 2), at));
+  const gap = at < doc.length && doc.lineAt(doc.length).length === 0 ? '\n' : '\n\n';
+  const changes = state.changes([
+    { from: isBehindSpace ? at - 1 : at, to: at, insert: `[^${number}]` },
+    { from: doc.length, insert: `${gap}[^${number}]: ` },
+  ]);
+  view.dispatch({ changes, selection: { anchor: changes.newLength }, userEvent: 'input.format', scrollIntoView: true });
+  return true;
+};
+
+/** Ends the paragraph or item with an ID, which `[[Title#^` then suggests. */
+export const insertAnchor: Command = (view) => {
+  const { state } = view;
+  if (state.readOnly) return false;
+  const { to } = state.selection.main;
+  const line = state.doc.lineAt(to);
+  if (frameAt(state, to) !== null || isInCode(state, to)) return refuseFormat(view);
+  const end = nodeAround(state, line.from + line.text.trimEnd().length, -1, /^(?:Paragraph|Task)$/)?.to ?? line.to;
+  if (nodeAround(state, end, -1, /^BlockId$/) !== null) return refuseFormat(view);
+  const space = /\S/.test(state.sliceDoc(Math.max(0, end - 1), end)) ? ' ' : '';
+  const changes = { from: end, insert: `${space}^${newThreadId(Math.random)}` };
+  view.dispatch({ changes, selection: { anchor: to }, userEvent: 'input.format' });
+  return true;
+};
+
+/** Moves the cursor to the properties at the top of the note, and begins them if the note has none. */
+export const editProperties: Command = (view) => {
+  const { state } = view;
+  if (state.readOnly) return false;
+  const frame = frameAt(state, 0);
+  const present = frame?.name === 'FrontMatter' ? contentOf(state, frame) : null;
+  const start = '---\ntags: ';
+  view.dispatch({
+    changes: present === null ? { from: 0, insert: `${start}\n---\n` } : [],
+    selection: { anchor: present?.to ?? start.length },
+    userEvent: 'input.format',
+    scrollIntoView: true,
+  });
+  return true;
+};
+
+/** The selection stays on its text, behind new marks. */
+function format(view: EditorView, spec: ChangeSpec): boolean {
+  const changes = view.state.changes(spec);
+  const { from, to, empty } = view.state.selection.main;
+  const selection = { anchor: changes.mapPos(from, 1), head: changes.mapPos(to, empty ? 1 : -1) };
+  view.dispatch({ changes, selection, userEvent: 'input.format', scrollIntoView: true });
+  return true;
+}

@@ -1,0 +1,58 @@
+import { EditorView } from '@codemirror/view';
+
+/** The look of the bars above the text and of the menu of suggestions. */
+export const menuStyle = EditorView.theme({
+  '.cm-toolbar': { display: 'flex', gap: '2px', padding: '3px' },
+  '.cm-toolbar button': {
+    padding: '0',
+    border: '0',
+    borderRadius: '7px',
+    background: 'none',
+    color: 'var(--ink)',
+    cursor: 'pointer',
+  },
+  '.cm-toolbar > button': { display: 'grid', placeItems: 'center', width: '32px', height: '32px' },
+  '.cm-toolbar button:is(:hover, :focus-visible, [aria-expanded=true])': {
+    background: 'var(--paper-3)',
+    outlineOffset: '-2px',
+  },
+  '.cm-toolbar button[aria-pressed=true]': { background: 'var(--accent-soft)', color: 'var(--accent)' },
+  '.cm-toolbar hr': { width: '1px', margin: '6px 2px', border: '0', background: 'var(--line)' },
+  '.cm-toolbar svg': {
+    width: '18px',
+    fill: 'none',
+    stroke: 'currentcolor',
+    strokeWidth: '1.5',
+    strokeLinecap: 'round',
+    strokeLinejoin: 'round',
+  },
+  '.cm-toolbar input': {
+    width: '260px',
+    height: '32px',
+    padding: '0 8px',
+    border: '0',
+    borderRadius: '7px',
+    background: 'none',
+    color: 'var(--ink)',
+    font: '14px var(--sans)',
+  },
+
+  '.cm-format-menu:popover-open': { display: 'flex', width: 'max-content', maxWidth: 'calc(100vw - 24px)' },
+  // The menu has its place only after the event that follows its opening.
+  '.cm-format-menu:not(.cm-placed)': { opacity: '0' },
+  '.cm-format-menu > *': { display: 'grid', alignContent: 'start', minWidth: '96px' },
+  '.cm-format-menu > *::before': {
+    content: 'attr(aria-label)',
+    padding: '6px 10px',
+    color: 'var(--ink-3)',
+    fontSize: '12px',
+    fontWeight: '600',
+  },
+  '.cm-toolbar .cm-format-menu button': { minHeight: '32px', padding: '0 10px', font: 'inherit', textAlign: 'start' },
+
+  '.cm-tooltip.cm-insert-menu > ul': { maxHeight: '320px', padding: '4px', fontFamily: 'var(--sans)' },
+  '.cm-tooltip.cm-insert-menu > ul > li': { padding: '6px 10px', borderRadius: '6px', fontSize: '13.5px' },
+  '.cm-tooltip.cm-insert-menu > ul > li:hover': { background: 'var(--hover)' },
+  '.cm-tooltip.cm-insert-menu > ul > li[aria-selected]': { background: 'var(--accent-soft)', color: 'var(--ink)' },
+  '.cm-insert-menu .cm-completionDetail': { color: 'var(--ink-2)', fontSize: '12px', fontStyle: 'normal' },
+});

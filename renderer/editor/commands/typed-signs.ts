@@ -1,0 +1,180 @@
+/** Typed signs that mean more than their character. `marks/keep-marks.ts` explains the examples. */
+import { ChangeSet, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
+import type { ChangeSpec, Extension, TransactionSpec } from '@codemirror/state';
+import { frameAt } from '../marks/frames.ts';
+import { inlineTexts, nestedParts, withWholeUnits } from '../marks/inline-text.ts';
+import { editOf, type KeyEdit } from '../marks/key-edit.ts';
+import { lineMarksAt } from '../marks/line-marks.ts';
+import { contains, isInCode, nodeAround } from '../marks/nodes.ts';
+import { addressOf, pairsAt, textOf } from '../marks/pairs.ts';
+import { apart, trimmed } from './styles.ts';
+
+/** The rules of `marks/` leave this event alone, and the menu of suggestions takes it for typing. */
+const typedEvent = 'input.type.signs';
+
+interface WrappingSign {
+  readonly close: string;
+  /** More of these signs in a row would be no mark. */
+  readonly most: number;
+  /** The sign also begins ordinary text, such as `$5`. */
+  readonly isAlsoText?: boolean;
+}
+
+const wrappingSigns = new Map<string, WrappingSign>([
+  ['*', { close: '*', most: 3 }],
+  ['_', { close: '_', most: 3 }],
+  ['`', { close: '`', most: 1 }],
+  ['~', { close: '~', most: 2, isAlsoText: true }],
+  ['=', { close: '=', most: 2, isAlsoText: true }],
+  ['%', { close: '%', most: 2, isAlsoText: true }],
+  ['$', { close: '$', most: 2, isAlsoText: true }],
+  ['[', { close: ']', most: 2, isAlsoText: true }],
+  ['【', { close: '】', most: 2, isAlsoText: true }],
+]);
+
+const setWrapped = StateEffect.define<string>();
+
+/** The signs that the last keys have put around the selection. */
+const wrapped = StateField.define<string>({
+  create: () => '',
+  update(signs, transaction) {
+    const effect = transaction.effects.find((each) => each.is(setWrapped));
+    if (effect !== undefined) return effect.value;
+    const isOwnStep = transaction.docChanged || transaction.selection !== undefined;
+    return isOwnStep && transaction.annotation(Transaction.remote) !== true ? '' : signs;
+  },
+});
+
+const filter = EditorState.transactionFilter.of((transaction) => {
+  const edit = editOf(transaction);
+  if (edit?.event !== 'input.type') return transaction;
+  const { startState: state } = transaction;
+  const { from, to } = state.selection.main;
+  if (edit.from !== from || edit.to !== to) return transaction;
+  const rule =
+    from < to
+      ? (wrapping(state, edit) ?? textAfterSign(state, edit))
+      : (task(state, edit) ?? linkBrackets(transaction, edit));
+  return rule === null ? transaction : { scrollIntoView: true, ...rule };
+});
+
+/**
+ * A mark that is typed over a selection goes around the text of each line.
+ *
+ *     'a ‸b‸' "**" → 'a **‸b‸**'
+ *     'a ‸b‸' "[[" → 'a [[‸b‸]]'
+ *     'a ‸b‸' "【【" → 'a [[‸b‸]]'
+ *     '- ‸a⏎- b‸' "~~" → '- ~~‸a~~⏎- ~~b‸~~'
+ *     '$a‸+‸b$' "*" → '$a*‸b$'
+ */
+function wrapping(state: EditorState, edit: KeyEdit): TransactionSpec | null {
+  const sign = wrappingSigns.get(edit.text);
+  const before = state.field(wrapped);
+  const signs = before.startsWith(edit.text) ? before + edit.text : edit.text;
+  if (sign === undefined || (signs === edit.text && isInSource(state, edit))) return null;
+  if (signs.length > sign.most) return { effects: setWrapped.of(before) };
+  const { from, to } = edit;
+  const texts = inlineTexts(state, edit).flatMap((part) => {
+    const pairs = pairsAt(state, part);
+    return nestedParts(withWholeUnits(part, pairs), pairs).map((text) => trimmed(state.doc, text.from, text.to));
+  });
+  const marks = apart(texts).flatMap((text) => [
+    { from: text.from, insert: edit.text },
+    { from: text.to, insert: sign.close },
+  ]);
+  const [first, last] = [marks[0], marks.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  const isLink = signs === '【【' && marks.length === 2;
+  const brackets = [
+    { from: from - 1, to: from, insert: '[[' },
+    { from: to, to: to + 1, insert: ']]' },
+  ];
+  const changes = state.changes(isLink ? brackets : marks);
+  const [anchor, head] = [changes.mapPos(Math.max(from, first.from), 1), changes.mapPos(Math.min(to, last.from), -1)];
+  return { changes, selection: { anchor, head }, effects: setWrapped.of(signs), userEvent: 'input.format' };
+}
+
+/** Code, formulas and addresses have no marks, so a sign there is a character. */
+function isInSource(state: EditorState, range: KeyEdit): boolean {
+  const sources = pairsAt(state, range).flatMap((pair) =>
+    pair.kind === 'code' || pair.kind === 'unit' ? textOf(pair) : (addressOf(pair) ?? []),
+  );
+  const address = nodeAround(state, range.from, 1, /^URL$/);
+  const isPartOfAddress = address !== null && contains(address, range) && !contains(range, address);
+  return isPartOfAddress || isInCode(state, range.from) || sources.some((source) => contains(source, range));
+}
+
+/**
+ * Text behind a single sign shows that the person has meant to replace the selection.
+ *
+ *     'costs ‸five‸.' "$5" → 'costs $5‸.'
+ *     '‸a‸' "[b]" → '[b]‸'
+ */
+function textAfterSign(state: EditorState, { from, to, text }: KeyEdit): TransactionSpec | null {
+  const open = state.field(wrapped);
+  const sign = wrappingSigns.get(open);
+  if (sign?.isAlsoText !== true) return null;
+  const isOnePlainText =
+    !/[\n|]/.test(state.sliceDoc(from, to)) &&
+    pairsAt(state, { from, to }).every((pair) => contains(textOf(pair), { from, to }));
+  if (!isOnePlainText || state.sliceDoc(from - 1, from) !== open || state.sliceDoc(to, to + 1) !== sign.close)
+    return null;
+  return {
+    changes: { from, to: to + 1, insert: text },
+    selection: { anchor: from + text.length },
+    userEvent: typedEvent,
+  };
+}
+
+/**
+ * A box at the start of a text begins a task. Undo brings the brackets back.
+ *
+ *     '‸' "[] a" → '- [ ] a‸'
+ *     '1. ‸' "[] " → '1. [ ] ‸'
+ *     '> ‸' "【】 " → '> - [ ] ‸'
+ *     '‸' "[x] " → '- [x] ‸'
+ *     'a ‸' "[] " → 'a [] ‸'
+ */
+function task(state: EditorState, { from, text }: KeyEdit): TransactionSpec | null {
+  if (text !== ' ' || !/[\]】]/.test(state.sliceDoc(Math.max(0, from - 1), from))) return null;
+  const { marker, box, heading, textFrom } = lineMarksAt(state, from);
+  const [typed, tick] = /^(?:\[([xX ]?)\]|【】)$/.exec(state.sliceDoc(textFrom, from)) ?? [];
+  if (typed === undefined || heading !== '' || frameAt(state, from) !== null || isInCode(state, from)) return null;
+  const start = textFrom - box.length;
+  const insert = `${marker === '' ? '- ' : ''}[${tick === undefined || tick === '' ? ' ' : tick}] `;
+  return {
+    changes: { from: start, to: from, insert },
+    selection: { anchor: start + insert.length },
+    userEvent: 'input.line',
+  };
+}
+
+/**
+ * With a Chinese input method, the keys of the square brackets write `【` and `】`. Two of them in a row are those of a link.
+ *
+ *     '见‸' "【【计划】】" → '见[[计划]]‸'
+ *     '‸' "【通知】" → '【通知】‸'
+ */
+function linkBrackets(
+  { startState: state, changes, newDoc }: Transaction,
+  { from, text }: KeyEdit,
+): TransactionSpec | null {
+  if (!/[【】]/.test(text) || isInCode(state, from) || nodeAround(state, from, 0, /^InlineCode$/) !== null) return null;
+  const head = from + text.length;
+  const line = newDoc.lineAt(head);
+  const link = [...line.text.matchAll(/(?:【【|\[\[)[^【】[\]]*(?:】】)?/g)].find(
+    ({ 0: found, index }) => line.from + index < head && head <= line.from + index + found.length,
+  );
+  const brackets = [...(link?.[0].matchAll(/【【|】】/g) ?? [])].map(({ 0: found, index }): ChangeSpec => {
+    const at = line.from + (link?.index ?? 0) + index;
+    return { from: at, to: at + 2, insert: found === '【【' ? '[[' : ']]' };
+  });
+  if (brackets.length === 0) return null;
+  return {
+    changes: changes.compose(ChangeSet.of(brackets, newDoc.length)),
+    selection: { anchor: head },
+    userEvent: typedEvent,
+  };
+}
+
+export const typedSigns: Extension = [wrapped, filter];

@@ -1,0 +1,146 @@
+/** The one list of all that a person can insert or format. The menu of the slash and the bar at a selection both show it. */
+import type { Command } from '@codemirror/view';
+import type { CalloutTone } from '../../src/notes/markdown/callouts.ts';
+import type { Messages } from '../i18n/en/index.ts';
+import {
+  editProperties,
+  insertAnchor,
+  insertDetails,
+  insertFootnote,
+  toggleCallout,
+  toggleFences,
+} from './commands/blocks.ts';
+import type { BarButton, BarContents, BarEntry } from './commands/format-bar.ts';
+import { bulletList, heading, insertBlock, numberedList, quote, task, toggleBlock } from './commands/formatting.ts';
+import { beginNoteLink, beginTagAtCursor } from './commands/note-completion.ts';
+import { askForAddress } from './commands/selection-toolbar.ts';
+import * as styles from './commands/styles.ts';
+import { editorKeys } from './marks/editor-keys.ts';
+import { dropSelection } from './marks/refusal.ts';
+import { chooseFiles, chooseImages } from './paste/dropped-files.ts';
+import { enlargePicture, resetPictureSize, stepPictureSize } from './preview/picture-size.ts';
+import { insertTable } from './tables/table-commands.ts';
+
+export type FormatWords = Messages['formatting'];
+type FormatId = keyof FormatWords['names'];
+type FormatGroup = keyof FormatWords['groups'];
+
+export interface Format extends BarEntry {
+  readonly id: FormatId;
+  readonly group: FormatGroup;
+  /** Further words that find the format in any language: English, Chinese, and pinyin with its initials. */
+  readonly keywords: readonly string[];
+}
+
+/** Returns the formats in the order of the menu. */
+export function formatsOf(words: FormatWords): Format[] {
+  const keys: Readonly<Partial<Record<string, string>>> = editorKeys;
+  const format = (group: FormatGroup, id: FormatId, run: Command, keywords: string): Format => ({
+    id,
+    group,
+    label: words.names[id],
+    run,
+    key: keys[id],
+    keywords: keywords.split(' '),
+  });
+  const callout = (tone: CalloutTone): Command => toggleCallout(tone, words.calloutTitles);
+  const diagram = `\`\`\`mermaid\nflowchart LR\n  ${words.diagramSteps.join(' --> ')}`;
+  return [
+    format('lines', 'task', task, 'task todo to-do checkbox checklist 任务 待办 renwu rw daiban db'),
+    format('lines', 'list', bulletList, 'list bullet ul 列表 无序列表 liebiao lb'),
+    format('lines', 'numberedList', numberedList, 'numbered ordered ol list 编号 有序列表 bianhao bh'),
+    format('lines', 'heading', heading, 'heading h2 heading2 标题 二级标题 biaoti bt'),
+    format('lines', 'title', toggleBlock('# '), 'title h1 heading1 大标题 一级标题 dabiaoti dbt'),
+    format('lines', 'subheading', toggleBlock('### '), 'subheading h3 heading3 小标题 三级标题 xiaobiaoti xbt'),
+    format('lines', 'quote', quote, 'quote blockquote 引用 yinyong yy'),
+    format('boxes', 'callout', callout('note'), 'callout note info box admonition 标注 高亮块 biaozhu bz'),
+    format('insert', 'image', behindSelection(chooseImages), 'image img picture photo 图片 照片 tupian tp'),
+    format('insert', 'file', behindSelection(chooseFiles), 'file attachment 文件 附件 wenjian wj fujian fj'),
+    format('insert', 'table', behindSelection(insertTable), 'table grid 表格 biaoge bg'),
+    format(
+      'insert',
+      'diagram',
+      behindSelection(insertBlock(`${diagram}\n\`\`\``, diagram.length)),
+      'diagram mermaid flowchart chart graph 图表 流程图 tubiao tb liuchengtu lct',
+    ),
+    format('boxes', 'codeBlock', toggleFences('```'), 'code codeblock pre 代码 daima dm'),
+    format('boxes', 'formula', toggleFences('$$'), 'formula math equation latex tex 公式 数学 gongshi gs'),
+    format(
+      'insert',
+      'rule',
+      behindSelection(insertBlock('---\n', 4)),
+      'line rule hr divider separator 分隔线 分割线 fengexian fgx',
+    ),
+    format('text', 'bold', styles.bold, 'bold strong 粗体 加粗 cuti ct jiacu jc'),
+    format('text', 'italic', styles.italic, 'italic emphasis 斜体 xieti xt'),
+    format('text', 'strikethrough', styles.strikethrough, 'strikethrough del cross 删除线 shanchuxian scx'),
+    format('text', 'highlight', styles.highlight, 'highlight mark 高亮 gaoliang gl'),
+    format('text', 'underline', styles.underline, 'underline u 下划线 xiahuaxian xhx'),
+    format('text', 'code', styles.inlineCode, 'code inline monospace 代码 daima dm'),
+    format('text', 'link', askForAddress(words.address), 'link url address web 链接 网址 lianjie lj'),
+    format('insert', 'noteLink', beginNoteLink, 'link note wiki page 链接 笔记 双链 lianjie lj biji bj'),
+    format('insert', 'tag', beginTagAtCursor, 'tag hashtag 标签 biaoqian bq'),
+    format('insert', 'footnote', insertFootnote, 'footnote reference 脚注 jiaozhu jz'),
+    format('text', 'inlineFormula', styles.inlineFormula, 'formula math inline latex 公式 gongshi gs'),
+    format('text', 'subscript', styles.subscript, 'subscript sub 下标 xiabiao xb'),
+    format('text', 'superscript', styles.superscript, 'superscript sup 上标 shangbiao'),
+    format('text', 'keyboardKey', styles.keyboardKey, 'key kbd keyboard shortcut 按键 anjian aj'),
+    format('text', 'aside', styles.aside, 'aside footnote 旁注 pangzhu pz'),
+    format('text', 'remark', styles.remark, 'remark hidden 备注 beizhu bz'),
+    format('boxes', 'tip', callout('tip'), 'tip hint callout 提示 tishi ts'),
+    format('boxes', 'warning', callout('warning'), 'warning caution callout 警告 注意 jinggao jg'),
+    format('boxes', 'danger', callout('danger'), 'danger error callout 危险 weixian wx'),
+    format('boxes', 'example', callout('example'), 'example callout 示例 shili sl'),
+    format('boxes', 'citation', callout('quote'), 'citation quote callout 引文 yinwen yw'),
+    format('boxes', 'details', insertDetails(words.summary), 'details toggle fold collapse 折叠 zhedie zd'),
+    format('lines', 'heading4', toggleBlock('#### '), 'h4 heading4 四级标题'),
+    format('lines', 'heading5', toggleBlock('##### '), 'h5 heading5 五级标题'),
+    format('lines', 'heading6', toggleBlock('###### '), 'h6 heading6 六级标题'),
+    format('lines', 'plainText', toggleBlock(''), 'text paragraph normal 正文 zhengwen zw'),
+    format('insert', 'anchor', insertAnchor, 'anchor block id 锚点 maodian md'),
+    format('insert', 'properties', editProperties, 'properties frontmatter yaml 属性 shuxing sx'),
+  ];
+}
+
+/** A new block never replaces selected text. */
+const behindSelection =
+  (insert: Command): Command =>
+  (view) =>
+    dropSelection(view) || insert(view);
+
+/** The formats with a button of their own. The menu of the bar has the others. */
+const withButton = [
+  'heading',
+  'bold',
+  'italic',
+  'strikethrough',
+  'highlight',
+  'code',
+  'link',
+  'list',
+  'task',
+  'callout',
+] as const;
+
+/** `comment`: the button that ends each bar. */
+export function textBar(words: FormatWords, formats: readonly Format[], comment: BarButton): BarContents {
+  const buttons = withButton.flatMap((icon) =>
+    formats.filter(({ id }) => id === icon).map((format) => ({ ...format, icon })),
+  );
+  const others = formats.filter(({ id }) => buttons.every((button) => button.id !== id));
+  const columns = Object.entries(words.groups).map(([name, title]) => ({
+    title,
+    entries: others.filter(({ group }) => group === name),
+  }));
+  return { label: words.toolbar, buttons, menu: { label: words.more, columns }, last: comment };
+}
+
+export function pictureBar({ picture }: FormatWords, comment: BarButton): BarContents {
+  const buttons: readonly BarButton[] = [
+    { icon: 'enlarge', label: picture.enlarge, run: enlargePicture, key: editorKeys.enlarge },
+    { icon: 'smaller', label: picture.smaller, run: stepPictureSize(-1), key: editorKeys.smaller },
+    { icon: 'larger', label: picture.larger, run: stepPictureSize(1), key: editorKeys.larger },
+    { icon: 'usualSize', label: picture.usualSize, run: resetPictureSize },
+  ];
+  return { label: picture.toolbar, buttons, last: comment };
+}

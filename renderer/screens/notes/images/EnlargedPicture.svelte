@@ -1,0 +1,120 @@
+<!-- A picture as large as the window. A click on a picture with more pixels shows all of them, and any other click closes it. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import { isShortcut } from '../../../ui/input/shortcuts.ts';
+
+  interface Props {
+    name: string;
+    label: string;
+    /** In pixels of the file. */
+    width: number;
+    height: number;
+    onclose: () => void;
+  }
+  let { name, label, width, height, onclose }: Props = $props();
+
+  /** A small picture gets blurred beyond this factor. */
+  const mostScale = 3;
+
+  const t = $derived(i18n.messages);
+  const title = $derived(label === '' ? t.images.image : label);
+  let stage: HTMLElement;
+  let roomWidth = $state(0);
+  let roomHeight = $state(0);
+  let isZoomed = $state(false);
+  const fit = $derived(Math.min(mostScale, roomWidth / width, roomHeight / height));
+  const canZoom = $derived(fit < 1);
+
+  /** `x` and `y`: the part of the picture that comes to the middle, from 0 to 1. */
+  async function toggleZoom(x = 0.5, y = 0): Promise<void> {
+    isZoomed = !isZoomed;
+    await tick();
+    stage.scrollTo(x * width - roomWidth / 2, y * height - roomHeight / 2);
+    stage.focus();
+  }
+
+  function click(event: MouseEvent): void {
+    const { target, offsetX, offsetY } = event;
+    // The second click of a double click arrives here.
+    if (event.detail > 1 || !(target instanceof Element) || target.closest('button') !== null) return;
+    if (target instanceof HTMLImageElement && canZoom) void toggleZoom(offsetX / target.width, offsetY / target.height);
+    else closeDialog(event);
+  }
+
+  /** The picture is selected in the note, where these keys then take effect. */
+  function keydown(event: KeyboardEvent): void {
+    if (isShortcut(event, 'Mod-x') || isShortcut(event, 'Mod-c')) closeDialog(event);
+  }
+</script>
+
+<Dialog {title} class="enlarged-picture" data-testid="enlarged-picture" onclick={click} onkeydown={keydown} {onclose}>
+  <div class="buttons">
+    {#if canZoom}
+      <button type="button" class="button" data-testid="zoom-picture" onclick={() => void toggleZoom()}
+        >{isZoomed ? t.formatting.picture.fit : t.formatting.picture.actualSize}</button
+      >
+    {/if}
+    <button type="button" class="button square" aria-label={t.app.close} title={t.app.close} onclick={closeDialog}
+      ><Icon name="close" /></button
+    >
+  </div>
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div
+    class="stage"
+    role="group"
+    aria-label={title}
+    tabindex={isZoomed ? 0 : -1}
+    bind:this={stage}
+    bind:offsetWidth={roomWidth}
+    bind:offsetHeight={roomHeight}
+  >
+    <img
+      src={attachmentAddress(name)}
+      alt={title}
+      draggable="false"
+      style:width="{Math.floor(width * (isZoomed && canZoom ? 1 : fit))}px"
+      style:cursor={canZoom && !isZoomed ? 'zoom-in' : 'zoom-out'}
+    />
+  </div>
+</Dialog>
+
+<style>
+  :global(dialog.enlarged-picture[open]) {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 12px;
+    width: 100vw;
+    max-width: none;
+    height: 100vh;
+    max-height: none;
+    padding: 12px 16px 16px;
+    border-radius: 0;
+    background: var(--paper-2);
+  }
+  :global(dialog.enlarged-picture > h2) {
+    overflow: hidden;
+    font-size: 15px;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .buttons {
+    display: flex;
+    gap: 8px;
+  }
+  .stage {
+    display: flex;
+    grid-column: 1 / -1;
+    height: 100%;
+    overflow: auto;
+  }
+  img {
+    flex: none;
+    margin: auto;
+  }
+</style>
