@@ -91,6 +91,7 @@ describe('three people and one comment', () => {
     await bo.resize(900, 600);
     await expect.poll(gaps, patience).toEqual({ isBelow: true, isBeside: false });
     await bo.screenshot('comments-narrow');
+    await bo.resize(1280, 800);
   });
 
   it('they do the same while each of them is alone', async () => {
@@ -101,6 +102,7 @@ describe('three people and one comment', () => {
       [bo, 'I bring tea'],
     ] as const) {
       if (!app.isRunning) await app.start();
+      await app.get('next-comment').click();
       await app.get('comment-field').fill(reply);
       await app.page.keyboard.press('Enter');
       await app.untilPersisted(`${reply}<<}`);

@@ -145,7 +145,7 @@ it.each([1, 2])('at feature level %i, two versions of a passage show one thread 
 
 it.each([1, 2, 3])('at feature level %i, two edits of a comment in drafts both stay before its reply', (level) => {
   const office = commentedOffice(level);
-  act(office, office.laptop('B'), (keys) => say(keys, thread, 'The bus', 'Bo'));
+  act(office, office.laptop('B'), (keys) => say(keys, thread, 'The bus', 'Bo', '2026-03-14T09:41:07Z'));
   office.wait(1_000);
   move(office, 'AC');
   act(office, office.laptop('A'), edited('Why not?'));

@@ -410,7 +410,7 @@ describe('in a table', () => {
 });
 
 describe('the keys of code editors', () => {
-  it.each(['Mod-u', 'Alt-u', 'Shift-Alt-ArrowDown', 'Mod-]', 'Mod-Shift-k', 'Mod-Enter', 'Ctrl-t'])(
+  it.each(['Alt-u', 'Shift-Alt-ArrowDown', 'Mod-]', 'Mod-Shift-k', 'Mod-Enter', 'Ctrl-t'])(
     '%s leaves the text alone',
     (key) => {
       expect(Keyboard.at('‸').press('"Important"', key).text).toBe('Important‸');

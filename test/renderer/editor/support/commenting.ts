@@ -44,14 +44,14 @@ export function remove(keys: Keyboard, key: string, words: string): void {
   keys.dispatch(deleteComment(keys.state, key, commentOf(keys, key, words)));
 }
 
-export function send(keys: Keyboard, key: string, name = 'Ana'): void {
-  keys.dispatch(sendDraft(keys.state, key, { name, time }));
+export function send(keys: Keyboard, key: string, name = 'Ana', at = time): void {
+  keys.dispatch(sendDraft(keys.state, key, { name, time: at }));
   keys.dispatch({ effects: dropDraft.of(key) });
 }
 
-export function say(keys: Keyboard, key: string, text: string, name = 'Ana'): void {
+export function say(keys: Keyboard, key: string, text: string, name = 'Ana', at = time): void {
   write(keys, key, text);
-  send(keys, key, name);
+  send(keys, key, name, at);
 }
 
 export function resolve(keys: Keyboard, key: string): void {
