@@ -1,9 +1,15 @@
 import { escapeHtml } from '../../../../src/notes/markdown/html.ts';
-import { criticMarksOf, passageText } from '../../../../src/notes/markdown/note-comments.ts';
+import {
+  criticMarksOf,
+  partsOfComment,
+  passageText,
+  type CommentPart,
+} from '../../../../src/notes/markdown/note-comments.ts';
 import type { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
 import { threadsOf } from '../../../../src/notes/text/comment-threads.ts';
 import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
+import { completeAddress } from '../../../editor/syntax/addresses.ts';
 
 export interface CommentWords {
   readonly heading: string;
@@ -39,5 +45,10 @@ function paragraphOf({ signature, text }: NoteComment, words: CommentWords): str
   const atMs = Date.parse(signature?.time ?? '');
   const time = atMs > 0 ? ` <small>${escapeHtml(words.time(atMs))}</small>` : '';
   const head = signature === null ? '' : `<strong>${escapeHtml(signature.name)}</strong>${time}<br>`;
-  return `<p>${head}${escapeHtml(text).replaceAll('\n', '<br>')}</p>`;
+  return `<p>${head}${partsOfComment(text).map(htmlOf).join('')}</p>`;
+}
+
+function htmlOf({ text, isAddress }: CommentPart): string {
+  const html = escapeHtml(text).replaceAll('\n', '<br>');
+  return isAddress ? `<a href="${escapeHtml(completeAddress(text))}" rel="noreferrer">${html}</a>` : html;
 }
