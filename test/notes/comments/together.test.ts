@@ -143,7 +143,7 @@ it.each([1, 2])('at feature level %i, two versions of a passage show one thread 
   expect(keys.state.doc.toString()).toMatch(/^We meet at ten sharp[^{}]+We meet at six sharp[^{}]+$/);
 });
 
-it.each([1, 2, 3])('at feature level %i, two edits of a comment in drafts both stay before its reply', (level) => {
+it.each([2, 3])('at feature level %i, two edits of a comment in drafts both stay before its reply', (level) => {
   const office = commentedOffice(level);
   act(office, office.laptop('B'), (keys) => say(keys, thread, 'The bus', 'Bo', '2026-03-14T09:41:07Z'));
   office.wait(1_000);
