@@ -3,7 +3,7 @@
  * marks cannot run while it composes. They run before the word, with a sample letter, and after the word, with its real letters.
  */
 import { ChangeSet } from '@codemirror/state';
-import type { EditorState, Extension, TransactionSpec } from '@codemirror/state';
+import type { EditorState, Extension, Transaction, TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { setStyles, typingState } from './typing-state.ts';
 
@@ -39,14 +39,14 @@ export function endComposition(view: EditorView, text: string): void {
   const word = start.changes(composed);
   // The keyboards of phones also compose words that are already there.
   if (!word.apply(start.doc).eq(view.state.doc)) return;
-  const { state: wanted, changes } = typed(before, text);
+  const { state: wanted, changes, effects } = typed(before, text);
   const { styles } = wanted.field(typingState);
   const isSame = wanted.doc.eq(view.state.doc);
   if (isSame && styles.length === 0) return;
   view.dispatch({
     changes: isSame ? [] : room.compose(word).invert(before.doc).compose(changes),
     selection: wanted.selection,
-    effects: styles.length === 0 ? [] : setStyles.of(styles),
+    effects: [...(styles.length === 0 ? [] : [setStyles.of(styles)]), ...effects],
     // This event joins the word's step of undo.
     userEvent: 'input.type.compose',
     filter: false,
@@ -65,18 +65,19 @@ function roomForComposition(state: EditorState): TransactionSpec | null {
   return { changes: changes.compose(withoutLetter), selection: { anchor: head - 1 } };
 }
 
-/** Types a text letter by letter. An empty text deletes the selection. */
-function typed(before: EditorState, text: string): { state: EditorState; changes: ChangeSet } {
+/** Types a text letter by letter. An empty text deletes the selection. `effects`: those of the last letter. */
+function typed(before: EditorState, text: string): Pick<Transaction, 'state' | 'changes' | 'effects'> {
   let state = before;
   let changes = before.changes();
+  let effects: Transaction['effects'] = [];
   const keys = text === '' && !before.selection.main.empty ? [''] : Array.from(text);
   for (const letter of keys) {
     const userEvent = letter === '' ? 'delete.selection' : 'input.type';
     const transaction = state.update(state.replaceSelection(letter), { userEvent });
     changes = changes.compose(transaction.changes);
-    ({ state } = transaction);
+    ({ state, effects } = transaction);
   }
-  return { state, changes };
+  return { state, changes, effects };
 }
 
 /** These observers run before CodeMirror's own, which deletes a selection of several lines. */

@@ -24,6 +24,7 @@ import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { foldsTouching } from './folds.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
+import { typingState } from './typing-state.ts';
 
 export interface HiddenText extends SourceRange {
   readonly kind: 'fold' | 'address' | 'drawing' | 'file' | 'comment';
@@ -42,8 +43,16 @@ export function hiddenTextAt(state: EditorState, position: number): HiddenText[]
   return found;
 }
 
-export function isChosen({ selection: { main } }: EditorState, { kind, owner }: HiddenText): boolean {
+/**
+ * A person who has typed a space at the end of a formula is still writing it.
+ *
+ *     '$a‸$' " + b" → '$a + b‸$'
+ */
+export function isChosen(state: EditorState, { kind, owner }: HiddenText): boolean {
+  const { main } = state.selection;
   if (kind === 'fold') return contains(main, owner);
+  const isWritingOn = state.field(typingState, false)?.styles.includes('$') === true;
+  if (kind === 'drawing' && isWritingOn && /^ +$/.test(state.sliceDoc(owner.to, main.from))) return true;
   return (kind === 'address' || kind === 'drawing') && main.from <= owner.to && owner.from <= main.to;
 }
 

@@ -132,6 +132,13 @@ it.each([
   expect(Keyboard.at(before).press(`"${typed}"`).text).toBe(after);
 });
 
+it.each([
+  ['见‸', ['【', '【', '计划', '】', '】'], '见[[计划]]‸'],
+  ['见‸计划‸', ['【', '【'], '见[[‸计划‸]]'],
+])('in %j, an input method that commits %j gives %j', (before, words, after) => {
+  expect(Keyboard.at(before).press(...words.map((word) => `Compose:"${word}"`)).text).toBe(after);
+});
+
 it('a typed mark wraps a passage with a comment', () => {
   const keys = Keyboard.at(`a ‸b {==c${thread} d‸`).press('"**"');
   expect(keys.state.doc.toString()).toBe(`a **b {==c${thread} d**`);
