@@ -7,7 +7,7 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { EditorId, NoteId } from '../types.ts';
 import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
 
-type Place = Extract<Standing, { type: 'apart' }>;
+type ApartStanding = Extract<Standing, { type: 'apart' }>;
 
 const announceMs = 1_000;
 const silenceMs = 3_500;
@@ -21,7 +21,7 @@ export class Neighbourhood {
   readonly #inUse: NotesInUse;
   readonly #links = new Map<EditorId, DraftLink>();
   /** Null: this laptop has a leader, or has lost it only a moment ago. */
-  #place: Place | null = null;
+  #place: ApartStanding | null = null;
   #relay: EditorId | null = null;
   #announcedAtMs = 0;
   #comparedAtMs = 0;

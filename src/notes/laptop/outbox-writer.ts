@@ -13,7 +13,7 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteId } from '../types.ts';
 import type { FoundText, LocalHost, LocalWrite } from './host.ts';
 
-type Records = [key: string, value: Uint8Array | null][];
+type OutboxChanges = [key: string, value: Uint8Array | null][];
 
 /** The records of a draft in the outbox. */
 interface StoredDraft {
@@ -112,7 +112,7 @@ export class OutboxWriter {
   /** `prepare` may change a session for the last time before the write. */
   take(prepare: (session: NoteSession) => void): LocalWrite | null {
     if (this.#changed.size === 0 && this.#found.length === 0 && this.#others.size === 0) return null;
-    const records: Records = [];
+    const records: OutboxChanges = [];
     for (const [note, session] of this.#changed) {
       if (session !== null) prepare(session);
       this.#write(note, session, records);
@@ -131,7 +131,7 @@ export class OutboxWriter {
     this.#afterPresent = null;
   }
 
-  #write(note: NoteId, session: NoteSession | null, records: Records): void {
+  #write(note: NoteId, session: NoteSession | null, records: OutboxChanges): void {
     const keys = this.#keysOf(note);
     const put = (key: string, value: Uint8Array): void => {
       keys.add(key);

@@ -77,15 +77,15 @@ export function numbering(): (text: string) => string {
   };
 }
 
-interface Tail {
+interface ThreadTail {
   readonly first: CriticMark;
   readonly tail: CriticMark[];
   readonly comments: NoteComment[];
 }
 
 /** A comment continues the marks directly before it, unless both name different threads. A start stands alone. */
-function tailsOf(marks: readonly CriticMark[]): Tail[] {
-  const tails: Tail[] = [];
+function tailsOf(marks: readonly CriticMark[]): ThreadTail[] {
+  const tails: ThreadTail[] = [];
   for (const mark of marks) {
     const comments = mark.type === 'comment' ? [readComment(mark.source)] : [];
     const last = tails.at(-1);

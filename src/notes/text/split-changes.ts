@@ -3,7 +3,7 @@ import { ChangeSet } from '@codemirror/state';
 import { changesToJson } from './change-json.ts';
 import { wholePairsLength } from './unicode.ts';
 
-interface Place {
+interface TextReplacement {
   readonly from: number;
   readonly to: number;
   readonly insert: Text;
@@ -20,8 +20,8 @@ export function splitChanges(
 ): { readonly first: ChangeSet; readonly rest: ChangeSet | null } {
   // Each place needs up to two parts, itself and the unchanged text after it. One more part may come first.
   const maximumPlaces = Math.max(1, Math.floor((maximumParts - 1) / 2));
-  const first: Place[] = [];
-  const rest: Place[] = [];
+  const first: TextReplacement[] = [];
+  const rest: TextReplacement[] = [];
   let space = maximumInserted;
   let shift = 0; // from positions of the old text to positions after `first`
   changes.iterChanges((from, to, _fromB, _toB, insert) => {

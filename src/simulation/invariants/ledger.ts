@@ -1,7 +1,7 @@
 import { violated } from '../shared/violation.ts';
 import { ShadowLog } from './shadow-log.ts';
 import type { LogEntry, MemberId, Restored, SnapshotMetadata } from '../../raft/types.ts';
-import type { PlacedConfiguration } from './shadow-log.ts';
+import type { LoggedConfiguration } from './shadow-log.ts';
 
 /** The epoch in which each entry was first seen. All members share the entry objects, so an object identifies its entry. */
 type Origins = WeakMap<LogEntry, number>;
@@ -39,7 +39,7 @@ export class Ledger {
   }
 
   /** The latest committed configuration. */
-  get configuration(): PlacedConfiguration | null {
+  get configuration(): LoggedConfiguration | null {
     const entry = this.at(this.configurationIndexAt(this.commitIndex));
     return entry?.kind === 'configuration' ? entry : null;
   }

@@ -1,7 +1,7 @@
 import type { Configuration, LogEntry, Restored } from '../../raft/types.ts';
 
 /** A configuration and the index of its log entry. */
-export interface PlacedConfiguration {
+export interface LoggedConfiguration {
   readonly index: number;
   readonly configuration: Configuration;
 }
@@ -12,7 +12,7 @@ const emptyConfiguration: Configuration = { voters: [], learners: [], votersOutg
 export class ShadowLog {
   private firstIndex: number;
   private readonly entries: LogEntry[];
-  private configurations: PlacedConfiguration[];
+  private configurations: LoggedConfiguration[];
   private snapshot: { readonly index: number; readonly term: number };
 
   constructor({ entries, snapshot }: Restored) {
@@ -35,12 +35,12 @@ export class ShadowLog {
   }
 
   /** The configuration in force: the latest in the log. */
-  get configuration(): PlacedConfiguration {
+  get configuration(): LoggedConfiguration {
     return this.configurations[this.configurations.length - 1] ?? { index: 0, configuration: emptyConfiguration };
   }
 
   /** The configuration before the one in force, or null if it is no longer known. */
-  get previousConfiguration(): PlacedConfiguration | null {
+  get previousConfiguration(): LoggedConfiguration | null {
     return this.configurations[this.configurations.length - 2] ?? null;
   }
 
