@@ -1,10 +1,11 @@
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { icon, iconAddress, markdownIn, writeFolder } from '../member/support/folders.ts';
 import type { MemberProcess } from '../member/support/harness.ts';
 import { writeNote } from '../member/support/notes.ts';
+import { step, story } from '../story.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
@@ -43,7 +44,6 @@ const sameBytes = {
   'Empty.md': '',
 };
 
-/** Each test continues where the last one ended. */
 describe('notes as files', () => {
   const desktop = setUpDesktop();
   let ana: DesktopApp;
@@ -55,6 +55,12 @@ describe('notes as files', () => {
     await ana.join(bo, 'Ana');
     await ana.untilHere(2, 2);
     await ana.resize(1280, 800);
+  });
+
+  beforeEach(async () => {
+    for (const { note } of (await bo.call('notes.list', {})).notes) await bo.call('notes.delete', { note });
+    await bo.call('bin.empty', {});
+    await ana.get('note-item').first().waitFor({ state: 'detached' });
   });
 
   async function runCommand(label: string): Promise<void> {
@@ -69,77 +75,80 @@ describe('notes as files', () => {
     await ana.get('confirm-dialog').waitFor({ state: 'detached' });
   }
 
-  it('are imported with a report, and only once', async () => {
-    const others = {
-      'Places/Map.md': '![[map.png]] [[Lost]]',
-      'map.png': icon,
-      'Costs.csv': '',
-      'Old.md': Buffer.from('d6d0cec4', 'hex'),
-    };
-    await ana.chooseInDialogs(await writeFolder(desktop.file('Vault'), { ...sameBytes, ...others }));
-    await runCommand('Import a Markdown folder');
-    await ana.get('import-preview').getByText('Import 5 notes from Vault?').waitFor();
-    await checkScreen(ana, 'import-preview');
-    expect((await bo.call('notes.list', {})).notes).toEqual([]);
-    await ana.get('import-folder-tags').press('Space');
-    await ana.get('confirm-button').press('Enter');
-    const report = ana.get('import-report');
-    await report.getByText('Imported 5 notes and 1 image').waitFor();
-    await report.locator('summary', { hasText: 'Links to files' }).press('Enter');
-    await report.getByText('Places/Map.md → Lost').waitFor();
-    await checkScreen(ana, 'import-report');
-    await ana.page.keyboard.press('Escape');
+  it('come from a folder, and go out again in each format', story, async () => {
+    await step('are imported with a report, and only once', async () => {
+      const others = {
+        'Places/Map.md': '![[map.png]] [[Lost]]',
+        'map.png': icon,
+        'Costs.csv': '',
+        'Old.md': Buffer.from('d6d0cec4', 'hex'),
+      };
+      await ana.chooseInDialogs(await writeFolder(desktop.file('Vault'), { ...sameBytes, ...others }));
+      await runCommand('Import a Markdown folder');
+      await ana.get('import-preview').getByText('Import 5 notes from Vault?').waitFor();
+      await checkScreen(ana, 'import-preview');
+      expect((await bo.call('notes.list', {})).notes).toEqual([]);
+      await ana.get('import-folder-tags').press('Space');
+      await ana.get('confirm-button').press('Enter');
+      const report = ana.get('import-report');
+      await report.getByText('Imported 5 notes and 1 image').waitFor();
+      await report.locator('summary', { hasText: 'Links to files' }).press('Enter');
+      await report.getByText('Places/Map.md → Lost').waitFor();
+      await checkScreen(ana, 'import-report');
+      await ana.page.keyboard.press('Escape');
 
-    await ana.get('nav-settings').click();
-    await ana.get('import-folder').press('Enter');
-    await ana.get('confirm-button').press('Enter');
-    await report.getByText('5 notes were here already.').waitFor();
-    await ana.page.keyboard.press('Escape');
-  });
+      await ana.get('nav-settings').click();
+      await ana.get('import-folder').press('Enter');
+      await ana.get('confirm-button').press('Enter');
+      await report.getByText('5 notes were here already.').waitFor();
+      await ana.page.keyboard.press('Escape');
+    });
 
-  it('are exported with the same bytes, and with their images', async () => {
-    await ana.get('export-all').press('Enter');
-    await exportAs('markdown', '');
-    const converted = { 'Map.md': `![map](${iconAddress}) [[Lost]]`, 'Old.md': '中文' };
-    expect(await markdownIn(desktop.file('Studio'))).toEqual({ ...sameBytes, ...converted });
-    expect(icon.equals(await readFile(desktop.file(`Studio/${iconAddress}`)))).toBe(true);
-  });
+    await step('are exported with the same bytes, and with their images', async () => {
+      await ana.get('export-all').press('Enter');
+      await exportAs('markdown', '');
+      const converted = { 'Map.md': `![map](${iconAddress}) [[Lost]]`, 'Old.md': '中文' };
+      expect(await markdownIn(desktop.file('Studio'))).toEqual({ ...sameBytes, ...converted });
+      expect(icon.equals(await readFile(desktop.file(`Studio/${iconAddress}`)))).toBe(true);
+    });
 
-  it('show their front matter in the editor, but not in the list', async () => {
-    await ana.openNote('Offsite');
-    await ana.untilText(offsite);
-    expect(await ana.shownText()).toMatch(/^\ncreated: 2026-05-01 16:54\ntags:\n {2}- travel\n\n/);
-    expect(await ana.get('note-item').filter({ hasText: 'Offsite' }).textContent()).not.toContain('created');
-    await ana.get('menu-button').click();
-    await captureScreen(ana, 'front-matter');
-  });
+    await step('show their front matter in the editor, but not in the list', async () => {
+      await ana.openNote('Offsite');
+      await ana.untilText(offsite);
+      expect(await ana.shownText()).toMatch(/^\ncreated: 2026-05-01 16:54\ntags:\n {2}- travel\n\n/);
+      expect(await ana.get('note-item').filter({ hasText: 'Offsite' }).textContent()).not.toContain('created');
+      await ana.get('menu-button').click();
+      await captureScreen(ana, 'front-matter');
+    });
 
-  it('are exported one at a time', async () => {
-    await ana.get('export-note').press('Enter');
-    await ana.chooseInDialogs(desktop.file('missing/one.html'));
-    await ana.get('format-html').press('Space');
-    await ana.get('confirm-button').press('Enter');
-    await ana.page.getByText('Nothing could be saved there').waitFor();
-    await checkScreen(ana, 'export');
-    await exportAs('markdown', '');
-    expect(await markdownIn(desktop.file('Offsite in Lisbon'))).toEqual({ 'Offsite in Lisbon.md': offsite });
-  });
+    await step('are exported one at a time', async () => {
+      await ana.get('export-note').press('Enter');
+      await ana.chooseInDialogs(desktop.file('missing/one.html'));
+      await ana.get('format-html').press('Space');
+      await ana.get('confirm-button').press('Enter');
+      await ana.page.getByText('Nothing could be saved there').waitFor();
+      await checkScreen(ana, 'export');
+      await exportAs('markdown', '');
+      expect(await markdownIn(desktop.file('Offsite in Lisbon'))).toEqual({ 'Offsite in Lisbon.md': offsite });
+    });
 
-  it('are exported as one web page or PDF with images', async () => {
-    for (const format of ['html', 'pdf']) {
-      await runCommand('Export all notes');
-      await exportAs(format, `all.${format}`);
-      await copyFile(desktop.file(`all.${format}`), join(import.meta.dirname, `../../test-results/export.${format}`));
-    }
-    const html = await readFile(desktop.file('all.html'), 'utf8');
-    expect(html).toContain(`<img src="data:image/png;base64,${icon.toString('base64')}"`);
-    expect(html).toContain("default-src 'none'");
-    const pdf = await readFile(desktop.file('all.pdf'), 'latin1');
-    expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(6);
-    expect(pdf).toContain(`/Width ${icon.readUInt32BE(16)}`);
+    await step('are exported as one web page or PDF with images', async () => {
+      for (const format of ['html', 'pdf']) {
+        await runCommand('Export all notes');
+        await exportAs(format, `all.${format}`);
+        await copyFile(desktop.file(`all.${format}`), join(import.meta.dirname, `../../test-results/export.${format}`));
+      }
+      const html = await readFile(desktop.file('all.html'), 'utf8');
+      expect(html).toContain(`<img src="data:image/png;base64,${icon.toString('base64')}"`);
+      expect(html).toContain("default-src 'none'");
+      const pdf = await readFile(desktop.file('all.pdf'), 'latin1');
+      expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(6);
+      expect(pdf).toContain(`/Width ${icon.readUInt32BE(16)}`);
+    });
   });
 
   it('run no code and load nothing, even if hostile HTML reaches the shell', async () => {
+    await writeFile(desktop.file('private.png'), icon);
     let connections = 0;
     const server = createServer((socket) => {
       connections += 1;
@@ -150,7 +159,7 @@ describe('notes as files', () => {
     const remote = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
     const html = `<title>safe</title><script>document.title = 'attacked'; document.write('x'.link('https://attacked.example'))</script>
       <style>@import url(${remote})</style>
-      <img src="${remote}"><img src="attachments/../identity.key"><img src="file://${desktop.file('Vault/map.png')}">`;
+      <img src="${remote}"><img src="attachments/../identity.key"><img src="file://${desktop.file('private.png')}">`;
     for (const format of ['html', 'pdf']) {
       await ana.chooseInDialogs(desktop.file(`hostile.${format}`));
       await ana.page.evaluate(`window.raftpad.savePage(${JSON.stringify({ format, name: '', html })})`);
@@ -170,6 +179,8 @@ describe('notes as files', () => {
   });
 
   it('are mirrored, except for files that someone changed', async () => {
+    await bo.call('notes.import', { path: await writeFolder(desktop.file('Originals'), sameBytes) });
+    await ana.get('note-item').nth(2).waitFor();
     const folder = await writeFolder(desktop.file('Mirror'), {});
     await ana.chooseInDialogs(folder);
     await runCommand('Mirror the notes');
@@ -195,8 +206,14 @@ describe('notes as files', () => {
     expect(await markdownIn(folder)).toMatchObject({ 'From Bo.md': 'mine' });
   });
 
-  // Last, because the hidden window stays, and `resize` would find it.
   it('are printed with Ctrl+P', async () => {
+    await writeNote(bo, 'Offsite in Lisbon', offsite);
+    // The hidden window of the page stays, and `resize` would find it.
+    onTestFinished(() =>
+      ana.electron.evaluate(({ BrowserWindow }) => {
+        for (const each of BrowserWindow.getAllWindows()) if (!each.isVisible()) each.destroy();
+      }),
+    );
     const printer = await ana.electron.evaluateHandle(({ app }) => ({
       title: new Promise<string>((resolve) => {
         app.once('web-contents-created', (_event, page) => {

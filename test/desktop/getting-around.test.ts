@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
 import { expectAccessible } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
@@ -8,7 +8,6 @@ const filler = (word: string): string => Array.from({ length: 40 }, (_, n) => `$
 const handbook = `# Arrival\n\n${filler('Road')}\n\n## Food\n\n${filler('Meal')}\n\nSee [[Minutes]].\n\n# Leaving\n\n${filler('Bag')}`;
 const minutes = '# Decisions\n\n* We __meet__ at ten\n* [ ] Book the _boat_';
 
-/** Each test continues where the last one ended. */
 describe('a writer who gets around', () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;
@@ -21,8 +20,11 @@ describe('a writer who gets around', () => {
     await write('Minutes', minutes);
     await Promise.all(Array.from({ length: 120 }, (_, n) => member.call('notes.create', { title: `Day ${n}` })));
     await write('Handbook', handbook);
+  });
+  beforeEach(async () => {
     await app.openNote('Handbook');
     await app.untilText(handbook);
+    await app.get('editor').press('ControlOrMeta+Home');
   });
   afterAll(() => member.close());
 
@@ -67,6 +69,9 @@ describe('a writer who gets around', () => {
   });
 
   it('follows a link, sees the note in the list, and goes back and forward', async () => {
+    await press('ControlOrMeta+f');
+    await app.page.keyboard.type('meal 39');
+    await press('Enter', 'Escape');
     await app.page.locator('.cm-note-link').hover();
     const room = await roomBelow(line('Meal 39'));
     await app.page.locator('.cm-note-link').click();
@@ -80,6 +85,9 @@ describe('a writer who gets around', () => {
   });
 
   it('copies formatted text for other programs, and the exact Markdown for Raftpad', async () => {
+    await write('Original', minutes);
+    await app.openNote('Original');
+    await app.untilText(minutes);
     await app.page.evaluate(
       `addEventListener('copy', (event) => (window.html = event.clipboardData.getData('text/html')))`,
     );
@@ -94,25 +102,28 @@ describe('a writer who gets around', () => {
   });
 
   it('has room below the cursor while writing', async () => {
+    await app.createNote('Room');
+    await focused('editor');
     await app.page.keyboard.insertText(`\n\n${filler('Line')}`);
     await app.page.keyboard.type('!');
     await expect.poll(() => roomBelow(line('Line 39!'))).toBeGreaterThan(60);
   });
 
   it('pins and renames another note with its context menu', async () => {
-    const item = app.get('note-item').filter({ hasText: 'Handbook' });
+    await write('Manual', 'text');
+    const item = app.get('note-item').filter({ hasText: 'Manual' });
     await item.click({ button: 'right' });
     await expectAccessible(app, 'context menu');
     await app.get('context-menu').getByText('Pin for everyone').click();
     await app.get('sidebar').getByText('Pinned').waitFor();
-    expect(await app.get('note-title').inputValue()).toBe('Copy');
+    expect(await app.get('note-title').inputValue()).toBe('Handbook');
     await item.press('Shift+F10');
     await press('Enter');
     await focused('note-title');
     await app.page.keyboard.type('Rules');
     await press('Enter');
     await expect.poll(titles).toContain('Rules');
-    expect(await titles()).not.toContain('Handbook');
+    expect(await titles()).not.toContain('Manual');
   });
 
   it('leaves no empty new note behind, but one with half a title', async () => {
@@ -122,7 +133,7 @@ describe('a writer who gets around', () => {
     await press('ControlOrMeta+n');
     await app.get('note-item').filter({ hasText: 'Ide' }).waitFor();
     await expect.poll(() => app.get('note-title').inputValue()).toBe('Untitled note');
-    await app.openNote('Rules');
+    await app.openNote('Handbook');
     await expect.poll(titles).not.toContain('Untitled note');
     expect(await titles()).toContain('Ide');
   });
@@ -141,14 +152,16 @@ describe('a writer who gets around', () => {
   });
 
   it('does not confirm a deletion with Enter', async () => {
+    const { note } = await member.call('notes.create', { title: 'Old' });
+    await member.call('notes.delete', { note });
     await app.get('nav-bin').click();
     await app.get('empty-bin').click();
     await focused('cancel-button');
+    await press('Escape');
+    await app.get('confirm-dialog').waitFor({ state: 'detached' });
   });
 
   it('returns to the text with Escape from each page', async () => {
-    await press('Escape');
-    await app.get('confirm-dialog').waitFor({ state: 'detached' });
     for (const page of ['nav-people', 'nav-bin', 'nav-cluster', 'nav-settings']) {
       await app.get(page).click();
       await app.get('editor').waitFor({ state: 'detached' });

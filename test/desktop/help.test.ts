@@ -1,9 +1,8 @@
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
-/** Each test continues where the last one ended. */
 describe('the commands and the help', () => {
   const desktop = setUpDesktop();
   const text = 'Check the settings of the stove';
@@ -14,6 +13,13 @@ describe('the commands and the help', () => {
     await app.createCluster('Team', 'Ana');
     await app.createNote('Minutes');
     await app.type(text);
+  });
+
+  beforeEach(async () => {
+    await app.page.keyboard.press('Escape');
+    await app.get('help').waitFor({ state: 'detached' });
+    await app.openNote('Minutes');
+    await app.type('');
   });
 
   it('show the shortcuts over the editor, and return to the unchanged text', async () => {
@@ -33,14 +39,15 @@ describe('the commands and the help', () => {
     await checkScreen(app, 'guide');
   });
 
-  it('open the settings with their key', async () => {
+  it('open the settings with their key, and close the help', async () => {
+    await app.page.keyboard.press('ControlOrMeta+/');
+    await app.get('help').waitFor();
     await app.page.keyboard.press('ControlOrMeta+,');
     await app.get('show-help').waitFor();
     expect(await app.get('help').count()).toBe(0);
   });
 
   it.each(['settings', 'prefer'])('run the command that “%s” names in the palette', async (words) => {
-    await app.openNote('Minutes');
     await app.page.keyboard.press('ControlOrMeta+k');
     await app.page.keyboard.type(words);
     await app.page.keyboard.press('Enter');

@@ -11,16 +11,15 @@ let member: ControlClient;
 beforeAll(async () => {
   app = await desktop.start('Hostile', '--no-mdns');
   await app.createCluster('Team', 'Ana');
-  await app.createNote('Sample');
   member = await app.connectToMember();
 });
 afterAll(() => member.close());
 
 it(`${hostileSamples.length} hostile texts run no code, load nothing and do not freeze the window`, async () => {
+  const { note } = await member.call('notes.create', { title: 'Sample' });
+  await app.openNote('Sample');
   const requests: string[] = [];
   app.page.on('request', (request) => requests.push(request.url()));
-  const [line] = (await member.call('notes.list', {})).notes;
-  const { note } = line!;
   let length = 0;
   let slowestMs = 0;
   for (const [index, sample] of hostileSamples.entries()) {
