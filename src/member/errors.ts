@@ -47,6 +47,12 @@ export const busyError = (): ApiError =>
     'Another change of the members or the leader was in progress the whole time. Nothing was changed. Try again.',
   );
 
+export const observerError = (): ApiError =>
+  new ApiError(
+    'refused',
+    'This laptop is a guest without a vote, so it cannot decide this. Nothing was changed. Ask a member with a vote.',
+  );
+
 export const divergedError = (): ApiError =>
   new ApiError(
     'diverged',

@@ -1,4 +1,5 @@
 import type { Events, EventTopic } from '../api/contract.ts';
+import type { InviteKind } from '../network/types.ts';
 import { asMemberId } from '../raft/types.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
@@ -18,6 +19,10 @@ const defaultInviteMs = 3_600_000;
 export function handlersFor(member: Member): Handlers {
   const { lifecycle } = member;
   const soundParts = (): ClusterParts => lifecycle.requireNotes().parts;
+  const invitations = (): ClusterParts['invitations'] => {
+    lifecycle.requireFullMember();
+    return soundParts().invitations;
+  };
   const closeNote = (note: string): void => lifecycle.cluster?.parts.documents.close(note);
   const readIfLinearizable = async (linearizable: boolean | undefined, timeoutMs = defaultTimeoutMs): Promise<void> => {
     if (linearizable === true) await soundParts().consensus.read(timeoutMs);
@@ -46,7 +51,7 @@ export function handlersFor(member: Member): Handlers {
       return {};
     },
     setVotes: async ({ votes, timeoutMs = defaultTimeoutMs }) => {
-      await setVotes(lifecycle.requireCluster().parts, votes, timeoutMs);
+      await setVotes(lifecycle.requireFullMember().parts, votes, timeoutMs);
       return {};
     },
     nearby: () => member.nearby(),
@@ -74,14 +79,13 @@ export function handlersFor(member: Member): Handlers {
       lifecycle.joining.cancel();
       return {};
     },
-    createInvite: ({ expiresInMs = defaultInviteMs, room = false, timeoutMs = defaultTimeoutMs }) =>
-      soundParts().invitations.create(expiresInMs, timeoutMs, room),
+    createInvite: ({ expiresInMs = defaultInviteMs, room = false, guestsVote = true, timeoutMs = defaultTimeoutMs }) =>
+      invitations().create(expiresInMs, timeoutMs, inviteKind(room, guestsVote)),
     revokeInvite: async ({ invite, timeoutMs = defaultTimeoutMs }) => {
-      await soundParts().invitations.revoke(invite, timeoutMs);
+      await invitations().revoke(invite, timeoutMs);
       return {};
     },
-    removeGuests: ({ invite, timeoutMs = defaultTimeoutMs }) =>
-      soundParts().invitations.removeGuests(invite, timeoutMs),
+    removeGuests: ({ invite, timeoutMs = defaultTimeoutMs }) => invitations().removeGuests(invite, timeoutMs),
     readInvite: ({ link }) => lifecycle.joining.readInvite(link),
     joinByInvite: async ({ link, name }) => {
       await lifecycle.joining.byInvite(link, name);
@@ -90,19 +94,19 @@ export function handlersFor(member: Member): Handlers {
     approve: async ({ members, codes = {}, timeoutMs = defaultTimeoutMs }) => ({
       approved: [
         ...(await lifecycle
-          .requireCluster()
+          .requireFullMember()
           .parts.admissions.approvals.approve(members.map(asMemberId), timeoutMs, codes)),
       ],
     }),
     refuse: async ({ member: peer, timeoutMs = defaultTimeoutMs }) => {
-      await lifecycle.requireCluster().parts.admissions.approvals.refuse(asMemberId(peer), timeoutMs);
+      await lifecycle.requireFullMember().parts.admissions.approvals.refuse(asMemberId(peer), timeoutMs);
       return {};
     },
     leave: async ({ force = false, timeoutMs = defaultTimeoutMs }) => ({
       keptIn: await lifecycle.leaving.leave(force, timeoutMs),
     }),
     remove: async ({ members, timeoutMs = defaultTimeoutMs }) => {
-      const cluster = lifecycle.requireCluster();
+      const cluster = lifecycle.requireFullMember();
       for (const peer of members) requireMember(cluster, peer);
       if (members.includes(member.self)) {
         throw new ApiError('refused', 'This laptop cannot remove itself. Leave the cluster instead.');
@@ -111,7 +115,7 @@ export function handlersFor(member: Member): Handlers {
       return {};
     },
     handOver: async ({ to, timeoutMs = defaultTimeoutMs }) => {
-      const cluster = lifecycle.requireCluster();
+      const cluster = lifecycle.requireFullMember();
       if (to !== undefined) requireMember(cluster, to);
       return {
         leader: await cluster.parts.consensus.transferLeadership(to === undefined ? null : asMemberId(to), timeoutMs),
@@ -352,6 +356,12 @@ function presenceFor({ lifecycle }: Member, client: Client): Events['presence'] 
   return {
     people: cluster?.parts.divergence.hasDiverged === false ? cluster.parts.presence.people(client.openNotes) : [],
   };
+}
+
+function inviteKind(room: boolean, guestsVote: boolean): InviteKind {
+  if (guestsVote) return room ? { isForRoom: true } : {};
+  if (!room) throw new ApiError('invalid-request', 'Only an invite for a room has guests. Set `room` to true.');
+  return { isForRoom: true, isForObservers: true };
 }
 
 function requireMember(cluster: Cluster, peer: string): void {

@@ -144,9 +144,9 @@ export class Member {
     this.#fileWork = new FileWork(events);
     this.#lastSeen = new LastSeen(clock, directory);
     const files = { directory, record, lifecycle, keptCopies: this.keptCopies, work: this.#fileWork };
-    this.backups = new Backups(files);
     this.folders = new MarkdownFolders(files);
     this.foundTexts = new FoundTexts({ clock, texts: foundTextStore, directory, events, lifecycle });
+    this.backups = new Backups({ ...files, foundTexts: this.foundTexts });
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
     this.unplugging = new Unplugging(clock, network, events);
     this.traceWatches = new TraceWatches({ network, cluster: () => lifecycle.cluster });

@@ -57,6 +57,7 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
         memberCount: Math.max(1, cluster.members().length),
         featureLevel: cluster.parts.notes.featureLevel,
         ...cluster.parts.recovery.claim(),
+        ...(cluster.isObserver() ? { isObserver: true } : {}),
         people: cluster.people().slice(0, networkLimits.shownPeople),
       },
     };

@@ -62,6 +62,8 @@ export interface HelloInfo {
     readonly recovery?: ClusterRecovery | undefined;
     /** Up to `networkLimits.shownPeople` members. `color`: see `MemberColors`. Absent: not known yet. */
     readonly people?: readonly { readonly name: string; readonly color?: number }[] | undefined;
+    /** The sender admits nobody, so a newcomer should ask another member. */
+    readonly isObserver?: true;
   } | null;
 }
 /** The start of an epoch: one laptop continued the cluster without a majority. */
@@ -104,6 +106,8 @@ export interface SignedAdmission {
   readonly approver: MemberId;
   /** The log entry that admitted the member. */
   readonly index: LogIndex;
+  /** The member was admitted as an observer, so its own signatures prove nothing. */
+  readonly isObserver?: true;
   /** 64 bytes, Ed25519. */
   readonly signature: Uint8Array;
 }
@@ -136,6 +140,8 @@ export type PeerFrame =
       readonly type: 'membership';
       readonly configurationIndex: LogIndex;
       readonly members: readonly KnownMember[];
+      /** Those of `members` that never vote. Absent: none. */
+      readonly observers?: readonly MemberId[];
       /** Later members, as other members named them to the sender. Absent: the sender runs release 38f6b2b or an earlier one. */
       readonly newcomers?: readonly Pick<KnownMember, 'member' | 'name'>[];
     }
@@ -245,8 +251,16 @@ export interface InviteAge {
   readonly ageMs: number;
 }
 
+/** Without these fields, an invite admits one laptop. */
+export interface InviteKind {
+  /** The invite admits several laptops, its guests. */
+  readonly isForRoom?: true;
+  /** These guests never vote. */
+  readonly isForObservers?: true;
+}
+
 /** Everything in an invite link. The names are not verified. */
-export interface Invitation {
+export interface Invitation extends InviteKind {
   /** 32 hexadecimal digits. */
   readonly clusterId: string;
   readonly clusterName: string;
@@ -254,8 +268,6 @@ export interface Invitation {
   readonly inviter: KnownMember;
   /** Other members, to ask while the inviter is away. */
   readonly others: readonly KnownMember[];
-  /** The invite admits several laptops. */
-  readonly isForRoom?: true;
   /** Only in links of the first release. */
   readonly expiresAtMs?: number;
 }

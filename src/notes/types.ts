@@ -193,6 +193,7 @@ export type NoEffectReason =
   | 'bad-color'
   | 'bad-level' // not above the current feature level, or not supported by every member
   | 'not-a-member' // the member to be introduced
+  | 'observer' // the sender may not change invites or the records of the cluster
   | 'bad-change' // wrong length, not a change set
   | 'bad-base' // an unknown version, or one before the last edit of this editor
   | 'base-too-old' // older than the kept history, or too much work to rebase

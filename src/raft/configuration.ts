@@ -32,6 +32,15 @@ export function isMember(configuration: Configuration, member: MemberId): boolea
   return isVoter(configuration, member) || configuration.learners.includes(member);
 }
 
+export function isObserver({ observers = [] }: Configuration, member: MemberId): boolean {
+  return observers.includes(member);
+}
+
+/** Returns the learners that the leader may promote by itself. */
+export function promotableLearners({ learners, demoted, observers = [] }: Configuration): readonly MemberId[] {
+  return learners.filter((learner) => !demoted.includes(learner) && !observers.includes(learner));
+}
+
 /** Returns all current voters, each once. */
 export function votersOf({ voters, votersOutgoing }: Configuration): readonly MemberId[] {
   return votersOutgoing.length === 0 ? voters : [...new Set([...voters, ...votersOutgoing])];
@@ -42,13 +51,19 @@ export function membersOf(configuration: Configuration): readonly MemberId[] {
   return [...new Set([...votersOf(configuration), ...configuration.learners])];
 }
 
+/** Returns the members that have a vote or can get one. */
+export function fullMembersOf(configuration: Configuration): readonly MemberId[] {
+  return membersOf(configuration).filter((member) => !isObserver(configuration, member));
+}
+
 /**
  * Returns how many voters the rule `keep` can do without; negative: how many it lacks. Every majority of the members
- * contains a majority of the voters if all of an odd number vote, or all but one of an even number. Members that a person
- * demoted do not count.
+ * contains a majority of the voters if all of an odd number vote, or all but one of an even number. Observers, and members
+ * that a person demoted, do not count.
  */
-export function spareVotes({ voters, learners, demoted }: Configuration): number {
-  const members = voters.length + learners.length - demoted.length;
+export function spareVotes(configuration: Configuration): number {
+  const { voters } = configuration;
+  const members = voters.length + promotableLearners(configuration).length;
   return voters.length - (members % 2 === 0 ? members - 1 : members);
 }
 
@@ -64,7 +79,7 @@ export function hasEffect(configuration: Configuration, change: ConfigurationCha
     case 'promote':
       return !configuration.voters.includes(member);
     case 'demote':
-      return !configuration.demoted.includes(member);
+      return !configuration.demoted.includes(member) && !isObserver(configuration, member);
     case 'remove':
       return isMember(configuration, member);
     case 'set-votes':
@@ -114,16 +129,32 @@ export function changesOnLeavingJoint(
   ];
 }
 
+/** Leaves an empty list out, so that equal configurations have the same fields. */
+export function withObservers(configuration: Configuration, observers: readonly MemberId[]): Configuration {
+  const { voters, learners, votersOutgoing, demoted, votes } = configuration;
+  return {
+    voters,
+    learners,
+    votersOutgoing,
+    demoted,
+    ...(observers.length === 0 ? {} : { observers }),
+    ...(votes === undefined ? {} : { votes }),
+  };
+}
+
 function applyChange(configuration: Configuration, change: ConfigurationChange): Configuration {
   const { member } = change;
-  const { voters, learners, demoted } = configuration;
+  const { voters, learners, demoted, observers = [] } = configuration;
   const without = (members: readonly MemberId[]): MemberId[] => members.filter((other) => other !== member);
   switch (change.type) {
     case 'create':
     case 'recover':
       return configurationOfOne(member, configuration.votes);
     case 'add-learner':
-      return { ...configuration, learners: [...without(learners), member] };
+      return {
+        ...withObservers(configuration, change.isObserver ? [...observers, member] : observers),
+        learners: [...without(learners), member],
+      };
     case 'promote':
       invariant(learners.includes(member), 'only a learner is promoted');
       return { ...configuration, voters: [...voters, member], learners: without(learners), demoted: without(demoted) };
@@ -136,7 +167,7 @@ function applyChange(configuration: Configuration, change: ConfigurationChange):
       };
     case 'remove':
       return {
-        ...configuration,
+        ...withObservers(configuration, without(observers)),
         voters: without(voters),
         learners: without(learners),
         demoted: without(demoted),

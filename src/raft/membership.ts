@@ -4,8 +4,10 @@ import {
   hasEffect,
   isJoint,
   isMember,
+  isObserver,
   isVoter,
   membersOf,
+  promotableLearners,
   spareVotes,
   withoutOldVoters,
 } from './configuration.ts';
@@ -154,12 +156,10 @@ export function leaveJointConfiguration(core: Core): void {
 export function promoteCaughtUpLearners(core: Core): void {
   const { role } = core;
   if (role.type !== 'leader') return;
-  const { learners, demoted } = core.log.configuration;
   const ready: MemberId[] = [];
-  for (const learner of learners) {
+  for (const learner of promotableLearners(core.log.configuration)) {
     const progress = role.peers.get(learner);
     if (progress === undefined || progress.heardAtMs === null || progress.isResting) continue;
-    if (demoted.includes(learner)) continue;
     if (progress.matchIndex < progress.catchUp.targetIndex) continue;
     const { electionTimeoutMs } = core.timing;
     const caughtUp = core.nowMs - progress.catchUp.startedAtMs < electionTimeoutMs;
@@ -193,6 +193,7 @@ function proposeChanges(
   requester: Requester,
 ): ChangeOutcome | null {
   const { configuration } = core.log;
+  if (!mayRequest(configuration, requester.from, changes)) return { type: 'refused', reason: 'observer' };
   const reason = changeBlockedBy(core, leader) ?? invalidRequest(core, leader, changes);
   if (reason !== null) return { type: 'refused', reason };
   const effective = changes.filter((change) => hasEffect(configuration, change));
@@ -205,6 +206,11 @@ function proposeChanges(
   appendConfiguration(core, leader, after, effective, requester.from);
   leader.changes.set(core.log.configurationIndex, requester);
   return null;
+}
+
+/** An observer may only leave. */
+function mayRequest(configuration: Configuration, from: MemberId, changes: readonly ConfigurationChange[]): boolean {
+  return !isObserver(configuration, from) || changes.every(({ type, member }) => type === 'remove' && member === from);
 }
 
 /**
@@ -245,7 +251,7 @@ function invalidRequest(
   core: Core,
   leader: Leader,
   changes: readonly ConfigurationChange[],
-): 'contradictory' | 'not-a-member' | 'learner-behind' | null {
+): 'contradictory' | 'not-a-member' | 'observer' | 'learner-behind' | null {
   const { configuration } = core.log;
   if (changes.length === 0 || new Set(changes.map(({ member }) => member)).size < changes.length) {
     return 'contradictory';
@@ -253,6 +259,7 @@ function invalidRequest(
   for (const { type, member } of changes) {
     if (type !== 'promote' && type !== 'demote') continue;
     if (!isMember(configuration, member)) return 'not-a-member';
+    if (type === 'promote' && isObserver(configuration, member)) return 'observer';
     if (type === 'promote' && !configuration.voters.includes(member) && isBehind(core, leader, member)) {
       return 'learner-behind';
     }

@@ -1,4 +1,4 @@
-import { isMember } from './configuration.ts';
+import { isMember, isObserver } from './configuration.ts';
 import { leaderOf, newWireRequest } from './core.ts';
 import { isPresent, silentForMs } from './peer-contact.ts';
 import { asLogIndex } from './types.ts';
@@ -34,6 +34,8 @@ export function receiveTransferRequest(core: Core, from: MemberId, message: Mess
   const { request, to } = message;
   if (core.role.type !== 'leader') {
     respond(core, from, request, { type: 'refused', reason: 'not-leader' });
+  } else if (isObserver(core.log.configuration, from)) {
+    respond(core, from, request, { type: 'refused', reason: 'observer' });
   } else if (isMember(core.log.configuration, from)) {
     const outcome = beginTransfer(core, core.role, to, { from, request });
     if (outcome !== null) respond(core, from, request, outcome);

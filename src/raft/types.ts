@@ -61,6 +61,8 @@ export interface Configuration {
   readonly votersOutgoing: readonly MemberId[];
   /** The learners that a person demoted. The leader does not promote them again by itself. */
   readonly demoted: readonly MemberId[];
+  /** The learners that never get a vote, and change nothing about the other members. Absent: there are none. */
+  readonly observers?: readonly MemberId[];
   /** Absent: nobody has chosen a rule, and `shrink` applies. */
   readonly votes?: VoteRule;
 }
@@ -74,12 +76,12 @@ export type VoteRule = 'keep' | 'shrink';
 
 /**
  * One part of a membership change (dissertation §4.1). A new member starts as a learner, and the leader promotes it once
- * it has caught up. `create` and `recover` start a cluster and cannot be requested.
+ * it has caught up, unless it is an observer. `create` and `recover` start a cluster and cannot be requested.
  */
 export type ConfigurationChange =
   | { readonly type: 'create'; readonly member: MemberId }
   | { readonly type: 'recover'; readonly member: MemberId }
-  | { readonly type: 'add-learner'; readonly member: MemberId }
+  | { readonly type: 'add-learner'; readonly member: MemberId; readonly isObserver?: true }
   | { readonly type: 'promote'; readonly member: MemberId }
   | { readonly type: 'demote'; readonly member: MemberId; readonly because?: DemotionCause }
   | { readonly type: 'remove'; readonly member: MemberId }
@@ -220,6 +222,7 @@ export type ChangeOutcome =
         | 'not-a-member' // the member to promote or demote is not in the configuration
         | 'contradictory' // the request is empty or names a member twice
         | 'too-many-members'
+        | 'observer' // an observer asked for more than its own removal, or would get a vote
         | 'leadership-lost'; // the change may still happen: check the configuration of the next leader
     };
 
@@ -232,6 +235,7 @@ export type TransferOutcome =
       readonly reason:
         | 'not-leader'
         | 'not-a-voter' // the target has no vote, or lost it
+        | 'observer' // an observer asked
         | 'no-voter-present' // no target was named, and no other voter answers
         | 'target-behind' // the target did not catch up within an election timeout
         | 'target-unreachable' // the connection closed, or the target was silent for an election timeout

@@ -3,7 +3,7 @@ import { limits } from './limits.ts';
 import { mayBeRequested } from './membership.ts';
 import { numberInSession } from './sessions.ts';
 import { isCount } from './types.ts';
-import type { Configuration, LogEntry, Message, MessageOf, Sequence, SnapshotMetadata } from './types.ts';
+import type { Configuration, LogEntry, MemberId, Message, MessageOf, Sequence, SnapshotMetadata } from './types.ts';
 
 /**
  * Finds defects in a single message that no correct member causes. A message with a defect is ignored and reported,
@@ -98,7 +98,8 @@ function entryDefect(entry: LogEntry): string | null {
   }
 }
 
-function configurationDefect({ voters, learners, votersOutgoing, demoted }: Configuration): string | null {
+function configurationDefect(configuration: Configuration): string | null {
+  const { voters, learners, votersOutgoing, demoted, observers = [] } = configuration;
   const members = [...voters, ...learners];
   if (voters.length === 0) return 'a configuration without voters';
   if (members.length + votersOutgoing.length > 2 * limits.configurationMembers) {
@@ -106,6 +107,8 @@ function configurationDefect({ voters, learners, votersOutgoing, demoted }: Conf
   }
   const namesOnce = (names: readonly string[]): boolean => new Set(names).size === names.length && !names.includes('');
   if (!namesOnce(members) || !namesOnce(votersOutgoing)) return 'a configuration with a repeated or empty member ID';
+  const staysLearner = (member: MemberId): boolean => learners.includes(member) && !votersOutgoing.includes(member);
+  if (!namesOnce(observers) || !observers.every(staysLearner)) return 'an observer that is no learner';
   return demoted.every((member) => learners.includes(member)) ? null : 'a demoted member that is no learner';
 }
 

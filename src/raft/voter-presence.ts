@@ -1,5 +1,5 @@
 import { appendAccepted } from './append.ts';
-import { applyChanges, isVoter, spareVotes, votersOf } from './configuration.ts';
+import { applyChanges, isVoter, promotableLearners, spareVotes, votersOf } from './configuration.ts';
 import { appendConfiguration, changeBlockedBy } from './membership.ts';
 import { isPresent, silentForMs } from './peer-contact.ts';
 import { startRound } from './replication.ts';
@@ -92,11 +92,11 @@ function changesToKeep(core: Core, role: Leader): ConfigurationChange[] {
   role.presenceRound = null;
   if (changeBlockedBy(core, role) !== null) return [];
   const { configuration } = core.log;
-  const { voters, learners, demoted } = configuration;
+  const { voters } = configuration;
   const spare = spareVotes(configuration);
   if (spare >= 0) return demotions(leavingVoters(core, role)).slice(0, spare);
   const lacking = -spare;
-  const absent = learners.filter((learner) => !demoted.includes(learner) && isAbsent(core, role, learner));
+  const absent = promotableLearners(configuration).filter((learner) => isAbsent(core, role, learner));
   const present = voters.filter((voter) => voter === core.self || isPresent(core, role, voter));
   if (absent.length < lacking || 2 * present.length <= voters.length + lacking) return [];
   return absent.slice(0, lacking).map((member) => ({ type: 'promote', member }));

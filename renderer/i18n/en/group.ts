@@ -104,6 +104,8 @@ export const groupEn = {
           return `${list(names)} goes on without the majority that was lost`;
         case 'add-learner':
           return verb(names, 'comes in, without a vote at first', 'come in, without votes at first');
+        case 'add-observer':
+          return verb(names, 'comes in as a guest without a vote', 'come in as guests without a vote');
         case 'promote':
           return verb(names, 'has caught up and votes', 'have caught up and vote');
         case 'demote':
@@ -206,7 +208,7 @@ export const groupEn = {
 
   readOnly: {
     title: (group: string): string => `${group} is damaged on this laptop`,
-    meanwhile: 'No other laptop has these notes. Start again with everything that is still readable.',
+    meanwhile: 'No other laptop can repair these notes. Start again with everything that is still readable.',
     allRead: 'All notes could be read.',
     someMissing: 'Some changes could not be read.',
     startAnew: 'Start again with these notes…',

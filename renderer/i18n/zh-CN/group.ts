@@ -86,6 +86,8 @@ export const groupZhCN: typeof groupEn = {
           return `原来的法定多数已失去，${list(names)}继续运行`;
         case 'add-learner':
           return `${list(names)}加入，暂无投票权`;
+        case 'add-observer':
+          return `${list(names)}以访客身份加入，没有投票权`;
         case 'promote':
           return `${list(names)}已追上进度，成为投票者`;
         case 'keep-votes':
@@ -171,7 +173,7 @@ export const groupZhCN: typeof groupEn = {
 
   readOnly: {
     title: (group) => `这台电脑上的${group}已损坏`,
-    meanwhile: '其他电脑都没有这些笔记。请用还能读出的内容重新开始。',
+    meanwhile: '其他电脑都无法修复这些笔记。请用还能读出的内容重新开始。',
     allRead: '所有笔记都能读出。',
     someMissing: '有些修改无法读出。',
     startAnew: '用这些笔记重新开始…',

@@ -15,6 +15,8 @@ export interface ClusterStatus {
    * `members` when a leader has brought its log up to date. `reachable` does not count them.
    */
   readonly newcomers: readonly NewcomerLine[];
+  /** True if the cluster can admit no further member. */
+  readonly full: boolean;
   /** The number of members that are reachable now, including this laptop. */
   readonly reachable: number;
   /** True if a leader is known and the disks of a majority have free space, so that changes can be committed. */
@@ -55,7 +57,7 @@ export interface FeatureLevelStatus {
 /** A cluster without a majority. People can read and type, but nothing can be committed. */
 export interface LostMajority {
   readonly sinceMs: number;
-  /** The unreachable members. `sinceMs` null: this member has not seen the laptop since its own start. */
+  /** The unreachable members, without observers. `sinceMs` null: this member has not seen the laptop since its own start. */
   readonly missing: readonly {
     readonly member: string;
     readonly fingerprint: string;
@@ -145,6 +147,10 @@ export interface MemberLine {
   readonly self: boolean;
   /** True for a voter, false for a learner. */
   readonly vote: boolean;
+  /** True if the member joined with an invite for a room. */
+  readonly guest: boolean;
+  /** True for a guest that stays a learner. It never counts for a majority, and decides nothing about members, invites or votes. */
+  readonly observer: boolean;
   readonly role: 'leader' | 'follower' | 'candidate' | 'learner' | 'away';
   readonly connected: boolean;
   /**

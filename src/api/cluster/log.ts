@@ -52,9 +52,17 @@ export interface LogLine {
 }
 
 export interface ConfigurationLine {
-  /** `keep-votes`, `shrink-votes`: the member chose this rule for the votes of absent members. */
+  /** `add-observer`: a learner that never votes. `keep-votes`, `shrink-votes`: the member chose this rule for the votes of absent members. */
   readonly change:
-    'create' | 'recover' | 'add-learner' | 'promote' | 'demote' | 'remove' | 'keep-votes' | 'shrink-votes';
+    | 'create'
+    | 'recover'
+    | 'add-learner'
+    | 'add-observer'
+    | 'promote'
+    | 'demote'
+    | 'remove'
+    | 'keep-votes'
+    | 'shrink-votes';
   /** The reason of an automatic demotion: the member was shut down (`resting`) or did not answer (`silent`). */
   readonly because: 'resting' | 'silent' | null;
   readonly member: string;

@@ -56,6 +56,8 @@ export interface InviteLine {
   readonly by: { readonly member: string; readonly name: string; readonly fingerprint: string } | null;
   /** The members that joined with this invite for a room, in the order of their arrival. Null: an invite for one laptop. */
   readonly guests: readonly { readonly member: string; readonly name: string; readonly fingerprint: string }[] | null;
+  /** False: its guests are observers. Null: an invite for one laptop. */
+  readonly guestsVote: boolean | null;
 }
 
 /** The contents of an invite link. The names are unverified, but the inviter must later prove its fingerprint. */

@@ -37,6 +37,8 @@ export const membershipMethods = {
     .object({
       /** True: the link admits several laptops, its guests, until it ends. Default: one laptop. */
       room: z.boolean().optional(),
+      /** False: the guests of the room are observers, which never vote. Fails with `refused` below feature level 3. Default: true. */
+      guestsVote: z.boolean().optional(),
       expiresInMs: z
         .number()
         .int()
@@ -67,6 +69,7 @@ export const membershipMethods = {
   /**
    * Leaves the cluster. A leader transfers its leadership first. The notes stay in the data directory. Without a majority
    * the call fails with `no-majority`. With `force` this laptop leaves anyway, but the others still count it as a member.
+   * An observer needs no majority. The last member that can vote removes the observers.
    */
   leave: z.object({ force: z.boolean().optional(), ...wait }).strict(),
   /** Removes other members, in one change of membership. A leader among them transfers its leadership first. */

@@ -20,7 +20,7 @@ export const backupMethods = {
   'backup.import': z.object({ path, mark: z.string().max(40).optional(), ...wait }).strict(),
   /**
    * Creates a new cluster from the readable notes, in the phase `read-only`. Keeps the damaged files, and a backup of the
-   * readable notes next to them.
+   * readable notes next to them. On an observer: leaves the cluster, and creates a new one from its notes and drafts.
    */
   'backup.startAnew': z.object({ clusterName: name.optional() }).strict(),
 } as const;

@@ -90,7 +90,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const connected = new ConnectedPeers(network, trusted);
   const events = new ClusterEvents(clock, memberEvents, (intervalMs) => connected.stretch(intervalMs));
   const absences = new Absences();
-  const consensus = createConsensus(options, state);
+  const consensus = createConsensus(options, state, trusted);
   const newcomers = new Newcomers(notes, trusted);
   const directory = new MemberDirectory({ ...options, notes, consensus, trusted, newcomers });
   const progress = new ReplicationProgress(clock, consensus, connected, events);
@@ -261,8 +261,12 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
   await parts.store.close();
 }
 
-function createConsensus(options: ClusterOptions, { log, state, store }: OpenedCluster): Consensus {
-  const { clock, random, identity, network, session, awayMs, snapshots, metrics } = options;
+function createConsensus(
+  options: ClusterOptions,
+  { log, state, store }: OpenedCluster,
+  trusted: TrustedPeers,
+): Consensus {
+  const { clock, random, identity, network, session, starts, awayMs, snapshots, metrics } = options;
   // The closure must not contain `state`: see `createParts`.
   const { notes } = state;
   const raft = new Raft({
@@ -275,7 +279,10 @@ function createConsensus(options: ClusterOptions, { log, state, store }: OpenedC
     trailingEntries: snapshots.trailingEntries,
     ...(identity.introduction === null ? {} : { joinedAt: joinPositionOf(identity.introduction) }),
   });
-  return new Consensus({ clock, raft, store, session, network, diskWrites: metrics.diskWrites });
+  // A sole voter leads without asking anybody. If its directory is an older copy, its entries must not reach an observer's log.
+  const send: Network['send'] = (to, frame) =>
+    (starts.hasCompared(to) || !trusted.isObserver(to)) && network.send(to, frame);
+  return new Consensus({ clock, raft, store, session, network: { send }, diskWrites: metrics.diskWrites });
 }
 
 /** Captures everything that is applied now. Null: nothing is applied, or this member stops. */

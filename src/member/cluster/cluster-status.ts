@@ -1,10 +1,11 @@
 import type { ClusterStatus, MemberLine } from '../../api/contract.ts';
 import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
-import { isMember, isVoter, membersOf } from '../../raft/configuration.ts';
+import { isMember, isObserver, isVoter, membersOf } from '../../raft/configuration.ts';
 import type { MemberId, RaftStatus } from '../../raft/types.ts';
 import { fingerprint } from '../shared/names.ts';
 import { appVersion } from '../shared/version.ts';
 import type { ClusterParts } from './cluster-parts.ts';
+import { mostMembers } from './membership/joining/member-limit.ts';
 import { appVersions } from './nearby-status.ts';
 
 /** Describes the cluster as far as this member knows it. */
@@ -25,6 +26,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     lastIndex: raft.lastIndex,
     members,
     newcomers: newcomerLines(parts),
+    full: members.length >= mostMembers(parts.notes.featureLevel),
     reachable: members.filter((member) => member.connected).length,
     firstIndex: raft.firstIndex,
     snapshotIndex: raft.snapshotIndex,
@@ -92,6 +94,8 @@ function memberLine(
     color: notes.colorOf(member),
     self: isSelf,
     vote,
+    guest: parts.admissions.guests.find(member) !== undefined,
+    observer: isObserver(raft.configuration, member),
     role: memberRole(raft, member, vote, isConnected),
     connected: isConnected,
     demotedFor: vote ? null : absences.causeOf(member),

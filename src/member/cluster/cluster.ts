@@ -1,7 +1,7 @@
 import type { BinLine, ClusterStatus, LogLine } from '../../api/contract.ts';
 import type { SnapshotOffer, SnapshotReception } from '../../network/types.ts';
 import type { Command } from '../../notes/types.ts';
-import { isVoter, membersOf, votersOf } from '../../raft/configuration.ts';
+import { fullMembersOf, isObserver, isVoter, membersOf, votersOf } from '../../raft/configuration.ts';
 import { asLogIndex, type LogEntry, type MemberId, type SnapshotMetadata } from '../../raft/types.ts';
 import { binLines } from './catalog/bin-list.ts';
 import { ApiError, divergedError } from '../errors.ts';
@@ -68,8 +68,8 @@ export class Cluster {
   start(): void {
     const { consensus, admissions, absences, quarantine, documents } = this.parts;
     const { diverged, isRepair } = this.#options;
-    // If no other member is left, these notes are the only ones.
-    if (diverged !== null && !this.isOnlyMember()) quarantine.resume(diverged);
+    // If no other member can vote, these notes are the right ones.
+    if (diverged !== null && !this.isOnlyFullMember()) quarantine.resume(diverged);
     if (this.#snapshot !== null) {
       this.#applier.configured(this.#snapshot.configuration);
       admissions.snapshotInstalled(this.#snapshot);
@@ -183,16 +183,22 @@ export class Cluster {
     return votersOf(this.parts.consensus.status().configuration);
   }
 
-  /** True if this laptop has a vote and has applied the entry that gave it. */
-  isVoter(): boolean {
+  /** True if this laptop is a voter or an observer, and has applied the entry that made it one. */
+  hasFinalRole(): boolean {
     const { self, identity, consensus } = this.parts;
     const { configuration, configurationIndex, appliedIndex } = consensus.status();
     const admittedAt = identity.introduction?.configurationIndex ?? 0;
-    return isVoter(configuration, self) && appliedIndex >= Math.max(configurationIndex, admittedAt);
+    const isFinal = isVoter(configuration, self) || isObserver(configuration, self);
+    return isFinal && appliedIndex >= Math.max(configurationIndex, admittedAt);
   }
 
-  isOnlyMember(): boolean {
-    const [first, ...others] = this.members();
+  isObserver(): boolean {
+    return isObserver(this.parts.consensus.status().configuration, this.parts.self);
+  }
+
+  /** True if all other members are observers. */
+  isOnlyFullMember(): boolean {
+    const [first, ...others] = fullMembersOf(this.parts.consensus.status().configuration);
     return first === this.parts.self && others.length === 0;
   }
 }

@@ -65,7 +65,7 @@ export class LogApplier implements Replica {
   }
 
   configured(configuration: Configuration): void {
-    this.#parts.notes.configured(membersOf(configuration));
+    this.#parts.notes.configured(membersOf(configuration), configuration.observers);
     this.#parts.divergence.configured(configuration);
     this.#parts.images.configured(configuration);
   }
@@ -185,7 +185,7 @@ export class LogApplier implements Replica {
   #install(snapshot: SnapshotMetadata): void {
     const { self, notes, snapshots, divergence, consensus, documents, admissions, network } = this.#parts;
     notes.replaceWith(snapshots.takeReceived(snapshot));
-    notes.configured(membersOf(snapshot.configuration));
+    notes.configured(membersOf(snapshot.configuration), snapshot.configuration.observers);
     divergence.snapshotInstalled(snapshot.configuration);
     const own = snapshot.sessions.find(([member]) => member === self);
     if (own !== undefined) consensus.proposals.coveredBySnapshot(own[1]);

@@ -1,8 +1,8 @@
-import type { LogLine } from '../../api/contract.ts';
+import type { ConfigurationLine, LogLine } from '../../api/contract.ts';
 import { describeEdit } from '../../notes/text/describe.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { isJoint } from '../../raft/configuration.ts';
-import type { LogEntry, LogIndex } from '../../raft/types.ts';
+import type { ConfigurationChange, LogEntry, LogIndex } from '../../raft/types.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
 
 type What = LogLine['what'];
@@ -59,7 +59,7 @@ function what(
       return {
         type: 'configuration',
         changes: entry.changes.map((change) => ({
-          change: change.type === 'set-votes' ? (`${change.votes}-votes` as const) : change.type,
+          change: nameOfChange(change),
           because: change.type === 'demote' ? (change.because ?? null) : null,
           member: change.member,
           memberName: nameOf(change.member),
@@ -69,6 +69,11 @@ function what(
     case 'command':
       return entry.payload.length === 0 ? { type: 'withdrawn' } : describeCommand(entry.payload, notes);
   }
+}
+
+function nameOfChange(change: ConfigurationChange): ConfigurationLine['change'] {
+  if (change.type === 'set-votes') return `${change.votes}-votes`;
+  return change.type === 'add-learner' && change.isObserver ? 'add-observer' : change.type;
 }
 
 function describeCommand(payload: Uint8Array, notes: NotesState): What {

@@ -1,6 +1,6 @@
 import type { PeerFrame } from '../../network/types.ts';
 import { votersOf } from '../../raft/configuration.ts';
-import type { MemberId } from '../../raft/types.ts';
+import type { MemberId, Message } from '../../raft/types.ts';
 import { Emitter } from '../shared/emitter.ts';
 import { checkLeader, conditionFrame, type ClusterParts } from './cluster-parts.ts';
 
@@ -9,9 +9,18 @@ export interface RestoredDirectory {
   /** The number of the later start. */
   readonly session: number;
   readonly from: MemberId;
-  /** True if that member and this one are the only voters. */
+  /** True if this laptop is one of two voters. */
   readonly isPair: boolean;
 }
+
+/** Only a candidate or a leader sends these messages, so an observer never does. */
+const claimsToLead: ReadonlySet<Message['type']> = new Set([
+  'pre-vote-request',
+  'vote-request',
+  'append-request',
+  'snapshot-offer',
+  'timeout-now',
+]);
 
 /** Passes the messages of other members to the parts of the cluster. */
 export class PeerProtocol {
@@ -65,6 +74,7 @@ export class PeerProtocol {
     if (events.isOver || trusted.membershipOf(from).type !== 'member') return;
     switch (frame.type) {
       case 'raft':
+        if (claimsToLead.has(frame.message.type) && trusted.isObserver(from)) return;
         if (starts.hasCompared(from)) consensus.input({ type: 'message', from, message: frame.message });
         return;
       case 'join-asked':
@@ -85,7 +95,8 @@ export class PeerProtocol {
         return streams.changed.emit();
       case 'condition':
         diskQuorum.received(from, frame.disk);
-        this.#parts.inviteAges.heard(frame.inviteAges ?? []);
+        // With a false age, an observer could end an invite.
+        if (!trusted.isObserver(from)) this.#parts.inviteAges.heard(frame.inviteAges ?? []);
         if (frame.takesDrafts === true) this.#parts.draftLinks.offered(from);
         return events.updateStatus();
       case 'draft-part':
@@ -101,15 +112,23 @@ export class PeerProtocol {
   }
 
   #compareStarts(from: MemberId, frame: Extract<PeerFrame, { type: 'start-known' }>): void {
-    const { starts, network } = this.#parts;
+    const { starts, network, trusted, consensus } = this.#parts;
+    const wasHeldBack = trusted.isObserver(from) && !starts.hasCompared(from);
     const session = starts.compare(from, frame);
-    if (session === null) network.send(from, { type: 'started', start: starts.own() });
-    else this.restored.emit({ session, from, isPair: frame.isPair });
+    if (session !== null) {
+      // The word of an observer alone must not spare this laptop a repair.
+      const isPair = frame.isPair && (!trusted.isObserver(from) || this.#isPairWith(from));
+      return this.restored.emit({ session, from, isPair });
+    }
+    network.send(from, { type: 'started', start: starts.own() });
+    // See `createConsensus`.
+    if (wasHeldBack) consensus.input({ type: 'peer-connected', peer: from });
   }
 
+  /** True if there are two voters, and each of the two laptops is one of them or an observer. */
   #isPairWith(peer: MemberId): boolean {
-    const { self, consensus } = this.#parts;
+    const { self, consensus, trusted } = this.#parts;
     const voters = votersOf(consensus.status().configuration);
-    return voters.length === 2 && voters.includes(peer) && voters.includes(self);
+    return voters.length === 2 && [self, peer].every((each) => voters.includes(each) || trusted.isObserver(each));
   }
 }

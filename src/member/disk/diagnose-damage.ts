@@ -1,5 +1,5 @@
 import type { Damage } from '../../api/contract.ts';
-import { membersOf } from '../../raft/configuration.ts';
+import { fullMembersOf } from '../../raft/configuration.ts';
 import { asLogIndex, type Configuration, type MemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { LogDamagedError, SnapshotDamagedError } from '../../storage/errors.ts';
@@ -14,8 +14,8 @@ import { decodeSnapshotMetadata, SnapshotMissingError } from './restore-state.ts
  * The possible ways to handle a damaged log or snapshot.
  *
  * - `repairable`: the cluster has, or may have, other members. They can send all data to this laptop again.
- * - `alone`: the readable data names no other member. The files must stay in place, because they contain the only copy of
- *   the notes. People can export the readable part.
+ * - `alone`: the readable data names no other member but observers. The files must stay in place, because nobody can
+ *   replace them. People can export the readable part.
  */
 export type DamageDiagnosis =
   | {
@@ -53,6 +53,8 @@ export async function diagnoseDamage(
   return { type: 'repairable', damage, others: [...others.values()] };
 }
 
+export const isDamage = (error: unknown): boolean => damageIn(error) !== null;
+
 function damageIn(error: unknown): Damage | null {
   if (error instanceof LogDamagedError) {
     return { what: 'log', file: error.file, detail: `at byte ${error.offset}: ${error.reason}` };
@@ -70,7 +72,7 @@ function damageIn(error: unknown): Damage | null {
   return null;
 }
 
-/** Reads the members from the newest readable configuration in the log or a snapshot. Null: no configuration is readable. */
+/** Reads the full members from the newest readable configuration in the log or a snapshot. Null: no configuration is readable. */
 async function membersFound(
   log: SalvagedLog,
   directory: Pick<DataDirectory, 'snapshotsPath' | 'files'>,
@@ -97,7 +99,7 @@ async function membersFound(
   }
   const newest = found.reduce<(typeof found)[number] | null>((a, b) => (a === null || b.index > a.index ? b : a), null);
   if (newest === null) return null;
-  return membersOf(newest.configuration).map((member) => {
+  return fullMembersOf(newest.configuration).map((member) => {
     const { name = '', addresses = [] } = named.get(member) ?? {};
     return { member, name, addresses: [...addresses] };
   });

@@ -98,7 +98,7 @@ class LogReplay {
 
   constructor(notes: NotesState, snapshot: SnapshotMetadata | null) {
     this.#notes = notes;
-    if (snapshot !== null) notes.configured(membersOf(snapshot.configuration));
+    if (snapshot !== null) notes.configured(membersOf(snapshot.configuration), snapshot.configuration.observers);
     this.#sessions = new SessionTable(snapshot?.sessions);
     this.#lastIndex = snapshot?.index ?? asLogIndex(0);
     this.#completeUpTo = this.#lastIndex;
@@ -129,7 +129,7 @@ class LogReplay {
     this.#lastIndex = index;
     if (entry.kind === 'command') this.#apply(entry);
     if (entry.kind === 'configuration') {
-      this.#notes.configured(membersOf(entry.configuration));
+      this.#notes.configured(membersOf(entry.configuration), entry.configuration.observers);
       noteRecovery(this.#notes, entry);
     }
     if (this.#completeNotes === null) this.#completeUpTo = index;

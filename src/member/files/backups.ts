@@ -4,12 +4,14 @@ import type { BackupFile } from '../../storage/snapshot/backup-file.ts';
 import { DiskFullError } from '../../storage/errors.ts';
 import { collectReferences, referencesInTexts } from '../cluster/images/references.ts';
 import { attachmentsOf, notesIn, openBackup, saveBackup } from '../lifecycle/save-backup.ts';
+import type { FoundTexts } from '../lifecycle/found/found-texts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { ApiError } from '../errors.ts';
 import { requireOutside } from './shared/user-files.ts';
 import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
 import type { FileWork } from './shared/file-work.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
+import { startFromOwnCopy } from './own-cluster.ts';
 import { withLocalChanges } from './local-backup.ts';
 import type { Imported } from './import/add-notes.ts';
 import { importNotes } from './import/note-import.ts';
@@ -21,6 +23,7 @@ export interface BackupsOptions extends NotesSources {
   readonly directory: DataDirectory;
   readonly record: MemberRecord;
   readonly work: FileWork;
+  readonly foundTexts: FoundTexts;
 }
 
 /**
@@ -63,9 +66,13 @@ export class Backups {
     });
   }
 
-  /** Returns the folder with the damaged files. */
+  /** Creates a cluster from damaged files, or from the notes of an observer. Returns the folder with the earlier files. */
   startAnew(clusterName: string | undefined): Promise<string> {
-    return this.#options.work.run('saving', () => onDisk(() => this.#options.lifecycle.startAnew(clusterName)));
+    const { work, lifecycle } = this.#options;
+    const isObserver = lifecycle.readyCluster?.isObserver() === true;
+    return work.run('saving', () =>
+      onDisk(() => (isObserver ? startFromOwnCopy(this.#options, clusterName) : lifecycle.startAnew(clusterName))),
+    );
   }
 
   import(path: string, mark: string, timeoutMs: number): Promise<Imported> {

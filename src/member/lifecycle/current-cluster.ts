@@ -170,11 +170,11 @@ export class CurrentCluster {
   /** Saves the members in `member.json`, so that this laptop can ask them for a repair when its log is unreadable. */
   async #saveMembers(cluster: Cluster): Promise<void> {
     const { record, starts } = this.#parts;
-    const members = cluster.parts.directory.members();
+    const { directory } = cluster.parts;
     const known = {
-      members,
+      members: directory.admitters(),
       voters: cluster.voters(),
-      starts: starts.ofAll(members),
+      starts: starts.ofAll(directory.members()),
       epoch: cluster.parts.recovery.epoch,
     };
     const { file } = record;

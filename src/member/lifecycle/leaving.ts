@@ -1,4 +1,5 @@
 import { basename, join } from 'node:path';
+import type { MemberId } from '../../raft/types.ts';
 import { clusterPaths, moveToArchive, unusedLeftPath } from '../../storage/archive.ts';
 import { originalsName } from '../../storage/earlier-files.ts';
 import type { KeptCopyRecord } from '../../storage/types.ts';
@@ -40,10 +41,11 @@ export class Leaving {
       this.#isLeaving = true;
       this.#wasRemoved = false;
       try {
-        if (!cluster.isOnlyMember()) {
-          await cluster.remove([this.#parts.network.self], timeoutMs).catch((error: unknown) => {
-            // The removal may be committed although the answer got lost.
-            if (!force && !this.#wasRemoved) throw error;
+        const leaving = this.#membersToRemove(cluster);
+        if (leaving.length > 0) {
+          await cluster.remove(leaving, timeoutMs).catch((error: unknown) => {
+            // The removal may be committed although the answer got lost. No majority ever waits for an observer.
+            if (!force && !this.#wasRemoved && !cluster.isObserver()) throw error;
           });
           await delay(this.#parts.clock, lingerMs);
         }
@@ -52,6 +54,13 @@ export class Leaving {
         this.#isLeaving = false;
       }
     });
+  }
+
+  #membersToRemove(cluster: Cluster): readonly MemberId[] {
+    const { self, consensus } = cluster.parts;
+    // Nobody could ever commit for the observers again, so they get their kept copies now.
+    if (cluster.isOnlyFullMember()) return cluster.members().filter((member) => member !== self);
+    return cluster.isObserver() && consensus.status().leader === null ? [] : [self];
   }
 
   #removed(cluster: Cluster, removal: Removal): void {

@@ -2,7 +2,7 @@ import type { ClusterStatus, Phase } from '../../api/contract.ts';
 import { archiveCluster, hasClusterFiles } from '../../storage/archive.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { ApiError, damagedError, noClusterError, readOnlyError, rejoiningError } from '../errors.ts';
+import { ApiError, damagedError, noClusterError, observerError, readOnlyError, rejoiningError } from '../errors.ts';
 import type { Approval } from './joining/join-by-request.ts';
 import { Joining, type ClusterEntry } from './joining/joining.ts';
 import { bootstrapFromBackup, type ReadOnlyNotes } from './repair/read-only-notes.ts';
@@ -86,6 +86,13 @@ export class Lifecycle implements ClusterEntry {
   requireNotes(): Cluster {
     const cluster = this.requireCluster();
     cluster.requireSound();
+    return cluster;
+  }
+
+  /** Returns the cluster, if this laptop may decide about its members. Throws the errors of `requireCluster`, and `refused`. */
+  requireFullMember(): Cluster {
+    const cluster = this.requireCluster();
+    if (cluster.isObserver()) throw observerError();
     return cluster;
   }
 

@@ -2,6 +2,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { RestoredDirectory } from '../cluster/peer-protocol.ts';
 import { ApiError, noClusterError } from '../errors.ts';
 import { ReadOnlyNotes } from './repair/read-only-notes.ts';
+import { leaveObserversBehind } from './repair/restored-host.ts';
 import type { RepairOutcome } from './repair/repair-request.ts';
 import type { SelfRepair } from './repair/self-repair.ts';
 import { openOrDiagnose } from '../disk/open-cluster.ts';
@@ -26,7 +27,7 @@ export class OpenOrRepair {
     this.#leaving = leaving;
     current.entered.listen((cluster) => {
       cluster.peers.restored.listen((restored) => this.#restored(cluster, restored));
-      cluster.parts.events.statusChanged.listen(() => this.#finishIfVoter(cluster));
+      cluster.parts.events.statusChanged.listen(() => this.#finishIfCaughtUp(cluster));
     });
   }
 
@@ -60,7 +61,8 @@ export class OpenOrRepair {
     if (restored === undefined) return false;
     const others = members.filter(({ member }) => member !== network.self);
     if (others.length === 0) {
-      // No other laptop has newer data, and the outbox is as old as the log.
+      // No other laptop can repair this one, and the outbox is as old as the log.
+      await leaveObserversBehind(this.#parts);
       await record.save({ restored: undefined });
       return false;
     }
@@ -76,7 +78,7 @@ export class OpenOrRepair {
   /** Another member knows a later start of this laptop than the data directory. */
   #restored(cluster: Cluster, { session, from, isPair }: RestoredDirectory): void {
     const { network, record, events } = this.#parts;
-    const members = cluster.parts.directory.members();
+    const members = cluster.parts.directory.admitters();
     // Stop immediately, so that this laptop acknowledges nothing meanwhile.
     network.setMembers(new Map());
     void cluster.stop();
@@ -122,10 +124,10 @@ export class OpenOrRepair {
     }
   }
 
-  /** The repair is complete when this laptop votes again. */
-  #finishIfVoter(cluster: Cluster): void {
+  /** The repair is complete when this laptop votes again, or observes again. */
+  #finishIfCaughtUp(cluster: Cluster): void {
     const { record, events } = this.#parts;
-    if (record.file.repair?.letIn !== true || !cluster.isVoter()) return;
+    if (record.file.repair?.letIn !== true || !cluster.hasFinalRole()) return;
     this.#current.transitions
       .run(async () => {
         if (this.#current.cluster !== cluster || record.file.repair?.letIn !== true) return;

@@ -44,7 +44,8 @@ export function chooseVotesOnce(current: CurrentCluster, events: MemberEvents, v
   });
 }
 
-function isUndecided({ notes, consensus }: ClusterParts): boolean {
+function isUndecided({ self, notes, consensus, trusted }: ClusterParts): boolean {
   const { configuration, leader } = consensus.status();
-  return configuration.votes === undefined && leader !== null && notes.featureLevel >= leastFeatureLevel;
+  const mayChoose = leader !== null && !trusted.isObserver(self);
+  return configuration.votes === undefined && mayChoose && notes.featureLevel >= leastFeatureLevel;
 }

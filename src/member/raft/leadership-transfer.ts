@@ -1,6 +1,6 @@
 import type { MemberId, TransferOutcome } from '../../raft/types.ts';
 import { delay, type LaptopClock } from '../../system/clock.ts';
-import { ApiError, busyError, noMajorityError, timeoutError } from '../errors.ts';
+import { ApiError, busyError, noMajorityError, observerError, timeoutError } from '../errors.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
 
 type TransferRefusalReason = Extract<TransferOutcome, { type: 'refused' }>['reason'];
@@ -69,6 +69,8 @@ function failedError(reason: Exclude<TransferRefusalReason, RetryableReason>): A
   switch (reason) {
     case 'not-a-voter':
       return new ApiError('not-a-voter', 'That laptop has no vote, so it cannot lead. Nothing was changed.');
+    case 'observer':
+      return observerError();
     case 'no-voter-present':
       return new ApiError('no-successor', 'No other laptop with a vote is reachable, so none can take over.');
     case 'target-unreachable':

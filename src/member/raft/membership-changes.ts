@@ -1,7 +1,7 @@
 import { limits } from '../../raft/limits.ts';
 import type { ChangeOutcome, ConfigurationChange } from '../../raft/types.ts';
 import { delay, type LaptopClock } from '../../system/clock.ts';
-import { ApiError, busyError, noMajorityError, timeoutError } from '../errors.ts';
+import { ApiError, busyError, noMajorityError, observerError, timeoutError } from '../errors.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
 
 type ChangeRefusalReason = Extract<ChangeOutcome, { type: 'refused' }>['reason'];
@@ -163,6 +163,8 @@ function refusedError(reason: Exclude<ChangeRefusalReason, RetryableReason>): Ap
         'refused',
         'That laptop has not caught up yet, so it cannot get a vote. Nothing was changed.',
       );
+    case 'observer':
+      return observerError();
     case 'contradictory':
       return new ApiError('refused', 'One change cannot name the same laptop twice. Nothing was changed.');
     default:

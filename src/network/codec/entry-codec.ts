@@ -119,6 +119,9 @@ export function changeToWire(change: ConfigurationChange): raftpad.Configuration
   if (change.type === 'set-votes') {
     return { kind: changeKinds.promote, member: change.member, votes: voteRules[change.votes] };
   }
+  if (change.type === 'add-learner' && change.isObserver) {
+    return { kind: changeKinds[change.type], member: change.member, isObserver: true };
+  }
   const because = change.type === 'demote' && change.because !== undefined ? { because: causes[change.because] } : {};
   return { kind: changeKinds[change.type], member: change.member, ...because };
 }
@@ -131,6 +134,7 @@ function changeFromWire(wire: raftpad.ConfigurationChange): ConfigurationChange 
   const type = known(changeTypes, wire.kind, 'change.kind');
   const member = memberId(wire.member, 'change.member');
   if (wire.votes !== undefined) return { type: 'set-votes', member, votes: known(voteRuleNames, wire.votes, 'votes') };
+  if (type === 'add-learner' && wire.isObserver === true) return { type, member, isObserver: true };
   if (type !== 'demote' || wire.because === undefined) return { type, member };
   return { type, member, because: known(causeNames, wire.because, 'change.because') };
 }
@@ -140,6 +144,7 @@ interface WireConfiguration {
   learners: string[];
   votersOutgoing: string[];
   demoted: string[];
+  observers: string[];
   votes?: raftpad.VoteRule;
 }
 export function configurationToWire(configuration: Configuration): WireConfiguration {
@@ -148,6 +153,7 @@ export function configurationToWire(configuration: Configuration): WireConfigura
     learners: [...configuration.learners],
     votersOutgoing: [...configuration.votersOutgoing],
     demoted: [...configuration.demoted],
+    observers: [...(configuration.observers ?? [])],
     ...(configuration.votes === undefined ? {} : { votes: voteRules[configuration.votes] }),
   };
 }
@@ -157,6 +163,7 @@ export function configurationFromWire(wire: WireConfiguration): Configuration {
     learners: memberIds(wire.learners, 'learners'),
     votersOutgoing: memberIds(wire.votersOutgoing, 'votersOutgoing'),
     demoted: memberIds(wire.demoted, 'demoted'),
+    ...(wire.observers.length === 0 ? {} : { observers: memberIds(wire.observers, 'observers') }),
     ...(wire.votes === undefined ? {} : { votes: known(voteRuleNames, wire.votes, 'votes') }),
   };
 }
@@ -182,7 +189,7 @@ export function memberId(value: string | undefined, field: string): MemberId {
   if (!isMemberId(id)) throw new DecodeError(`${field} is not a PeerId`);
   return asMemberId(id);
 }
-function memberIds(values: readonly string[], field: string): readonly MemberId[] {
+export function memberIds(values: readonly string[], field: string): readonly MemberId[] {
   if (values.length > maxMembers) throw new DecodeError(`${field} has more than ${maxMembers} members`);
   return values.map((value) => memberId(value, field));
 }

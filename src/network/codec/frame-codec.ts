@@ -2,11 +2,11 @@
  * Encodes and decodes the frames of the raft, hello and join protocols. Decoders handle bytes of strangers and throw only
  * DecodeError. Decoded payloads are views into the received frame.
  */
-import type { LogIndex } from '../../raft/types.ts';
+import type { LogIndex, MemberId } from '../../raft/types.ts';
 import { DecodeError, decoding, known, required, text, texts, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { conditionFromWire, conditionLimits, conditionToWire } from './condition-codec.ts';
-import { inverse, logIndex, maxMembers, memberId, termNumber } from './entry-codec.ts';
+import { inverse, logIndex, maxMembers, memberId, memberIds, termNumber } from './entry-codec.ts';
 import { imagesFromWire, imagesLimits, imagesToWire } from './images-codec.ts';
 import { messageFromWire, messageToWire } from './message-codec.ts';
 import type {
@@ -87,10 +87,11 @@ function peerFrameToWire(frame: PeerFrame): raftpad.PeerFrame {
     case 'progress':
       return { progress: { matches: frame.matches.map(({ member, matchIndex }) => ({ member, matchIndex })) } };
     case 'membership': {
-      const { configurationIndex, members, newcomers } = frame;
+      const { configurationIndex, members, newcomers, observers = [] } = frame;
       const named = newcomers?.map((newcomer) => knownMemberToWire({ ...newcomer, addresses: [] }));
       const later = named === undefined ? {} : { newcomers: { members: named } };
-      return { membership: { configurationIndex, members: members.map(knownMemberToWire), ...later } };
+      const known = members.map(knownMemberToWire);
+      return { membership: { configurationIndex, members: known, observers: [...observers], ...later } };
     }
     case 'snapshot-wanted':
       return { snapshotWanted: { request: frame.request, atLeast: frame.atLeast } };
@@ -119,7 +120,7 @@ const peerFrameLimits = {
   raft: { propose: { commands: fieldLimits.commands } },
   joinAsked: { addresses: fieldLimits.addresses },
   progress: { matches: maxMembers },
-  membership: { ...knownMembersLimits, newcomers: knownMembersLimits },
+  membership: { ...knownMembersLimits, newcomers: knownMembersLimits, observers: maxMembers },
   images: imagesLimits,
 };
 
@@ -155,7 +156,9 @@ export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
     if (wire.images) return imagesFromWire(wire.images);
     if (wire.presence) return { type: 'presence', place: placeFromWire(wire.presence) };
     if (wire.membership) {
-      return { type: 'membership', ...membershipFromWire(wire.membership), ...newcomersFromWire(wire.membership) };
+      const { membership } = wire;
+      const further = { ...newcomersFromWire(membership), ...observersFromWire(membership) };
+      return { type: 'membership', ...membershipFromWire(membership), ...further };
     }
     throw new DecodeError('unknown kind of frame');
   });
@@ -201,6 +204,9 @@ function newcomersFromWire({ newcomers }: raftpad.Membership): { newcomers?: Pic
   }));
   return named === undefined ? {} : { newcomers: named };
 }
+function observersFromWire({ observers }: raftpad.Membership): { observers?: readonly MemberId[] } {
+  return observers.length === 0 ? {} : { observers: memberIds(observers, 'observers') };
+}
 /** Encodes the value of the log register for admissions. */
 export function encodeAdmissions(admissions: readonly SignedAdmission[]): Uint8Array {
   return raftpad.SignedAdmissions.encode({ admissions: [...admissions] });
@@ -208,11 +214,18 @@ export function encodeAdmissions(admissions: readonly SignedAdmission[]): Uint8A
 export function decodeAdmissions(bytes: Uint8Array): readonly SignedAdmission[] {
   return decoding('admissions', () => raftpad.SignedAdmissions.decode(bytes).admissions.map(admissionFromWire));
 }
-function admissionFromWire({ member, approver, index, signature }: raftpad.SignedAdmission): SignedAdmission {
+function admissionFromWire({
+  member,
+  approver,
+  index,
+  isObserver,
+  signature,
+}: raftpad.SignedAdmission): SignedAdmission {
   return {
     member: memberId(member, 'admission.member'),
     approver: memberId(approver, 'admission.approver'),
     index: logIndex(index, 'admission.index'),
+    ...observerFlag({ isObserver }),
     signature: ofBytes(64, signature, 'admission.signature'),
   };
 }
@@ -258,7 +271,16 @@ function clusterToWire(cluster: NonNullable<HelloInfo['cluster']>) {
   const { id, name, memberCount, featureLevel, epoch, recovery, people = [] } = cluster;
   const said = recovery === undefined ? {} : { recovery: { ...recovery, before: [...recovery.before] } };
   const level = featureLevel === undefined ? {} : { featureLevel };
-  return { id, name, memberCount, people: [...people], ...level, ...epochToWire(epoch), ...said };
+  return {
+    id,
+    name,
+    memberCount,
+    people: [...people],
+    ...level,
+    ...epochToWire(epoch),
+    ...said,
+    ...observerFlag(cluster),
+  };
 }
 function helloFromWire(wire: raftpad.HelloInfo): HelloMessage {
   const appVersion = text(wire.appVersion, fieldLimits.versionLength, 'appVersion');
@@ -277,7 +299,11 @@ function clusterFromWire(wire: raftpad.HelloInfo.Cluster): NonNullable<HelloInfo
     ...epochFromWire(wire),
     ...(wire.recovery === undefined ? {} : { recovery: recoveryFromWire(wire.recovery) }),
     ...(wire.people.length === 0 ? {} : { people: wire.people.map(personFromWire) }),
+    ...observerFlag(wire),
   };
+}
+function observerFlag({ isObserver }: { readonly isObserver?: boolean | undefined }): { isObserver?: true } {
+  return isObserver === true ? { isObserver } : {};
 }
 function personFromWire({ name, color }: raftpad.HelloInfo.Person): { readonly name: string; readonly color?: number } {
   return {

@@ -262,6 +262,7 @@ const refusals = {
   'not-a-member': raftpad.ChangeRefusal.NOT_A_MEMBER,
   contradictory: raftpad.ChangeRefusal.CONTRADICTORY,
   'too-many-members': raftpad.ChangeRefusal.TOO_MANY_MEMBERS,
+  observer: raftpad.ChangeRefusal.OBSERVER,
 } as const;
 const refusalReasons = inverse(refusals);
 
@@ -282,6 +283,7 @@ const transferRefusals = {
   'transfer-in-progress': raftpad.TransferRefusal.TRANSFER_UNDER_WAY,
   superseded: raftpad.TransferRefusal.TRANSFER_SUPERSEDED,
   'leadership-lost': raftpad.TransferRefusal.TRANSFER_LEADERSHIP_LOST,
+  observer: raftpad.TransferRefusal.TRANSFER_OBSERVER,
 } as const;
 const transferRefusalReasons = inverse(transferRefusals);
 

@@ -56,7 +56,7 @@ const maxLinkLength = 4_096;
 
 /** Includes only the best addresses, because cameras cannot read the QR code of a long link. */
 export function encodeInviteLink(invitation: Invitation, featureLevel = 1): string {
-  const { clusterId, clusterName, secret, inviter, others, isForRoom } = invitation;
+  const { clusterId, clusterName, secret, inviter, others, isForRoom, isForObservers } = invitation;
   const inviterKey = rawKeyOf(inviter.member);
   if (inviterKey === null) throw new Error('the inviter has no Ed25519 key');
   // A log can name members with invalid IDs. Omit them.
@@ -71,6 +71,7 @@ export function encodeInviteLink(invitation: Invitation, featureLevel = 1): stri
     inviter: laptopToWire(inviterKey, inviter, maxAddresses.inviter),
     others: named.slice(0, maxOthers),
     ...(isForRoom ? { isForRoom } : {}),
+    ...(isForObservers ? { isForObservers } : {}),
   });
   const header = Buffer.from([featureLevel, body.byteLength >> 8, body.byteLength & 255]);
   const checked = Buffer.concat([header, body]);
@@ -131,6 +132,7 @@ function invitationFromWire(body: Uint8Array): Invitation {
     inviter: laptopFromWire(required(wire.inviter, 'inviter')),
     others: wire.others.map(laptopFromWire),
     ...(wire.isForRoom === true ? { isForRoom: true } : {}),
+    ...(wire.isForObservers === true ? { isForObservers: true } : {}),
   };
 }
 

@@ -8,6 +8,7 @@
 import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
 import { generateKeyPairFromSeed, publicKeyFromRaw } from '@libp2p/crypto/keys';
 import type { Ed25519PrivateKey } from '@libp2p/interface';
+import type { InviteKind } from '../types.ts';
 
 /** Lengths in bytes. */
 export const inviteBytes = { secret: 16, id: 16, publicKey: 32, nonce: 32, memberProof: 32, signature: 64 } as const;
@@ -35,11 +36,12 @@ export async function inviteKey(secret: Uint8Array, clusterId: string, inviter: 
 
 /**
  * Returns the ID of an invite on the wire and in the list. The ID does not reveal the public key. It depends on the kind of
- * the invite, so the holder of a link for one laptop cannot turn it into one for a room.
+ * the invite, so the holder of a link for one laptop cannot turn it into one for a room, and an observer gets no vote from a changed link.
  */
-export function inviteIdOf(publicKey: Uint8Array, isForRoom = false): Uint8Array {
+export function inviteIdOf(publicKey: Uint8Array, { isForRoom, isForObservers }: InviteKind = {}): Uint8Array {
+  const roomLabel = isForObservers ? 'observers-id' : 'room-id';
   const hash = createHash('sha256')
-    .update(joined([domain, isForRoom ? 'room-id' : 'id', publicKey]))
+    .update(joined([domain, isForRoom ? roomLabel : 'id', publicKey]))
     .digest();
   return new Uint8Array(hash.subarray(0, inviteBytes.id));
 }

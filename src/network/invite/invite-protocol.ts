@@ -87,12 +87,12 @@ export class InviteProtocol {
   async #prove(
     stream: Stream,
     peer: MemberId,
-    { secret, clusterId, inviter, isForRoom, featureLevel }: HeldInvitation,
+    { secret, clusterId, inviter, featureLevel, ...kind }: HeldInvitation,
     { connecting, answering }: { readonly connecting: AbortSignal; readonly answering: AbortSignal },
   ): Promise<InviteAnswer> {
     const key = await proofs.inviteKey(secret, clusterId, inviter.member);
     const publicKey = key.publicKey.raw;
-    const inviteId = proofs.inviteIdOf(publicKey, isForRoom);
+    const inviteId = proofs.inviteIdOf(publicKey, kind);
     const newcomerNonce = new Uint8Array(randomBytes(proofs.inviteBytes.nonce));
     const hello = encodeInviteHello({ inviteId, nonce: newcomerNonce });
     const challenge = decodeInviteReply(

@@ -13,6 +13,7 @@ import type { Invite } from './invite-table.ts';
 import { MemberColors } from './member-colors.ts';
 import { Notebook } from './notebook.ts';
 import type { NoteDocument } from './notebook.ts';
+import { isOpenToObservers } from './observer-commands.ts';
 import { Registers } from './registers.ts';
 import type { RegisterResult } from './registers.ts';
 import { Roster } from './roster.ts';
@@ -45,6 +46,8 @@ export class NotesState {
   #roster: Roster;
   /** The members of the committed configuration. */
   #members: readonly string[] = [];
+  /** The members that never vote. They exist from feature level 3 on. */
+  #observers: readonly string[] = [];
   #invites: InviteTable;
   #colors: MemberColors;
   #staged: StagedMerges;
@@ -77,8 +80,9 @@ export class NotesState {
   }
 
   /** Sets the members after a committed configuration or a snapshot. Call this in log order with `apply`. */
-  configured(members: readonly string[]): void {
+  configured(members: readonly string[], observers: readonly string[] = []): void {
     this.#members = members;
+    this.#observers = observers;
     this.#invites.configured(members);
     this.#colors.configured(members);
   }
@@ -93,6 +97,7 @@ export class NotesState {
   }
 
   apply(command: Command, context: ApplyContext): Applied {
+    if (this.#observers.includes(context.member) && !isOpenToObservers(command, context)) return noEffect('observer');
     switch (command.type) {
       case 'create-note':
         return this.#notebook.create(command, context, this.rules);

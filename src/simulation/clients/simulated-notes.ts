@@ -23,7 +23,7 @@ export class SimulatedNotes {
   }
 
   configured(configuration: Configuration): void {
-    this.state.configured(membersOf(configuration));
+    this.state.configured(membersOf(configuration), configuration.observers);
   }
 
   /** The same on all members that applied the same log. */

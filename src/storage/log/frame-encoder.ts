@@ -7,7 +7,14 @@ import type {
   LogIndex,
   MemberId,
 } from '../../raft/types.ts';
-import { changeCodes, commandHeaderBytes, demotionCodes, recordKinds, voteRuleNames } from './record-format.ts';
+import {
+  changeCodes,
+  commandHeaderBytes,
+  demotionCodes,
+  observersName,
+  recordKinds,
+  voteRuleNames,
+} from './record-format.ts';
 import { frameHeaderBytes } from './segment-format.ts';
 import type { LogPosition, LogWrite } from '../types.ts';
 
@@ -202,9 +209,12 @@ function listsOf({
   learners,
   votersOutgoing,
   demoted,
+  observers = [],
   votes,
 }: Configuration): readonly (readonly MemberId[])[] {
-  return [voters, learners, votersOutgoing, votes === undefined ? demoted : [...demoted, voteRuleNames[votes]]];
+  const observing = observers.length === 0 ? [] : [observersName, ...observers];
+  const rule = votes === undefined ? [] : [voteRuleNames[votes]];
+  return [voters, learners, votersOutgoing, [...demoted, ...observing, ...rule]];
 }
 
 function partsOf(change: ConfigurationChange): readonly [code: number, member: MemberId] {

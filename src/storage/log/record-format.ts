@@ -45,3 +45,6 @@ export const demotionCodes = { resting: 7, silent: 8 } as const;
  * damaged, instead of asking for an update.
  */
 export const voteRuleNames = { keep: asMemberId('votes=keep'), shrink: asMemberId('votes=shrink') } as const;
+
+/** For the same reason, observers are stored among the demoted members, after this name and before the rule for votes. */
+export const observersName = asMemberId('observers=');

@@ -1,6 +1,7 @@
 import { asLogIndex, asMemberId, asSequence, asTerm } from '../../raft/types.ts';
 import type {
   CommandEntry,
+  Configuration,
   ConfigurationChange,
   ConfigurationEntry,
   HardState,
@@ -11,7 +12,14 @@ import type {
   Term,
   VoteRule,
 } from '../../raft/types.ts';
-import { changeCodes, commandHeaderBytes, demotionCodes, recordKinds, voteRuleNames } from './record-format.ts';
+import {
+  changeCodes,
+  commandHeaderBytes,
+  demotionCodes,
+  observersName,
+  recordKinds,
+  voteRuleNames,
+} from './record-format.ts';
 import type { Frame, SegmentImage } from './segment-image.ts';
 import type { LogPosition } from '../types.ts';
 
@@ -168,9 +176,7 @@ function readConfiguration(
     return memberAt(image, next - 2);
   };
   const list = (): MemberId[] => Array.from({ length: count() }, member);
-  const lists = { voters: list(), learners: list(), votersOutgoing: list(), demoted: list() };
-  const votes = voteRuleNamed(lists.demoted.at(-1));
-  const configuration = votes === undefined ? lists : { ...lists, demoted: lists.demoted.slice(0, -1), votes };
+  const configuration = { voters: list(), learners: list(), votersOutgoing: list(), ...splitLastList(list()) };
   const changes = Array.from({ length: count() }, (): ConfigurationChange => {
     const code = view.getUint8(next);
     next += 1;
@@ -179,10 +185,22 @@ function readConfiguration(
     const type = changeTypes.find((known) => changeCodes[known] === code);
     if (type === undefined) throw new Error(`a change has the unknown type ${code}`);
     const named = member();
+    const isObserver = type === 'add-learner' && configuration.observers?.includes(named) === true;
+    if (isObserver) return { type, member: named, isObserver };
     const chosen = voteRuleNamed(named);
     return chosen === undefined ? { type, member: named } : { type: 'set-votes', member: requestedBy, votes: chosen };
   });
   return { entry: { kind: 'configuration', index, term, configuration, changes, requestedBy }, next };
+}
+
+/** The last list of a configuration contains the demoted members, the observers and the rule for votes. */
+function splitLastList(names: readonly MemberId[]): Pick<Configuration, 'demoted' | 'observers' | 'votes'> {
+  const votes = voteRuleNamed(names.at(-1));
+  const members = votes === undefined ? names : names.slice(0, -1);
+  const rule = votes === undefined ? {} : { votes };
+  const at = members.indexOf(observersName);
+  if (at === -1) return { demoted: members, ...rule };
+  return { demoted: members.slice(0, at), observers: members.slice(at + 1), ...rule };
 }
 
 function voteRuleNamed(name: MemberId | undefined): VoteRule | undefined {

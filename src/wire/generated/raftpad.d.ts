@@ -50,6 +50,7 @@ export declare namespace raftpad {
         votersOutgoing: string[];
         demoted: string[];
         votes?: raftpad.VoteRule;
+        observers: string[];
     }
     namespace ConfigurationBody {
         const codec: () => Codec<ConfigurationBody>;
@@ -89,6 +90,7 @@ export declare namespace raftpad {
         member?: string;
         because?: raftpad.DemotionCause;
         votes?: raftpad.VoteRule;
+        isObserver?: boolean;
     }
     namespace ConfigurationChange {
         const codec: () => Codec<ConfigurationChange>;
@@ -105,6 +107,7 @@ export declare namespace raftpad {
         configurationIndex?: number;
         sessions: raftpad.SnapshotMetadata.Session[];
         votes?: raftpad.VoteRule;
+        observers: string[];
     }
     namespace SnapshotMetadata {
         interface Session {
@@ -396,7 +399,8 @@ export declare namespace raftpad {
         TRANSFER_TIMEOUT = "TRANSFER_TIMEOUT",
         TRANSFER_UNDER_WAY = "TRANSFER_UNDER_WAY",
         TRANSFER_SUPERSEDED = "TRANSFER_SUPERSEDED",
-        TRANSFER_LEADERSHIP_LOST = "TRANSFER_LEADERSHIP_LOST"
+        TRANSFER_LEADERSHIP_LOST = "TRANSFER_LEADERSHIP_LOST",
+        TRANSFER_OBSERVER = "TRANSFER_OBSERVER"
     }
     namespace TransferRefusal {
         const codec: () => Codec<TransferRefusal>;
@@ -542,7 +546,8 @@ export declare namespace raftpad {
         LEARNER_BEHIND = "LEARNER_BEHIND",
         NOT_A_MEMBER = "NOT_A_MEMBER",
         CONTRADICTORY = "CONTRADICTORY",
-        TOO_MANY_MEMBERS = "TOO_MANY_MEMBERS"
+        TOO_MANY_MEMBERS = "TOO_MANY_MEMBERS",
+        OBSERVER = "OBSERVER"
     }
     namespace ChangeRefusal {
         const codec: () => Codec<ChangeRefusal>;
@@ -641,6 +646,7 @@ export declare namespace raftpad {
         configurationIndex?: number;
         members: raftpad.KnownMember[];
         newcomers?: raftpad.Membership.Newcomers;
+        observers: string[];
     }
     namespace Membership {
         interface Newcomers {
@@ -660,6 +666,7 @@ export declare namespace raftpad {
         approver?: string;
         index?: number;
         signature?: Uint8Array;
+        isObserver?: boolean;
     }
     namespace SignedAdmission {
         const codec: () => Codec<SignedAdmission>;
@@ -675,6 +682,7 @@ export declare namespace raftpad {
             member?: string;
             invite?: Uint8Array;
             hasJoined?: boolean;
+            isObserver?: boolean;
         }
         namespace Guest {
             const codec: () => Codec<Guest>;
@@ -779,6 +787,7 @@ export declare namespace raftpad {
             recovery?: raftpad.HelloInfo.Recovery;
             featureLevel?: number;
             people: raftpad.HelloInfo.Person[];
+            isObserver?: boolean;
         }
         namespace Cluster {
             const codec: () => Codec<Cluster>;
@@ -980,6 +989,7 @@ export declare namespace raftpad {
         inviter?: raftpad.InviteLink.Laptop;
         others: raftpad.InviteLink.Laptop[];
         isForRoom?: boolean;
+        isForObservers?: boolean;
     }
     namespace InviteLink {
         interface Laptop {

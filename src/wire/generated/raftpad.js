@@ -327,6 +327,12 @@ export var raftpad;
                         w.uint32(56);
                         raftpad.VoteRule.codec().encode(obj.votes, w);
                     }
+                    if (obj.observers != null && obj.observers.length > 0) {
+                        for (const value of obj.observers) {
+                            w.uint32(66);
+                            w.string(value);
+                        }
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -336,7 +342,8 @@ export var raftpad;
                         learners: [],
                         changes: [],
                         votersOutgoing: [],
-                        demoted: []
+                        demoted: [],
+                        observers: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
@@ -385,6 +392,13 @@ export var raftpad;
                             }
                             case 7: {
                                 obj.votes = raftpad.VoteRule.codec().decode(reader);
+                                break;
+                            }
+                            case 8: {
+                                if (opts.limits?.observers != null && obj.observers.length === opts.limits.observers) {
+                                    throw new MaxLengthError('Decode error - repeated field "observers" had too many elements');
+                                }
+                                obj.observers.push(reader.string());
                                 break;
                             }
                             default: {
@@ -491,6 +505,10 @@ export var raftpad;
                         w.uint32(32);
                         raftpad.VoteRule.codec().encode(obj.votes, w);
                     }
+                    if (obj.isObserver != null) {
+                        w.uint32(40);
+                        w.bool(obj.isObserver);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -514,6 +532,10 @@ export var raftpad;
                             }
                             case 4: {
                                 obj.votes = raftpad.VoteRule.codec().decode(reader);
+                                break;
+                            }
+                            case 5: {
+                                obj.isObserver = reader.bool();
                                 break;
                             }
                             default: {
@@ -645,6 +667,12 @@ export var raftpad;
                         w.uint32(72);
                         raftpad.VoteRule.codec().encode(obj.votes, w);
                     }
+                    if (obj.observers != null && obj.observers.length > 0) {
+                        for (const value of obj.observers) {
+                            w.uint32(82);
+                            w.string(value);
+                        }
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -654,7 +682,8 @@ export var raftpad;
                         learners: [],
                         votersOutgoing: [],
                         demoted: [],
-                        sessions: []
+                        sessions: [],
+                        observers: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
@@ -711,6 +740,13 @@ export var raftpad;
                             }
                             case 9: {
                                 obj.votes = raftpad.VoteRule.codec().decode(reader);
+                                break;
+                            }
+                            case 10: {
+                                if (opts.limits?.observers != null && obj.observers.length === opts.limits.observers) {
+                                    throw new MaxLengthError('Decode error - repeated field "observers" had too many elements');
+                                }
+                                obj.observers.push(reader.string());
                                 break;
                             }
                             default: {
@@ -3772,6 +3808,7 @@ export var raftpad;
         TransferRefusal["TRANSFER_UNDER_WAY"] = "TRANSFER_UNDER_WAY";
         TransferRefusal["TRANSFER_SUPERSEDED"] = "TRANSFER_SUPERSEDED";
         TransferRefusal["TRANSFER_LEADERSHIP_LOST"] = "TRANSFER_LEADERSHIP_LOST";
+        TransferRefusal["TRANSFER_OBSERVER"] = "TRANSFER_OBSERVER";
     })(TransferRefusal = raftpad.TransferRefusal || (raftpad.TransferRefusal = {}));
     let __TransferRefusalValues;
     (function (__TransferRefusalValues) {
@@ -3785,6 +3822,7 @@ export var raftpad;
         __TransferRefusalValues[__TransferRefusalValues["TRANSFER_UNDER_WAY"] = 7] = "TRANSFER_UNDER_WAY";
         __TransferRefusalValues[__TransferRefusalValues["TRANSFER_SUPERSEDED"] = 8] = "TRANSFER_SUPERSEDED";
         __TransferRefusalValues[__TransferRefusalValues["TRANSFER_LEADERSHIP_LOST"] = 9] = "TRANSFER_LEADERSHIP_LOST";
+        __TransferRefusalValues[__TransferRefusalValues["TRANSFER_OBSERVER"] = 10] = "TRANSFER_OBSERVER";
     })(__TransferRefusalValues || (__TransferRefusalValues = {}));
     (function (TransferRefusal) {
         TransferRefusal.codec = () => {
@@ -4641,6 +4679,7 @@ export var raftpad;
         ChangeRefusal["NOT_A_MEMBER"] = "NOT_A_MEMBER";
         ChangeRefusal["CONTRADICTORY"] = "CONTRADICTORY";
         ChangeRefusal["TOO_MANY_MEMBERS"] = "TOO_MANY_MEMBERS";
+        ChangeRefusal["OBSERVER"] = "OBSERVER";
     })(ChangeRefusal = raftpad.ChangeRefusal || (raftpad.ChangeRefusal = {}));
     let __ChangeRefusalValues;
     (function (__ChangeRefusalValues) {
@@ -4655,6 +4694,7 @@ export var raftpad;
         __ChangeRefusalValues[__ChangeRefusalValues["NOT_A_MEMBER"] = 8] = "NOT_A_MEMBER";
         __ChangeRefusalValues[__ChangeRefusalValues["CONTRADICTORY"] = 9] = "CONTRADICTORY";
         __ChangeRefusalValues[__ChangeRefusalValues["TOO_MANY_MEMBERS"] = 10] = "TOO_MANY_MEMBERS";
+        __ChangeRefusalValues[__ChangeRefusalValues["OBSERVER"] = 11] = "OBSERVER";
     })(__ChangeRefusalValues || (__ChangeRefusalValues = {}));
     (function (ChangeRefusal) {
         ChangeRefusal.codec = () => {
@@ -5326,12 +5366,19 @@ export var raftpad;
                         w.uint32(26);
                         raftpad.Membership.Newcomers.codec().encode(obj.newcomers, w);
                     }
+                    if (obj.observers != null && obj.observers.length > 0) {
+                        for (const value of obj.observers) {
+                            w.uint32(34);
+                            w.string(value);
+                        }
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
                 }, (reader, length, opts = {}) => {
                     const obj = {
-                        members: []
+                        members: [],
+                        observers: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
@@ -5354,6 +5401,13 @@ export var raftpad;
                                 obj.newcomers = raftpad.Membership.Newcomers.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.newcomers
                                 });
+                                break;
+                            }
+                            case 4: {
+                                if (opts.limits?.observers != null && obj.observers.length === opts.limits.observers) {
+                                    throw new MaxLengthError('Decode error - repeated field "observers" had too many elements');
+                                }
+                                obj.observers.push(reader.string());
                                 break;
                             }
                             default: {
@@ -5401,6 +5455,10 @@ export var raftpad;
                         w.uint32(34);
                         w.bytes(obj.signature);
                     }
+                    if (obj.isObserver != null) {
+                        w.uint32(40);
+                        w.bool(obj.isObserver);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -5424,6 +5482,10 @@ export var raftpad;
                             }
                             case 4: {
                                 obj.signature = reader.bytes();
+                                break;
+                            }
+                            case 5: {
+                                obj.isObserver = reader.bool();
                                 break;
                             }
                             default: {
@@ -5469,6 +5531,10 @@ export var raftpad;
                             w.uint32(24);
                             w.bool(obj.hasJoined);
                         }
+                        if (obj.isObserver != null) {
+                            w.uint32(32);
+                            w.bool(obj.isObserver);
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -5488,6 +5554,10 @@ export var raftpad;
                                 }
                                 case 3: {
                                     obj.hasJoined = reader.bool();
+                                    break;
+                                }
+                                case 4: {
+                                    obj.isObserver = reader.bool();
                                     break;
                                 }
                                 default: {
@@ -6059,6 +6129,10 @@ export var raftpad;
                                 raftpad.HelloInfo.Person.codec().encode(value, w);
                             }
                         }
+                        if (obj.isObserver != null) {
+                            w.uint32(64);
+                            w.bool(obj.isObserver);
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -6103,6 +6177,10 @@ export var raftpad;
                                     obj.people.push(raftpad.HelloInfo.Person.codec().decode(reader, reader.uint32(), {
                                         limits: opts.limits?.people$
                                     }));
+                                    break;
+                                }
+                                case 8: {
+                                    obj.isObserver = reader.bool();
                                     break;
                                 }
                                 default: {
@@ -7553,6 +7631,10 @@ export var raftpad;
                         w.uint32(48);
                         w.bool(obj.isForRoom);
                     }
+                    if (obj.isForObservers != null) {
+                        w.uint32(56);
+                        w.bool(obj.isForObservers);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -7593,6 +7675,10 @@ export var raftpad;
                             }
                             case 6: {
                                 obj.isForRoom = reader.bool();
+                                break;
+                            }
+                            case 7: {
+                                obj.isForObservers = reader.bool();
                                 break;
                             }
                             default: {

@@ -60,16 +60,25 @@ describe('a log that is closed and opened again', () => {
 
   it('has its entries of every kind, and its hard state', async () => {
     const [a, b, c] = [asMemberId('A'), asMemberId('B'), asMemberId('C')];
+    const guest = asMemberId('G');
     const configuration: LogEntry = {
       kind: 'configuration',
       index: asLogIndex(2),
       term: asTerm(1),
-      configuration: { voters: [a, b], learners: [c], votersOutgoing: [a], demoted: [c], votes: 'keep' },
+      configuration: {
+        voters: [a, b],
+        learners: [c, guest],
+        votersOutgoing: [a],
+        demoted: [c],
+        observers: [guest],
+        votes: 'keep',
+      },
       changes: [
         ...(['create', 'recover', 'add-learner', 'promote', 'demote', 'remove'] as const).map((type) => ({
           type,
           member: b,
         })),
+        { type: 'add-learner', member: guest, isObserver: true },
         { type: 'demote', member: c, because: 'resting' },
         { type: 'demote', member: a, because: 'silent' },
         { type: 'set-votes', member: a, votes: 'keep' },

@@ -118,12 +118,12 @@ export class Endpoint implements Network, NetworkHost {
   }
 
   async joinByInvite({ peer }: Pick<NearbyPeer, 'peer'>, invitation: HeldInvitation): Promise<InviteAnswer> {
-    const { secret, clusterId, inviter, isForRoom, featureLevel = 1 } = invitation;
+    const { secret, clusterId, inviter, featureLevel = 1 } = invitation;
     const invites = this.#network.reach(this, peer)?.options.invites;
     if (invites === undefined) throw new UnreachableError('The member is not in this room.');
     const { publicKey } = await inviteKey(secret, clusterId, inviter.member);
     const newcomer = { peer: this.self, name: this.name, addresses: this.addresses(), featureLevel };
-    return await invites.admit(inviteIdOf(publicKey.raw, isForRoom), newcomer);
+    return await invites.admit(inviteIdOf(publicKey.raw, invitation), newcomer);
   }
 
   async sign(bytes: Uint8Array): Promise<Uint8Array> {

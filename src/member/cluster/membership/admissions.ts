@@ -9,7 +9,7 @@ import type {
   MembershipStatus,
 } from '../../../network/types.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
-import { isMember } from '../../../raft/configuration.ts';
+import { isMember, isObserver } from '../../../raft/configuration.ts';
 import type { ConfigurationEntry, MemberId, SnapshotMetadata } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
@@ -75,7 +75,7 @@ export class Admissions {
     this.#record = new AdmissionRecord(options.notes, options.consensus);
     this.guests = new Guests({ ...options, self, record: this.#record });
     this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
-    this.#readmissions = new Readmissions(options);
+    this.#readmissions = new Readmissions({ ...options, guests: this.guests });
   }
 
   stop(): void {
@@ -93,10 +93,13 @@ export class Admissions {
 
   /** A laptop asks this member to join, or to be readmitted. */
   async requested(asked: Omit<JoinRequest, 'via'>, clusterId: string, signal: AbortSignal): Promise<JoinAnswer> {
-    const { network, identity, consensus } = this.#options;
+    const { network, identity, consensus, trusted } = this.#options;
     if (clusterId !== identity.id) return { type: 'unavailable', reason: 'other-cluster' };
     if (asked.epoch !== undefined && asked.epoch !== consensus.status().epoch) {
       return { type: 'unavailable', reason: 'other-epoch' };
+    }
+    if (trusted.isObserver(network.self)) {
+      return { type: 'unavailable', reason: consensus.status().leader === null ? 'no-majority' : 'busy' };
     }
     const request = withValidName({ ...asked, via: network.self });
     return await (request.isRepair ? this.#readmissions.requested(request) : this.approvals.requested(request, signal));
@@ -111,11 +114,14 @@ export class Admissions {
   }
 
   received(from: MemberId, frame: AdmissionFrame): void {
+    const { network, trusted, streams, newcomers } = this.#options;
     const { requests } = this.approvals;
     switch (frame.type) {
       case 'join-asked':
         // Only the member that has the stream may report the request.
         if (frame.request.via !== from) return;
+        // An observer could report another laptop than the one whose digits a person compares.
+        if (trusted.isObserver(from) || trusted.isObserver(network.self)) return;
         if (frame.request.isRepair) this.#readmissions.requestedElsewhere(frame.request);
         else this.approvals.requestedElsewhere(frame.request);
         return;
@@ -124,8 +130,8 @@ export class Admissions {
         if (requests.get(frame.peer)?.request.via === from) requests.settle(frame.peer, null);
         return;
       case 'membership':
-        if (this.#options.trusted.introduced(frame)) this.#options.streams.update();
-        return this.#options.newcomers.received(from, frame);
+        if (!trusted.isObserver(from) && trusted.introduced(frame)) streams.update();
+        return newcomers.received(from, frame);
       default:
         frame satisfies never;
     }
@@ -147,14 +153,18 @@ export class Admissions {
     return trusted.isNamed(peer) ? lineageOf(network.self, this.#record.read()) : [];
   }
 
-  /** An unknown peer sent signed admissions. They count while the log of this laptop is behind. */
+  /** An unknown peer or an observer sent signed admissions. They count while the log of this laptop is behind. */
   proofReceived(peer: MemberId, admissions: readonly SignedAdmission[]): void {
     const { identity, trusted, streams } = this.#options;
     const [own] = admissions;
-    if (own === undefined || !trusted.isBehind || trusted.membershipOf(peer).type === 'member') return;
+    if (own === undefined || !trusted.isBehind) return;
+    // An observer may have been admitted again as a full member, and lead now.
+    const isNews = trusted.membershipOf(peer).type !== 'member' || (trusted.isObserver(peer) && !own.isObserver);
+    if (!isNews) return;
     const isProven = leadsToMember(peer, admissions, identity.id, trusted);
     const members = [{ member: peer, name: fingerprint(peer), addresses: [] }];
-    if (isProven && trusted.introduced({ configurationIndex: own.index, members })) streams.update();
+    const observers = own.isObserver ? [peer] : [];
+    if (isProven && trusted.introduced({ configurationIndex: own.index, members, observers })) streams.update();
   }
 
   // Changes of the log
@@ -166,6 +176,7 @@ export class Admissions {
     if (configurationIndex === this.#configurationIndex) return;
     this.#configurationIndex = configurationIndex;
     trusted.configured(configuration, configurationIndex);
+    if (trusted.isObserver(network.self)) this.approvals.withdrawAll();
     newcomers.update();
     streams.update();
     streams.introduceMembers();
@@ -236,12 +247,13 @@ export class Admissions {
   }
 
   /** Signs admissions in the log. A laptop that is away now can verify them later: see signed-admissions.ts. */
-  async #signAdmissions({ index, changes }: ConfigurationEntry): Promise<void> {
+  async #signAdmissions({ index, changes, configuration }: ConfigurationEntry): Promise<void> {
     const { identity, network } = this.#options;
     const admitted = changes.filter(({ type, member }) => type === 'add-learner' && member !== network.self);
     const signed = await Promise.all(
       admitted.map(async ({ member }): Promise<SignedAdmission> => {
-        const statement = { member, approver: network.self, index };
+        const role = isObserver(configuration, member) ? { isObserver: true as const } : {};
+        const statement = { member, approver: network.self, index, ...role };
         return { ...statement, signature: await network.sign(statementBytes(identity.id, statement)) };
       }),
     );

@@ -135,7 +135,9 @@ export class JoinByInvite {
     const { inviter, others, clusterId } = this.#invitation;
     const nearby = this.#network
       .nearby()
-      .filter(({ peer, cluster }) => cluster?.id === clusterId && peer !== inviter.member)
+      .filter(
+        ({ peer, cluster }) => cluster?.id === clusterId && cluster.isObserver !== true && peer !== inviter.member,
+      )
       .filter(({ peer }) => others.every((other) => other.member !== peer))
       .slice(0, maxNearby)
       .map(({ peer, addresses }) => ({ member: peer, addresses }));

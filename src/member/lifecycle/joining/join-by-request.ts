@@ -86,7 +86,8 @@ export class JoinByRequest {
       const reason = failureIn(answer);
       if (reason === 'busy' && (await this.#isFull())) return { type: 'failed', reason: 'cluster-full' };
       const canRetry = reason === 'busy' || reason === 'unreachable';
-      const limit = reason === 'busy' && !hadCode ? maxAttemptsWhenBusy : maxAttempts;
+      const isQueued = reason === 'busy' && !hadCode && this.#via.cluster?.isObserver !== true;
+      const limit = isQueued ? maxAttemptsWhenBusy : maxAttempts;
       if (!canRetry || attempt >= limit) return { type: 'failed', reason };
       // A random pause, so that laptops which were turned away together do not return together.
       await pause(this.#clock, pauseMs * (0.5 + this.#random.fraction()), signal);
@@ -108,7 +109,7 @@ export class JoinByRequest {
   #chooseNextLaptop(): void {
     const { epoch } = this.#via.cluster ?? {};
     const isOne = ({ cluster }: NearbyPeer): boolean => cluster?.id === this.#clusterId && cluster.epoch === epoch;
-    const others = this.#network.nearby().filter(isOne);
+    const others = admittersAmong(this.#network.nearby().filter(isOne));
     const next = others[(others.findIndex((peer) => peer.peer === this.#via.peer) + 1) % Math.max(1, others.length)];
     if (next === undefined) return;
     this.#via = next;
@@ -116,9 +117,15 @@ export class JoinByRequest {
   }
 }
 
+/** Leaves out observers, unless no other laptop is there. */
+function admittersAmong(laptops: readonly NearbyPeer[]): readonly NearbyPeer[] {
+  const admitters = laptops.filter(({ cluster }) => cluster?.isObserver !== true);
+  return admitters.length > 0 ? admitters : laptops;
+}
+
 function failureIn(answer: JoinAnswer | null): Failure {
   if (answer?.type !== 'unavailable') return 'unreachable';
-  // Only a valid answer to a repair request, so the other laptop misbehaves.
+  // The answer of an observer while no member that could admit this laptop is there.
   if (answer.reason === 'no-majority') return 'unreachable';
   return answer.reason === 'other-epoch' ? 'other-cluster' : answer.reason;
 }
@@ -184,7 +191,7 @@ function nearbyOf(
 ): NearbyPeer {
   const isOne = ({ cluster }: NearbyPeer): boolean =>
     cluster?.id === clusterId && (epoch === undefined || epoch === (cluster.epoch ?? 0));
-  const peer = network.nearby().find(isOne);
+  const [peer] = admittersAmong(network.nearby().filter(isOne));
   if (peer === undefined)
     throw new ApiError('unknown-cluster', 'No laptop of that cluster is on this network any more.');
   return peer;

@@ -45,7 +45,7 @@ export async function recoverOnDisk(
 }
 
 function factsOf(
-  { self, ownName, nowMs, others, before }: RecoveryPlan,
+  { self, ownName, nowMs, others, before, isRestored }: RecoveryPlan,
   { hardState, entry }: Recovery,
   log: {
     readonly hardState: { readonly epoch: number; readonly commitIndex: number };
@@ -54,8 +54,8 @@ function factsOf(
 ): RecoveryFacts {
   const left: Fork = {
     from: log.hardState.epoch,
-    committed: log.hardState.commitIndex,
-    terms: termsOf(log.entries),
+    committed: isRestored ? 0 : log.hardState.commitIndex,
+    terms: isRestored ? [] : termsOf(log.entries),
     last: entry.index - 1,
   };
   const former = new Set<string>([...others, ...(before?.former ?? [])]);

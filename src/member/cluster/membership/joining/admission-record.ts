@@ -22,6 +22,8 @@ export interface Guest {
   readonly invite: string;
   /** False: the admission is in progress, or was interrupted. */
   readonly hasJoined: boolean;
+  /** Outlasts the configuration, so that the guest gets no vote from a repair or a recovery. */
+  readonly isObserver?: true;
 }
 
 type RecordEdit = (before: RecordedAdmissions) => RecordedAdmissions;
@@ -84,10 +86,11 @@ function encode({ signed, guests }: RecordedAdmissions): Uint8Array {
 
 function decode(bytes: Uint8Array): RecordedAdmissions {
   try {
-    const guests = raftpad.SignedAdmissions.decode(bytes).guests.map(({ member, invite, hasJoined }) => ({
+    const guests = raftpad.SignedAdmissions.decode(bytes).guests.map(({ member, invite, hasJoined, isObserver }) => ({
       member: memberId(member, 'guest.member'),
       invite: Buffer.from(required(invite, 'guest.invite')).toString('hex'),
       hasJoined: hasJoined === true,
+      ...(isObserver === true ? { isObserver } : {}),
     }));
     return { signed: decodeAdmissions(bytes), guests };
   } catch {

@@ -1,6 +1,6 @@
 import type { Results } from '../../../../api/contract.ts';
-import { isMember, membersOf } from '../../../../raft/configuration.ts';
-import type { MemberId } from '../../../../raft/types.ts';
+import { isMember, isObserver, membersOf } from '../../../../raft/configuration.ts';
+import type { ConfigurationChange, MemberId } from '../../../../raft/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
@@ -19,7 +19,10 @@ export interface GuestsOptions {
   readonly connected: Pick<ConnectedPeers, 'has'>;
 }
 
-/** The members that joined with an invite for a room. They have the rights of all members, and can be removed together. */
+/** The invite for a room with which a guest joins, and the role that it gives. */
+export type Room = Pick<Guest, 'invite' | 'isObserver'>;
+
+/** The members that joined with an invite for a room, with a vote or as observers. They can be removed together. */
 export class Guests {
   readonly #options: GuestsOptions;
 
@@ -39,15 +42,24 @@ export class Guests {
     return this.#options.record.read().guests.find((guest) => guest.member === member);
   }
 
+  /** Returns the change that admits a member again after it lost its log. Call this before the member is removed. */
+  readmissionOf(member: MemberId): ConfigurationChange {
+    const { configuration } = this.#options.consensus.status();
+    const wasObserver = isMember(configuration, member)
+      ? isObserver(configuration, member)
+      : this.find(member)?.isObserver === true;
+    return additionOf(member, wasObserver);
+  }
+
   /**
    * Records how laptops join. Call this before their admission, so that a crash leaves no unknown guest.
    *
-   * @param invite an invite for a room. Null: the laptops join in another way, and are no guests any more
+   * @param room null: the laptops join in another way, and are no guests any more
    * @throws ApiError
    */
-  async expect(newcomers: readonly MemberId[], invite: string | null): Promise<void> {
-    if (invite === null && newcomers.every((member) => this.find(member) === undefined)) return;
-    const added = invite === null ? [] : newcomers.map((member) => ({ member, invite, hasJoined: false }));
+  async expect(newcomers: readonly MemberId[], room: Room | null): Promise<void> {
+    if (room === null && newcomers.every((member) => this.find(member) === undefined)) return;
+    const added = room === null ? [] : newcomers.map((member) => ({ member, ...room, hasJoined: false }));
     await this.#options.record.change((record) => {
       const members = new Set(membersOf(this.#options.consensus.status().configuration));
       const guests = [...record.guests.filter(({ member }) => !newcomers.includes(member)), ...added];
@@ -88,4 +100,8 @@ export class Guests {
     const missing = others.length + 1 - 2 * others.filter(isHere).length;
     return voters.filter((voter) => guests.includes(voter) && isHere(voter)).slice(0, Math.max(0, missing));
   }
+}
+
+export function additionOf(member: MemberId, asObserver: boolean): ConfigurationChange {
+  return asObserver ? { type: 'add-learner', member, isObserver: true } : { type: 'add-learner', member };
 }

@@ -2,11 +2,17 @@ import type { InviteLine, Results } from '../../../../api/contract.ts';
 import { encodeInviteLink } from '../../../../network/invite/invite-link.ts';
 import { inviteBytes, inviteIdOf, inviteKey } from '../../../../network/invite/invite-proof.ts';
 import type { Network } from '../../../../network/network.ts';
-import type { InvitedNewcomer, InviteRegistry, InviteRefusal, JoinAnswer } from '../../../../network/types.ts';
+import type {
+  InvitedNewcomer,
+  InviteKind,
+  InviteRegistry,
+  InviteRefusal,
+  JoinAnswer,
+} from '../../../../network/types.ts';
 import { isOpen, type Invite } from '../../../../notes/state/invite-table.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { limits as notesLimits } from '../../../../notes/types.ts';
-import { isMember } from '../../../../raft/configuration.ts';
+import { isMember, isObserver, promotableLearners } from '../../../../raft/configuration.ts';
 import type { MemberId } from '../../../../raft/types.ts';
 import type { LaptopClock, Timer } from '../../../../system/clock.ts';
 import type { Randomness } from '../../../../system/randomness.ts';
@@ -16,7 +22,7 @@ import { Arrivals } from './arrivals.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
-import type { Guests } from './guests.ts';
+import type { Guests, Room } from './guests.ts';
 import type { InviteAges } from './invite-ages.ts';
 import type { JoinApprovals } from './join-approvals.ts';
 
@@ -28,7 +34,7 @@ export interface InvitationsOptions {
   readonly notes: NotesState;
   readonly ages: Pick<InviteAges, 'update' | 'ageMs' | 'createdAtMs' | 'written'>;
   readonly consensus: Pick<Consensus, 'status' | 'run' | 'read' | 'change'>;
-  readonly directory: Pick<MemberDirectory, 'clusterName' | 'members' | 'nameOf'>;
+  readonly directory: Pick<MemberDirectory, 'clusterName' | 'admitters' | 'nameOf'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly approvals: Pick<JoinApprovals, 'admitInvited' | 'hasRoomFor'>;
   readonly guests: Pick<Guests, 'of' | 'find' | 'remove'>;
@@ -45,6 +51,8 @@ const admissionTimeoutMs = 12_000;
 const retryMs = 60_000;
 /** A member of an earlier level would let the first guest use up the invite. */
 const roomFeatureLevel = 2;
+/** A leader of an earlier level would give observers a vote. */
+const observerFeatureLevel = 3;
 
 /** The invites of the cluster. They are in its log, so every member accepts them, even while the inviter is away. */
 export class Invitations implements InviteRegistry {
@@ -91,6 +99,7 @@ export class Invitations implements InviteRegistry {
           state: isOpen(invite) && this.#leftMs(invite) <= 0 ? 'expired' : state.type,
           by: state.type === 'open' ? null : laptop(state.member),
           guests: isForRoom(invite) ? guests.of(invite.id).map(laptop) : null,
+          guestsVote: isForRoom(invite) ? kindOf(invite).isForObservers !== true : null,
         };
       })
       .reverse();
@@ -100,13 +109,14 @@ export class Invitations implements InviteRegistry {
   async create(
     expiresInMs: number,
     timeoutMs: number,
-    room = false,
+    kind: InviteKind = {},
   ): Promise<{ readonly link: string; readonly invite: string; readonly expiresAtMs: number }> {
     const { clusterId, network, notes, consensus, directory, connected } = this.#options;
-    if (room) await this.#requireRoomLevel(timeoutMs);
+    if (kind.isForObservers) await this.#requireLevel(observerFeatureLevel, 'guests without a vote', timeoutMs);
+    else if (kind.isForRoom) await this.#requireLevel(roomFeatureLevel, 'a room', timeoutMs);
     const secret = new Uint8Array(this.#options.random.bytes(inviteBytes.secret));
     const { publicKey } = await inviteKey(secret, clusterId, network.self);
-    const invite = Buffer.from(inviteIdOf(publicKey.raw, room)).toString('hex');
+    const invite = Buffer.from(inviteIdOf(publicKey.raw, kind)).toString('hex');
     const command = { type: 'create-invite', invite, publicKey: publicKey.raw, durationMs: expiresInMs } as const;
     const { outcome } = await consensus.run(command, what, timeoutMs);
     if (outcome.type === 'no-effect') {
@@ -114,29 +124,29 @@ export class Invitations implements InviteRegistry {
       throw new ApiError('refused', `${most} invites are open already. Revoke one that you no longer need.`);
     }
     await this.#options.ages.written();
-    const [inviter, ...others] = directory.members();
+    const [inviter, ...others] = directory.admitters();
     if (inviter === undefined) throw new Error('the directory has no entry for this laptop');
     const reachableFirst = [...others].sort(
       (a, b) => Number(connected.has(b.member)) - Number(connected.has(a.member)),
     );
     const invitation = { clusterId, clusterName: directory.clusterName, secret, inviter, others: reachableFirst };
     return {
-      link: encodeInviteLink(room ? { ...invitation, isForRoom: true } : invitation, notes.featureLevel),
+      link: encodeInviteLink({ ...invitation, ...kind }, notes.featureLevel),
       invite,
       expiresAtMs: this.#options.clock.dateMs() + expiresInMs,
     };
   }
 
-  async #requireRoomLevel(timeoutMs: number): Promise<void> {
+  async #requireLevel(level: number, invited: string, timeoutMs: number): Promise<void> {
     const { notes, consensus, directory } = this.#options;
-    if (notes.featureLevel >= roomFeatureLevel) return;
+    if (notes.featureLevel >= level) return;
     // A cluster that was created or updated a moment ago may not have risen yet.
-    await consensus.run({ type: 'raise-feature-level', level: roomFeatureLevel }, what, timeoutMs);
-    if (notes.featureLevel >= roomFeatureLevel) return;
-    const names = notes.membersBelow(roomFeatureLevel).map((member) => directory.nameOf(member));
+    await consensus.run({ type: 'raise-feature-level', level }, what, timeoutMs);
+    if (notes.featureLevel >= level) return;
+    const names = notes.membersBelow(level).map((member) => directory.nameOf(member));
     throw new ApiError(
       'refused',
-      `An invite for a room needs a newer Raftpad on ${names.join(', ')}. Update it first.`,
+      `An invite for ${invited} needs a newer Raftpad on ${names.join(', ')}. Update it first.`,
     );
   }
 
@@ -178,7 +188,10 @@ export class Invitations implements InviteRegistry {
   }
 
   async admit(inviteId: Uint8Array, newcomer: InvitedNewcomer): Promise<InviteApproval | RefusedInvite> {
-    const { notes, consensus } = this.#options;
+    const { network, notes, consensus } = this.#options;
+    const { configuration, leader } = consensus.status();
+    // The newcomer asks the next member.
+    if (isObserver(configuration, network.self)) return refused(leader === null ? 'no-majority' : 'busy');
     try {
       await consensus.read(stepTimeoutMs);
       const invite = notes.invite(Buffer.from(inviteId).toString('hex'));
@@ -195,14 +208,15 @@ export class Invitations implements InviteRegistry {
     }
   }
 
-  async #add({ peer, name, addresses }: InvitedNewcomer, room: string | null): Promise<InviteApproval | RefusedInvite> {
+  async #add({ peer, name, addresses }: InvitedNewcomer, room: Room | null): Promise<InviteApproval | RefusedInvite> {
     const request = { peer, name, addresses, isRepair: false, code: null };
     const answer = await this.#options.approvals.admitInvited(request, room, admissionTimeoutMs);
     return answer.type === 'approved' ? answer : refused('busy');
   }
 
-  async #admitGuest({ id }: Invite, newcomer: InvitedNewcomer): Promise<InviteApproval | RefusedInvite> {
+  async #admitGuest(invite: Invite, newcomer: InvitedNewcomer): Promise<InviteApproval | RefusedInvite> {
     const { consensus, guests } = this.#options;
+    const { id } = invite;
     const { peer } = newcomer;
     await this.#arrivals.gather();
     const end = this.#endOf(id);
@@ -210,7 +224,10 @@ export class Invitations implements InviteRegistry {
     // A guest that missed its answer may ask again. A guest that was removed or has left cannot return with the same link.
     const earlier = guests.find(peer);
     if (earlier?.invite === id && earlier.hasJoined && !guests.of(id).includes(peer)) return refused('used');
-    const answer = await this.#add(newcomer, id);
+    const answer = await this.#add(
+      newcomer,
+      kindOf(invite).isForObservers ? { invite: id, isObserver: true } : { invite: id },
+    );
     // If the invite has ended meanwhile, its guests may have been removed without this one.
     const lateEnd = this.#endOf(id);
     if (lateEnd === null) return answer;
@@ -231,9 +248,9 @@ export class Invitations implements InviteRegistry {
     const { configuration } = consensus.status();
     const { state } = invite;
     // The newcomer may not have received its answer, so a learner may ask again. A laptop that was removed, or that already
-    // had a vote, cannot return with its old invite.
+    // had a vote, cannot return with its old invite. Nor can an observer use it to get a vote.
     if (state.type === 'used')
-      return state.member === newcomer && configuration.learners.includes(newcomer) ? null : 'used';
+      return state.member === newcomer && promotableLearners(configuration).includes(newcomer) ? null : 'used';
     const end = this.#endOf(invite.id);
     if (end !== null) return end;
     if (state.type === 'claimed' && state.member !== newcomer) return 'used';
@@ -264,6 +281,7 @@ export class Invitations implements InviteRegistry {
   }
 
   #expire(): void {
+    if (isObserver(this.#options.consensus.status().configuration, this.#options.network.self)) return;
     const open = this.#options.notes.invites().filter(isOpen);
     for (const { id: invite } of open.filter((each) => this.#leftMs(each) <= 0)) {
       // This fails without a majority, and is retried. No member accepts the invite meanwhile.
@@ -276,14 +294,19 @@ export class Invitations implements InviteRegistry {
 }
 
 /** Each status lists all invites, and a hash of each would take too long. */
-const kinds = new WeakMap<Invite, boolean>();
+const kinds = new WeakMap<Invite, InviteKind>();
+const roomKinds: readonly InviteKind[] = [{ isForRoom: true }, { isForRoom: true, isForObservers: true }];
 
-/** An invite for a room is never claimed, so it stays open. Only its ID tells it from an invite for one laptop. */
-function isForRoom(invite: Invite): boolean {
-  const isRoom = kinds.get(invite) ?? Buffer.from(inviteIdOf(invite.publicKey, true)).toString('hex') === invite.id;
-  kinds.set(invite, isRoom);
-  return isRoom;
+/** An invite for a room is never claimed, so it stays open. Only its ID tells the kind of an invite. */
+function kindOf(invite: Invite): InviteKind {
+  const hasId = (kind: InviteKind): boolean =>
+    Buffer.from(inviteIdOf(invite.publicKey, kind)).toString('hex') === invite.id;
+  const kind = kinds.get(invite) ?? roomKinds.find(hasId) ?? {};
+  kinds.set(invite, kind);
+  return kind;
 }
+
+const isForRoom = (invite: Invite): boolean => kindOf(invite).isForRoom === true;
 
 const refused = (reason: InviteRefusal): RefusedInvite => ({ type: 'refused', reason });
 

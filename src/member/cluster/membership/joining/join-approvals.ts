@@ -9,11 +9,12 @@ import { ApiError } from '../../../errors.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { TrustedPeers } from '../peers/trusted-peers.ts';
+import type { MajorityRecovery } from '../recovery/majority-recovery.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { ClusterEvents } from '../../../shared/cluster-events.ts';
 import { Emitter } from '../../../shared/emitter.ts';
 import { fingerprint } from '../../../shared/names.ts';
-import type { Guests } from './guests.ts';
+import { additionOf, type Guests, type Room } from './guests.ts';
 import { JoinRequests } from './join-requests.ts';
 import { mostMembers } from './member-limit.ts';
 
@@ -25,8 +26,16 @@ export interface JoinApprovalsOptions {
   readonly trusted: TrustedPeers;
   readonly directory: MemberDirectory;
   readonly connected: ConnectedPeers;
-  readonly guests: Pick<Guests, 'expect'>;
+  readonly guests: Pick<Guests, 'expect' | 'readmissionOf'>;
+  readonly recovery: Pick<MajorityRecovery, 'facts'>;
   readonly events: ClusterEvents;
+}
+
+/** Decides which of the admitted laptops are guests. */
+interface Roles {
+  readonly room: Room | null;
+  /** The members from before a recovery. They return as what they were. */
+  readonly former: readonly string[];
 }
 
 /** Also the answer of a full cluster, because release f61add3 knows no better one. The asker then counts the members. */
@@ -84,7 +93,8 @@ export class JoinApprovals {
     const requests = [...new Set(peers)].flatMap((peer) => this.requests.get(peer)?.request ?? []);
     if (requests.length === 0) throw noRequestError();
     for (const request of requests) requireCode(request, codes[request.peer]);
-    const refused = await this.#refusedDuring(() => this.#admit(requests, null, timeoutMs));
+    const { former = [] } = this.#options.recovery.facts() ?? {};
+    const refused = await this.#refusedDuring(() => this.#admit(requests, { room: null, former }, timeoutMs));
     // The refusal is earlier in the log, and the laptop got it as its answer.
     const removals = requests.filter(({ peer }) => refused.has(peer)).map(({ peer }) => removalOf(peer));
     if (removals.length > 0) await this.#options.consensus.change(removals, timeoutMs);
@@ -115,10 +125,10 @@ export class JoinApprovals {
    * @param room the invite, if it is one for a room
    * @throws ApiError
    */
-  async admitInvited(newcomer: Omit<JoinRequest, 'via'>, room: string | null, timeoutMs: number): Promise<JoinAnswer> {
+  async admitInvited(newcomer: Omit<JoinRequest, 'via'>, room: Room | null, timeoutMs: number): Promise<JoinAnswer> {
     const { self, consensus, trusted, directory } = this.#options;
     const deadlineMs = this.#options.clock.awakeMs() + timeoutMs;
-    await this.#admit([withValidName({ ...newcomer, via: self })], room, timeoutMs);
+    await this.#admit([withValidName({ ...newcomer, via: self })], { room, former: [] }, timeoutMs);
     await consensus.read(Math.max(1, deadlineMs - this.#options.clock.awakeMs()));
     const isAdmitted = trusted.isConfigured(newcomer.peer);
     return isAdmitted ? directory.approvalFor(newcomer.peer) : busy;
@@ -149,11 +159,16 @@ export class JoinApprovals {
     events.notice({ type: 'join-decided', memberName, outcome: 'approved', by: directory.nameOf(by) });
   }
 
+  /** Sends the laptops that ask this member to another one. */
+  withdrawAll(): void {
+    for (const { peer } of this.requests.own()) this.#withdraw(peer, busy);
+  }
+
   #withdraw(peer: MemberId, answer: JoinAnswer | null): void {
     if (this.requests.settle(peer, answer)) this.#options.connected.broadcast({ type: 'join-withdrawn', peer });
   }
 
-  async #admit(requests: readonly JoinRequest[], room: string | null, timeoutMs: number): Promise<void> {
+  async #admit(requests: readonly JoinRequest[], { room, former }: Roles, timeoutMs: number): Promise<void> {
     const { notes, consensus, trusted, directory, guests } = this.#options;
     const deadlineMs = this.#options.clock.awakeMs() + timeoutMs;
     const leftMs = (): number => Math.max(1, deadlineMs - this.#options.clock.awakeMs());
@@ -162,12 +177,18 @@ export class JoinApprovals {
     if (!this.hasRoomFor(peers)) throw fullError(notes.featureLevel);
     this.#admitting.add(peers);
     try {
-      await guests.expect(peers, room);
+      const additions = peers.map((peer) =>
+        former.includes(peer) ? guests.readmissionOf(peer) : additionOf(peer, room?.isObserver === true),
+      );
+      await guests.expect(
+        peers.filter((peer) => !former.includes(peer)),
+        room,
+      );
       // A member that asks to join has lost its log, its votes and the entries that it acknowledged. It must not count as the
       // old one, so it is removed first and starts again as a learner.
       const returning = peers.filter((peer) => trusted.isIn(peer)).map(removalOf);
       if (returning.length > 0) await consensus.change(returning, leftMs());
-      await consensus.change(peers.map(additionOf), leftMs());
+      await consensus.change(additions, leftMs());
     } finally {
       this.#admitting.delete(peers);
     }
@@ -182,7 +203,6 @@ export class JoinApprovals {
   }
 }
 
-const additionOf = (member: MemberId): ConfigurationChange => ({ type: 'add-learner', member });
 const removalOf = (member: MemberId): ConfigurationChange => ({ type: 'remove', member });
 
 const noRequestError = (): ApiError =>

@@ -12,10 +12,12 @@ const mostKept = 100;
 /** The approver signs this with its identity key once the admission is committed, at `index`. */
 export type AdmissionStatement = Omit<SignedAdmission, 'signature'>;
 
-export function statementBytes(clusterId: string, { member, approver, index }: AdmissionStatement): Uint8Array {
-  const parts = ['raftpad admission', clusterId, member, approver, String(index)].map((part) =>
-    Buffer.from(part, 'utf8'),
-  );
+export function statementBytes(
+  clusterId: string,
+  { member, approver, index, isObserver }: AdmissionStatement,
+): Uint8Array {
+  const kind = isObserver ? 'raftpad observer admission' : 'raftpad admission';
+  const parts = [kind, clusterId, member, approver, String(index)].map((part) => Buffer.from(part, 'utf8'));
   return Buffer.concat(parts.flatMap((part) => [lengthOf(part), part]));
 }
 
@@ -43,20 +45,22 @@ export function lineageOf(member: MemberId, { signed }: RecordedAdmissions): rea
 /**
  * True if `lineage` proves to a laptop whose log is behind that `peer` is a member: it leads to a member that this log names.
  * An admission that is not ahead of this log proves nothing, because the log has everything that happened to that member since.
+ * An admission that an observer signed proves nothing either.
  */
 export function leadsToMember(
   peer: MemberId,
   lineage: readonly SignedAdmission[],
   clusterId: string,
-  log: Pick<TrustedPeers, 'isNamed' | 'isAhead'>,
+  log: Pick<TrustedPeers, 'isFullMember' | 'isAhead'>,
 ): boolean {
   let at = peer;
   for (const admission of lineage) {
-    if (log.isNamed(at)) return true;
+    if (log.isFullMember(at)) return true;
+    if (admission.isObserver && admission !== lineage[0]) return false;
     if (admission.member !== at || !log.isAhead(admission.index) || !isGenuine(clusterId, admission)) return false;
     at = admission.approver;
   }
-  return log.isNamed(at);
+  return log.isFullMember(at);
 }
 
 /** True if the approver signed this admission, for this cluster. */

@@ -83,6 +83,12 @@ export class MemberDirectory {
     return [{ member: network.self, name: this.nameOf(network.self), addresses: network.addresses() }, ...others];
   }
 
+  /** Like `members`, without other observers. Only these members can admit a laptop. */
+  admitters(): readonly KnownMember[] {
+    const { network, trusted } = this.#options;
+    return this.members().filter(({ member }) => member === network.self || !trusted.isObserver(member));
+  }
+
   /** Writes the name and the addresses of this laptop into the log, if they have changed. */
   introduceSelf(): void {
     const { network, ownName, notes, trusted } = this.#options;
@@ -123,7 +129,10 @@ export class MemberDirectory {
   /** The answer for a laptop that was admitted: everything that it needs to take part. */
   approvalFor(peer: MemberId): JoinAnswer {
     const { identity, consensus, trusted } = this.#options;
-    const { members } = this.membershipFrame();
+    // Until its log arrives, the newcomer believes these members and asks them for a repair.
+    const members = this.membershipFrame().members.filter(
+      ({ member }) => member === peer || !trusted.isObserver(member),
+    );
     const { configurationIndex, term, epoch } = consensus.status();
     return {
       type: 'approved',
@@ -147,6 +156,7 @@ export class MemberDirectory {
     }));
     // Without a leader, the last entries may never be committed. Their index must not outrank a removal that was.
     const index = leader === null ? asLogIndex(Math.min(configurationIndex, commitIndex)) : configurationIndex;
-    return { type: 'membership', configurationIndex: index, members, newcomers: newcomers.all() };
+    const observers = configuration.observers === undefined ? {} : { observers: configuration.observers };
+    return { type: 'membership', configurationIndex: index, members, ...observers, newcomers: newcomers.all() };
   }
 }

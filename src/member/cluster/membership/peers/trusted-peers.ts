@@ -1,5 +1,12 @@
 import type { KnownMember, Removed, MembershipStatus } from '../../../../network/types.ts';
-import { emptyConfiguration, isMember, isVoter, membersOf, votersOf } from '../../../../raft/configuration.ts';
+import {
+  emptyConfiguration,
+  isMember,
+  isObserver,
+  isVoter,
+  membersOf,
+  votersOf,
+} from '../../../../raft/configuration.ts';
 import {
   asLogIndex,
   asTerm,
@@ -17,6 +24,13 @@ export interface Introduction {
   /** The epoch of that term. Absent: 0, or the epoch of the log that will arrive. */
   readonly epoch?: number | undefined;
   readonly members: readonly KnownMember[];
+  /** Those of `members` that never vote. An admission names no other observers, so it needs no such list. */
+  readonly observers?: readonly MemberId[] | undefined;
+}
+
+interface IntroducedMember extends KnownMember {
+  readonly configurationIndex: number;
+  readonly isObserver: boolean;
 }
 
 /** The point in the log at which this laptop was admitted. The core ignores everything before it. */
@@ -44,7 +58,7 @@ export class TrustedPeers {
   #committed = emptyConfiguration;
   #committedIndex = 0;
   #leader: MemberId | null = null;
-  readonly #introduced = new Map<MemberId, KnownMember & { readonly configurationIndex: number }>();
+  readonly #introduced = new Map<MemberId, IntroducedMember>();
   /** Members that report the removal of this laptop. */
   readonly #removalWitnesses = new Set<MemberId>();
 
@@ -73,9 +87,9 @@ export class TrustedPeers {
     return this.#forgetIntroductions();
   }
 
-  /** True if the log does not name this laptop or its leader, or if no leader can bring it up to date. */
+  /** True if the log does not name this laptop or let its leader lead, or if no leader can bring it up to date. */
   get isBehind(): boolean {
-    return this.#leader === null || !this.isNamed(this.#leader) || !this.isNamed(this.#self);
+    return this.#leader === null || !this.isFullMember(this.#leader) || !this.isNamed(this.#self);
   }
 
   /**
@@ -86,12 +100,22 @@ export class TrustedPeers {
     return index > this.#committedIndex;
   }
 
-  /** A member introduces the members of a configuration. Returns true if some of them were unknown. */
-  introduced({ members, configurationIndex }: Introduction): boolean {
+  /** A member introduces the members of a configuration. Returns true if some of them were unknown, or are no observers any more. */
+  introduced({ members, observers = [], configurationIndex }: Introduction): boolean {
     if (!this.isBehind || !this.isAhead(configurationIndex)) return false;
-    const unknown = members.filter(({ member }) => this.membershipOf(member).type !== 'member');
+    const isAdmittedAgain = (member: MemberId): boolean =>
+      this.isObserver(member) &&
+      !observers.includes(member) &&
+      configurationIndex > (this.#introduced.get(member)?.configurationIndex ?? 0);
+    const unknown = members.filter(
+      ({ member }) => this.membershipOf(member).type !== 'member' || isAdmittedAgain(member),
+    );
     for (const known of unknown.slice(0, mostIntroduced - this.#introduced.size)) {
-      this.#introduced.set(known.member, { ...known, configurationIndex });
+      this.#introduced.set(known.member, {
+        ...known,
+        configurationIndex,
+        isObserver: observers.includes(known.member),
+      });
     }
     return unknown.length > 0;
   }
@@ -154,6 +178,20 @@ export class TrustedPeers {
   /** True if the log names `member`, in the configuration in force or in the last committed one. */
   isNamed(member: MemberId): boolean {
     return isMember(this.#configuration, member) || isMember(this.#committed, member);
+  }
+
+  /** True if the log names `member`, and not as an observer. */
+  isFullMember(member: MemberId): boolean {
+    return this.isNamed(member) && !this.#isNamedObserver(member);
+  }
+
+  /** True for a member that never votes. Such a member vouches for nobody, and cannot lead. */
+  isObserver(member: MemberId): boolean {
+    return this.#introduced.get(member)?.isObserver ?? this.#isNamedObserver(member);
+  }
+
+  #isNamedObserver(member: MemberId): boolean {
+    return isObserver(this.isConfigured(member) ? this.#configuration : this.#committed, member);
   }
 
   /** The members that the log names. */

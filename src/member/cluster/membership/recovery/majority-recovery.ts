@@ -5,7 +5,7 @@ import { ownRegisters } from '../../../../notes/state/registers.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { fitName } from '../../../../notes/text/names.ts';
 import type { Command } from '../../../../notes/types.ts';
-import { isMember, membersOf, quorumOf } from '../../../../raft/configuration.ts';
+import { fullMembersOf, isMember, isObserver, membersOf, quorumOf } from '../../../../raft/configuration.ts';
 import { asMemberId, type MemberId } from '../../../../raft/types.ts';
 import type { RecoveryFacts } from '../../../../storage/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
@@ -69,7 +69,7 @@ export class MajorityRecovery {
       return null;
     }
     this.#lostSinceMs ??= nowMs;
-    const missing = membersOf(configuration).filter((member) => !isHere(member));
+    const missing = fullMembersOf(configuration).filter((member) => !isHere(member));
     return {
       sinceMs: this.#lostSinceMs,
       missing: missing.map((member) => ({
@@ -99,6 +99,9 @@ export class MajorityRecovery {
     const { network, identity, consensus, directory } = this.#options;
     const { leader, configuration, lastIndex } = consensus.status();
     const refused = (reason: string): ApiError => new ApiError('refused', `${reason} Nothing was changed.`);
+    if (isObserver(configuration, network.self)) {
+      throw refused('A guest without a vote cannot continue this cluster, but can start a new one with its notes.');
+    }
     if (typedName.trim().normalize() !== directory.clusterName.trim().normalize()) {
       throw refused('The typed text is not the name of this cluster.');
     }
@@ -164,11 +167,12 @@ export class MajorityRecovery {
 
   /** Other epochs of this cluster that known laptops nearby are in. */
   elsewhere(): readonly RecoveredElsewhere[] {
+    const { configuration } = this.#options.consensus.status();
     return recoveredElsewhere(this.#options.network.nearby(), {
       clusterId: this.#options.identity.id,
       epoch: this.claim().epoch ?? null,
       before: this.#earlierEpochs(),
-      isKnown: (peer) => this.#isKnown(peer),
+      isKnown: (peer) => this.#isKnown(peer) && !isObserver(configuration, peer),
     });
   }
 

@@ -6,12 +6,14 @@ import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { TrustedPeers } from '../peers/trusted-peers.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
+import type { Guests } from '../joining/guests.ts';
 import type { MajorityRecovery } from './majority-recovery.ts';
 
 export interface ReadmissionsOptions {
   readonly consensus: Pick<Consensus, 'read' | 'change'>;
   readonly trusted: Pick<TrustedPeers, 'isNamed' | 'isIn' | 'removalOf'>;
   readonly recovery: Pick<MajorityRecovery, 'mayReturn'>;
+  readonly guests: Pick<Guests, 'readmissionOf'>;
   readonly directory: Pick<MemberDirectory, 'approvalFor' | 'introduce'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast'>;
   readonly clock: LaptopClock;
@@ -94,8 +96,9 @@ export class Readmissions {
     } else if (!this.#isHalfDone(peer)) {
       return trusted.removalOf(peer);
     }
+    const addition = this.#options.guests.readmissionOf(peer);
     if (trusted.isIn(peer)) await consensus.change([{ type: 'remove', member: peer }], stepTimeoutMs);
-    await consensus.change([{ type: 'add-learner', member: peer }], stepTimeoutMs);
+    await consensus.change([addition], stepTimeoutMs);
     directory.introduce(peer, request.name, request.addresses);
     await consensus.read(stepTimeoutMs);
     return trusted.isNamed(peer) ? directory.approvalFor(peer) : busy;

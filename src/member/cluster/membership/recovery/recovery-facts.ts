@@ -24,4 +24,6 @@ export interface RecoveryPlan {
   readonly others: readonly MemberId[];
   /** The facts about the previous recovery, if there was one. */
   readonly before: RecoveryFacts | null;
+  /** The log is an older copy that may have continued differently, so no entry is certain to equal that of another laptop. */
+  readonly isRestored?: true;
 }

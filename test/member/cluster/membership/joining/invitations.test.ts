@@ -47,7 +47,7 @@ class FakeCluster {
       directory: {
         clusterName: 'Field team',
         nameOf: (member) => `name of ${member}`,
-        members: () => [...this.voters, ...this.learners].map((member) => ({ member, name: 'x', addresses: [] })),
+        admitters: () => [...this.voters, ...this.learners].map((member) => ({ member, name: 'x', addresses: [] })),
       },
       connected: { has: () => true },
       consensus: {

@@ -77,12 +77,13 @@ function hostAt(featureLevel: number) {
     directory: {
       clusterName: 'Class',
       nameOf: () => 'Ana',
-      members: () => [{ member: host, name: 'Ana', addresses: [] }],
+      admitters: () => [{ member: host, name: 'Ana', addresses: [] }],
       introduce: () => undefined,
       approvalFor: () => ({ type: 'approved' }),
     },
     connected: { has: (peer: MemberId) => !away.has(peer), broadcast: () => undefined },
     events: { updateStatus: () => undefined },
+    recovery: { facts: () => null },
   } as unknown as JoinApprovalsOptions & { readonly notes: NotesState };
   const guests = new Guests({ ...parts, record: new AdmissionRecord(notes, parts.consensus) });
   const approvals = new JoinApprovals({ ...parts, guests });
@@ -122,7 +123,8 @@ function hostAt(featureLevel: number) {
     ).run();
     return outcome.type === 'failed' ? outcome.reason : outcome.type;
   };
-  const create = async (room: boolean): Promise<string> => (await invitations.create(60_000, timeoutMs, room)).invite;
+  const create = async (room: boolean): Promise<string> =>
+    (await invitations.create(60_000, timeoutMs, room ? { isForRoom: true } : {})).invite;
   const promoteAll = () =>
     queue.make(
       configuration.learners.map((member) => ({ type: 'promote', member })),
@@ -222,7 +224,7 @@ describe('the guests of an invite', () => {
   });
 
   it('keep asking while the host turns them away and other guests do not know the invite yet', async () => {
-    const { link } = await hostAt(2).invitations.create(60_000, timeoutMs, true);
+    const { link } = await hostAt(2).invitations.create(60_000, timeoutMs, { isForRoom: true });
     vi.useFakeTimers();
     let attempts = 0;
     const network = {

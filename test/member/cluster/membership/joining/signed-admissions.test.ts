@@ -8,6 +8,7 @@ import {
   lineageOf,
   statementBytes,
   withAdmissions,
+  type AdmissionStatement,
 } from '../../../../../src/member/cluster/membership/joining/signed-admissions.ts';
 import { asLogIndex, asMemberId, type MemberId } from '../../../../../src/raft/types.ts';
 import { newKey } from '../../../../network/support/apps.ts';
@@ -28,8 +29,11 @@ async function laptop(): Promise<Laptop> {
 class Log {
   record: RecordedAdmissions = { signed: [], guests: [] };
 
-  async admit(approver: Laptop, member: Laptop, index: number, as = approver.id): Promise<void> {
-    const statement = { member: member.id, approver: as, index: asLogIndex(index) };
+  admit(approver: Laptop, member: Laptop, index: number, as = approver.id): Promise<void> {
+    return this.sign(approver, { member: member.id, approver: as, index: asLogIndex(index) });
+  }
+
+  async sign(approver: Laptop, statement: AdmissionStatement): Promise<void> {
     const signature = await approver.key.sign(statementBytes(clusterId, statement));
     this.record = withAdmissions(this.record, [{ ...statement, signature }]);
   }
@@ -41,7 +45,7 @@ describe('a lineage of signed admissions', () => {
   const accepts = (peer: Laptop, logIndex: number, named: readonly Laptop[], cluster = clusterId): boolean =>
     leadsToMember(peer.id, lineageOf(peer.id, log.record), cluster, {
       isAhead: (index) => index > logIndex,
-      isNamed: (member) => named.some(({ id }) => id === member),
+      isFullMember: (member) => named.some(({ id }) => id === member),
     });
 
   beforeEach(async () => {
@@ -75,6 +79,22 @@ describe('a lineage of signed admissions', () => {
     await log.admit(mallory, friend, 2 ** 40);
     expect(accepts(friend, 4, [ana])).toBe(true); // this log ends before the removal of Mallory
     expect(accepts(friend, 12, [ana])).toBe(false);
+  });
+
+  it('a lineage proves an observer, but nobody whom it admitted, even if it hides its role', async () => {
+    const [guest, friend] = [await laptop(), await laptop()];
+    await log.sign(ana, { member: guest.id, approver: ana.id, index: asLogIndex(21), isObserver: true });
+    await log.admit(guest, friend, 22);
+    expect(accepts(guest, 4, [ana])).toBe(true);
+    expect(accepts(friend, 4, [ana])).toBe(false);
+    const signed = log.record.signed.map(({ member, approver, index, signature }) => ({
+      member,
+      approver,
+      index,
+      signature,
+    }));
+    log.record = { ...log.record, signed };
+    expect(accepts(friend, 4, [ana])).toBe(false);
   });
 
   it('a lineage of members that admitted each other ends', async () => {

@@ -1,0 +1,51 @@
+import { join } from 'node:path';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
+import type { FoundTexts } from '../lifecycle/found/found-texts.ts';
+import { notesIn, openBackup, saveBackup } from '../lifecycle/save-backup.ts';
+import type { MemberRecord } from '../shared/member-record.ts';
+import { requireName } from '../shared/names.ts';
+import { withLocalChanges } from './local-backup.ts';
+import { notesSource, type NotesSources } from './shared/notes-source.ts';
+
+interface OwnClusterOptions extends NotesSources {
+  readonly directory: DataDirectory;
+  readonly record: MemberRecord;
+  readonly foundTexts: FoundTexts;
+}
+
+const leaveTimeoutMs = 3_000;
+
+/**
+ * Leaves the cluster, and creates a new one with all that the person sees. The new cluster has another ID, so it is no epoch of
+ * the old one. A crash between the two steps leaves a kept copy. Returns the folder of that copy.
+ *
+ * @throws ApiError
+ */
+export async function startFromOwnCopy(options: OwnClusterOptions, clusterName: string | undefined): Promise<string> {
+  const { lifecycle, directory, record, foundTexts } = options;
+  const cluster = lifecycle.requireNotes();
+  const name = clusterName ?? cluster.name;
+  requireName(name);
+  const path = join(directory.path, 'own-copy.raftpad');
+  try {
+    await saveBackup(await withLocalChanges(await notesSource(options), cluster.parts), path, record.file.name);
+    const { file } = await openBackup(path);
+    const notes = await notesIn(file, () => undefined);
+    const foundBefore = new Set(foundTexts.list().map(({ id }) => id));
+    const keptIn = await lifecycle.leaving.leave(true, leaveTimeoutMs);
+    await lifecycle.create(name, undefined, bootstrapFromNotes(notes, file, name));
+    // Leaving has turned each draft into a found text, but the new notes contain them.
+    for (const { id } of foundTexts.list()) {
+      if (!foundBefore.has(id) && hasText(notes, await foundTexts.read(id))) await foundTexts.discard(id);
+    }
+    return keptIn;
+  } finally {
+    await directory.files.removeTree(path);
+  }
+}
+
+function hasText(notes: NotesState, wanted: string): boolean {
+  return notes.texts().some(({ text }) => text.length === wanted.length && text.toString() === wanted);
+}

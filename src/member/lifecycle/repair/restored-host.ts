@@ -1,0 +1,43 @@
+import { emptyConfiguration } from '../../../raft/configuration.ts';
+import { Log } from '../../../raft/log.ts';
+import type { Configuration, MemberId } from '../../../raft/types.ts';
+import type { DataDirectory } from '../../../storage/data-directory.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import type { Randomness } from '../../../system/randomness.ts';
+import { isDamage } from '../../disk/diagnose-damage.ts';
+import { openCluster } from '../../disk/open-cluster.ts';
+import type { MemberRecord } from '../../shared/member-record.ts';
+import { recoverOnDisk } from './recover-on-disk.ts';
+
+interface RestoredHost {
+  readonly clock: LaptopClock;
+  readonly random: Randomness;
+  readonly directory: DataDirectory;
+  readonly record: MemberRecord;
+  readonly network: { readonly self: MemberId };
+}
+
+/**
+ * Begins a new epoch if the restored directory of a sole voter names observers. They may have committed entries that the copy
+ * lacks, and in the old epoch this laptop would commit others at the same indexes.
+ */
+export async function leaveObserversBehind({ clock, random, directory, record, network }: RestoredHost): Promise<void> {
+  const { observers } = await configurationOnDisk(directory);
+  if (observers === undefined) return;
+  const { self } = network;
+  const plan = { self, ownName: record.file.name, nowMs: clock.dateMs(), others: observers, before: null };
+  await recoverOnDisk(directory, record, { ...plan, isRestored: true }, random.fraction);
+}
+
+/** Damaged files have no members here. They are diagnosed when the cluster is opened. */
+async function configurationOnDisk(directory: DataDirectory): Promise<Configuration> {
+  try {
+    const { store, outbox, log, state } = await openCluster(directory);
+    await outbox.close();
+    await store.close();
+    return new Log(log.entries, state.snapshot).configuration;
+  } catch (error) {
+    if (isDamage(error)) return emptyConfiguration;
+    throw error;
+  }
+}

@@ -1,0 +1,30 @@
+import type { ApplyContext, Command } from '../types.ts';
+import { ownRegisterPrefix } from './registers.ts';
+
+/** An observer writes notes like every member, but has no say in who belongs to the cluster. */
+export function isOpenToObservers(command: Command, { member }: ApplyContext): boolean {
+  switch (command.type) {
+    case 'create-note':
+    case 'rename-note':
+    case 'pin-note':
+    case 'edit-note':
+    case 'merge-note':
+    case 'update-links':
+    case 'begin-revision':
+    case 'delete-note':
+    case 'restore-note':
+    case 'empty-bin':
+      return true;
+    case 'set-register':
+    case 'compare-and-set-register':
+      return !command.name.startsWith(ownRegisterPrefix);
+    case 'introduce-member':
+      return command.member === member;
+    case 'raise-feature-level':
+    case 'name-cluster':
+    case 'create-invite':
+    case 'claim-invite':
+    case 'end-invite':
+      return false;
+  }
+}

@@ -1,0 +1,116 @@
+import { cp, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, describe, expect, it } from 'vitest';
+import type { MemberStatus } from '../../../../../src/api/contract.ts';
+import { addressOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
+import { notesHere, notesOf, patiently, writeNote } from '../../../support/notes.ts';
+
+const laptops = new Laptops();
+afterEach(() => laptops.close());
+
+const ownLine = ({ cluster }: MemberStatus) => cluster?.members.find(({ self }) => self);
+const isObserving = (status: MemberStatus): boolean =>
+  status.phase.type === 'member' && ownLine(status)?.observer === true && status.cluster?.writable === true;
+
+/** Returns a lecturer and her guest without a vote, which both have one note. */
+async function lecture(): Promise<{ lecturer: MemberProcess; guest: MemberProcess; note: string }> {
+  const [[lecturer], guest] = await Promise.all([laptops.cluster('Lecturer'), laptops.start({ name: 'Guest' })]);
+  const note = await writeNote(lecturer!, 'Questions', 'Why?');
+  const { link } = await lecturer!.call('createInvite', { room: true, guestsVote: false, ...patiently });
+  await guest.call('joinByInvite', { link });
+  await guest.until('it observes', isObserving);
+  await notesOf(guest);
+  return { lecturer: lecturer!, guest, note };
+}
+
+async function restartWithDamagedSeal(member: MemberProcess): Promise<MemberProcess> {
+  await member.end('SIGTERM');
+  await writeFile(join(member.dataDirectory, 'log', 'seal'), 'damaged');
+  return await laptops.restart(member);
+}
+
+describe('A guest without a vote', () => {
+  it('is repaired as such a guest, and admits nobody', async () => {
+    const { lecturer, guest } = await lecture();
+    const repaired = await restartWithDamagedSeal(guest);
+    await repaired.until('it observes again', isObserving);
+    await expect.poll(() => repaired.notices.map(({ type }) => type)).toContain('repaired');
+    expect(await notesOf(repaired)).toEqual([['Questions', 'Why?']]);
+
+    const stranger = await laptops.start({ name: 'Stranger' });
+    await stranger.call('requestJoin', { address: addressOf(repaired) });
+    await stranger.until('its request fails', ({ phase }) => phase.type === 'join-failed');
+    const { cluster } = await lecturer.now();
+    expect(cluster?.members.filter(({ vote }) => vote).map(({ name }) => name)).toEqual(['Lecturer']);
+  });
+
+  it('leaves without the lecturer, and gets a vote with an invite for one laptop', async () => {
+    const { lecturer, guest } = await lecture();
+    await lecturer.end('SIGTERM');
+    await guest.until('it misses the lecturer', ({ cluster }) => cluster?.lostMajority !== null);
+    await guest.call('leave', {});
+    const back = await laptops.restart(lecturer);
+    await guest.call('joinByInvite', { link: (await back.call('createInvite', patiently)).link });
+    const status = await guest.until('it votes', (each) => ownLine(each)?.vote === true);
+    expect(ownLine(status)).toMatchObject({ guest: false, observer: false });
+  });
+
+  it('starts a new cluster with its notes and drafts, which the lecturer is not asked to follow', async () => {
+    const { lecturer, guest, note } = await lecture();
+    await lecturer.end('SIGTERM');
+    await guest.until('it misses the lecturer', ({ cluster }) => cluster?.lostMajority !== null);
+    await guest.call('notes.edit', { note, splices: [{ from: 4, to: 4, insert: ' And how?' }] });
+
+    await guest.call('backup.startAnew', { clusterName: 'Study group' });
+
+    expect(await notesOf(guest)).toEqual([['Questions', 'Why? And how?']]);
+    const own = await guest.now();
+    expect(own).toMatchObject({ foundTexts: 0, cluster: { name: 'Study group', members: [{ vote: true }] } });
+    const back = await laptops.restart(lecturer);
+    await expect
+      .poll(async () => (await back.call('nearby', {})).clusters.map(({ id }) => id))
+      .toContain(own.cluster?.id);
+    expect((await back.now()).cluster).toMatchObject({ name: 'Field team', elsewhere: [] });
+    expect(await notesOf(back)).toEqual([['Questions', 'Why?']]);
+  });
+});
+
+describe('A sole voter with a guest', () => {
+  it('removes the guest when she leaves', async () => {
+    const { lecturer, guest } = await lecture();
+    await lecturer.call('leave', patiently);
+    const { phase } = await guest.until('it is removed', (status) => status.phase.type === 'removed');
+    expect(phase).toMatchObject({ by: 'Lecturer' });
+  });
+
+  it('opens her notes from damaged files, and goes on in a new cluster', async () => {
+    const { lecturer, guest } = await lecture();
+    const damaged = await restartWithDamagedSeal(lecturer);
+    expect(damaged.status.phase.type).toBe('read-only');
+    expect(await notesHere(damaged)).toEqual([['Questions', 'Why?']]);
+    await damaged.call('backup.startAnew', {});
+    expect(await notesOf(damaged)).toEqual([['Questions', 'Why?']]);
+    expect((await damaged.now()).cluster?.id).not.toBe(guest.status.cluster?.id);
+  });
+
+  it('goes on in a new epoch with a restored directory, and the guest brings back what the copy lacks', async () => {
+    const { lecturer, guest } = await lecture();
+    const copy = await laptops.folder();
+    await lecturer.end('SIGTERM');
+    await cp(lecturer.dataDirectory, copy, { recursive: true });
+    const later = await laptops.restart(lecturer);
+    await writeNote(later, 'Answers', 'Because.');
+    await notesOf(guest);
+    await later.end('SIGTERM');
+    await rm(lecturer.dataDirectory, { recursive: true });
+    await cp(copy, lecturer.dataDirectory, { recursive: true });
+
+    const restored = await laptops.restart(later);
+
+    expect(await notesOf(restored)).toEqual([['Questions', 'Why?']]);
+    const { cluster } = await guest.until('it sees the new epoch', (status) => status.cluster?.elsewhere.length === 1);
+    await guest.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch });
+    await guest.until('it observes again', isObserving);
+    expect((await guest.call('found.list', {})).texts).toMatchObject([{ title: 'Answers', excerpt: 'Because.' }]);
+  });
+});
