@@ -1,4 +1,4 @@
-import { drawActions } from './faults/draw-actions.ts';
+import { drawActions, withObservers } from './faults/draw-actions.ts';
 import { noExtensions } from '../../src/raft/extensions.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { drawSettings, largeCluster } from '../../src/simulation/shared/settings.ts';
@@ -80,7 +80,10 @@ export function simulate(
   let failure: Failure | null = null;
   try {
     world.start();
-    const actions = replay.faultPhase?.actions ?? drawActions(actionRandom, settings);
+    const drawnActions = drawActions(actionRandom, settings);
+    const hasObservers = seed % 3 === 0;
+    const actions =
+      replay.faultPhase?.actions ?? (hasObservers ? withObservers(drawnActions, root.fork(), settings) : drawnActions);
     const untilMs = replay.faultPhase?.durationMs ?? maxFaultPhaseMs;
     world.run(actions, { untilMs, maxEvents: settings.faultEvents }, performed);
     durationMs = cluster.nowMs;

@@ -36,6 +36,8 @@ export type Action = Readonly<
 
   // Membership. The user of the member `asker` requests the change.
   | { type: 'change'; asker: MemberTarget; add: number; remove: readonly MemberTarget[]; demotes: boolean }
+  /** Adds learners that never vote. */
+  | { type: 'add-observers'; asker: MemberTarget; count: number }
   /** A removed member joins again under its old name. */
   | { type: 'rejoin'; member: number; asker: number }
   /** A laptop is lost for good, and a new one replaces it. */

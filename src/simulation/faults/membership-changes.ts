@@ -27,6 +27,14 @@ export function change(cluster: SimulatedCluster, action: Extract<Action, { type
   asker.changeMembership(changes);
 }
 
+export function addObservers(cluster: SimulatedCluster, asker: SimulatedMember, count: number): void {
+  const changes: ConfigurationChange[] = [];
+  while (changes.length < count && !cluster.isFull)
+    changes.push({ type: 'add-learner', member: cluster.addNewcomer().id, isObserver: true });
+  cluster.trace(`${asker.id} requests ${JSON.stringify(changes)}`);
+  asker.changeMembership(changes);
+}
+
 /** A removed member joins again with an empty disk, under its old name. */
 export function rejoin(cluster: SimulatedCluster, number: number, asker: number): void {
   const removed = cluster.all.filter((member) => !member.isGone && isForgotten(cluster, member.id));

@@ -54,6 +54,7 @@ export function checkLeader(
     if (before.index > 0 && !quorumsIntersect(before.configuration, entry.configuration))
       violated('quorums-intersect', `the configurations at ${before.index} and ${entry.index} have separate quorums`);
     checkVoteRule(before.configuration, entry);
+    checkObservers(before.configuration, entry);
   }
 }
 
@@ -64,6 +65,23 @@ function checkVoteRule(before: Configuration, { index, configuration, changes }:
   const takesVote = changes.some((change) => change.type === 'demote' && change.because !== undefined);
   if (configuration.votes === 'keep' && takesVote && !everyMajorityCommits(configuration))
     violated('votes-are-kept', `after entry ${index}, some majority of the members cannot commit`);
+}
+
+/** An observer stays one until it is removed, and requests no other change than that. */
+function checkObservers(
+  before: Configuration,
+  { index, configuration, changes, requestedBy }: ConfigurationEntry,
+): void {
+  const { voters, learners, observers = [] } = configuration;
+  for (const observer of before.observers ?? []) {
+    if (voters.includes(observer) || (learners.includes(observer) && !observers.includes(observer)))
+      violated('observers-never-decide', `after entry ${index}, ${observer} is no observer any more`);
+    // The leader may add the demotion of an absent voter to a removal.
+    const isAllowed = (change: ConfigurationChange): boolean =>
+      change.type === 'remove' ? change.member === observer : change.type === 'demote' && change.because !== undefined;
+    if (requestedBy === observer && !changes.every(isAllowed))
+      violated('observers-never-decide', `entry ${index} has a change that the observer ${observer} requested`);
+  }
 }
 
 function checkMatchIndexes(
@@ -140,6 +158,7 @@ function configurationsOfStep(
 function countChanges(changes: readonly ConfigurationChange[], coverage: Coverage): void {
   for (const change of changes) {
     if (change.type === 'promote') coverage.count('learners promoted');
+    if (change.type === 'add-learner' && change.isObserver) coverage.count('observers added');
     if (change.type === 'remove') coverage.count('members removed');
     if (change.type !== 'demote') continue;
     if (change.because === undefined) coverage.count('voters demoted');

@@ -33,10 +33,16 @@ export function quorumsIntersect(a: Configuration, b: Configuration): boolean {
 }
 
 /** True if the smallest majority of the members contains a majority of the voters, even if it includes all learners. */
-export function everyMajorityCommits({ voters, learners, demoted }: Configuration): boolean {
-  const members = [...learners.filter((learner) => !demoted.includes(learner)), ...voters];
+export function everyMajorityCommits(configuration: Configuration): boolean {
+  const { voters, learners } = configuration;
+  const members = [...learners.filter((learner) => !staysLearner(configuration, learner)), ...voters];
   const worst = members.slice(0, Math.floor(members.length / 2) + 1);
   return isMajority(voters, (voter) => worst.includes(voter));
+}
+
+/** True for an observer, and for a member that a person demoted. */
+export function staysLearner({ demoted, observers = [] }: Configuration, member: MemberId): boolean {
+  return demoted.includes(member) || observers.includes(member);
 }
 
 function isMajority(members: readonly MemberId[], has: (member: MemberId) => boolean): boolean {

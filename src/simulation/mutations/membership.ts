@@ -39,4 +39,16 @@ export const membership: readonly Mutation[] = [
       "core.effects.trace({ type: 'step-down', reason: 'removed' });\n  nameSuccessor(core, core.role);\n  becomeFollower(core, core.term, null);",
     replacement: '',
   },
+  {
+    name: 'an observer gets a vote when it has caught up',
+    file: 'configuration.ts',
+    snippet: ' && !observers.includes(learner)',
+    replacement: '',
+  },
+  {
+    name: 'an observer may change the members',
+    file: 'membership.ts',
+    snippet: 'return !isObserver(configuration, from) ||',
+    replacement: 'return true ||',
+  },
 ];

@@ -13,6 +13,7 @@ export const coverageNames = [
   'configuration changes',
   'joint states reached',
   'learners promoted',
+  'observers added',
   'voters demoted',
   'resting voters demoted',
   'silent voters demoted',

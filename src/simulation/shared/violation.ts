@@ -37,6 +37,7 @@ export const invariantNames = [
   'graceful-shutdown',
   'votes-are-kept',
   'majority-commits',
+  'observers-never-decide',
   // Clients.
   'applied-once',
   'no-stale-read',

@@ -1,3 +1,4 @@
+import type { MemberStatus } from '../../../src/api/contract.ts';
 import { everyoneVotes, idOf, Laptops, leaderOf } from '../../member/support/harness.ts';
 import type { MemberOptions, MemberProcess } from '../../member/support/harness.ts';
 import { StarvationMeter, type Starvation } from './cpu-starvation.ts';
@@ -141,6 +142,15 @@ export async function joinNearby(approver: Laptop, ...joiners: readonly Laptop[]
   await Promise.all(
     joiners.map(({ member }) => member.until('it is a member', ({ phase }) => phase.type === 'member', patienceMs)),
   );
+}
+
+/** Adds `guests` to the cluster of `host` as observers, with an invite for a room. */
+export async function joinAsObservers(host: Laptop, ...guests: readonly Laptop[]): Promise<void> {
+  const hasLevel = ({ cluster }: MemberStatus): boolean =>
+    cluster?.featureLevel.current === cluster?.featureLevel.supported;
+  await host.member.until('the feature level is raised', hasLevel, patienceMs);
+  const { link } = await host.member.call('createInvite', { room: true, guestsVote: false, timeoutMs: patienceMs });
+  await Promise.all(guests.map(({ member }) => member.call('joinByInvite', { link })));
 }
 
 /** Requests to join the cluster of `member`, once `joiner` has found the cluster by mDNS. */

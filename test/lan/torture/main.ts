@@ -1,5 +1,5 @@
 /**
- * `npm run torture [-- --minutes N --seed S --kind K]`: random faults on five laptops.
+ * `npm run torture [-- --minutes N --seed S --kind K]`: random faults on five voters and two observers.
  * `npm run torture -- --hostile [--minutes N --seed S]`: a hostile member attacks three honest ones.
  */
 import { fileURLToPath } from 'node:url';
@@ -7,11 +7,12 @@ import { parseArgs } from 'node:util';
 import { buildIfNeeded } from '../../../build/build.ts';
 import { runScript } from '../../../build/project.ts';
 import { runIsolated } from '../support/isolated-run.ts';
-import { Lan } from '../support/lan.ts';
+import { joinAsObservers, Lan } from '../support/lan.ts';
 import { attackHonestMembers } from './hostile-attack.ts';
 import { roundKinds, torture } from './torture.ts';
 
 const names = ['Ana', 'Bo', 'Chen', 'Dora', 'Eva'];
+const observerNames = ['Finn', 'Gus'];
 const roundMs = 40_000;
 const hostileRoundMs = 25_000;
 /** An edit that is under way when a connection breaks may be repeated. */
@@ -52,9 +53,12 @@ async function outside(): Promise<number> {
 async function inside(): Promise<void> {
   const lan = await Lan.open();
   try {
-    const laptops = await lan.clusterWith({ awaySeconds: 3, digestCommands: 300 }, ...names);
-    const options = { seed, totalMs: minutes * 60_000, roundMs, kinds };
-    const figures = await torture(lan, laptops, options, console.log);
+    const settings = { awaySeconds: 3, digestCommands: 300 };
+    const voters = await lan.clusterWith(settings, ...names);
+    const observers = await Promise.all(observerNames.map((name) => lan.add(name, undefined, settings)));
+    await joinAsObservers(voters[0]!, ...observers);
+    const options = { seed, totalMs: minutes * 60_000, roundMs, kinds, observers };
+    const figures = await torture(lan, voters, options, console.log);
     console.log(JSON.stringify(figures, null, 2));
     const { longest, longestPauseMs } = figures;
     const isTooLong = longest !== null && longest.durationMs >= pauseLimitMs;

@@ -76,7 +76,10 @@ export class Minorities {
 
   #drawRooms(): Laptop[][] {
     const left = [...this.#laptops];
-    const largest = Math.floor(left.length / 2);
+    const voters = left.filter(
+      ({ id, member }) => !member.status.cluster?.members.some((line) => line.member === id && line.observer),
+    );
+    const largest = Math.floor(voters.length / 2);
     const take = (): Laptop[] => left.splice(Math.floor(this.#random() * left.length), 1);
     const rooms: Laptop[][] = [];
     while (left.length > 0) rooms.push(Array.from({ length: this.#random() < 0.8 ? largest : 1 }, take).flat());

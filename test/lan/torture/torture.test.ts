@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { oneSeed } from '../../seeded-random.ts';
-import { Lan } from '../support/lan.ts';
+import { joinAsObservers, Lan } from '../support/lan.ts';
 import { torture } from './torture.ts';
 
 let lan: Lan;
@@ -8,10 +8,13 @@ afterEach(() => lan.close());
 
 test('random faults lose no acknowledged line, and writes continue soon while a majority is connected', async () => {
   lan = await Lan.open();
-  const laptops = await lan.clusterWith({ awaySeconds: 3, digestCommands: 100 }, 'Ana', 'Bo', 'Chen', 'Dora', 'Eva');
+  const settings = { awaySeconds: 3, digestCommands: 100 };
+  const laptops = await lan.clusterWith(settings, 'Ana', 'Bo', 'Chen', 'Dora', 'Eva');
+  const observers = [await lan.add('Finn', undefined, settings)];
+  await joinAsObservers(laptops[0]!, ...observers);
   const seed = oneSeed();
   const repeat = `npm run torture -- --minutes 0.25 --seed ${seed} --kind anything`;
-  const options = { seed, totalMs: 15_000, roundMs: 15_000, kinds: ['anything'] } as const;
+  const options = { seed, totalMs: 15_000, roundMs: 15_000, kinds: ['anything'], observers } as const;
   const figures = await torture(lan, laptops, options, () => undefined);
   console.log(`${repeat}: ${JSON.stringify(figures)}`);
   const { longest } = figures;

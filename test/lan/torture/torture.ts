@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { everyoneVotes } from '../../member/support/harness.ts';
+import type { MemberStatus } from '../../../src/api/contract.ts';
 import { expectSameNotes } from '../../member/support/notes.ts';
 import { seededRandom } from '../../seeded-random.ts';
 import { Clients } from '../support/clients.ts';
@@ -26,6 +26,8 @@ export interface TortureOptions {
   readonly roundMs: number;
   /** The rounds take these kinds in turn. After each turn, the cluster changes to the other rule for votes. */
   readonly kinds: readonly RoundKind[];
+  /** Further members that never vote. They write and suffer faults like the others. */
+  readonly observers: readonly Laptop[];
 }
 
 export interface TortureFigures {
@@ -48,14 +50,17 @@ const reportedPauseMs = 1_000;
 /**
  * Injects random faults while a client writes at each laptop.
  *
- * @throws if an acknowledged line is lost, duplicated or reordered, or if a laptop does not vote again after a round
+ * @throws if an acknowledged line is lost, duplicated or reordered, if a voter does not vote again after a round, or if
+ * an observer has a vote
  */
 export async function torture(
   lan: Lan,
-  laptops: readonly Laptop[],
-  { seed, totalMs, roundMs, kinds }: TortureOptions,
+  voters: readonly Laptop[],
+  { seed, totalMs, roundMs, kinds, observers }: TortureOptions,
   log: (line: string) => void,
 ): Promise<TortureFigures> {
+  const laptops = [...voters, ...observers];
+  await allRecovered(laptops, observers);
   const random = seededRandom(seed);
   const counts = Object.fromEntries(faults.map((fault) => [fault, 0])) as Record<Fault, number>;
   const longestPauseMs: Record<FaultRoundKind, number> = { 'one by one': 0, 'a majority stays': 0, anything: 0 };
@@ -70,7 +75,7 @@ export async function torture(
     rounds += 1;
     if (kind === 'minorities') {
       const found = await new Minorities(lan, laptops, random).run(Math.min(endMs, performance.now() + roundMs));
-      await allRecovered(laptops);
+      await allRecovered(laptops, observers);
       await expectNoDivergence(laptops);
       minorities = sumOf(minorities, found);
       log(`round ${rounds}, ${kind}, ${votes}: ${JSON.stringify(found)}`);
@@ -81,11 +86,11 @@ export async function torture(
     const round = new Round(lan, laptops, random, counts);
     const pauses = new WritePauses(laptops, clients, (laptop) => round.isAvailable(laptop));
     const roundEndMs = Math.min(endMs, performance.now() + roundMs);
-    if (kind === 'one by one') await round.oneByOne(roundEndMs);
+    if (kind === 'one by one') await round.oneByOne(roundEndMs, voters);
     else await round.atRandom(roundEndMs, kind === 'a majority stays');
     const pause = pauses.stop();
     await round.end();
-    await allRecovered(laptops);
+    await allRecovered(laptops, observers);
     const violations = await clients.stop(laptops);
     if (violations.length > 0)
       throw new Error(`seed ${seed}, round ${rounds}: ${JSON.stringify(violations.slice(0, 20))}`);
@@ -131,9 +136,10 @@ class Round {
     return this.#outageOf(laptop) === undefined;
   }
 
-  async oneByOne(endMs: number): Promise<void> {
+  async oneByOne(endMs: number, voters: readonly Laptop[]): Promise<void> {
     while (performance.now() < endMs) {
-      for (const laptop of this.#shuffled(this.#laptops).slice(1)) {
+      const last = this.#any(voters);
+      for (const laptop of this.#shuffled(this.#laptops).filter((each) => each !== last)) {
         await this.#pause();
         await this.#begin(this.#any(gracefulFaults), [laptop]);
       }
@@ -221,9 +227,14 @@ class Round {
   }
 }
 
-async function allRecovered(laptops: readonly Laptop[]): Promise<void> {
+async function allRecovered(laptops: readonly Laptop[], observers: readonly Laptop[]): Promise<void> {
   const late = setTimeout(() => console.log('some laptops do not vote yet'), recoveryMs / 2);
-  await everyoneVotes(membersOf(laptops), laptops.length, recoveryMs);
+  const isVoter = (member: string): boolean => observers.every(({ id }) => id !== member);
+  const hasRecovered = ({ cluster }: MemberStatus): boolean =>
+    cluster?.members.length === laptops.length &&
+    cluster.members.every(({ member, vote, connected }) => connected && vote === isVoter(member));
+  const what = 'all are connected, and all but the observers vote';
+  await Promise.all(laptops.map(({ member }) => member.until(what, hasRecovered, recoveryMs)));
   clearTimeout(late);
 }
 

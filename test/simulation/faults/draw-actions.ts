@@ -26,6 +26,24 @@ export function* drawActions(random: Random, settings: WorldSettings): Generator
   }
 }
 
+/** Lets observers join now and then. They have their own random numbers, so the other actions stay the same. */
+export function* withObservers(
+  actions: Iterable<TimedAction>,
+  random: Random,
+  settings: WorldSettings,
+): Generator<TimedAction> {
+  const { electionTimeoutMs, members } = settings;
+  let nextMs = random.between(1, 4) * electionTimeoutMs;
+  for (const timed of actions) {
+    if (timed.atMs >= nextMs) {
+      nextMs += random.between(2, 20) * electionTimeoutMs;
+      const count = 1 + random.below(Math.ceil(members / 3));
+      yield { atMs: timed.atMs, action: { type: 'add-observers', asker: 'leader', count } };
+    }
+    yield timed;
+  }
+}
+
 function drawClientAction(random: Random, settings: WorldSettings): Action {
   const member = random.below(anyNumber);
   const drawn = random.next();

@@ -3,7 +3,7 @@ import { burst, edit, useRegister } from '../../../src/simulation/faults/client-
 import { closeLaptop } from './closing.ts';
 import { impossibleNumbers, sendImpossibleNumber } from './impossible-numbers.ts';
 import { loseMajority } from './lost-majority.ts';
-import { change, rejoin, replace, transfer } from '../../../src/simulation/faults/membership-changes.ts';
+import { addObservers, change, rejoin, replace, transfer } from '../../../src/simulation/faults/membership-changes.ts';
 import { cutFor, cutOffLeader } from './network-faults.ts';
 import { restoreDirectory } from '../../../src/simulation/faults/restored-directory.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
@@ -105,6 +105,8 @@ export function perform(cluster: SimulatedCluster, action: Action): void {
     }
     case 'change':
       return change(cluster, action);
+    case 'add-observers':
+      return addObservers(cluster, cluster.target(action.asker), action.count);
     case 'rejoin':
       return rejoin(cluster, action.member, action.asker);
     case 'replace':

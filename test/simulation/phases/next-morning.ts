@@ -1,5 +1,5 @@
 import { checkEveryMs, mayStop, shutDown } from '../faults/closing.ts';
-import { membersOf } from '../../../src/simulation/invariants/quorums.ts';
+import { membersOf, staysLearner } from '../../../src/simulation/invariants/quorums.ts';
 import { violated } from '../../../src/simulation/shared/violation.ts';
 import { shuffled } from './closing-down.ts';
 import { hasConverged, isUnreachable, writes } from './progress.ts';
@@ -37,11 +37,11 @@ export function checkNextMorning(cluster: SimulatedCluster, random: Random): voi
     violated('converges-after-faults', 'the members still differ after all of them returned');
 }
 
-/** The members, without those that a person demoted. */
+/** The members, without observers and those that a person demoted. */
 function members(cluster: SimulatedCluster): SimulatedMember[] {
   const configuration = cluster.leader()?.status?.configuration;
   if (configuration === undefined) return [];
-  const counted = membersOf(configuration).filter((id) => !configuration.demoted.includes(id));
+  const counted = membersOf(configuration).filter((id) => !staysLearner(configuration, id));
   return counted.map((id) => cluster.member(id));
 }
 

@@ -1,4 +1,4 @@
-import { isJoint, isQuorum, membersOf } from '../../../src/simulation/invariants/quorums.ts';
+import { isJoint, isQuorum, membersOf, staysLearner } from '../../../src/simulation/invariants/quorums.ts';
 import { writeOfNewValue } from '../../../src/simulation/faults/client-operations.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
@@ -55,7 +55,7 @@ export function hasConverged(cluster: SimulatedCluster): boolean {
   if (leader === null || status === null) return false;
   const { configuration, configurationIndex, commitIndex, lastIndex } = status;
   if (configurationIndex > commitIndex || commitIndex < lastIndex || isJoint(configuration)) return false;
-  if (configuration.learners.some((id) => !configuration.demoted.includes(id) && !isUnreachable(cluster, id)))
+  if (configuration.learners.some((id) => !staysLearner(configuration, id) && !isUnreachable(cluster, id)))
     return false;
   return membersOf(configuration).every((id) => {
     if (isUnreachable(cluster, id)) return true;
