@@ -1,5 +1,5 @@
 import { mkdir, writeFile } from 'node:fs/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
 import { wordKey, type DesktopApp } from './support/desktop.ts';
 import { dropFiles } from './support/drop-files.ts';
@@ -41,6 +41,7 @@ describe('the editor', () => {
     member = await app.connectToMember();
     openedLink = await app.catchLinks();
   });
+  afterEach(() => expect(problems.splice(0), 'errors and blocked requests').toEqual([]));
   afterAll(() => member.close());
 
   /** Opens a new note with this text and puts the cursor at its end. */
@@ -84,9 +85,11 @@ describe('the editor', () => {
   });
 
   it('ticks a task with a click, and opens a link with Ctrl and a click', async () => {
+    await write('Ticked', sample);
+    await press('ControlOrMeta+Home');
     const box = app.page.getByRole('checkbox', { name: 'buy food' });
     await box.click();
-    await expect.poll(() => markdownOf('Camp')).toContain('- [x] buy food');
+    await expect.poll(() => markdownOf('Ticked')).toContain('- [x] buy food');
     expect(await box.isChecked()).toBe(true);
     await app.page
       .locator('.cm-link')
@@ -96,6 +99,8 @@ describe('the editor', () => {
   });
 
   it('edits a table by keyboard', async () => {
+    await write('Typed table', sample);
+    await press('ControlOrMeta+Home');
     await app.page.getByRole('cell', { name: 'Tent' }).click();
     await press('End');
     await app.page.keyboard.type('s | two');
@@ -103,7 +108,7 @@ describe('the editor', () => {
     await app.page.keyboard.type('0');
     await press('Enter');
     await app.page.keyboard.type('35');
-    await expect.poll(() => markdownOf('Camp')).toContain('| Tents \\| two | 1200 |\n| 35 |  |');
+    await expect.poll(() => markdownOf('Typed table')).toContain('| Tents \\| two | 1200 |\n| 35 |  |');
   });
 
   it('shows the cursor in its cell', async () => {
@@ -120,6 +125,8 @@ describe('the editor', () => {
   });
 
   it('keeps a cell whole while its text is marked, and changes rows and columns with the menu and the buttons', async () => {
+    await write('Marked', '| A | B | C |\n| - | - | - |\n|x|y|z|\n\nEnd');
+    await press('ControlOrMeta+Home');
     await press('ControlOrMeta+f');
     await app.page.keyboard.type('y');
     await app.page.locator('.cm-row > .cm-cell > .cm-searchMatch').waitFor();
@@ -173,8 +180,9 @@ describe('the editor', () => {
   });
 
   it('undoes a refused paste without the text before it, also after another note was open', async () => {
+    await write('Neighbour', 'untouched');
     await write('Long', 'Before. ');
-    await app.openNote('List');
+    await app.openNote('Neighbour');
     await app.openNote('Long');
     await app.get('editor').click();
     await app.page.evaluate(`(() => {
@@ -188,16 +196,16 @@ describe('the editor', () => {
     await app.page.keyboard.insertText('After.');
     await app.get('unkept').waitFor({ state: 'detached' });
     await expect.poll(() => markdownOf('Long')).toBe('Before. After.');
-    await app.openNote('List');
+    await app.openNote('Neighbour');
     await app.openNote('Long');
     await app.get('editor').click();
     await press('ControlOrMeta+z', 'ControlOrMeta+z', 'ControlOrMeta+z');
     await expect.poll(() => markdownOf('Long')).toBe('');
-    expect(await markdownOf('List')).toBe('- one\n  - two three');
+    expect(await markdownOf('Neighbour')).toBe('untouched');
   });
 
   it('finds text in the note', async () => {
-    await app.openNote('Camp');
+    await write('Searched', sample);
     await app.get('editor').click();
     await press('ControlOrMeta+f');
     await app.page.keyboard.type('hut');
@@ -207,6 +215,8 @@ describe('the editor', () => {
   });
 
   it('offers a menu at the right mouse button', { tags: 'electron' }, async () => {
+    await write('Right button', sample);
+    await press('ControlOrMeta+Home');
     await app.electron.evaluate(({ Menu }) => {
       Menu.prototype.popup = () => void (process.env['POPUP'] = 'shown');
     });
@@ -218,8 +228,8 @@ describe('the editor', () => {
         this.items.find(({ label }) => label === 'Remove this column')?.click();
       };
     });
-    await app.page.getByRole('cell', { name: '35' }).click({ button: 'right' });
-    await expect.poll(() => markdownOf('Camp')).toContain('| Costs |\n| ---: |\n| 1200 |\n');
+    await app.page.getByRole('cell', { name: 'Tent' }).click({ button: 'right' });
+    await expect.poll(() => markdownOf('Right button')).toContain('| Costs |\n| ---: |\n| 120 |\n');
   });
 
   it('makes a link with the toolbar, whose field asks for the address', async () => {
@@ -269,7 +279,7 @@ describe('the editor', () => {
     await app.get('editor').focus();
     await press('Shift+ArrowRight');
     await toolbar.waitFor();
-    await app.openNote('Links');
+    await app.createNote('In between');
     await app.openNote('Bar');
     await app.get('editor').focus();
     expect(await toolbar.count()).toBe(0);
@@ -420,9 +430,5 @@ describe('the editor', () => {
     await app.get('editor').focus();
     await app.page.keyboard.type('!');
     expect(await app.text()).toContain('line 190!');
-  });
-
-  it('reported no error and blocked nothing meanwhile', () => {
-    expect(problems).toEqual([]);
   });
 });

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
 import { missingOrDoubled, Writer } from '../member/support/writer.ts';
+import { step, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
@@ -9,10 +10,7 @@ const typed = 'Typed by Chen during all changes.';
 /** Faster than a window on a busy machine can draw single edits. */
 const betweenWordsMs = 40;
 
-/**
- * Four apps change the membership and the leader while a client writes at each. Each test continues where the last one
- * ended.
- */
+/** Four apps change the membership and the leader while a client writes at each. */
 describe('while all members write', { tags: 'linux' }, () => {
   const desktop = setUpDesktop();
   let ana: DesktopApp;
@@ -54,87 +52,91 @@ describe('while all members write', { tags: 'linux' }, () => {
     await Promise.all(apps.map(async (app) => await writers.get(app)?.more(words)));
   };
 
-  it('one click adds three laptops after their codes were compared', async () => {
-    await ana.createCluster('Field team', laptopNames.ana);
-    await ana.createNote('Field trip');
-    const { notes } = await (await clientOf(ana)).call('notes.list', {});
-    note = notes[0]?.note ?? '';
-    await startWriting(ana);
-    const newcomers = [
-      [bo, laptopNames.bo],
-      [chen, laptopNames.chen],
-      [dana, laptopNames.dana],
-    ] as const;
-    const codes = new Map<string, string>();
-    for (const [app, name] of newcomers) {
-      await app.requestJoinNearby('Field team', name);
-      codes.set(name, await app.get('join-code').innerText());
-    }
-    await ana.get('join-request').nth(2).waitFor();
-    await ana.screenshot('three-requests');
-    await ana.approveTogether(codes);
-    await Promise.all(newcomers.map(([app]) => app.get('sidebar').waitFor()));
-    const { entries } = await (await clientOf(ana)).call('log', { limit: 200 });
-    const steps = entries.flatMap(({ what }) => (what.type === 'configuration' ? [what.changes] : []));
-    expect(steps.map((step) => step.filter(({ change }) => change === 'add-learner').length)).toContain(3);
-    await ana.get('join-request').waitFor({ state: 'detached' });
-    for (const app of [ana, bo, chen, dana]) {
-      await app.untilHere(4, 4);
-    }
-    await ana.get('nav-cluster').click();
-    await ana.get('cluster-standing').filter({ hasText: '4 voters' }).waitFor();
-    await ana.screenshot('three-let-in');
-    for (const app of [bo, chen, dana]) await startWriting(app);
-    await allWrite([ana, bo, chen, dana], 3);
-  });
+  it('laptops join, hand over and are removed, and no edit is lost', story, async () => {
+    await step('one click adds three laptops after their codes were compared', async () => {
+      await ana.createCluster('Field team', laptopNames.ana);
+      await ana.createNote('Field trip');
+      const { notes } = await (await clientOf(ana)).call('notes.list', {});
+      note = notes[0]?.note ?? '';
+      await startWriting(ana);
+      const newcomers = [
+        [bo, laptopNames.bo],
+        [chen, laptopNames.chen],
+        [dana, laptopNames.dana],
+      ] as const;
+      const codes = new Map<string, string>();
+      for (const [app, name] of newcomers) {
+        await app.requestJoinNearby('Field team', name);
+        codes.set(name, await app.get('join-code').innerText());
+      }
+      await ana.get('join-request').nth(2).waitFor();
+      await ana.screenshot('three-requests');
+      await ana.approveTogether(codes);
+      await Promise.all(newcomers.map(([app]) => app.get('sidebar').waitFor()));
+      const { entries } = await (await clientOf(ana)).call('log', { limit: 200 });
+      const steps = entries.flatMap(({ what }) => (what.type === 'configuration' ? [what.changes] : []));
+      expect(steps.map((step) => step.filter(({ change }) => change === 'add-learner').length)).toContain(3);
+      await ana.get('join-request').waitFor({ state: 'detached' });
+      for (const app of [ana, bo, chen, dana]) {
+        await app.untilHere(4, 4);
+      }
+      await ana.get('nav-cluster').click();
+      await ana.get('cluster-standing').filter({ hasText: '4 voters' }).waitFor();
+      await ana.screenshot('three-let-in');
+      for (const app of [bo, chen, dana]) await startWriting(app);
+      await allWrite([ana, bo, chen, dana], 3);
+    });
 
-  it('a third laptop can transfer leadership', async () => {
-    await makeLeader(ana);
-    for (const writer of writers.values()) writer.longestGapMs = 0;
-    await chen.openNote('Field trip');
-    await chen.type(typed.slice(0, 15));
-    await chen.handOverTo(await chen.memberCard(laptopNames.bo));
-    await chen.screenshot('handed-over');
-    for (const app of [ana, bo, chen, dana]) await app.untilLeader(laptopNames.bo);
-    await allWrite([ana, bo, chen, dana], 3);
-  });
+    await step('a third laptop can transfer leadership', async () => {
+      await makeLeader(ana);
+      for (const writer of writers.values()) writer.longestGapMs = 0;
+      await chen.openNote('Field trip');
+      await chen.type(typed.slice(0, 15));
+      await chen.handOverTo(await chen.memberCard(laptopNames.bo));
+      await chen.screenshot('handed-over');
+      for (const app of [ana, bo, chen, dana]) await app.untilLeader(laptopNames.bo);
+      await allWrite([ana, bo, chen, dana], 3);
+    });
 
-  it('another laptop can remove the leader, whose window names that laptop', async () => {
-    await makeLeader(bo);
-    const card = await ana.memberCard(laptopNames.bo);
-    await card.getByTestId('remove-member').click();
-    await ana.get('confirm-dialog').filter({ hasText: 'It leads now' }).waitFor();
-    await ana.screenshot('remove-leader');
-    await ana.get('confirm-button').click();
-    await ana.get('confirm-dialog').waitFor({ state: 'detached' });
-    await bo.get('removed').filter({ hasText: laptopNames.ana }).waitFor();
-    await bo.screenshot('leader-removed');
-    for (const app of [ana, chen, dana]) {
-      await app.untilHere(3, 3);
-    }
-    await chen.openNote('Field trip');
-    await chen.type(typed.slice(15));
-    await allWrite([ana, chen, dana], 3);
-  });
+    await step('another laptop can remove the leader, whose window names that laptop', async () => {
+      await makeLeader(bo);
+      const card = await ana.memberCard(laptopNames.bo);
+      await card.getByTestId('remove-member').click();
+      await ana.get('confirm-dialog').filter({ hasText: 'It leads now' }).waitFor();
+      await ana.screenshot('remove-leader');
+      await ana.get('confirm-button').click();
+      await ana.get('confirm-dialog').waitFor({ state: 'detached' });
+      await bo.get('removed').filter({ hasText: laptopNames.ana }).waitFor();
+      await bo.screenshot('leader-removed');
+      for (const app of [ana, chen, dana]) {
+        await app.untilHere(3, 3);
+      }
+      await chen.openNote('Field trip');
+      await chen.type(typed.slice(15));
+      await allWrite([ana, chen, dana], 3);
+    });
 
-  it('every member has each acknowledged edit once', async () => {
-    const all = [...writers.values()];
-    for (const writer of all) await writer.stop();
-    await chen.untilPersisted(typed);
-    await expect
-      .poll(async () => (await (await clientOf(chen)).call('status', {})).waitingEdits, { timeout: 60_000 })
-      .toBe(0);
-    for (const app of [ana, chen, dana]) {
-      const { text } = await (await clientOf(app)).call('notes.read', { note, linearizable: true });
-      expect(missingOrDoubled(all, text)).toEqual([]);
-      expect(text.trimEnd().endsWith(typed)).toBe(true);
-      await app.openNote('Field trip');
-      await app.get('editor').click();
-      await app.page.keyboard.press('ControlOrMeta+End');
-      await app.page.getByText(typed).waitFor();
-    }
-    const gaps = all.map(({ longestGapMs }) => Math.round(longestGapMs));
-    const words = all.reduce((sum, { acknowledged }) => sum + acknowledged.length, 0);
-    console.log(`${words} edits acknowledged; longest pauses since the transfer of leadership: ${gaps.join(', ')} ms`);
+    await step('every member has each acknowledged edit once', async () => {
+      const all = [...writers.values()];
+      for (const writer of all) await writer.stop();
+      await chen.untilPersisted(typed);
+      await expect
+        .poll(async () => (await (await clientOf(chen)).call('status', {})).waitingEdits, { timeout: 60_000 })
+        .toBe(0);
+      for (const app of [ana, chen, dana]) {
+        const { text } = await (await clientOf(app)).call('notes.read', { note, linearizable: true });
+        expect(missingOrDoubled(all, text)).toEqual([]);
+        expect(text.trimEnd().endsWith(typed)).toBe(true);
+        await app.openNote('Field trip');
+        await app.get('editor').click();
+        await app.page.keyboard.press('ControlOrMeta+End');
+        await app.page.getByText(typed).waitFor();
+      }
+      const gaps = all.map(({ longestGapMs }) => Math.round(longestGapMs));
+      const words = all.reduce((sum, { acknowledged }) => sum + acknowledged.length, 0);
+      console.log(
+        `${words} edits acknowledged; longest pauses since the transfer of leadership: ${gaps.join(', ')} ms`,
+      );
+    });
   });
 });

@@ -2,7 +2,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
-/** Each test continues where the last one ended. */
 describe('the window', () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;
@@ -28,11 +27,13 @@ describe('the window', () => {
   });
 
   it('undoes the title with the menu while the title has the focus', async () => {
+    await app.createNote('Agenda');
+    await app.insert('Agreed');
     // A busy machine can split several letters into two steps for undo.
     await app.get('note-title').press('2');
     expect(await app.get('note-title').inputValue()).toContain('2');
     await chooseInEditMenu('undo');
-    await expect.poll(() => app.get('note-title').inputValue()).toBe('Minutes');
+    await expect.poll(() => app.get('note-title').inputValue()).toBe('Agenda');
     expect(await app.text()).toBe('Agreed');
   });
 
@@ -55,8 +56,8 @@ describe('the window', () => {
   });
 
   it('saves its text and quits at a start with --quit, which starts nothing otherwise', async () => {
-    await app.openNote('Minutes');
-    await app.type(' by all');
+    await app.createNote('Decisions');
+    await app.type('Agreed by all');
     await Promise.all([app.ended(), app.startAgain('--quit')]);
     await app.startAgain('--quit');
     await app.start();
