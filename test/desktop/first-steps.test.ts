@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient, MemberProcess } from '../member/support/harness.ts';
+import { step, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
@@ -17,20 +18,22 @@ describe('a new group', () => {
     return () => client.close();
   });
 
-  it('has no invite until the person copies a link, which lets one laptop in', async () => {
-    await app.get('first-steps').waitFor();
-    await checkScreen(app, 'first-steps');
-    expect((await client.call('status', {})).invites).toEqual([]);
-    await app.get('copy-invite').click();
-    await app.get('qr-code').waitFor();
-    const link = await app.electron.evaluate(({ clipboard }) => clipboard.readText());
-    await bo.call('joinByInvite', { link });
-    expect((await client.call('status', {})).cluster?.members).toHaveLength(2);
-    await client.call('remove', { members: [bo.status.self.member] });
-  });
+  it('offers an invite and a prepared note as its first steps', story, async () => {
+    await step('has no invite until the person copies a link, which lets one laptop in', async () => {
+      await app.get('first-steps').waitFor();
+      await checkScreen(app, 'first-steps');
+      expect((await client.call('status', {})).invites).toEqual([]);
+      await app.get('copy-invite').click();
+      await app.get('qr-code').waitFor();
+      const link = await app.electron.evaluate(({ clipboard }) => clipboard.readText());
+      await bo.call('joinByInvite', { link });
+      expect((await client.call('status', {})).cluster?.members).toHaveLength(2);
+      await client.call('remove', { members: [bo.status.self.member] });
+    });
 
-  it('can begin with a prepared note', async () => {
-    await app.get('first-note').filter({ hasText: 'Groceries' }).click();
-    await app.untilText('- [ ] Milk\n- [ ] Bread\n');
+    await step('can begin with a prepared note', async () => {
+      await app.get('first-note').filter({ hasText: 'Groceries' }).click();
+      await app.untilText('- [ ] Milk\n- [ ] Bread\n');
+    });
   });
 });
