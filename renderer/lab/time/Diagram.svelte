@@ -93,7 +93,14 @@
       {@const length = Math.max(3, shownX(toMs) - x)}
       {@const thickness = lane?.isNamed === true ? 8 : 3}
       {#if lane !== undefined}
-        <rect class={state} {x} y={lane.y - thickness / 2} width={length} height={thickness} rx={thickness / 2} />
+        <rect
+          class="role-bar {state}"
+          {x}
+          y={lane.y - thickness / 2}
+          width={length}
+          height={thickness}
+          rx={thickness / 2}
+        />
         {#if lane.isNamed && state !== 'off' && length > 44}
           <text class="small" x={x + 2} y={lane.y - 8}>{words.term(term)}</text>
         {/if}
@@ -217,17 +224,6 @@
   .thin,
   .now {
     stroke: var(--line);
-  }
-  .leader {
-    fill: var(--gold);
-  }
-  .candidate {
-    fill: var(--candidate);
-  }
-  .off {
-    fill: var(--raised);
-    stroke: var(--away);
-    stroke-dasharray: 2 2;
   }
   .client > path {
     fill: var(--client);

@@ -84,7 +84,7 @@
     {/each}
     {#each bars as { member, state, fromMs, toMs }, position (position)}
       <rect
-        class={state}
+        class="role-bar {state}"
         x={xOf(fromMs)}
         y={yOf(laneOf(member)) - barHeight / 2}
         width={Math.max(4, endOf(toMs) - xOf(fromMs) - 1)}
@@ -151,17 +151,6 @@
   }
   .term {
     opacity: 0.1;
-  }
-  .leader {
-    fill: var(--gold);
-  }
-  .candidate {
-    fill: var(--candidate);
-  }
-  .off {
-    fill: var(--raised);
-    stroke: var(--away);
-    stroke-dasharray: 2 2;
   }
   path {
     stroke: var(--line-strong);

@@ -10,6 +10,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import NoteRows from '../read-only/NoteRows.svelte';
+  import ReadOnlySection from '../read-only/ReadOnlySection.svelte';
   import type { ReadNote } from '../read-only/read-note.ts';
   import { originOf } from './copy-words.ts';
   import DeleteCopy from './DeleteCopy.svelte';
@@ -52,7 +53,7 @@
 </script>
 
 <SoloScreen title={words.screen} top="24px" onback={() => app.copies.putAway(copy)}>
-  <section data-testid={wasRemoved ? 'removed' : 'left-copy'}>
+  <ReadOnlySection testId={wasRemoved ? 'removed' : 'left-copy'}>
     <h1 class="title">{wasRemoved ? words.removedTitle(line.clusterName) : line.clusterName}</h1>
     <p class="lead">{originOf(words, line, i18n.shortTime(line.atMs))} {words.readOnly}</p>
     {#if waiting > 0}<p class="warn" data-testid="copy-waiting">{words.waiting(waiting)}</p>{/if}
@@ -102,26 +103,10 @@
         {/if}
       </dl>
     </Details>
-  </section>
+  </ReadOnlySection>
 </SoloScreen>
 
 <style>
-  section {
-    display: grid;
-    justify-items: start;
-    gap: 20px;
-  }
-  section > :global(ul),
-  section > :global(details) {
-    width: 100%;
-  }
-  .lead,
-  .warn {
-    margin-top: -12px;
-  }
-  .warn {
-    color: var(--warn);
-  }
   .actions {
     display: flex;
     flex-wrap: wrap;

@@ -16,7 +16,7 @@
   <div class="stop" class:reached={toNetwork === 'works'}>
     <span><Icon name="network" size={24} /></span>{t.network}
   </div>
-  <i class={toOthers}></i>
+  <i class={toOthers} class:travelling={toOthers === 'searching'}></i>
   <div class="stop others" class:reached={toOthers === 'works'}>
     <span><Icon name="cluster" size={24} /></span>{t.others}
   </div>
@@ -90,15 +90,6 @@
     rotate: -45deg;
   }
   .searching::after {
-    content: '';
-    position: absolute;
-    top: -4px;
-    left: 0;
-    width: 10px;
-    height: 10px;
-    border-radius: 50%;
-    background: var(--gold);
-    box-shadow: 0 0 0 2px var(--paper);
     animation: search 1.6s cubic-bezier(0.5, 0, 0.5, 1) infinite alternate;
   }
   @keyframes search {

@@ -10,6 +10,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import NoteRows from './NoteRows.svelte';
+  import ReadOnlySection from './ReadOnlySection.svelte';
   import type { ReadText } from './read-note.ts';
 
   let { phase }: { phase: Extract<Phase, { type: 'read-only' }> } = $props();
@@ -39,7 +40,7 @@
 </script>
 
 <SoloScreen top="24px">
-  <section data-testid="read-only">
+  <ReadOnlySection testId="read-only">
     <h1 class="title">{words.title(phase.clusterName)}</h1>
     <p class="lead">{words.meanwhile}</p>
     <p class="warn">{completeUpTo >= reached ? words.allRead : words.someMissing}</p>
@@ -56,7 +57,7 @@
         <dd>{words.entriesRead(completeUpTo, reached)}</dd>
       </dl>
     </Details>
-  </section>
+  </ReadOnlySection>
 </SoloScreen>
 
 {#if isAsked}
@@ -73,22 +74,3 @@
     <BackupProgress />
   </ConfirmDialog>
 {/if}
-
-<style>
-  section {
-    display: grid;
-    justify-items: start;
-    gap: 20px;
-  }
-  section > :global(ul),
-  section > :global(details) {
-    width: 100%;
-  }
-  .lead {
-    margin-top: -12px;
-  }
-  .warn {
-    margin-top: -12px;
-    color: var(--warn);
-  }
-</style>

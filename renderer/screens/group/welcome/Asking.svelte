@@ -3,9 +3,9 @@
   import Digits from '../../../ui/Digits.svelte';
   import Emphasis from '../../../ui/Emphasis.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import CancelJoin from './CancelJoin.svelte';
   import Meeting from './Meeting.svelte';
   import { peopleOf } from '../../../ui/people/person.ts';
 
@@ -13,7 +13,6 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.welcome.asking);
-  const cancel = new Action();
   const mostNames = 3;
 
   /** A request to an address can lead to a group that this laptop does not see. */
@@ -41,14 +40,7 @@
     <div class="digits"><Digits code={phase.code} size={88} /></div>
     <p class="lead"><Emphasis text={words.compare} /></p>
   {/if}
-  {#if cancel.failure !== null}<p class="error" role="alert">{t.failures[cancel.failure]}</p>{/if}
-  <button
-    type="button"
-    class="button large"
-    disabled={cancel.busy}
-    data-testid="cancel-join"
-    onclick={() => void cancel.run(() => app.connection.call('cancelJoin', {}))}>{words.cancel}</button
-  >
+  <CancelJoin label={words.cancel} />
   {#if i18n.isTechnical}
     <dl>
       <dt>{words.ownFingerprint}</dt>
@@ -73,9 +65,6 @@
   /* As high as the digits, so that the button stays where it is. */
   .connecting {
     min-height: 184px;
-  }
-  .button {
-    margin-top: 28px;
   }
   dl {
     display: grid;

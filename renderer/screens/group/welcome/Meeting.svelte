@@ -10,7 +10,7 @@
 
 <div class="meeting" aria-hidden="true">
   <Face {name} color={nextColor(people)} size={56} />
-  <span class="way"><i></i></span>
+  <span class="way travelling"></span>
   <Faces {people} size={56} most={4} {total} />
 </div>
 
@@ -27,15 +27,7 @@
     height: 2px;
     background: radial-gradient(circle, var(--line-strong) 1px, transparent 1.4px) 0 / 9px 2px;
   }
-  i {
-    position: absolute;
-    top: -4px;
-    left: 0;
-    width: 10px;
-    height: 10px;
-    border-radius: 50%;
-    background: var(--gold);
-    box-shadow: 0 0 0 2px var(--paper);
+  .way::after {
     animation: go 2.4s cubic-bezier(0.5, 0, 0.5, 1) infinite;
   }
   @keyframes go {
