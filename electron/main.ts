@@ -1,10 +1,12 @@
-/** The main process: reads the command line, opens the window and keeps the member process running. */
+/** The main process: reads the command line, opens the window and keeps the member of each group running. */
 import os from 'node:os';
 import path from 'node:path';
 import { app, dialog, nativeTheme, session } from 'electron';
 import { z } from 'zod';
+import { groupFolders } from '../src/api/shell/groups.ts';
 import { registerAppScheme, serveApp } from './window/app-protocol.ts';
 import { Alerts } from './background/alerts.ts';
+import { GroupAlerts } from './background/group-alerts.ts';
 import { hiddenOption, loginItem, startsHidden } from './background/login-item.ts';
 import { askToNotify, Notifications } from './background/notifications.ts';
 import { watchPower } from './background/power.ts';
@@ -15,6 +17,9 @@ import { saveReport } from './diagnostics/report.ts';
 import { backupExtension } from './files/file-dialogs.ts';
 import { InviteLinks, registerInviteScheme } from './files/invite-links.ts';
 import { MainWindow } from './window/main-window.ts';
+import { GroupFolders } from './member/group-folders.ts';
+import { Groups } from './member/groups.ts';
+import { networkArguments } from './member/member-arguments.ts';
 import { MemberProcess } from './member/member-process.ts';
 import { installMenu } from './window/menu.ts';
 import { messagesFor } from './messages.ts';
@@ -70,22 +75,35 @@ function run({ profile, memberArguments }: CommandLine): void {
   log.followConsole();
   log.write('shell', 'info', `Raftpad ${__APP_VERSION__} starts on Electron ${process.versions.electron}.`);
   logCrashes();
-  const dataFolder = path.join(folder, 'member');
   const defaultName = defaultLaptopName(accountName(), os.hostname(), profile);
   const settings = new SettingsStore(path.join(folder, 'settings.json'), () => app.getPreferredSystemLanguages());
   const messages = () => messagesFor(settings.current.resolvedLanguage);
-  const member = new MemberProcess({
-    script: path.join(__dirname, 'member.cjs'),
-    args: ['--data-dir', dataFolder, '--name', defaultName, '--votes', 'keep', ...memberArguments],
-    messages,
-    log,
-    onState: (state) => {
-      window.send('memberState', state);
-      alerts.processChanged(state);
+  const folders = new GroupFolders(folder);
+  const groups: Groups = new Groups({
+    folders,
+    createProcess: (group, listener) => {
+      // A new member takes the name that the person has chosen in another group.
+      const name = groupFolders.map((each) => folders.contentsOf(each)?.laptopName).find(Boolean) ?? defaultName;
+      const args = ['--data-dir', folders.pathOf(group), `--name=${name}`, '--votes', 'keep'];
+      return new MemberProcess({
+        ...listener,
+        folder: group,
+        script: path.join(__dirname, 'member.cjs'),
+        args: [...args, ...networkArguments(group, memberArguments)],
+        messages,
+        log,
+      });
     },
-    onSummary: (summary) => {
-      alerts.summaryChanged(summary);
-      for (const { version, name } of summary.otherVersions) updates.found(version, name);
+    listener: {
+      processChanged: (group, state) => {
+        if (group === folders.shown) window.send('memberState', state);
+        groupAlerts.of(group).processChanged(state);
+      },
+      summaryChanged: (group, summary) => {
+        groupAlerts.of(group).summaryChanged(summary);
+        for (const { version, name } of summary.otherVersions) updates.found(version, name);
+      },
+      listChanged: (list) => window.send('groups', list),
     },
   });
   const title = profile === null ? 'Raftpad' : `Raftpad · ${profile}`;
@@ -95,13 +113,14 @@ function run({ profile, memberArguments }: CommandLine): void {
     iconFile,
     stateFile: path.join(folder, 'window.json'),
     preload: path.join(__dirname, 'preload.cjs'),
-    member,
+    groups,
     settings,
     messages,
     onCrash: (isOutOfMemory) => alerts.windowCrashed(isOutOfMemory),
   });
   const tray = new TrayIcon({ title, iconFile, window });
   const alerts = new Alerts(new Notifications(window), messages);
+  const groupAlerts = new GroupAlerts({ window, groups, messages });
   const updates = new Updates(path.join(folder, 'updates.json'), __APP_VERSION__, (update) => {
     window.send('update', update);
     alerts.updateChanged(update);
@@ -109,7 +128,7 @@ function run({ profile, memberArguments }: CommandLine): void {
   const releaseCheck = new ReleaseCheck(updates);
   const report = async (): Promise<string | null> => {
     window.show();
-    return window.current === null ? null : await saveReport(window.current, { member, log }, messages());
+    return window.current === null ? null : await saveReport(window.current, { groups, log }, messages());
   };
   const applySettings = (): void => {
     const { colorScheme, keepRunning, checkForUpdates } = settings.current;
@@ -150,9 +169,8 @@ function run({ profile, memberArguments }: CommandLine): void {
   answerWindow({
     profile,
     defaultName,
-    dataFolder,
     window,
-    member,
+    groups,
     settings,
     messages,
     links,
@@ -164,27 +182,27 @@ function run({ profile, memberArguments }: CommandLine): void {
     saveReport: report,
   });
 
-  followLifecycle(window, member);
+  followLifecycle(window, groups);
 
   void app.whenReady().then(() => {
     // The member takes longer to start than the window.
-    member.start();
+    groups.start();
     restrictSession(session.defaultSession);
-    serveApp(session.defaultSession, path.join(__dirname, 'renderer'), dataFolder);
+    serveApp(session.defaultSession, path.join(__dirname, 'renderer'), () => folders.pathOf(folders.shown));
     applySettings();
     if (startsHidden()) tray.show(messages());
     else window.show();
-    watchPower(member);
+    watchPower(groups);
   });
 }
 
-/** Shows the window when a person opens the running app, and delays quitting until the page and the member are done. */
-function followLifecycle(window: MainWindow, member: MemberProcess): void {
+/** Shows the window when a person opens the running app, and delays quitting until the page and the members are done. */
+function followLifecycle(window: MainWindow, groups: Groups): void {
   app.on('second-instance', (_event, argv, _directory, data) => {
     if (argv.includes(quitOption)) return app.quit();
     if (argv.includes(hiddenOption)) return;
-    // The user opened the app again while the member shuts down: start again right after the shutdown.
-    if (member.isStopping) app.relaunch(z.object({ args: z.array(z.string()) }).safeParse(data).data);
+    // The user opened the app again while the members shut down: start again right after the shutdown.
+    if (groups.isStopping) app.relaunch(z.object({ args: z.array(z.string()) }).safeParse(data).data);
     window.show();
   });
   // macOS starts no second instance.
@@ -197,7 +215,7 @@ function followLifecycle(window: MainWindow, member: MemberProcess): void {
     if (isStopped) return;
     event.preventDefault();
     if (window.current !== null) return window.closeAndQuit();
-    void member.stop().finally(() => {
+    void groups.stop().finally(() => {
       isStopped = true;
       // Electron forgets a request to quit that arrives before it has handled the cancelled one.
       setImmediate(() => app.quit());

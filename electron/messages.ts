@@ -46,6 +46,7 @@ const english = {
   saveReport: 'Save a Report',
   reportFailed: 'The report could not be saved. Choose another folder, or free some disk space.',
   openWindow: 'Open Raftpad',
+  privateNotes: 'Private',
   wantsToJoin: (name: string, others: number) =>
     others === 0 ? `${name} wants to join` : `${name} and ${others} more want to join`,
   wantsToJoinAdvice: 'Open Raftpad to compare the six digits.',
@@ -105,6 +106,7 @@ const chinese: Messages = {
   saveReport: '保存报告',
   reportFailed: '报告未能保存。请另选一个文件夹，或腾出磁盘空间。',
   openWindow: '打开 Raftpad',
+  privateNotes: '私人笔记',
   wantsToJoin: (name, others) => (others === 0 ? `${name}请求加入` : `${name}和另外 ${others} 人请求加入`),
   wantsToJoinAdvice: '请打开 Raftpad 核对六位数字。',
   textWaits: '保存了你的修改的电脑还太少',

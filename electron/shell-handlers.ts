@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { clipboard, ipcMain, shell } from 'electron';
+import { attachmentAddress } from '../src/api/attachments/attachments.ts';
 import type { LicenceLine, ShellInfo } from '../src/api/shell/shell.ts';
 import type { loginItem } from './background/login-item.ts';
 import { channels } from './channels.ts';
@@ -11,7 +12,7 @@ import type { InviteLinks } from './files/invite-links.ts';
 import { NotePages } from './files/note-pages.ts';
 import type { RecordingFiles } from './files/recording-files.ts';
 import { answerCall, type ShellHandlers } from './ipc.ts';
-import type { MemberProcess } from './member/member-process.ts';
+import type { Groups } from './member/groups.ts';
 import type { Messages } from './messages.ts';
 import type { SettingsStore } from './settings.ts';
 import { releasePage } from './updates/release-page.ts';
@@ -31,9 +32,8 @@ export interface OpenedBackup {
 interface ShellParts {
   readonly profile: string | null;
   readonly defaultName: string;
-  readonly dataFolder: string;
   readonly window: MainWindow;
-  readonly member: MemberProcess;
+  readonly groups: Groups;
   readonly settings: SettingsStore;
   readonly messages: () => Messages;
   readonly links: InviteLinks;
@@ -57,7 +57,8 @@ export function answerWindow(parts: ShellParts): void {
 }
 
 function shellHandlers(parts: ShellParts): ShellHandlers {
-  const { dataFolder, window, member, settings, messages, links, backup, recordings, updates, login } = parts;
+  const { window, groups, settings, messages, links, backup, recordings, updates, login } = parts;
+  const dataFolder = (): string => groups.folders.pathOf(groups.folders.shown);
   const pages = new NotePages(dataFolder);
   return {
     info: () => shellInfo(parts),
@@ -68,14 +69,24 @@ function shellHandlers(parts: ShellParts): ShellHandlers {
       window.send('settings', changed);
       return changed;
     },
-    memberState: () => member.state,
+    groups: () => groups.list,
+    showGroup: ({ folder, arrival = null }) => window.showGroup(folder, arrival),
+    takeArrival: () => window.takeArrival(),
+    callGroup: ({ folder, method, params }) => groups.memberOf(folder)?.call(method, params) ?? null,
+    shareAttachment: ({ name, folder }) => {
+      const member = groups.memberOf(folder);
+      if (member === null) throw new Error(messages().memberAway);
+      return member.allow(path.join(dataFolder(), attachmentAddress(name)), 'read');
+    },
+    memberState: () => groups.shownMember.state,
     connectMember: () => window.connectMember(),
-    restartMember: () => member.restart(),
+    restartMember: () => groups.shownMember.restart(),
     openLink: (address) => shell.openExternal(address),
     showEditMenu: (labels) => showEditMenu(labels, messages()),
     copyText: (text) => clipboard.writeText(text),
     chooseFile: async (choice) => {
       if (window.current === null) return null;
+      const member = groups.shownMember;
       const file = await askForFile(window.current, choice, messages());
       if (file === null) return null;
       const use = ['open-backup', 'import-notes', 'import-archive'].includes(choice.purpose) ? 'read' : 'write';
@@ -86,15 +97,16 @@ function shellHandlers(parts: ShellParts): ShellHandlers {
       return file === null ? null : { name: path.basename(file), missingImages: await pages.save(page, file) };
     },
     printPage: (html) => pages.print(html),
-    saveAttachment: (file) => (window.current === null ? null : saveAttachment(window.current, file, dataFolder)),
-    showAttachment: (file) => showAttachment(file, dataFolder),
+    saveAttachment: (file) => (window.current === null ? null : saveAttachment(window.current, file, dataFolder())),
+    showAttachment: (file) => showAttachment(file, dataFolder()),
     showDataFolder: async () => {
-      const failure = await shell.openPath(dataFolder);
-      if (failure !== '') throw new Error(`${dataFolder}: ${failure}`);
+      const failure = await shell.openPath(dataFolder());
+      if (failure !== '') throw new Error(`${dataFolder()}: ${failure}`);
     },
     takeInviteLink: () => links.take(),
     takeOpenedBackup: async () => {
       const { file } = backup;
+      const member = groups.shownMember;
       // The page asks again when the member runs.
       if (file === null || member.state.type !== 'running') return null;
       backup.file = null;

@@ -6,6 +6,9 @@
   import Closing from './screens/frame/closing/Closing.svelte';
   import UnkeptDialog from './screens/frame/closing/UnkeptDialog.svelte';
   import ConditionBanner from './screens/frame/ConditionBanner.svelte';
+  import { followGroups } from './screens/frame/groups/follow-groups.svelte.ts';
+  import GroupMenu from './screens/shared/GroupMenu.svelte';
+  import PrivateNotes from './screens/frame/groups/PrivateNotes.svelte';
   import Invitation from './screens/group/invites/Invitation.svelte';
   import JoinRequests from './screens/group/invites/JoinRequests.svelte';
   import Notices from './screens/frame/Notices.svelte';
@@ -40,10 +43,14 @@
   // `app` lives as long as the page.
   // svelte-ignore state_referenced_locally
   provideApp(app);
+  // svelte-ignore state_referenced_locally
+  followGroups(app);
 
   const t = $derived(i18n.messages);
-  const status = $derived(app.member.status);
-  const cluster = $derived(app.member.cluster);
+  // A page that is about to be replaced takes no more text.
+  const isSwitching = $derived(app.closing.step.type === 'switching');
+  const status = $derived(isSwitching ? null : app.member.status);
+  const cluster = $derived(isSwitching ? null : app.member.cluster);
   const copy = $derived(status === null ? null : app.copies.shown(status));
   /** A recovery without this laptop, about which the user has not decided yet. */
   const undecided = $derived(cluster?.elsewhere.find(({ epoch }) => !app.putOff.includes(epoch)));
@@ -83,6 +90,7 @@
       <main class="starting">
         <h1 class="visually-hidden">Raftpad</h1>
         <Spinner label={t.app.loading} />
+        {#if !isSwitching && app.groups.others.length > 0}<div class="away"><GroupMenu hasText /></div>{/if}
       </main>
     {:else if app.openedFiles.recording !== null}
       {@const file = app.openedFiles.recording}
@@ -95,6 +103,8 @@
       {#key copy.copy}<Copy line={copy} />{/key}
     {:else if app.screen === 'found'}
       <FoundTexts {status} />
+    {:else if app.groups.isPrivate && cluster !== null && ['people', 'cluster', 'network'].includes(app.screen)}
+      <PrivateNotes />
     {:else if app.screen === 'network'}
       <Network {status} />
     {:else if app.screen === 'practice'}
@@ -139,18 +149,26 @@
       {#key app.files.task}<RunningTask task={app.files.task} />{/key}
     {/await}
   {/if}
+  {#if app.groups.transfer !== null}
+    {@const transfer = app.groups.transfer}
+    {#await import('./screens/frame/groups/TransferDialog.svelte') then { default: TransferDialog }}
+      {#key transfer}<TransferDialog {transfer} />{/key}
+    {/await}
+  {/if}
   {#if app.closing.step.type === 'closing'}
     <Closing isSlow={app.closing.step.isSlow} />
   {:else if app.closing.step.type === 'guests'}
-    <RemoveGuests
-      invites={app.closing.step.invites}
-      onproceed={() => void app.closing.afterGuests()}
-      onclose={() => void app.closing.stay()}
-    />
+    {#key app.closing.step}
+      <RemoveGuests
+        {...app.closing.step.hosted}
+        onproceed={() => void app.closing.afterGuests()}
+        onclose={() => void app.closing.stay()}
+      />
+    {/key}
   {:else if app.closing.step.type === 'background'}
     <BackgroundQuestion />
   {:else if app.closing.step.type === 'unkept'}
-    <UnkeptDialog texts={app.closing.step.texts} />
+    <UnkeptDialog texts={app.closing.step.texts} isSwitch={app.closing.step.isSwitch} />
   {/if}
 </div>
 
@@ -185,7 +203,13 @@
     flex: 1;
     min-height: 0;
   }
+  .away {
+    position: absolute;
+    inset-block-start: 12px;
+    inset-inline-end: 14px;
+  }
   .starting {
+    position: relative;
     display: grid;
     place-items: center;
   }

@@ -4,6 +4,8 @@ import type { Messages } from '../messages.ts';
 
 export type AlertTopic = 'join' | 'waiting' | 'update' | 'member' | 'window';
 
+export type AlertFacts = Pick<MemberSummary, 'joinRequests' | 'waitingAtIndex'>;
+
 export interface Notifier {
   /** Names from other laptops belong in `title`, because Linux reads `body` as markup. */
   show(topic: AlertTopic, title: string, body: string): void;
@@ -30,7 +32,7 @@ export class Alerts {
     this.#messages = messages;
   }
 
-  summaryChanged({ joinRequests, waitingAtIndex }: MemberSummary): void {
+  summaryChanged({ joinRequests, waitingAtIndex }: AlertFacts): void {
     this.#joinRequests = joinRequests;
     this.#announceJoinRequests();
     // Some edit is always on its way while a person types. Text is stuck only if the commit index stands still.

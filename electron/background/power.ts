@@ -1,15 +1,15 @@
-/** Gives up the vote of this laptop before the system sleeps or shuts down. */
+/** Gives up the votes of this laptop before the system sleeps or shuts down. */
 import { app, BaseWindow, powerMonitor, type Event } from 'electron';
-import type { MemberProcess } from '../member/member-process.ts';
+import type { Groups } from '../member/groups.ts';
 
 /** The member usually needs a few milliseconds. Windows waits for at most two seconds. */
 const handOverMs = 1_000;
 
 /** Must run after the app is ready. */
-export function watchPower(member: Pick<MemberProcess, 'sleep' | 'wake'>): void {
+export function watchPower(groups: Pick<Groups, 'sleep' | 'wake'>): void {
   const giveUpVote = (): void => {
     console.log('The system is about to sleep or shut down.');
-    member.sleep();
+    groups.sleep();
     // The system continues as soon as this listener returns, so awaiting an answer would be too late. If the member is
     // too slow, the other members demote it a minute later.
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, handOverMs);
@@ -17,13 +17,13 @@ export function watchPower(member: Pick<MemberProcess, 'sleep' | 'wake'>): void 
   powerMonitor.on('suspend', giveUpVote);
   powerMonitor.on('resume', () => {
     console.log('The system woke up.');
-    member.wake();
+    groups.wake();
   });
   // Linux and macOS wait until the app has quit. Electron's types omit the event.
   powerMonitor.on('shutdown', (event?: Event) => {
     event?.preventDefault();
     // The window may delay quitting with a question about unsaved text.
-    member.sleep();
+    groups.sleep();
     app.quit();
   });
   if (process.platform === 'win32') {

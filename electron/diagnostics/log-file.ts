@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { format } from 'node:util';
 import electronLog from 'electron-log/node';
+import type { GroupFolder } from '../../src/api/shell/groups.ts';
 
 type Level = 'info' | 'warn' | 'error';
 
@@ -10,7 +11,7 @@ type Level = 'info' | 'warn' | 'error';
 export const maxLogBytes = 1_000_000;
 const maxLineLength = 2_000;
 
-/** The log of the main process and the member, in `logs/` of the profile's folder. Writing never throws. */
+/** The log of the main process and the members, in `logs/` of the profile's folder. Writing never throws. */
 export class LogFile {
   readonly #folder: string;
   readonly #logger = electronLog.create({ logId: 'raftpad' });
@@ -36,7 +37,7 @@ export class LogFile {
     }
   }
 
-  write(source: 'shell' | 'member', level: Level, text: string): void {
+  write(source: 'shell' | GroupFolder, level: Level, text: string): void {
     for (const line of text.split('\n')) this.#logger[level](`${source}: ${this.#redact(line)}`);
   }
 

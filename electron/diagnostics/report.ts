@@ -1,13 +1,19 @@
 import os from 'node:os';
 import path from 'node:path';
 import { app, dialog, type BrowserWindow } from 'electron';
+import type { GroupFolder } from '../../src/api/shell/groups.ts';
 import type { MemberProcessState } from '../../src/api/shell/shell.ts';
 import { writeJsonFile } from '../json-file.ts';
 import type { Messages } from '../messages.ts';
 import type { LogFile } from './log-file.ts';
 
+interface ReportedMember {
+  readonly state: Pick<MemberProcessState, 'type'>;
+  diagnostics(): Promise<unknown>;
+}
+
 interface ReportSources {
-  readonly member: { readonly state: Pick<MemberProcessState, 'type'>; diagnostics(): Promise<unknown> };
+  readonly groups: { readonly shownMember: ReportedMember; readonly running: ReadonlyMap<GroupFolder, ReportedMember> };
   readonly log: Pick<LogFile, 'lines'>;
 }
 
@@ -20,7 +26,7 @@ interface ReportSources {
  */
 export async function saveReport(
   window: BrowserWindow,
-  { member, log }: ReportSources,
+  { groups, log }: ReportSources,
   messages: Messages,
 ): Promise<string | null> {
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
@@ -31,6 +37,12 @@ export async function saveReport(
   });
   if (canceled || filePath === '') return null;
   const { electron, node, chrome } = process.versions;
+  const { shownMember } = groups;
+  const others = [...groups.running].filter(([, member]) => member !== shownMember);
+  const [shown, otherGroups] = await Promise.all([
+    describe(shownMember),
+    Promise.all(others.map(async ([folder, member]) => ({ folder, ...(await describe(member)) }))),
+  ]);
   writeJsonFile(filePath, {
     savedAt: new Date().toISOString(),
     versions: { app: __APP_VERSION__, electron, node, chrome, system: `${os.type()} ${os.release()} ${os.arch()}` },
@@ -38,9 +50,13 @@ export async function saveReport(
     processes: app
       .getAppMetrics()
       .map(({ name, type, memory }) => ({ name: name ?? type, residentBytes: memory.workingSetSize * 1024 })),
-    memberProcess: member.state.type,
-    member: await member.diagnostics(),
+    ...shown,
+    otherGroups,
     log: await log.lines(),
   });
   return path.basename(filePath);
+}
+
+async function describe(member: ReportedMember): Promise<object> {
+  return { memberProcess: member.state.type, member: await member.diagnostics() };
 }

@@ -26,12 +26,13 @@ const countriesWithLetterPaper = ['US', 'CA', 'MX', 'PH', 'CL', 'CO'];
 const spoolingMs = 120_000;
 
 export class NotePages {
-  readonly #dataFolder: string;
+  /** Returns the folder of the shown group. */
+  readonly #dataFolder: () => string;
   /** The pages in hidden windows, by URL. */
   readonly #pages = new Map<string, string>();
   #session: Session | null = null;
 
-  constructor(dataFolder: string) {
+  constructor(dataFolder: () => string) {
     this.#dataFolder = dataFolder;
   }
 
@@ -40,7 +41,7 @@ export class NotePages {
     const content = format === 'html' ? this.#withAttachments(html) : await this.#inHiddenWindow(html, toPdf);
     await replaceFile(file, content);
     const names = namesIn(format === 'html' ? html : html.replace(linkToFile, ''));
-    return names.filter((name) => !existsSync(path.join(this.#dataFolder, attachmentAddress(name)))).length;
+    return names.filter((name) => !existsSync(path.join(this.#dataFolder(), attachmentAddress(name)))).length;
   }
 
   /** Resolves when the person has printed or cancelled. */
@@ -73,7 +74,7 @@ export class NotePages {
   /** Earlier versions, scripts and imports have added photos with their location. Null: the file is missing. */
   async #read(name: string | null): Promise<Uint8Array<ArrayBuffer> | null> {
     if (name === null) return null;
-    const bytes = await readFile(path.join(this.#dataFolder, attachmentAddress(name))).catch(() => null);
+    const bytes = await readFile(path.join(this.#dataFolder(), attachmentAddress(name))).catch(() => null);
     return bytes === null ? null : withoutLocation(bytes);
   }
 

@@ -6,6 +6,8 @@ import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { MessageChannelMain, utilityProcess, type UtilityProcess, type WebContents } from 'electron';
 import { z } from 'zod';
+import type { Method, RpcRequest, RpcResponse } from '../../src/api/contract.ts';
+import type { GroupFolder } from '../../src/api/shell/groups.ts';
 import { memberSummarySchema, type MemberSummary } from '../../src/api/shell/member-summary.ts';
 import { newerVersionSchema } from '../../src/api/shell/newer-version.ts';
 import type { MemberProcessState } from '../../src/api/shell/shell.ts';
@@ -15,7 +17,6 @@ import type { LogFile } from '../diagnostics/log-file.ts';
 import type { Messages } from '../messages.ts';
 import { RestartPolicy } from './restart-policy.ts';
 
-const serviceName = 'Raftpad member';
 /** A member that does not answer within this time hangs. */
 const diagnosticsLimitMs = 5_000;
 /** Longer than a graceful shutdown of the member takes. */
@@ -34,13 +35,17 @@ const messageSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('diagnostics'), diagnostics: z.unknown() }),
 ]);
 
-export interface MemberProcessOptions {
+export interface MemberProcessListener {
+  readonly onState: (state: MemberProcessState) => void;
+  readonly onSummary: (summary: MemberSummary) => void;
+}
+
+export interface MemberProcessOptions extends MemberProcessListener {
+  readonly folder: GroupFolder;
   readonly script: string;
   readonly args: readonly string[];
   readonly messages: () => Messages;
   readonly log: Pick<LogFile, 'write'>;
-  readonly onState: (state: MemberProcessState) => void;
-  readonly onSummary: (summary: MemberSummary) => void;
 }
 
 export class MemberProcess {
@@ -59,6 +64,9 @@ export class MemberProcess {
   readonly #diagnosticsReaders: ((diagnostics: unknown) => void)[] = [];
   /** The page that gets a new port after each restart of the member. */
   #page: WebContents | null = null;
+  #siblings: readonly string[] = [];
+  /** The calls that wait for the end of the state `starting`. */
+  readonly #startWaiters: (() => void)[] = [];
 
   constructor(options: MemberProcessOptions) {
     this.#options = options;
@@ -68,8 +76,8 @@ export class MemberProcess {
     return this.#state;
   }
 
-  get isStopping(): boolean {
-    return this.#stopping !== null;
+  get #serviceName(): string {
+    return `Raftpad ${this.#options.folder}`;
   }
 
   start(): void {
@@ -77,7 +85,7 @@ export class MemberProcess {
     this.#cancelRestart();
     this.#setState({ type: 'starting' });
     const child = utilityProcess.fork(this.#options.script, [...this.#options.args], {
-      serviceName,
+      serviceName: this.#serviceName,
       env: memberEnvironment(process.env),
       execArgv: [],
       stdio: 'pipe',
@@ -87,13 +95,13 @@ export class MemberProcess {
     let isOutOfMemory = false;
     const readError = (line: string): void => {
       process.stderr.write(`${line}\n`);
-      this.#options.log.write('member', 'error', line);
+      this.#options.log.write(this.#options.folder, 'error', line);
       errorOutput = `${errorOutput}${line}\n`.slice(-errorOutputLength);
       // Chromium reports a full JavaScript heap as an ordinary crash. Only these words of V8 tell the difference.
       isOutOfMemory ||= /heap out of memory|Last few GCs|\bOOM\b/.test(line);
     };
     child.stdout?.pipe(process.stdout, { end: false });
-    forEachLine(child.stdout, (line) => this.#options.log.write('member', 'info', line));
+    forEachLine(child.stdout, (line) => this.#options.log.write(this.#options.folder, 'info', line));
     forEachLine(child.stderr, readError);
     // Without a listener, this event would throw in the main process.
     child.on('error', (type, location) => readError(`${type}: ${location}`));
@@ -117,6 +125,7 @@ export class MemberProcess {
           return;
         case 'ready':
           if (this.#state.type === 'outdated') return;
+          child.postMessage({ type: 'siblings', clusterIds: this.#siblings });
           this.#setState({ type: 'running' });
           this.#sendPorts();
           return;
@@ -130,7 +139,7 @@ export class MemberProcess {
       for (const { reject } of this.#unconfirmedTickets.values())
         reject(new Error(this.#options.messages().memberAway));
       if (isOutOfMemory) {
-        logEnding(serviceName, { reason: 'oom', exitCode: code });
+        logEnding(this.#serviceName, { reason: 'oom', exitCode: code });
         fatal = this.#options.messages().outOfMemory;
       }
       if (this.#stopping === null && this.#state.type !== 'outdated')
@@ -150,10 +159,36 @@ export class MemberProcess {
     if (this.#state.type === 'running') this.#sendPorts();
   }
 
+  /** Tells the member the clusters of the app's other members, now and after each restart. */
+  setSiblings(clusterIds: readonly string[]): void {
+    this.#siblings = clusterIds;
+    if (this.#state.type === 'running') this.#child?.postMessage({ type: 'siblings', clusterIds });
+  }
+
+  /** Calls a method as an ordinary client, on a port of its own. Null: the member does not run, or has ended meanwhile. */
+  async call(method: Method, params: unknown): Promise<RpcResponse | null> {
+    const child = await this.#startedChild();
+    if (child === null) return null;
+    const { port1, port2 } = new MessageChannelMain();
+    child.postMessage({ type: 'client-port' }, [port1]);
+    return await new Promise((resolve) => {
+      const finish = (response: RpcResponse | null): void => {
+        child.off('exit', ended);
+        port2.close();
+        resolve(response);
+      };
+      const ended = (): void => finish(null);
+      child.once('exit', ended);
+      port2.once('message', ({ data }) => finish(data as RpcResponse));
+      port2.start();
+      port2.postMessage({ jsonrpc: '2.0', id: 1, method, params } satisfies RpcRequest);
+    });
+  }
+
   /** Allows the member to read or write a file that the user chose. Returns the ticket that names the file in API calls. */
   async allow(file: string, use: 'read' | 'write'): Promise<string> {
-    const child = this.#child;
-    if (child === null || this.#state.type !== 'running') throw new Error(this.#options.messages().memberAway);
+    const child = await this.#startedChild();
+    if (child === null) throw new Error(this.#options.messages().memberAway);
     const ticket = randomBytes(16).toString('hex');
     try {
       await new Promise<void>((resolve, reject) => {
@@ -200,6 +235,12 @@ export class MemberProcess {
   /** Kills a member that is shutting down. Saved data is safe, and the other members notice its absence. */
   killNow(): void {
     this.#killNow?.();
+  }
+
+  /** Waits for a member that is starting. Null: the member does not run. */
+  async #startedChild(): Promise<UtilityProcess | null> {
+    if (this.#state.type === 'starting') await new Promise<void>((resolve) => this.#startWaiters.push(resolve));
+    return this.#state.type === 'running' ? this.#child : null;
   }
 
   #stopChild(): Promise<void> {
@@ -252,8 +293,9 @@ export class MemberProcess {
 
   #setState(state: MemberProcessState): void {
     this.#state = state;
-    this.#options.log.write('shell', 'info', `State of the process ${serviceName}: ${state.type}`);
+    this.#options.log.write('shell', 'info', `State of the process ${this.#serviceName}: ${state.type}`);
     this.#options.onState(state);
+    if (state.type !== 'starting') for (const resume of this.#startWaiters.splice(0)) resume();
   }
 }
 

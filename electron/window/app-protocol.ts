@@ -12,6 +12,7 @@ export function registerAppScheme(): void {
   ]);
 }
 
-export function serveApp(session: Session, rendererDirectory: string, dataDirectory: string): void {
-  session.protocol.handle('app', ({ url }) => answerRequest(url, rendererDirectory, dataDirectory));
+/** `dataDirectory` returns the folder of the shown group. */
+export function serveApp(session: Session, rendererDirectory: string, dataDirectory: () => string): void {
+  session.protocol.handle('app', ({ url }) => answerRequest(url, rendererDirectory, dataDirectory()));
 }

@@ -1,8 +1,9 @@
 import { app, type BrowserWindow } from 'electron';
-import type { ClosingAnswer, ShellEvents } from '../../src/api/shell/shell.ts';
+import type { GroupFolder } from '../../src/api/shell/groups.ts';
+import type { Arrival, ClosingAnswer, ShellEvents } from '../../src/api/shell/shell.ts';
 import { channels } from '../channels.ts';
 import { showContextMenus } from './context-menu.ts';
-import type { MemberProcess } from '../member/member-process.ts';
+import type { Groups } from '../member/groups.ts';
 import type { Messages } from '../messages.ts';
 import { RestartPolicy } from '../member/restart-policy.ts';
 import type { SettingsStore } from '../settings.ts';
@@ -10,7 +11,7 @@ import { WindowClosing } from './window-closing.ts';
 import { destroyWindow, openWindow, type WindowOptions } from './window.ts';
 
 interface MainWindowOptions extends WindowOptions {
-  readonly member: MemberProcess;
+  readonly groups: Groups;
   readonly settings: Pick<SettingsStore, 'current'>;
   readonly messages: () => Messages;
   readonly onCrash: (isOutOfMemory: boolean) => void;
@@ -20,6 +21,7 @@ interface MainWindowOptions extends WindowOptions {
 export class MainWindow {
   readonly #options: MainWindowOptions;
   #open: { readonly window: BrowserWindow; readonly closing: WindowClosing } | null = null;
+  #arrival: Arrival | null = null;
 
   constructor(options: MainWindowOptions) {
     this.#options = options;
@@ -36,12 +38,37 @@ export class MainWindow {
 
   /** Opens the window, or brings it forward. Does nothing before the app is ready, and while it quits. */
   show(): void {
-    if (!app.isReady() || this.#options.member.isStopping) return;
+    if (!app.isReady() || this.#options.groups.isStopping) return;
     const window = this.current;
     if (window === null) return this.#create();
     if (window.isMinimized()) window.restore();
     // `focus` does nothing for a hidden window, and on macOS leaves another app in front.
     window.show();
+  }
+
+  /** Like `show`, for a certain group. A page that shows another one saves its text first. */
+  bringTo(folder: GroupFolder): void {
+    if (this.#open?.closing.isPageListening === true) this.send('groupWanted', folder);
+    else this.showGroup(folder, null);
+    this.show();
+  }
+
+  /** Loads the page again, so that nothing of one group stays on the screen of another. */
+  showGroup(folder: GroupFolder, arrival: Arrival | null): void {
+    const { groups } = this.#options;
+    const page = this.current?.webContents;
+    if (page !== undefined) groups.shownMember.disconnect(page);
+    this.#open?.closing.pageGone();
+    this.#arrival = arrival;
+    page?.reload();
+    groups.show(folder);
+  }
+
+  /** An arrival may contain a secret link, so it is deleted at once. */
+  takeArrival(): Arrival | null {
+    const arrival = this.#arrival;
+    this.#arrival = null;
+    return arrival;
   }
 
   /** A closed window misses the message. Each new page asks for the present state. */
@@ -52,7 +79,7 @@ export class MainWindow {
   connectMember(): void {
     if (this.#open === null) return;
     this.#open.closing.pageListens();
-    this.#options.member.connect(this.#open.window.webContents);
+    this.#options.groups.shownMember.connect(this.#open.window.webContents);
   }
 
   answerClosing(answer: ClosingAnswer): void {
@@ -65,17 +92,17 @@ export class MainWindow {
   }
 
   #create(): void {
-    const { member, settings, messages, onCrash } = this.#options;
+    const { groups, settings, messages, onCrash } = this.#options;
     const window = openWindow(this.#options);
     const page = window.webContents;
     showContextMenus(window, messages, () => this.send('menuCommand', 'comment'));
     const closing = new WindowClosing({
-      member,
+      member: groups,
       keepsRunning: () => settings.current.keepRunning === true,
       askPage: (scope) => page.send(channels.event('closing'), scope),
       close: (scope) => {
         this.#open = null;
-        member.disconnect(page);
+        groups.shownMember.disconnect(page);
         destroyWindow(window, this.#options);
         if (scope === 'app') app.quit();
       },
@@ -95,12 +122,12 @@ export class MainWindow {
     // Not `did-start-navigation`: that event also comes for a navigation that was denied.
     page.on('did-navigate', () => {
       closing.pageGone();
-      member.disconnect(page);
+      groups.shownMember.disconnect(page);
     });
     const restarts = new RestartPolicy();
     page.on('render-process-gone', (_event, { reason }) => {
       closing.pageGone();
-      member.disconnect(page);
+      groups.shownMember.disconnect(page);
       if (reason === 'clean-exit' || window.isDestroyed()) return;
       onCrash(reason === 'oom');
       if (restarts.delayAfterCrash(Date.now()) === null) closing.begin('window');

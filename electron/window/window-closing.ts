@@ -60,6 +60,11 @@ export class WindowClosing {
     }
   }
 
+  /** True if the page can save its text when it is asked to. */
+  get isPageListening(): boolean {
+    return this.#pageListens;
+  }
+
   pageListens(): void {
     this.#pageListens = true;
   }

@@ -26,8 +26,9 @@ export interface Port {
 /**
  * - `disconnected`: the member's process is away; whether the call was carried out is not known.
  * - `page-too-long`: the notes do not fit into one exported or printed document.
+ * - `attachment-missing`: a note cannot be copied to another group, because this laptop lacks one of its files.
  */
-export type FailureCode = ErrorCode | 'disconnected' | 'page-too-long';
+export type FailureCode = ErrorCode | 'disconnected' | 'page-too-long' | 'attachment-missing';
 
 /** A call that the member answered with an error, or could not answer. `message` is English, for logs. */
 export class MemberError extends Error {
@@ -41,8 +42,8 @@ export class MemberError extends Error {
 }
 
 /** The part of the connection that the interface needs. */
-export interface Member {
-  call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]>;
+export interface Member<Offered extends Method = Method> {
+  call<M extends Offered>(method: M, params: Params<M>): Promise<Results[M]>;
 }
 
 /** Without a majority, the member would let these calls wait until their time is over. */

@@ -2,7 +2,7 @@
 import type { Extension, Text } from '@codemirror/state';
 import { EditorView, ViewPlugin } from '@codemirror/view';
 import type { EditorViewConfig, ViewUpdate } from '@codemirror/view';
-import { remember, remembered } from '../ui/window-memory.ts';
+import { groupKey, remember, remembered } from '../ui/window-memory.ts';
 
 /** A position that can be found again after others have changed the text. */
 export interface Place {
@@ -60,7 +60,7 @@ export function rememberPlace(note: string): Extension {
 
 export function savePlace(note: string, place: ReadingPlace): void {
   const others = Object.entries(places()).filter(([other]) => other !== note);
-  remember(key, Object.fromEntries([...others.slice(1 - mostNotes), [note, place]]));
+  remember(groupKey(key), Object.fromEntries([...others.slice(1 - mostNotes), [note, place]]));
 }
 
 export function returnToPlace(view: EditorView, place: ReadingPlace): void {
@@ -110,5 +110,5 @@ export function positionOf(doc: Text, { line, text, column }: Place): number {
 }
 
 function places(): Readonly<Record<string, ReadingPlace>> {
-  return (remembered(key) ?? {}) as Record<string, ReadingPlace>;
+  return (remembered(groupKey(key)) ?? {}) as Record<string, ReadingPlace>;
 }

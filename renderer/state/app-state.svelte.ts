@@ -1,3 +1,4 @@
+import { privateFolder } from '../../src/api/shell/groups.ts';
 import type { Shell } from '../../src/api/shell/shell.ts';
 import type { EditorView } from '@codemirror/view';
 import { createContext, untrack } from 'svelte';
@@ -15,6 +16,7 @@ import { BinState } from './notes/bin-state.svelte.ts';
 import { ClosingState, type ClosingWindow } from './closing-state.svelte.ts';
 import { hostedInvites } from './group/guests.ts';
 import { CopiesState } from './group/copies-state.svelte.ts';
+import { GroupsState, type HostedGuests } from './group/groups-state.svelte.ts';
 import { InvitationsState } from './group/invitations-state.svelte.ts';
 import { MemberState } from './group/member-state.svelte.ts';
 import { NoteListState } from './notes/note-list-state.svelte.ts';
@@ -48,6 +50,7 @@ export class AppState {
   readonly connection = new MemberConnection();
   readonly images = new ImagesState(this.connection);
   readonly settings: SettingsState;
+  readonly groups: GroupsState;
   readonly member: MemberState;
   readonly notes: NoteListState;
   readonly openNotes: OpenNotes;
@@ -75,6 +78,7 @@ export class AppState {
   constructor(shell: Shell) {
     this.shell = shell;
     this.settings = new SettingsState(shell);
+    this.groups = new GroupsState(shell);
     this.member = new MemberState(this.connection, shell);
     this.notes = new NoteListState(this.connection);
     this.bin = new BinState(this.connection);
@@ -90,8 +94,11 @@ export class AppState {
     this.closing = new ClosingState(shell, this.openNotes, this);
     this.copies = new CopiesState(this.connection);
     this.files = new FilesState(shell);
-    this.invitations = new InvitationsState(this.connection, shell, (link) => this.#openMoment(link));
+    this.invitations = new InvitationsState(this, (link) => this.#openMoment(link));
     this.openedFiles = new OpenedFilesState(this.connection, shell, this.toast);
+    shell.onGroupWanted((folder) => {
+      if (folder !== this.groups.shown) void this.closing.switchTo(folder);
+    });
   }
 
   get screen(): Screen {
@@ -177,11 +184,19 @@ export class AppState {
   }
 
   get isUndecided(): boolean {
-    return this.member.cluster !== null && this.settings.current?.keepRunning === null;
+    // Nobody needs the private notes of a closed window.
+    const isSharing =
+      (this.member.cluster !== null && !this.groups.isPrivate) ||
+      this.groups.openOthers.some((folder) => folder !== privateFolder);
+    return isSharing && this.settings.current?.keepRunning === null;
   }
 
-  get hostedInvites(): ClosingWindow['hostedInvites'] {
-    return hostedInvites(this.member.status);
+  get returnedTexts(): ClosingWindow['returnedTexts'] {
+    return this.notices.shown.flatMap(({ notice }) => (notice.type === 'edit-lost' ? notice : []));
+  }
+
+  async hostedGuests(): Promise<readonly HostedGuests[]> {
+    return [{ folder: null, invites: hostedInvites(this.member.status) }, ...(await this.groups.guestsElsewhere())];
   }
 
   async tidyUp(): Promise<void> {
@@ -256,7 +271,7 @@ export class AppState {
   }
 
   async start(): Promise<void> {
-    await Promise.all([this.settings.load(), this.member.start()]);
+    await Promise.all([this.settings.load(), this.groups.load().then(() => this.member.start())]);
   }
 }
 

@@ -1,15 +1,21 @@
-import type { InviteLine } from '../../src/api/contract.ts';
-import type { ClosingScope, Shell } from '../../src/api/shell/shell.ts';
+import type { GroupFolder } from '../../src/api/shell/groups.ts';
+import type { Arrival, ClosingScope, Shell, ShellParams } from '../../src/api/shell/shell.ts';
+import type { HostedGuests } from './group/groups-state.svelte.ts';
 import type { OpenNotes } from './sync/open-notes.ts';
+
+type UnkeptTexts = ReturnType<OpenNotes['unsettled']>;
+type ClosingShell = Pick<Shell, 'onClosing' | 'closing' | 'showGroup'>;
 
 export type ClosingStep =
   | { readonly type: 'open' }
   /** Some text exists only in this window, and the person decides about it. */
-  | { readonly type: 'unkept'; readonly texts: ReturnType<OpenNotes['unsettled']> }
-  /** The person decides about the guests of these invites, who may be gone by the next start. */
-  | { readonly type: 'guests'; readonly invites: readonly InviteLine[] }
+  | { readonly type: 'unkept'; readonly texts: UnkeptTexts; readonly isSwitch: boolean }
+  /** The person decides about the guests of one group, who may be gone by the next start. `later`: the further groups. */
+  | { readonly type: 'guests'; readonly hosted: HostedGuests; readonly later: readonly HostedGuests[] }
   /** The person decides, once, if the member continues without a window. */
   | { readonly type: 'background' }
+  /** The page is about to load again, for another group. */
+  | { readonly type: 'switching' }
   /** The member stops. `isSlow`: it takes longer than anyone would wait without a word. */
   | { readonly type: 'closing'; readonly isSlow: boolean };
 
@@ -17,29 +23,31 @@ export type ClosingStep =
 export interface ClosingWindow {
   /** True if the person must still decide about running in the background. */
   readonly isUndecided: boolean;
-  /** The invites of this laptop whose guests can be removed now. */
-  readonly hostedInvites: readonly InviteLine[];
+  /** Texts that the member has given back, and that exist only in a message of this page. */
+  readonly returnedTexts: UnkeptTexts;
+  /** Returns for each group the invites of this laptop whose guests can be removed now. */
+  hostedGuests(): Promise<readonly HostedGuests[]>;
   /** The last work before the window closes. */
   tidyUp(): Promise<void>;
 }
 
 /** Typed a moment ago, it is kept within this time on any disk that has room. */
 const settleLimitMs = 1_000;
+/** The person can go on writing while a switch waits. */
+const switchLimitMs = 5_000;
 const slowMs = 1_000;
 
-/** The window is to be closed: whether that costs anything, and how long it takes. */
+/** Ends the page, because the window closes or switches to another group. Saves the text first, and asks what is needed. */
 export class ClosingState {
-  readonly #shell: Pick<Shell, 'onClosing' | 'closing'>;
+  readonly #shell: ClosingShell;
   readonly #openNotes: Pick<OpenNotes, 'settled' | 'unsettled'>;
   readonly #window: ClosingWindow;
   #scope: ClosingScope = 'app';
+  /** The switch that waits for unsaved text. Null: there is none, or the window closes. */
+  #switch: ShellParams<'showGroup'> | null = null;
   #step = $state.raw<ClosingStep>({ type: 'open' });
 
-  constructor(
-    shell: Pick<Shell, 'onClosing' | 'closing'>,
-    openNotes: Pick<OpenNotes, 'settled' | 'unsettled'>,
-    window: ClosingWindow,
-  ) {
+  constructor(shell: ClosingShell, openNotes: Pick<OpenNotes, 'settled' | 'unsettled'>, window: ClosingWindow) {
     this.#shell = shell;
     this.#openNotes = openNotes;
     this.#window = window;
@@ -50,17 +58,44 @@ export class ClosingState {
     return this.#step;
   }
 
-  /** Continues closing, even if some text exists only in this window. */
+  /** Shows another group, or the same one on a new page. */
+  async switchTo(folder: GroupFolder, arrival?: Arrival): Promise<void> {
+    if (this.#step.type !== 'open') return;
+    const wanted = { folder, arrival };
+    this.#switch = wanted;
+    sendTitle();
+    await this.#openNotes.settled(switchLimitMs);
+    if (this.#switch !== wanted) return;
+    const texts = [...this.#openNotes.unsettled(), ...this.#window.returnedTexts];
+    if (texts.length > 0) this.#step = { type: 'unkept', texts, isSwitch: true };
+    else await this.proceed();
+  }
+
+  /** Continues, even if some text exists only in this window. */
   async proceed(): Promise<void> {
-    const invites = this.#window.hostedInvites;
-    if (invites.length > 0) this.#step = { type: 'guests', invites };
-    else await this.#askAboutBackground();
+    if (this.#switch !== null) return await this.#leaveFor(this.#switch);
+    // The cover keeps the person from typing more while the other groups answer.
+    this.#step = { type: 'closing', isSlow: false };
+    const hosted = await this.#window.hostedGuests();
+    return await this.#askAboutGuests(hosted.filter(({ invites }) => invites.length > 0));
   }
 
   /** Continues closing, even if guests are still members. */
   async afterGuests(): Promise<void> {
     // The person may have cancelled while the guests were being removed.
-    if (this.#step.type === 'guests') await this.#askAboutBackground();
+    if (this.#step.type === 'guests') await this.#askAboutGuests(this.#step.later);
+  }
+
+  async #leaveFor(wanted: ShellParams<'showGroup'>): Promise<void> {
+    sendTitle();
+    this.#step = { type: 'switching' };
+    await this.#tidyUp();
+    if (this.#switch === wanted) await this.#shell.showGroup(wanted);
+  }
+
+  async #askAboutGuests([hosted, ...later]: readonly HostedGuests[]): Promise<void> {
+    if (hosted === undefined) await this.#askAboutBackground();
+    else this.#step = { type: 'guests', hosted, later };
   }
 
   async #askAboutBackground(): Promise<void> {
@@ -72,12 +107,17 @@ export class ClosingState {
   async go(): Promise<void> {
     this.#step = { type: 'closing', isSlow: false };
     setTimeout(() => (this.#step = { type: 'closing', isSlow: true }), slowMs);
-    await Promise.race([this.#window.tidyUp(), new Promise((resolve) => setTimeout(resolve, settleLimitMs))]);
+    await this.#tidyUp();
     await this.#shell.closing('go');
   }
 
+  async #tidyUp(): Promise<void> {
+    await Promise.race([this.#window.tidyUp(), new Promise((resolve) => setTimeout(resolve, settleLimitMs))]);
+  }
+
   async stay(): Promise<void> {
-    if (this.#step.type === 'open' || this.#step.type === 'closing') return;
+    if (['open', 'switching', 'closing'].includes(this.#step.type)) return;
+    this.#switch = null;
     this.#step = { type: 'open' };
     await this.#shell.closing('stay');
   }
@@ -89,13 +129,18 @@ export class ClosingState {
 
   async #begin(scope: ClosingScope): Promise<void> {
     this.#scope = scope;
-    // A typed title is sent when its field loses the focus.
-    if (document.activeElement instanceof HTMLTextAreaElement) document.activeElement.blur();
+    this.#switch = null;
+    sendTitle();
     await this.#shell.closing('heard');
     await this.#openNotes.settled(settleLimitMs);
     const texts = this.#openNotes.unsettled();
     if (texts.length === 0) return await this.proceed();
-    this.#step = { type: 'unkept', texts };
+    this.#step = { type: 'unkept', texts, isSwitch: false };
     return undefined;
   }
+}
+
+/** A typed title is sent when its field loses the focus. */
+function sendTitle(): void {
+  if (document.activeElement instanceof HTMLTextAreaElement) document.activeElement.blur();
 }

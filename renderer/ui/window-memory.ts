@@ -1,3 +1,15 @@
+let groupPrefix = '';
+
+/** Chooses the group of `groupKey`. Null: the first group, whose keys have no prefix, as in earlier releases. */
+export function useMemoryOf(group: string | null): void {
+  groupPrefix = group === null ? '' : `${group}/`;
+}
+
+/** Returns the key for something that each group remembers separately. */
+export function groupKey(key: string): string {
+  return groupPrefix + key;
+}
+
 /** Small things that the window remembers between two starts, such as the last note. */
 export function remember(key: string, value: unknown): void {
   try {

@@ -5,6 +5,7 @@ export const errorCodes = [
   'not-a-member', // this laptop is in no cluster
   'damaged', // the files of the cluster are damaged: other members are repairing them, or this laptop is read-only
   'already-a-member',
+  'already-joined', // another member of this app is in that cluster
   'no-majority', // nothing was changed
   'cluster-full', // the cluster has the maximum number of members; nobody was admitted
   'wrong-code', // the request to join shows other digits; nobody was admitted

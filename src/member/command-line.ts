@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { listenNowhere } from '../network/transport/addresses.ts';
 import { lanTiming } from '../raft/types.ts';
 import { defaultStateDirectory } from '../storage/restore-detector.ts';
 import { defaultDigestPolicy, type DigestPolicy } from './cluster/divergence/divergence.ts';
@@ -34,7 +35,8 @@ In a checkout: npm run member -- [invite | status] --data-dir DIR [OPTIONS]
   --data-dir DIR        the folder for the identity, the notes and the API's control.sock
                         (${defaultDirectory === undefined ? 'required without RAFTPAD_DATA_DIR' : `default: ${defaultDirectory}`})
   --name N              the name of this laptop until a person changes it (default: host name)
-  --listen ADDR         host:port or multiaddr to listen on (default: all interfaces, first free port from 47101)
+  --listen ADDR         host:port or multiaddr to listen on (default: all interfaces); none: use no network at all
+  --first-port N        listen on the first free port from N, unless --listen names one (default: 47101)
   --no-mdns             neither announce this member on the network nor look for others
   --metrics-port N      serve metrics for Prometheus at http://127.0.0.1:N/metrics (default: not)
   --votes RULE          choose this rule if the group has none. keep: any majority of the members can commit;
@@ -62,6 +64,7 @@ export function parseMemberCommand(args: string[]): MemberCommand {
       create: { type: 'string' },
       name: { type: 'string' },
       listen: { type: 'string' },
+      'first-port': { type: 'string' },
       'no-mdns': { type: 'boolean' },
       'snapshot-entries': { type: 'string' },
       'trailing-entries': { type: 'string' },
@@ -78,7 +81,8 @@ export function parseMemberCommand(args: string[]): MemberCommand {
     stateDirectory: defaultStateDirectory(),
     defaultName: (values.name ?? hostname()).trim().slice(0, 80) || 'Laptop',
     listen: values.listen ?? null,
-    mdns: values['no-mdns'] !== true,
+    firstPort: portNumber('--first-port', values['first-port'], 1),
+    mdns: values['no-mdns'] !== true && values.listen !== listenNowhere,
     snapshots: {
       ...defaultSnapshotPolicy,
       ...numberOption('everyEntries', '--snapshot-entries', values['snapshot-entries'], 1),
@@ -90,7 +94,11 @@ export function parseMemberCommand(args: string[]): MemberCommand {
     ...voteRule(values.votes),
   };
   const group = groupOption(values.join, values.create?.trim());
-  return { type: 'run', options, metricsPort: portNumber(values['metrics-port']), group };
+  if (group?.type === 'join' && options.listen === listenNowhere)
+    throw new Error('--join needs a network. Remove --listen none.');
+  // The port 0 means any free port.
+  const metricsPort = portNumber('--metrics-port', values['metrics-port'], 0) ?? null;
+  return { type: 'run', options, metricsPort, group };
 }
 
 function dataDirectory(given = defaultDirectory): string {
@@ -135,11 +143,10 @@ function voteRule(votes: string | undefined): Pick<MemberOptions, 'votes'> {
   return { votes };
 }
 
-/** 0: any free port. */
-function portNumber(text: string | undefined): number | null {
-  if (text === undefined) return null;
-  const port = wholeNumber('--metrics-port', text, 0);
-  if (port > 65_535) throw new Error(`--metrics-port must be at most 65535, not ${text}`);
+function portNumber(option: string, text: string | undefined, least: number): number | undefined {
+  if (text === undefined) return undefined;
+  const port = wholeNumber(option, text, least);
+  if (port > 65_535) throw new Error(`${option} must be at most 65535, not ${text}`);
   return port;
 }
 

@@ -265,6 +265,10 @@ export function handlersFor(member: Member): Handlers {
       return {};
     },
     'backup.startAnew': async ({ clusterName }) => ({ keptIn: await member.backups.startAnew(clusterName) }),
+    'backup.restoreCopied': async ({ clusterName }) => {
+      await member.backups.restoreCopied(clusterName);
+      return {};
+    },
     'backup.import': ({ path, mark = '', timeoutMs = defaultTimeoutMs }, client) =>
       member.backups.import(client.pathOf(path, 'read'), mark, timeoutMs),
 

@@ -1,4 +1,5 @@
 import '../network/transport/polyfills.ts';
+import { listenNowhere } from '../network/transport/addresses.ts';
 import { parseMemberCommand, usage, type MemberCommand } from './command-line.ts';
 import { ApiError, messageOf } from './errors.ts';
 import { applyGroupOption, GroupOptionError } from './group-option.ts';
@@ -9,6 +10,7 @@ import { printInvite, printStatus } from './server/control-commands.ts';
 import { ControlSocketError, serveControlSocket, type ControlSocket } from './server/control-socket.ts';
 import { parentPort, servePort } from './server/message-port.ts';
 import { serveMetrics } from './server/metrics-server.ts';
+import { withoutNetwork } from './server/without-network.ts';
 import { UpdateNeededError } from './shared/update-needed.ts';
 import { diagnosticsOf, reportChanges } from './shell-reports.ts';
 
@@ -74,7 +76,7 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
     member = await Member.start(options);
     const started = member;
     member.events.halted.listen((error) => void fail(error));
-    const handlers = handlersFor(member);
+    const handlers = options.listen === listenNowhere ? withoutNetwork(handlersFor(member)) : handlersFor(member);
     if (metricsPort !== null) {
       console.log(`raftpad: metrics at ${await serveMetrics(metricsPort, () => started.metrics())}`);
     }
@@ -92,6 +94,7 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
       if (type === 'client-port' && port !== undefined)
         servePort(port, handlers, chosen, (client) => eventsTo(started, client));
       else if (type === 'chosen-file') chosen.add(message, (answer) => parent.postMessage(answer));
+      else if (type === 'siblings') started.takeSiblings(message);
       else if (type === 'diagnose') parent.postMessage({ type: 'diagnostics', diagnostics: diagnosticsOf(started) });
       else if (type === 'sleep') void started.sleep();
       else if (type === 'wake') started.wake();

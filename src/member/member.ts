@@ -40,7 +40,9 @@ export interface MemberOptions extends ClusterPolicies {
   readonly stateDirectory: string | null;
   /** The name of a new member. */
   readonly defaultName: string;
+  /** See `NetworkOptions`. */
   readonly listen: string | null;
+  readonly firstPort?: number | undefined;
   readonly mdns: boolean;
   readonly logSizes: DataDirectory['logSizes'];
   /** The rule for a cluster in which nobody has chosen one. */
@@ -100,6 +102,7 @@ export class Member {
     const network = await ports.createNetwork({
       privateKey,
       listen: options.listen,
+      firstPort: options.firstPort,
       mdns: options.mdns,
       member: peers,
       invites: peers,
@@ -146,7 +149,7 @@ export class Member {
     const files = { directory, record, lifecycle, keptCopies: this.keptCopies, work: this.#fileWork };
     this.folders = new MarkdownFolders(files);
     this.foundTexts = new FoundTexts({ clock, texts: foundTextStore, directory, events, lifecycle });
-    this.backups = new Backups({ ...files, foundTexts: this.foundTexts });
+    this.backups = new Backups({ ...files, foundTexts: this.foundTexts, foundTextStore, events });
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
     this.unplugging = new Unplugging(clock, network, events);
     this.traceWatches = new TraceWatches({ network, cluster: () => lifecycle.cluster });
@@ -166,6 +169,11 @@ export class Member {
 
   get self(): MemberId {
     return this.#parts.network.self;
+  }
+
+  /** The cluster that `member.json` names: also during a repair, and until an exit is recorded. */
+  get recordedCluster(): { readonly id: string; readonly name: string } | null {
+    return this.#parts.record.file.cluster;
   }
 
   /** Returns an ID that no note has. */
@@ -237,6 +245,7 @@ export class Member {
       invites: cluster?.parts.invitations.lines() ?? [],
       waitingEdits: cluster?.parts.documents.waitingCount() ?? 0,
       foundTexts: this.foundTexts.size,
+      keptCopies: this.keptCopies.size,
       backup: this.#fileWork.current,
       unpluggedUntilMs: this.unplugging.untilMs,
     };
@@ -247,7 +256,14 @@ export class Member {
   }
 
   nearby(): NearbyStatus {
-    return nearbyStatus(this.#parts.network.nearby());
+    const { siblings } = this.lifecycle.joining;
+    return nearbyStatus(this.#parts.network.nearby().filter(({ cluster }) => !siblings.has(cluster?.id)));
+  }
+
+  /** Handles the shell's message about the clusters of the app's other members. */
+  takeSiblings(message: unknown): void {
+    this.lifecycle.joining.siblings.replace(message);
+    this.nearbyChanged.emit();
   }
 
   async setName(name: string): Promise<void> {

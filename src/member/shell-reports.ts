@@ -1,5 +1,5 @@
 /** Informs the app's main process, which shows notifications, writes the log file and saves reports. */
-import type { MemberStatus } from '../api/contract.ts';
+import type { MemberStatus, Phase } from '../api/contract.ts';
 import type { MemberSummary } from '../api/shell/member-summary.ts';
 import { systemClock } from '../system/clock.ts';
 import type { Member } from './member.ts';
@@ -13,20 +13,40 @@ const technicalFields: ReadonlySet<string> = new Set([
   ...['id', 'member', 'leader', 'fingerprint', 'appVersion'],
 ]);
 
-/** Sends the summary and logs the situation, now and after each of their changes, but at most once a second. */
+const phasesForPerson: readonly Phase['type'][] = [
+  'refused',
+  'join-failed',
+  'invite-failed',
+  'removed',
+  'copied',
+  'read-only',
+];
+
+/**
+ * Sends the summary and logs the situation, now and after each of their changes, but at most once a second. A new phase or
+ * cluster is sent at once, because the shell decides by them which members run.
+ */
 export function reportChanges(member: Member, send: (summary: MemberSummary) => void): void {
   let last = { summary: '', situation: '' };
-  const throttle = new Throttle(systemClock, intervalMs, () => {
+  let lastStanding = '';
+  const report = (): void => {
     const status = member.status();
-    const summary = summaryOf(status);
+    const summary = summaryOf(member, status);
     const next = { summary: JSON.stringify(summary), situation: situationOf(status) };
     if (next.summary !== last.summary) send(summary);
     if (next.situation !== last.situation) console.log(`raftpad: ${next.situation}`);
     last = next;
-  });
-  member.events.statusChanged.listen(() => throttle.ask());
-  member.nearbyChanged.listen(() => throttle.ask());
-  throttle.ask();
+  };
+  const throttle = new Throttle(systemClock, intervalMs, report);
+  const changed = (): void => {
+    const standing = `${member.lifecycle.phase().type} ${member.recordedCluster?.id ?? ''}`;
+    if (standing === lastStanding) throttle.ask();
+    else report();
+    lastStanding = standing;
+  };
+  member.events.statusChanged.listen(changed);
+  member.nearbyChanged.listen(changed);
+  changed();
 }
 
 /** Returns the status, the metrics and the events of the last ten minutes, without names, addresses or codes. */
@@ -41,8 +61,18 @@ export function diagnosticsOf(member: Member): unknown {
   };
 }
 
-function summaryOf({ self, cluster, joinRequests, waitingEdits }: MemberStatus): MemberSummary {
+function summaryOf({ recordedCluster, lifecycle, keptCopies }: Member, status: MemberStatus): MemberSummary {
+  const { self, phase, cluster, joinRequests, waitingEdits, foundTexts } = status;
+  const wantedName = 'clusterName' in phase && phase.type !== 'removed' ? phase.clusterName : null;
   return {
+    contents: {
+      clusterId: recordedCluster?.id ?? lifecycle.joining.clusterId,
+      groupName: cluster?.name ?? recordedCluster?.name ?? wantedName,
+      formerGroups: keptCopies.list().map(({ clusterName }) => clusterName),
+      laptopName: self.name,
+    },
+    hasNotes: phase.type === 'member',
+    needsPerson: phasesForPerson.includes(phase.type) || foundTexts > 0,
     joinRequests: joinRequests.map(({ member, name }) => ({ member, name })),
     waitingAtIndex: cluster !== null && waitingEdits > 0 ? cluster.commitIndex : null,
     otherVersions: (cluster?.members ?? [])

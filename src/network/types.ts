@@ -371,8 +371,10 @@ export interface RequestResponder {
 export interface NetworkOptions {
   /** libp2p private key, protobuf bytes as in identity.key. */
   readonly privateKey: Uint8Array;
-  /** Multiaddr or host:port to listen on. null: all interfaces, first free TCP port from 47101. */
+  /** Multiaddr or host:port to listen on. null: all interfaces. `listenNowhere`: no connections at all. */
   readonly listen: string | null;
+  /** The first TCP port to try if `listen` names none. Default: 47101. */
+  readonly firstPort?: number | undefined;
   readonly mdns: boolean;
   readonly member: LocalMember;
   /** Absent: this laptop accepts no invites. */

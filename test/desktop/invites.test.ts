@@ -112,10 +112,10 @@ describe('an invite', () => {
     expect(ana.status.cluster?.members.map(({ name }) => name)).toContain('Bo’s ThinkPad');
   });
 
-  it('for another cluster, or for the current one, is rejected', async () => {
+  it('for another cluster is offered beside this one, and one for the current cluster is not', async () => {
     await chen.call('create', { clusterName: 'Reading group' });
     await open((await chen.call('createInvite', {})).link);
-    await app.get('invitation').filter({ hasText: 'Leave 网络实验室 first' }).waitFor();
+    await app.get('invitation').filter({ hasText: 'Your other notes stay where they are' }).waitFor();
     await check('other-cluster');
     await open(link);
     await app.get('confirm-dialog').filter({ hasText: 'in 网络实验室 already' }).waitFor();

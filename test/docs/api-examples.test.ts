@@ -15,6 +15,7 @@ import {
   type ControlClient,
   type MemberProcess,
 } from '../member/support/harness.ts';
+import { restartAsCopy } from '../member/support/copied-directory.ts';
 import { writeFolder } from '../member/support/folders.ts';
 import { png } from '../member/support/images.ts';
 import { appendText, notesOf, writeNote } from '../member/support/notes.ts';
@@ -92,6 +93,7 @@ it('each example has the fields of the real answer or event', async () => {
   await useCluster(examples, ana, bo);
   await useInvites(examples, ana, bo, note);
   await startAfterDamage(examples, backup);
+  await startFromCopy(examples);
   await recoverGroup(examples);
 
   expect(
@@ -188,6 +190,11 @@ async function useBackups(examples: ExampleRunner, ana: MemberProcess): Promise<
   await examples.run(ana, 'backup.inspect', { path });
   await examples.run(ana, 'backup.import', { path });
   return path;
+}
+
+async function startFromCopy(examples: ExampleRunner): Promise<void> {
+  const [original] = await laptops.cluster('Ana');
+  await examples.run(await restartAsCopy(laptops, original!), 'backup.restoreCopied');
 }
 
 /** Bo asks three times: he cancels, is refused, and is approved. */

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Alerts, joinPauseMs, longWaitMs } from '../../electron/background/alerts.ts';
+import { Alerts, joinPauseMs, longWaitMs, type AlertFacts } from '../../electron/background/alerts.ts';
 import { messagesFor } from '../../electron/messages.ts';
-import type { MemberSummary } from '../../src/api/shell/member-summary.ts';
 
 let titles: string[];
 let alerts: Alerts;
@@ -13,8 +12,8 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-function lasts(durationMs: number, summary: Partial<MemberSummary>): void {
-  alerts.summaryChanged({ joinRequests: [], waitingAtIndex: null, otherVersions: [], ...summary });
+function lasts(durationMs: number, summary: Partial<AlertFacts>): void {
+  alerts.summaryChanged({ joinRequests: [], waitingAtIndex: null, ...summary });
   vi.advanceTimersByTime(durationMs);
 }
 

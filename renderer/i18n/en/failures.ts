@@ -6,7 +6,8 @@ export const failuresEn = {
   'unknown-method': 'Two versions of Raftpad are mixed up. Restart Raftpad.',
   'not-a-member': 'This laptop is in no group.',
   damaged: 'The notes on this laptop are damaged. They can be used again after the repair.',
-  'already-a-member': 'This laptop is in a group already. Leave it first.',
+  'already-a-member': 'This laptop has just entered a group. For another one, open the menu beside its name.',
+  'already-joined': 'This laptop is in that group already. Choose it in the menu of groups.',
   'cluster-full': 'The group is full. Another laptop has to leave first.',
   'other-version': 'The two laptops have different versions of Raftpad. Update the older one.',
   'newer-version': 'The other laptop has a newer Raftpad. Update Raftpad here, then try again.',
@@ -58,6 +59,8 @@ export const failuresEn = {
   'backup-newer': 'This backup is from a newer Raftpad. Update Raftpad here, then try again.',
   'file-unreadable': 'This file could not be read. Choose it again.',
   'too-many-files': 'This folder has too many files, so nothing was imported. Choose a smaller folder.',
+  'attachment-missing':
+    'An image or file of the note is not on this laptop. Wait until it arrives, or remove it from the note.',
   'page-too-long': 'This is too much text for one document. Choose single notes, or export as Markdown.',
   'file-unwritable': 'Nothing could be saved there. Choose another folder, and check that the disk has space.',
   'disk-full': 'The disk is full. Free some space, and saving goes on by itself.',

@@ -5,6 +5,7 @@ import { filesEn } from './files.ts';
 import { formattingEn } from './formatting.ts';
 import { frameEn } from './frame.ts';
 import { groupEn } from './group.ts';
+import { groupsEn } from './groups.ts';
 import { labEn } from './lab.ts';
 import { liveEn } from './live.ts';
 import { navigationEn } from './navigation.ts';
@@ -24,6 +25,7 @@ export const en = {
   ...settingsEn,
   comments: commentsEn,
   formatting: formattingEn,
+  groups: groupsEn,
   network: networkEn,
   lab: labEn,
   stage: stageEn,

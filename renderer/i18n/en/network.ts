@@ -140,7 +140,7 @@ export const networkEn = {
       }
       case 'port-not-usual':
         return {
-          title: `Raftpad uses port ${finding.port}, because 47101 was taken`,
+          title: `Raftpad uses port ${finding.port}, because its usual port was taken`,
           text: `The others find it by themselves. A firewall rule has to name port ${finding.port}.`,
         };
       case 'members-away':
@@ -293,8 +293,8 @@ export const networkEn = {
     port: (port: number): string => `Raftpad uses TCP port ${port} and UDP port 5353.`,
     noPort: 'Raftpad uses no port.',
     choice: {
-      'next-free': 'The usual port, 47101, was taken.',
-      'any-free': 'The usual ports, from 47101, were taken.',
+      'next-free': 'The usual port was taken.',
+      'any-free': 'The usual ports were taken.',
       given: 'The option --listen chose the port.',
     },
     reached: (name: string, ms: number, agoMs: number): string =>

@@ -149,8 +149,6 @@ export const welcomeEn = {
     notNow: 'Not now',
     sameTitle: (group: string): string => `You are in ${group} already`,
     sameText: 'The invite still works for another laptop.',
-    otherText: (own: string): string =>
-      `A laptop can be in one group at a time. Leave ${own} first, then open the invite again.`,
     unreadableTitle: 'This invite does not work',
     joining: (group: string): string => `Joining ${group}`,
     joiningText: (name: string): string => `Showing the invite to ${name}. This takes a few seconds.`,

@@ -6,6 +6,7 @@ import { filesZhCN } from './files.ts';
 import { formattingZhCN } from './formatting.ts';
 import { frameZhCN } from './frame.ts';
 import { groupZhCN } from './group.ts';
+import { groupsZhCN } from './groups.ts';
 import { labZhCN } from './lab.ts';
 import { liveZhCN } from './live.ts';
 import { navigationZhCN } from './navigation.ts';
@@ -25,6 +26,7 @@ export const zhCN: Messages = {
   ...settingsZhCN,
   comments: commentsZhCN,
   formatting: formattingZhCN,
+  groups: groupsZhCN,
   network: networkZhCN,
   lab: labZhCN,
   stage: stageZhCN,

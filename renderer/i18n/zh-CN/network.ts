@@ -101,7 +101,7 @@ export const networkZhCN: typeof networkEn = {
       }
       case 'port-not-usual':
         return {
-          title: `端口 47101 已被占用，Raftpad 改用 ${finding.port}`,
+          title: `惯用的端口已被占用，Raftpad 改用 ${finding.port}`,
           text: `其他人会自己找到。防火墙规则里要写端口 ${finding.port}。`,
         };
       case 'members-away':
@@ -245,8 +245,8 @@ export const networkZhCN: typeof networkEn = {
     port: (port) => `Raftpad 使用 TCP 端口 ${port} 和 UDP 端口 5353。`,
     noPort: 'Raftpad 没有使用端口。',
     choice: {
-      'next-free': '惯用的端口 47101 已被占用。',
-      'any-free': '从 47101 起的惯用端口都已被占用。',
+      'next-free': '惯用的端口已被占用。',
+      'any-free': '惯用的端口都已被占用。',
       given: '端口由 --listen 选项指定。',
     },
     reached: (name, ms, agoMs) => `${name}${ago(agoMs)}连上了这台电脑，用时 ${milliseconds(ms)}。`,

@@ -142,7 +142,6 @@ export const welcomeZhCN: typeof welcomeEn = {
     notNow: '暂不加入',
     sameTitle: (group) => `你已经在${group}里了`,
     sameText: '这个邀请对另一台电脑仍然有效。',
-    otherText: (own) => `一台电脑一次只能在一个小组里。请先离开${own}，再打开这个邀请。`,
     unreadableTitle: '这个邀请无法使用',
     joining: (group) => `正在加入${group}`,
     joiningText: (name) => `正在向${name}出示邀请，需要几秒钟。`,

@@ -8,6 +8,7 @@ import {
   type AppCommandId,
   type MenuCommand,
 } from '../../../src/api/shell/app-commands.ts';
+import { privateFolder } from '../../../src/api/shell/groups.ts';
 import { beginTag } from '../../editor/commands/note-completion.ts';
 import { beginComment, nextComment } from '../../editor/comments/commands.ts';
 import { undoAtFocus } from '../../editor/menu-undo.ts';
@@ -46,6 +47,17 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   forward: { icon: 'forward', run: (app) => app.go('forward') },
   people: { icon: 'invite', run: (app) => app.show('people') },
   laptops: { icon: 'cluster', run: (app) => app.show('cluster') },
+  'private-notes': {
+    icon: 'laptop',
+    run: (app) => (app.groups.isPrivate ? app.show('notes') : app.closing.switchTo(privateFolder)),
+  },
+  'another-group': {
+    icon: 'plus',
+    run({ groups, closing, toast }) {
+      if (groups.free === null) toast.show(i18n.messages.groups.full);
+      else void closing.switchTo(groups.free, { type: 'start' });
+    },
+  },
   bin: { icon: 'trash', run: (app) => app.show('bin') },
   settings: { icon: 'settings', run: (app) => app.show('settings') },
   history: {
@@ -95,6 +107,8 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
       app.toast.show(i18n.messages.app.copied);
     }),
   },
+  'copy-to': { icon: 'copy', run: onNote((note, { groups }) => (groups.transfer = { type: 'copy', notes: [note] })) },
+  'move-to': { icon: 'folder', run: onNote((note, { groups }) => (groups.transfer = { type: 'move', notes: [note] })) },
   export: { icon: 'export', run: onNote((note, { files }) => files.export(note)) },
   print: { icon: 'print', run: onNote((note, { files }) => files.task?.type === 'print' || files.print(note)) },
   delete: { icon: 'trash', run: onNote((note, app) => app.deleteNote(note, app.notes.find(note)?.title ?? '')) },

@@ -241,6 +241,8 @@
         <CommandItem id="export" data-testid="export-note" />
         <CommandItem id="print" data-testid="print-note" />
         <hr />
+        <CommandItem id="copy-to" data-testid="copy-to" />
+        <CommandItem id="move-to" data-testid="move-to" />
         <CommandItem id="delete" class="danger" data-testid="delete-note" />
       </Menu>
     {/if}

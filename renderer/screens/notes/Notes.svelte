@@ -5,6 +5,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { command } from '../commands/commands.ts';
   import FirstSteps from '../group/welcome/FirstSteps.svelte';
+  import FirstPrivateSteps from '../group/welcome/FirstPrivateSteps.svelte';
   import NoteEditor from './NoteEditor.svelte';
   import SavedState from './SavedState.svelte';
 
@@ -41,7 +42,7 @@
       <section class="screen">
         <div class="bar"><SavedState line={null} /></div>
         <div class="sheet">
-          {#if cluster !== null}<FirstSteps {cluster} />{/if}
+          {#if app.groups.isPrivate}<FirstPrivateSteps />{:else if cluster !== null}<FirstSteps {cluster} />{/if}
         </div>
       </section>
     {:else}

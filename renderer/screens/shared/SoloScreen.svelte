@@ -6,6 +6,7 @@
   import { endonyms } from '../../i18n/languages.ts';
   import Icon from '../../ui/Icon.svelte';
   import CommandButton from '../commands/CommandButton.svelte';
+  import GroupMenu from './GroupMenu.svelte';
 
   interface Props {
     /** The title in the bar, with a button that leads back. */
@@ -31,6 +32,7 @@
       <span class="mark"><Icon name="cluster" /></span>
     {/if}
     <strong>{title ?? 'Raftpad'}</strong>
+    {#if app.groups.others.length > 0 || app.groups.isPrivate}<GroupMenu hasText />{/if}
     <button
       type="button"
       class="button quiet"

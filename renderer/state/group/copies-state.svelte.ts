@@ -8,6 +8,7 @@ export class CopiesState {
   readonly #connection: MemberConnection;
   readonly #list = new Query(() => this.#connection.call('copies.list', {}));
   #phase: Phase['type'] | null = null;
+  #count = 0;
   #chosen = $state<string | null>(null);
   #putAway = $state<string | null>(null);
 
@@ -49,11 +50,11 @@ export class CopiesState {
     return remainsIn;
   }
 
-  #takeStatus({ phase }: MemberStatus): void {
-    // Leaving and being removed are what adds to them.
-    if (phase.type === this.#phase) return;
-    if (phase.type === 'member') this.#chosen = null;
+  #takeStatus({ phase, keptCopies }: MemberStatus): void {
+    if (phase.type === this.#phase && keptCopies === this.#count) return;
+    if (phase.type === 'member' && this.#phase !== 'member') this.#chosen = null;
     this.#phase = phase.type;
+    this.#count = keptCopies;
     void this.#list.load();
   }
 }

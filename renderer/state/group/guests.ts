@@ -17,7 +17,7 @@ export const guestsOf = (invites: readonly InviteLine[]): NonNullable<InviteLine
   invites.flatMap(({ guests }) => guests ?? []);
 
 /** Removes the guests of the invites. Returns the number of those that stay, because the majority needs them. */
-export async function removeGuests(member: Member, invites: readonly InviteLine[]): Promise<number> {
+export async function removeGuests(member: Member<'removeGuests'>, invites: readonly InviteLine[]): Promise<number> {
   for (;;) {
     let [removed, staying] = [0, 0];
     for (const { invite } of invites) {

@@ -3,26 +3,34 @@ import type { Shell } from '../../../src/api/shell/shell.ts';
 import { practiceAddress } from '../../lab/practice/practice-state.svelte.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
+import type { ClosingState } from '../closing-state.svelte.ts';
+import type { GroupsState } from './groups-state.svelte.ts';
 
 /** An invite that a person opened, for them to decide on. The link is a secret, and gone when that is done. */
 export type Opened =
   | { readonly type: 'invitation'; readonly link: string; readonly says: InvitationLine; readonly laptopName: string }
   | { readonly type: 'unreadable'; readonly why: FailureCode };
 
+interface InvitationsWindow {
+  readonly connection: MemberConnection;
+  readonly shell: Shell;
+  readonly groups: Pick<GroupsState, 'others'>;
+  readonly closing: Pick<ClosingState, 'switchTo'>;
+}
+
 /** Invites that come to this laptop: pasted on the first screen, or opened by the system. None is used by itself. */
 export class InvitationsState {
-  readonly #connection: MemberConnection;
-  readonly #shell: Shell;
+  readonly #window: InvitationsWindow;
   readonly #openMoment: (link: string) => void;
   /** One that came while the member was away. */
   #waiting: string | null = null;
   #opened = $state.raw<Opened | null>(null);
 
   /** `openMoment` gets the links of the practice lab, which the system delivers in the same way. */
-  constructor(connection: MemberConnection, shell: Shell, openMoment: (link: string) => void) {
+  constructor(window: InvitationsWindow, openMoment: (link: string) => void) {
     this.#openMoment = openMoment;
-    this.#connection = connection;
-    this.#shell = shell;
+    this.#window = window;
+    const { connection, shell } = window;
     shell.onInviteLink(() => void this.#take());
     // One that the app was started with waits for the member to be there.
     connection.onConnected(() => void this.#take());
@@ -32,15 +40,18 @@ export class InvitationsState {
     return this.#opened;
   }
 
-  /** Shows what an invite says. Rejects if it cannot be read. */
+  /** Shows what an invite says, or its group if that is another one of this laptop. Rejects if it cannot be read. */
   async open(link: string, laptopName: string): Promise<void> {
     this.#opened = null;
-    const says = await this.#connection.call('readInvite', { link });
-    this.#opened = { type: 'invitation', link, says, laptopName };
+    const { connection, groups, closing } = this.#window;
+    const says = await connection.call('readInvite', { link });
+    const joined = groups.others.find(({ clusterId }) => clusterId === says.clusterId);
+    if (joined === undefined) this.#opened = { type: 'invitation', link, says, laptopName };
+    else await closing.switchTo(joined.folder);
   }
 
   async #take(): Promise<void> {
-    const link = (await this.#shell.takeInviteLink()) ?? this.#waiting;
+    const link = (await this.#window.shell.takeInviteLink()) ?? this.#waiting;
     this.#waiting = null;
     if (link === null) return;
     if (link.startsWith(practiceAddress)) return this.#openMoment(link);

@@ -9,9 +9,11 @@ export class BinState extends Query<readonly BinLine[]> {
   constructor(connection: MemberConnection) {
     super(async () => (await connection.call('bin.list', {})).notes);
     this.#connection = connection;
-    connection.on('bin', () => {
+    const refresh = (): void => {
       if (this.answer !== null) void this.load();
-    });
+    };
+    connection.on('bin', refresh);
+    connection.onConnected(refresh);
   }
 
   /** Deletes all notes of the bin for ever. */

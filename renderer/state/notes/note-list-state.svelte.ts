@@ -3,7 +3,7 @@ import { Action } from '../../ui/action.svelte.ts';
 import { failureCode } from '../../client/failure.ts';
 import { isBulk, updateNoteList, type ListChange } from './note-list.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
-import { remember, remembered } from '../../ui/window-memory.ts';
+import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 
 /** The list of notes and which of them is open. */
 export class NoteListState {
@@ -60,7 +60,7 @@ export class NoteListState {
     this.#showsHistory = false;
     this.#selected = note;
     this.#fresh = null;
-    if (note !== null) remember('note', note);
+    if (note !== null) remember(groupKey('note'), note);
   }
 
   /** True if the history is open beside the selected note. */
@@ -144,9 +144,11 @@ export class NoteListState {
     this.#heldBack = [];
     this.#notes = notes;
     this.#failure = null;
-    // The note that was open before the last restart.
-    const last = remembered('note');
-    this.#selected ??= (notes.find(({ note }) => note === last) ?? notes[0])?.note ?? null;
+    if (this.#selected !== null) return;
+    // The note that was open before the last restart or switch.
+    const last = remembered(groupKey('note'));
+    this.#selected = (notes.find(({ note }) => note === last) ?? notes[0])?.note ?? null;
+    if (this.#selected !== null) remember(groupKey('note'), this.#selected);
   }
 }
 

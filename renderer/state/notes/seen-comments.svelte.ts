@@ -1,6 +1,6 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { NoteLine } from '../../../src/api/contract.ts';
-import { remember, remembered } from '../../ui/window-memory.ts';
+import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 
 /** Remembers which comments of each note this laptop has shown. */
 class SeenComments {
@@ -18,12 +18,12 @@ class SeenComments {
     const { note, comments = [] } = line;
     const resolved = this.#of(note).filter((each) => !comments.includes(each));
     const seen = [...resolved.slice(-mostResolved), ...comments];
-    remember(`comments.${note}`, seen);
+    remember(groupKey(`comments.${note}`), seen);
     this.#recent.set(note, seen);
   }
 
   #of(note: string): readonly number[] {
-    const known: unknown = this.#recent.get(note) ?? remembered(`comments.${note}`);
+    const known: unknown = this.#recent.get(note) ?? remembered(groupKey(`comments.${note}`));
     return Array.isArray(known) ? known.filter((each) => typeof each === 'number') : [];
   }
 }

@@ -25,6 +25,8 @@ export interface MemberStatus {
   readonly waitingEdits: number;
   /** The number of texts in `found.list`, about which a person must decide. */
   readonly foundTexts: number;
+  /** The number of copies in `copies.list`. After an exit, it rises a moment later than `phase` changes. */
+  readonly keptCopies: number;
   /** The running backup, restore, import or export. */
   readonly backup: BackupWork | null;
   /** Until then, this laptop has no connection to any other, because a person called `unplug`. */

@@ -61,7 +61,7 @@ export type Platform = 'linux' | 'macos' | 'windows' | 'other';
 export interface NetworkPort {
   /** The TCP port. Null: the member does not listen. */
   readonly number: number | null;
-  /** `usual`: 47101. `next-free`, `any-free`: another program uses 47101. `given`: chosen by the option `--listen`. */
+  /** `usual`: 47101, or `--first-port`. `next-free`, `any-free`: another program uses that port. `given`: chosen by `--listen`. */
   readonly choice: 'usual' | 'next-free' | 'any-free' | 'given';
 }
 

@@ -23,6 +23,11 @@ export const backupMethods = {
    * readable notes next to them. On an observer: leaves the cluster, and creates a new one from its notes and drafts.
    */
   'backup.startAnew': z.object({ clusterName: name.optional() }).strict(),
+  /**
+   * Creates a new cluster from the notes of a copied data directory, in the phase `copied`. The copied files stay. Texts
+   * that were not committed there appear in `found.list`.
+   */
+  'backup.restoreCopied': z.object({ clusterName: name }).strict(),
 } as const;
 
 export interface BackupResults {
@@ -35,4 +40,5 @@ export interface BackupResults {
   'backup.restore': Record<string, never>;
   'backup.import': { imported: number; skipped: number };
   'backup.startAnew': { keptIn: string };
+  'backup.restoreCopied': Record<string, never>;
 }

@@ -38,6 +38,17 @@ const declared = {
     needs: 'group',
     menu: 'view',
   },
+  'private-notes': {
+    name: { en: 'Private notes', 'zh-CN': '私人笔记' },
+    keywords: 'switch personal 切换 个人',
+    menu: 'view',
+  },
+  'another-group': {
+    name: { en: 'Join or start a group…', 'zh-CN': '加入或创建小组…' },
+    keywords: 'another second new cluster 另一个 新 集群',
+    needs: 'group',
+    menu: 'file',
+  },
   bin: {
     name: { en: 'Bin', 'zh-CN': '回收站' },
     keywords: 'deleted trash restore 已删除 恢复 垃圾箱',
@@ -131,6 +142,16 @@ const declared = {
     needs: 'edited-note',
   },
   copy: { name: { en: 'Copy as Markdown', 'zh-CN': '复制为 Markdown' }, needs: 'edited-note' },
+  'copy-to': {
+    name: { en: 'Copy to…', 'zh-CN': '复制到…' },
+    keywords: 'group private 小组 私人',
+    needs: 'edited-note',
+  },
+  'move-to': {
+    name: { en: 'Move to…', 'zh-CN': '移动到…' },
+    keywords: 'group private 小组 私人',
+    needs: 'edited-note',
+  },
   export: {
     name: { en: 'Export this note…', 'zh-CN': '导出这篇笔记…' },
     keywords: 'save Markdown HTML PDF 另存',

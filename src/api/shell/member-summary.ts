@@ -2,7 +2,23 @@ import { z } from 'zod';
 
 const name = z.string().max(1_000);
 
+/** The part of a summary that the app remembers while the member does not run. */
+export const folderContentsSchema = z.object({
+  /** The cluster that the member is in, or is joining. */
+  clusterId: z.string().max(200).nullable(),
+  /** The name of that cluster, or of one that the member failed to join. Null: the folder is free for another group. */
+  groupName: name.nullable(),
+  /** The names of the kept copies, newest first. */
+  formerGroups: z.array(name),
+  laptopName: name,
+});
+
 export const memberSummarySchema = z.object({
+  contents: folderContentsSchema,
+  /** True if the notes of a group can be read and written. */
+  hasNotes: z.boolean(),
+  /** True if a failure or a question waits for a person. */
+  needsPerson: z.boolean(),
   joinRequests: z.array(z.object({ member: z.string().max(200), name })),
   /** The commit index while edits of this laptop wait for a majority. Null: no edit waits. */
   waitingAtIndex: z.number().nullable(),
@@ -10,5 +26,7 @@ export const memberSummarySchema = z.object({
   otherVersions: z.array(z.object({ name, version: z.string().max(200).nullable() })),
 });
 
-/** The part of a member's status that the main process needs for notifications, also while no window is open. */
+export type FolderContents = z.output<typeof folderContentsSchema>;
+
+/** The part of a member's status that the main process needs for the list of groups and for notifications. */
 export type MemberSummary = z.output<typeof memberSummarySchema>;

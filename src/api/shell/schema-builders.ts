@@ -9,4 +9,6 @@ export const schemaBuilders = {
   number: z.number,
   strictObject: z.strictObject,
   string: z.string,
+  unknown: z.unknown,
+  union: z.union,
 };

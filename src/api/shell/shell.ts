@@ -21,6 +21,8 @@
 import type { z } from 'zod';
 import type { MenuCommand } from './app-commands.ts';
 import { isAttachmentName } from '../attachments/attachments.ts';
+import type { RpcResponse } from '../contract.ts';
+import { groupFolders, methodsAcrossGroups, type GroupFolder, type GroupList } from './groups.ts';
 import { languages, type Language } from './languages.ts';
 import type { NewerVersion } from './newer-version.ts';
 import type { schemaBuilders } from './schema-builders.ts';
@@ -49,6 +51,17 @@ const notePage = (z: Zod) => z.string().max(250_000_000);
 const attachedFile = (z: Zod) =>
   z.strictObject({ name: z.string().refine(isAttachmentName), label: z.string().max(1_000_000) });
 
+/** The first thing that the window does in the group that it has switched to. */
+const arrival = (z: Zod) =>
+  z.union([
+    /** `write`: opens an empty note. `start`: shows the first screen. `kept`: shows the newest kept copy. */
+    z.strictObject({ type: z.enum(['write', 'start', 'kept']) }),
+    /** Opens a note, and selects a range of it. */
+    z.strictObject({ type: z.enum(['note']), note: z.string().max(32), place: z.array(z.number()).max(2) }),
+    /** Uses an invite that the person has confirmed. */
+    z.strictObject({ type: z.enum(['join']), link: z.string().max(20_000), laptopName: z.string().max(200) }),
+  ]);
+
 export interface ShellCall {
   readonly params?: (z: Zod) => z.ZodType;
   readonly result?: Typed<unknown>;
@@ -60,6 +73,23 @@ export const shellMethods = {
   getSettings: { result: typed<ShellSettings>() },
   /** Changes some of the settings, and returns all of them. */
   setSettings: { params: (z) => settingsSchema(z).partial(), result: typed<ShellSettings>() },
+  groups: { result: typed<GroupList>() },
+  /** Loads the page again, for another group or the same one. Save all text first. */
+  showGroup: { params: (z) => z.strictObject({ folder: z.enum(groupFolders), arrival: arrival(z).optional() }) },
+  /** Returns the `arrival` of the last `showGroup`, only once. */
+  takeArrival: { result: typed<Arrival | null>() },
+  /** Calls the member of any group, which validates `params`. Returns null if the member does not run. */
+  callGroup: {
+    params: (z) =>
+      z.strictObject({ folder: z.enum(groupFolders), method: z.enum(methodsAcrossGroups), params: z.unknown() }),
+    result: typed<RpcResponse | null>(),
+  },
+  /** Lets the member of another group read an attachment of the shown one. Returns a ticket, as in `ChosenFile`. */
+  shareAttachment: {
+    params: (z) => z.strictObject({ name: z.string().refine(isAttachmentName), folder: z.enum(groupFolders) }),
+    result: typed<string>(),
+  },
+  /** Here and below, "the member" is that of the shown group. */
   memberState: { result: typed<MemberProcessState>() },
   /** Requests a port to the member, now and after each restart of the member. */
   connectMember: {},
@@ -159,6 +189,9 @@ export const shellMethods = {
 export const shellEvents = {
   memberState: typed<MemberProcessState>(),
   settings: typed<ShellSettings>(),
+  groups: typed<GroupList>(),
+  /** The person has clicked a notification of this group. The window saves its text, and calls `showGroup`. */
+  groupWanted: typed<GroupFolder>(),
   /** `takeInviteLink` has a link. The link is a secret, so the event does not contain it. */
   inviteLink: typed<undefined>(),
   /** `takeOpenedBackup` has a backup. */
@@ -210,6 +243,7 @@ export interface ShellSettings extends Settings {
 
 /** `window`: a person closes the window, and the member may continue. `app`: the whole app quits. */
 export type ClosingScope = 'window' | 'app';
+export type Arrival = z.output<ReturnType<typeof arrival>>;
 export type ClosingAnswer = ShellParams<'closing'>;
 export type FileChoice = ShellParams<'chooseFile'>;
 export type PageExport = ShellParams<'savePage'>;

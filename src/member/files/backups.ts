@@ -1,3 +1,4 @@
+import { basename, join } from 'node:path';
 import type { BackupLine, Results } from '../../api/contract.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { BackupFile } from '../../storage/snapshot/backup-file.ts';
@@ -15,13 +16,12 @@ import { startFromOwnCopy } from './own-cluster.ts';
 import { withLocalChanges } from './local-backup.ts';
 import type { Imported } from './import/add-notes.ts';
 import { importNotes } from './import/note-import.ts';
-import type { DataDirectory } from '../../storage/data-directory.ts';
 import { systemClock } from '../../system/clock.ts';
-import type { MemberRecord } from '../shared/member-record.ts';
+import type { MemberParts } from '../lifecycle/current-cluster.ts';
+import { saveFoundTexts } from '../lifecycle/found/save-found-texts.ts';
 
-export interface BackupsOptions extends NotesSources {
-  readonly directory: DataDirectory;
-  readonly record: MemberRecord;
+export interface BackupsOptions
+  extends NotesSources, Pick<MemberParts, 'directory' | 'record' | 'foundTextStore' | 'events'> {
   readonly work: FileWork;
   readonly foundTexts: FoundTexts;
 }
@@ -64,6 +64,22 @@ export class Backups {
       const newName = clusterName ?? description.clusterName;
       await onDisk(() => lifecycle.create(newName, name, bootstrapFromNotes(notes, file, newName)));
     });
+  }
+
+  /** Creates a cluster from the files of a copied data directory, by way of a backup next to them. */
+  async restoreCopied(clusterName: string): Promise<void> {
+    const { directory, record, keptCopies, work } = this.#options;
+    if (record.file.copied === undefined) throw new ApiError('refused', 'This data directory is not a copy.');
+    const folder = basename(record.file.copied);
+    const keptIn = join(directory.leftPath, folder);
+    const path = join(keptIn, 'copied.raftpad');
+    await work.run('saving', async () => {
+      const notes = await keptCopies.copiedNotes(folder, clusterName);
+      await saveBackup(notes.source(), path, record.file.name);
+      await saveFoundTexts(this.#options, keptIn, clusterName, null);
+    });
+    await this.restore(path, clusterName, undefined);
+    await directory.files.removeTree(path);
   }
 
   /** Creates a cluster from damaged files, or from the notes of an observer. Returns the folder with the earlier files. */

@@ -67,6 +67,7 @@ const statusChanges: ReadonlySet<Method> = new Set<Method>([
   'dismiss',
   'backup.restore',
   'backup.startAnew',
+  'backup.restoreCopied',
 ]);
 
 const isMethod = (name: string): name is Method => Object.hasOwn(methods, name);

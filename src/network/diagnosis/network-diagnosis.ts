@@ -81,7 +81,7 @@ interface DiagnosisParts {
   readonly links: {
     contact(peer: MemberId): { readonly connection: Connection | null; readonly heardAtMs: number } | null;
   };
-  readonly settings: Pick<NetworkOptions, 'listen' | 'mdns'>;
+  readonly settings: Pick<NetworkOptions, 'listen' | 'firstPort' | 'mdns'>;
 }
 
 /** The observation ends if nobody asks for facts in this time. */
@@ -123,7 +123,7 @@ export class NetworkDiagnosis implements Diagnosis {
     return {
       watchedMs: nowMs - (this.#startedAtMs ?? nowMs),
       mdns: settings.mdns,
-      port: { number: ownPort(host), choice: portChoice(settings.listen, ownPort(host)) },
+      port: { number: ownPort(host), choice: portChoice(settings, ownPort(host)) },
       interfaces,
       routes: this.#routes,
       othersHeardAgoMs: ago(this.#probe.othersHeardAtMs, nowMs),
@@ -279,10 +279,13 @@ function ownPort(host: Host): number | null {
   return null;
 }
 
-function portChoice(listen: string | null, port: number | null): PortFacts['choice'] {
+function portChoice(
+  { listen, firstPort = defaultPort }: Pick<NetworkOptions, 'listen' | 'firstPort'>,
+  port: number | null,
+): PortFacts['choice'] {
   if (listen !== null) return 'given';
-  if (port === null || port === defaultPort) return 'usual';
-  return port > defaultPort && port <= defaultPort + portsTried ? 'next-free' : 'any-free';
+  if (port === null || port === firstPort) return 'usual';
+  return port > firstPort && port <= firstPort + portsTried ? 'next-free' : 'any-free';
 }
 
 function placeText(connection: Connection): string {

@@ -10,6 +10,8 @@ import { BadAddressError } from '../errors.ts';
 import { cleanTypedText } from '../shared/typed-text.ts';
 
 export const defaultPort = 47_101;
+/** The listen address of a member that neither accepts nor opens connections. */
+export const listenNowhere = 'none';
 const longestAddress = 300;
 /** In characters, with the spaces and marks around an address. */
 const longestTyped = 1_000;

@@ -11,7 +11,14 @@ import { createLibp2p } from 'libp2p';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { announcedAddresses } from './address-order.ts';
-import { defaultPort, dialableAddresses, hostOf, listenMultiaddr, parseListenAddress } from './addresses.ts';
+import {
+  defaultPort,
+  dialableAddresses,
+  hostOf,
+  listenMultiaddr,
+  listenNowhere,
+  parseListenAddress,
+} from './addresses.ts';
 import type { ListenAddress } from './addresses.ts';
 import { dialEach, longDial, shortDial, type DialTimeouts } from './dialing.ts';
 import { ListenError, reasonOf, UnreachableError } from '../errors.ts';
@@ -68,21 +75,26 @@ export interface Host {
 
 type Use = 'shared' | 'dedicated';
 
-/** Number of ports after the default port that are tried before any free port is used. */
+/** Number of ports after the first port that are tried before any free port is used. */
 export const portsTried = 50;
 /** The peers in libp2p's memory. More than the peers that can be connected at the same time. */
 export const maxStoredPeers = 300;
 
-type HostOptions = Pick<NetworkOptions, 'privateKey' | 'listen'> & {
+type HostOptions = Pick<NetworkOptions, 'privateKey' | 'listen' | 'firstPort'> & {
   readonly member: Pick<NetworkOptions['member'], 'membershipOf'>;
 };
 
 /** @throws BadAddressError, ListenError */
 export async function startHost(options: HostOptions): Promise<Host> {
-  const { listen } = options;
+  const { listen, firstPort = defaultPort } = options;
+  if (listen === listenNowhere) {
+    const host = await startAt(options, [], 0);
+    host.limiter.isUnplugged = true;
+    return host;
+  }
   const wanted: ListenAddress = listen === null ? { hosts: ['0.0.0.0', '::'], port: null } : parseListenAddress(listen);
   if (wanted.port !== null) return startAt(options, wanted.hosts, wanted.port);
-  for (let port = defaultPort; port <= defaultPort + portsTried; port += 1) {
+  for (let port = firstPort; port <= Math.min(firstPort + portsTried, 65_535); port += 1) {
     if (!(await isFree(wanted.hosts, port))) continue;
     try {
       return await startAt(options, wanted.hosts, port);

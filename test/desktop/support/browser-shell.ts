@@ -91,6 +91,8 @@ export class BrowserShell {
         await this.page.evaluate(`standIn.emit('onSettings', ${JSON.stringify(changed)})`);
         return changed;
       },
+      groups: () => ({ shown: 'member', lines: [], free: null }),
+      takeArrival: () => null,
       memberState: () => ({ type: 'running' }),
       closing: (answer) => void this.#closingAnswers.emit(answer),
       openLink: (address) => void (this.openedLink = address),

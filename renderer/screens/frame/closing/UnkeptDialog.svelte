@@ -1,4 +1,4 @@
-<!-- Asks before the window closes with changes that are not saved. -->
+<!-- Asks before the window closes, or switches to another group, with changes that are not saved. -->
 <script lang="ts">
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import CopyButton from '../../shared/CopyButton.svelte';
@@ -7,7 +7,7 @@
   import type { ClosingStep } from '../../../state/closing-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
-  let { texts }: Omit<Extract<ClosingStep, { type: 'unkept' }>, 'type'> = $props();
+  let { texts, isSwitch }: Omit<Extract<ClosingStep, { type: 'unkept' }>, 'type'> = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.closing);
@@ -16,15 +16,15 @@
 
 <ConfirmDialog
   title={words.unkept(texts.length)}
-  confirmLabel={words.closeAnyway}
-  cancelLabel={words.stay}
+  confirmLabel={isSwitch ? t.groups.unkept.proceed : words.closeAnyway}
+  cancelLabel={isSwitch ? t.groups.unkept.stay : words.stay}
   action={closing}
   onconfirm={() => void closing.run(() => app.closing.proceed())}
   onclose={() => void app.closing.stay()}
 >
-  <p>{words.unkeptText}</p>
+  <p>{isSwitch ? t.groups.unkept.text : words.unkeptText}</p>
   <ul>
-    {#each texts as { note, title, text } (note)}
+    {#each texts as { title, text }, index (index)}
       <li data-testid="unkept-note">
         <b>{title === '' ? t.notes.untitled : title}</b>
         <CopyButton {text} label={t.notices.copyText} />

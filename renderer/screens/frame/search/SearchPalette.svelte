@@ -1,6 +1,8 @@
 <!-- Finds notes and commands from every screen. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import type { SearchHit } from '../../../../src/api/contract.ts';
+  import { SearchElsewhere } from '../../../state/group/search-elsewhere.svelte.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -20,17 +22,31 @@
   const answer = $derived(app.search.answer);
   const isQuery = $derived(answer.query.trim() !== '');
   const commands = $derived(app.search.isOpen ? commandsFor(app, answer.query) : []);
-  const count = $derived(answer.hits.length + commands.length);
-  /** The index of the selected option. The notes come before the commands. */
+  const elsewhere = new SearchElsewhere(app.groups);
+  const offersElsewhere = $derived(isQuery && elsewhere.answers === null && app.groups.openOthers.length > 0);
+  const hitsElsewhere = $derived(
+    (elsewhere.answers ?? []).flatMap(({ folder, hits }) => (hits ?? []).map((hit) => ({ folder, hit }))),
+  );
+  /** The number of options that belong to the shown group. */
+  const ownCount = $derived(answer.hits.length + commands.length);
+  const count = $derived(ownCount + (offersElsewhere ? 1 : hitsElsewhere.length));
+  /** The index of the selected option. The notes come first, then the commands, then the other groups. */
   let selected = $state(0);
 
   $effect(() => {
     if (app.search.isOpen) input.value = '';
+    else elsewhere.clear();
+  });
+
+  // The first hit of the other groups takes the place of the selected row that asked for it.
+  $effect(() => {
+    if (hitsElsewhere.length > 0) void select(untrack(() => selected));
   });
 
   $effect(() => {
     const { query, hits } = answer;
     list.scrollTop = 0;
+    elsewhere.clear();
     // The whole name of a command comes before the notes that only mention it.
     const isCommand = isQuery && untrack(() => isName(query, commands[0]?.label ?? ''));
     void select(isCommand && !hits.some(({ line }) => isName(query, line.title)) ? hits.length : 0);
@@ -64,6 +80,7 @@
   }
 
   async function run(index: number): Promise<void> {
+    if (index >= ownCount) return await runElsewhere(index - ownCount);
     const hit = answer.hits[index];
     const command = commands[index - answer.hits.length];
     app.search.close();
@@ -72,10 +89,43 @@
     if (hit === undefined) command?.run();
     else app.openNote(hit.line.note, hit.match?.place);
   }
+
+  async function runElsewhere(position: number): Promise<void> {
+    if (offersElsewhere) return elsewhere.find(answer.query);
+    const found = hitsElsewhere[position];
+    if (found === undefined) return;
+    const { line, match } = found.hit;
+    app.search.close();
+    await app.closing.switchTo(found.folder, { type: 'note', note: line.note, place: [...(match?.place ?? [])] });
+  }
 </script>
 
 {#snippet parts(texts: readonly TextPart[])}
   {#each texts as { text, isMatch }, index (index)}{#if isMatch}<mark>{text}</mark>{:else}{text}{/if}{/each}
+{/snippet}
+
+{#snippet noteOption({ line, titleMatches, match }: SearchHit, index: number)}
+  {@const context =
+    match === null ? highlighted(plainPreview(line.preview), []) : highlighted(match.context, match.contextMatches)}
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
+  <div
+    class="option"
+    role="option"
+    id="{id}-{index}"
+    aria-selected={index === selected}
+    data-testid="search-hit"
+    onpointermove={() => (selected = index)}
+    onclick={() => void run(index)}
+  >
+    <Icon name="note" />
+    <b
+      >{#if line.title === ''}{t.notes.untitled}{:else}{@render parts(highlighted(line.title, titleMatches))}{/if}</b
+    >
+    {#if line.changedAtMs > 0}<time
+        >{i18n.isJustNow(line.changedAtMs) ? t.window.now : i18n.shortTime(line.changedAtMs)}</time
+      >{/if}
+    {#if context.length > 0}<span>{@render parts(context)}</span>{/if}
+  </div>
 {/snippet}
 
 <!-- Escape closes the dialog without a mouse. -->
@@ -104,7 +154,7 @@
       aria-expanded="true"
       aria-autocomplete="list"
       aria-controls="{id}-list"
-      aria-activedescendant={count === 0 ? undefined : `${id}-${selected}`}
+      aria-activedescendant={selected >= count ? undefined : `${id}-${selected}`}
       placeholder={t.search.placeholder}
       maxlength="200"
       autocomplete="off"
@@ -132,31 +182,8 @@
     {#if answer.hits.length > 0}
       <div role="group" aria-labelledby="{id}-notes">
         <div class="caption" id="{id}-notes">{isQuery ? t.search.notes : t.search.recent}</div>
-        {#each answer.hits as { line, titleMatches, match }, index (line.note)}
-          {@const context =
-            match === null
-              ? highlighted(plainPreview(line.preview), [])
-              : highlighted(match.context, match.contextMatches)}
-          <div
-            class="option"
-            role="option"
-            id="{id}-{index}"
-            aria-selected={index === selected}
-            data-testid="search-hit"
-            onpointermove={() => (selected = index)}
-            onclick={() => void run(index)}
-          >
-            <Icon name="note" />
-            <b
-              >{#if line.title === ''}{t.notes.untitled}{:else}{@render parts(
-                  highlighted(line.title, titleMatches),
-                )}{/if}</b
-            >
-            {#if line.changedAtMs > 0}<time
-                >{i18n.isJustNow(line.changedAtMs) ? t.window.now : i18n.shortTime(line.changedAtMs)}</time
-              >{/if}
-            {#if context.length > 0}<span>{@render parts(context)}</span>{/if}
-          </div>
+        {#each answer.hits as hit, index (hit.line.note)}
+          {@render noteOption(hit, index)}
         {/each}
       </div>
     {:else if isQuery}
@@ -183,12 +210,38 @@
         {/each}
       </div>
     {/if}
+    {#if offersElsewhere}
+      <div
+        class="option"
+        role="option"
+        id="{id}-{ownCount}"
+        aria-selected={selected === ownCount}
+        data-testid="search-elsewhere"
+        onpointermove={() => (selected = ownCount)}
+        onclick={() => void run(ownCount)}
+      >
+        <Icon name="search" /><b>{t.groups.search}</b>
+      </div>
+    {/if}
+    {#each elsewhere.answers ?? [] as { folder, hits, failure } (folder)}
+      {@const first = ownCount + hitsElsewhere.findIndex((each) => each.folder === folder)}
+      {@const outcome =
+        failure !== null ? t.failures[failure] : hits === null ? t.groups.searching : t.groups.nothingFound}
+      <div role="group" aria-labelledby="{id}-{folder}" data-testid="hits-elsewhere">
+        <div class="caption" id="{id}-{folder}">{app.groups.nameOf(folder)}{hits?.length ? '' : ` · ${outcome}`}</div>
+        {#each hits ?? [] as hit, position (hit.line.note)}
+          {@render noteOption(hit, first + position)}
+        {/each}
+      </div>
+    {/each}
   </div>
 
   <footer>
     <span><kbd>↑ ↓</kbd>{t.search.choose}</span>
     <span><kbd>Enter</kbd>{t.search.open}</span>
-    <span class="visually-hidden" role="status">{isQuery ? t.search.found(answer.hits.length) : ''}</span>
+    <span class="visually-hidden" role="status"
+      >{isQuery ? t.search.found(answer.hits.length + hitsElsewhere.length) : ''}</span
+    >
   </footer>
 </Dialog>
 

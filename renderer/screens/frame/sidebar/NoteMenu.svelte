@@ -17,5 +17,7 @@
   <CommandItem id="export" {note} />
   <CommandItem id="print" {note} />
   <hr />
+  <CommandItem id="copy-to" {note} />
+  <CommandItem id="move-to" {note} />
   <CommandItem id="delete" class="danger" {note} />
 </ContextMenu>

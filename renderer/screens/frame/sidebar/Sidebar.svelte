@@ -7,6 +7,7 @@
   import { useApp, type Screen } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { command } from '../../commands/commands.ts';
+  import GroupMenu from '../../shared/GroupMenu.svelte';
   import GroupState from './GroupState.svelte';
   import NoteList from './NoteList.svelte';
 
@@ -19,17 +20,24 @@
 </script>
 
 <nav aria-label={t.app.navigation} data-testid="sidebar">
-  <button
-    type="button"
-    class="group"
-    title={people.label}
-    aria-current={current('people')}
-    data-testid="nav-people"
-    onclick={people.run}
-  >
-    <strong>{cluster.name}</strong>
-    <Faces people={app.member.people} />
-  </button>
+  <div class="head">
+    <button
+      type="button"
+      class="group"
+      title={app.groups.isPrivate ? t.groups.onlyHere : people.label}
+      aria-current={current('people')}
+      data-testid="nav-people"
+      onclick={people.run}
+    >
+      {#if app.groups.isPrivate}
+        <strong>{t.groups.private}</strong>
+      {:else}
+        <strong>{cluster.name}</strong>
+        <Faces people={app.member.people} />
+      {/if}
+    </button>
+    <GroupMenu />
+  </div>
   <div class="find">
     <button type="button" class="search" data-testid="open-search" onclick={search.run}>
       <Icon name="search" />
@@ -62,12 +70,18 @@
     min-height: 0;
     background: var(--paper-2);
   }
+  .head {
+    display: flex;
+    align-items: center;
+    margin: 6px 8px;
+  }
   .group {
+    flex: 1;
+    min-width: 0;
     display: flex;
     align-items: center;
     gap: 10px;
     height: 44px;
-    margin: 6px 8px;
     padding: 0 6px 0 8px;
     border: 0;
     border-radius: var(--radius-small);

@@ -20,6 +20,11 @@
     return status.self.name === '' ? (app.settings.info?.defaultName ?? '') : status.self.name;
   });
 
+  /** True if the shown folder has notes already, so that the invite needs another one. */
+  const isFurther = $derived(
+    opened.type === 'invitation' && (opened.says.standing === 'other' || app.groups.isPrivate),
+  );
+
   const words = $derived.by((): { readonly title: string; readonly text: string; readonly canJoin: boolean } => {
     if (opened.type === 'unreadable') {
       return { title: t.invite.unreadableTitle, text: t.failures[opened.why], canJoin: false };
@@ -28,12 +33,8 @@
     if (standing === 'same') {
       return { title: t.invite.sameTitle(clusterName), text: t.invite.sameText, canJoin: false };
     }
-    if (standing === 'other') {
-      return {
-        title: t.invite.invited(clusterName),
-        text: t.invite.otherText(status.cluster?.name ?? ''),
-        canJoin: false,
-      };
+    if (isFurther && app.groups.free === null) {
+      return { title: t.invite.invited(clusterName), text: t.groups.full, canJoin: false };
     }
     return { title: t.invite.invited(clusterName), text: t.invite.invitedText(inviter), canJoin: true };
   });
@@ -41,6 +42,13 @@
   async function join(): Promise<void> {
     if (opened.type !== 'invitation') return;
     const { link } = opened;
+    const { free } = app.groups;
+    if (isFurther && free !== null) {
+      const arrival = { type: 'join', link, laptopName: laptopName.trim() } as const;
+      app.invitations.close();
+      await app.closing.switchTo(free, arrival);
+      return;
+    }
     let stop = (): void => undefined;
     // The first screen shows the progress.
     const underWay = new Promise<void>((resolve) => {
@@ -71,6 +79,7 @@
   <div data-testid="invitation">
     <p>{words.text}</p>
     {#if words.canJoin && opened.type === 'invitation'}
+      {#if isFurther}<p>{t.groups.joinsBeside}</p>{/if}
       {#if i18n.isTechnical}
         <p class="hint">
           {t.invite.fingerprint(opened.says.inviter)}

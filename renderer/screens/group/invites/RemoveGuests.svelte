@@ -1,6 +1,7 @@
 <!-- Offers to remove the guests of invites in one step, and says what happens to their notes. -->
 <script lang="ts">
   import type { InviteLine } from '../../../../src/api/contract.ts';
+  import type { GroupFolder } from '../../../../src/api/shell/groups.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { guestsOf, removeGuests } from '../../../state/group/guests.ts';
@@ -11,11 +12,13 @@
 
   interface Props {
     invites: readonly InviteLine[];
+    /** The group of the invites, unless it is the shown one. */
+    folder?: GroupFolder | null;
     /** Set while the window closes: continues the closing, with or without the guests. */
     onproceed?: () => void;
     onclose: () => void;
   }
-  let { invites, onproceed, onclose }: Props = $props();
+  let { invites, folder = null, onproceed, onclose }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const removal = new Action();
@@ -26,7 +29,8 @@
 
   async function remove(): Promise<void> {
     confirmed = shown;
-    const isDone = await removal.run(async () => (staying = await removeGuests(app.connection, shown)));
+    const member = folder === null ? app.connection : app.groups.memberOf(folder);
+    const isDone = await removal.run(async () => (staying = await removeGuests(member, shown)));
     if (isDone && staying === 0) (onproceed ?? onclose)();
   }
 </script>
@@ -39,6 +43,9 @@
 {:else}
   <Dialog title={t.guests.title(guestsOf(shown).length)} class="guests-dialog" data-testid="guests-dialog" {onclose}>
     <div class="words">
+      {#if onproceed !== undefined && app.groups.others.length > 0}
+        <p><b>{t.groups.guestsIn(app.groups.nameOf(folder ?? app.groups.shown))}</b></p>
+      {/if}
       <p>{t.guests.reason}</p>
       <GuestList invites={shown} />
       <p>{t.guests.notes}</p>

@@ -1,6 +1,7 @@
 <!-- The first screen of a laptop without a group: groups nearby, and other ways to begin. -->
 <script lang="ts">
   import type { MemberStatus } from '../../../../src/api/contract.ts';
+  import { privateFolder } from '../../../../src/api/shell/groups.ts';
   import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import { command } from '../../commands/commands.ts';
@@ -53,6 +54,17 @@
     />
   </label>
   <StartCluster {laptopName} />
+  <div class="fold">
+    <button
+      type="button"
+      class="row-button"
+      data-testid="just-write"
+      onclick={() => void app.closing.switchTo(privateFolder, { type: 'write' })}
+    >
+      <Icon name="pen" />
+      <span>{i18n.messages.groups.justWrite} <span class="hint">{i18n.messages.groups.justWriteHint}</span></span>
+    </button>
+  </div>
   <Fold icon="more" title={words.ways} testId="other-ways" isOpen={!self.mdns}>
     <JoinByAddress {laptopName} />
     <RestoreBackup {laptopName} />
@@ -74,6 +86,9 @@
 <style>
   .lead {
     margin-top: 8px;
+  }
+  .hint {
+    font-weight: 400;
   }
   label {
     display: flex;

@@ -1,3 +1,5 @@
+import { groupKey } from '../../../ui/window-memory.ts';
+
 const prefix = 'raftpad.seen.';
 /** Missed text may arrive shortly before the window knows that it was missed. */
 const delayMs = 2_000;
@@ -14,7 +16,7 @@ export class LastVisits {
 
   /** Null: this laptop has never shown the note. */
   versionOf(note: string): number | null {
-    const version = Number(this.#storage.getItem(prefix + note) ?? Number.NaN);
+    const version = Number(this.#storage.getItem(groupKey(prefix + note)) ?? Number.NaN);
     return Number.isSafeInteger(version) && version >= 0 ? version : null;
   }
 
@@ -38,10 +40,10 @@ export class LastVisits {
 
   #write(note: string, version: number): void {
     try {
-      this.#storage.setItem(prefix + note, String(version));
+      this.#storage.setItem(groupKey(prefix + note), String(version));
     } catch {
       // The storage is full, for example of deleted notes.
-      for (const key of Object.keys(this.#storage)) if (key.startsWith(prefix)) this.#storage.removeItem(key);
+      for (const key of Object.keys(this.#storage)) if (key.includes(prefix)) this.#storage.removeItem(key);
     }
   }
 }

@@ -49,6 +49,10 @@ export class KeptCopies {
     this.#options = options;
   }
 
+  get size(): number {
+    return this.#records().length;
+  }
+
   /** Newest first. */
   list(): CopyLine[] {
     return [...this.#records()].reverse().map((record) => this.#line(record));
@@ -73,6 +77,11 @@ export class KeptCopies {
       if (this.#open === open) this.#open = null; // a person may restore the files
     });
     return notes;
+  }
+
+  /** Reads the notes of a copied data directory from a folder of `left/`. `list` does not contain them. Throws ApiError. */
+  copiedNotes(folder: string, clusterName: string): Promise<KeptCopyNotes> {
+    return this.#read({ folder, clusterName, by: null, atMs: 0 });
   }
 
   /** Returns a folder with files that only the next start can delete. Null: all are deleted. Throws ApiError. */

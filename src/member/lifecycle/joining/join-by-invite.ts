@@ -36,6 +36,7 @@ const maxNearby = 8;
 
 /** Joins a cluster with an invite: asks the inviter first, then other members, until one admits this laptop. */
 export class JoinByInvite {
+  readonly clusterId: string;
   readonly clusterName: string;
   readonly inviter: string;
   readonly #clock: LaptopClock;
@@ -58,6 +59,7 @@ export class JoinByInvite {
     invitation: Invitation,
   ) {
     const { clusterName, inviter } = invitationLine(invitation, null, clock.dateMs());
+    this.clusterId = invitation.clusterId;
     this.clusterName = clusterName;
     this.inviter = inviter;
     this.#clock = clock;

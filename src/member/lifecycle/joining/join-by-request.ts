@@ -27,12 +27,12 @@ const maxHelloAddresses = 3;
 
 /** Asks to join a cluster, and waits for the decision of a person. Retries through other laptops of the cluster. */
 export class JoinByRequest {
+  readonly clusterId: string;
   readonly clusterName: string;
   readonly sinceMs: number;
   readonly #clock: LaptopClock;
   readonly #random: Randomness;
   readonly #network: Network;
-  readonly #clusterId: string;
   readonly #abort = new AbortController();
   readonly #onChange: () => void;
   #via: NearbyPeer;
@@ -48,7 +48,7 @@ export class JoinByRequest {
     this.#random = random;
     this.#network = network;
     this.#via = via;
-    this.#clusterId = cluster.id;
+    this.clusterId = cluster.id;
     this.clusterName = fitName(cluster.name, cluster.id.slice(0, 8));
     this.sinceMs = clock.dateMs();
     this.#onChange = onChange;
@@ -76,7 +76,7 @@ export class JoinByRequest {
         this.#code = code;
         this.#onChange();
       };
-      const answer = await this.#network.join(this.#via, this.#clusterId, show, signal).catch(() => null);
+      const answer = await this.#network.join(this.#via, this.clusterId, show, signal).catch(() => null);
       if (signal.aborted) return { type: 'cancelled' };
       if (answer?.type === 'approved') return { type: 'approved', approval: answer };
       // Each request is a new chance for a man in the middle to hit the same code, so only few are sent automatically.
@@ -100,7 +100,7 @@ export class JoinByRequest {
     const { signal } = this.#abort;
     for (const address of this.#via.addresses.slice(0, maxHelloAddresses)) {
       const hello = await this.#network.hello(address, signal).catch(() => null);
-      if (hello?.cluster?.id !== this.#clusterId) continue;
+      if (hello?.cluster?.id !== this.clusterId) continue;
       return hello.cluster.memberCount >= mostMembers(hello.cluster.featureLevel ?? 1);
     }
     return false;
@@ -108,7 +108,7 @@ export class JoinByRequest {
 
   #chooseNextLaptop(): void {
     const { epoch } = this.#via.cluster ?? {};
-    const isOne = ({ cluster }: NearbyPeer): boolean => cluster?.id === this.#clusterId && cluster.epoch === epoch;
+    const isOne = ({ cluster }: NearbyPeer): boolean => cluster?.id === this.clusterId && cluster.epoch === epoch;
     const others = admittersAmong(this.#network.nearby().filter(isOne));
     const next = others[(others.findIndex((peer) => peer.peer === this.#via.peer) + 1) % Math.max(1, others.length)];
     if (next === undefined) return;

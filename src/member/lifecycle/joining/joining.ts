@@ -16,6 +16,7 @@ import {
   type JoinByRequestOutcome,
   type JoinTarget,
 } from './join-by-request.ts';
+import { SiblingClusters } from './sibling-clusters.ts';
 
 /** The way into a cluster after its members have approved this laptop. */
 export interface ClusterEntry {
@@ -37,6 +38,7 @@ export interface JoiningOptions {
 
 /** The attempts of this laptop to join a cluster, by a request or an invite. Only one can run at a time. */
 export class Joining {
+  readonly siblings = new SiblingClusters();
   readonly #options: JoiningOptions;
   #request: JoinByRequest | null = null;
   #byInvite: JoinByInvite | null = null;
@@ -51,6 +53,11 @@ export class Joining {
   /** Null: no attempt is running, and no failure is left to show. */
   phase(): Phase | null {
     return this.#request?.phase() ?? this.#byInvite?.phase() ?? this.#lastFailure;
+  }
+
+  /** The cluster of the running attempt. */
+  get clusterId(): string | null {
+    return (this.#request ?? this.#byInvite)?.clusterId ?? null;
   }
 
   cancel(): void {
@@ -84,6 +91,7 @@ export class Joining {
       // This laptop may be entering another cluster at this moment.
       await transitions.run(() => {
         entry.requireNoCluster();
+        this.siblings.requireOther(cluster.id);
         this.#send(via, cluster);
         return Promise.resolve();
       });
@@ -138,6 +146,7 @@ export class Joining {
     const { events, transitions, entry } = this.#options;
     const invitation = readInvitation(link);
     this.#requireIdle(name);
+    this.siblings.requireOther(invitation.clusterId);
     const attempt = new JoinByInvite(this.#options, invitation);
     this.#byInvite = attempt;
     this.#lastFailure = null;

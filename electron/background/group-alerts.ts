@@ -1,0 +1,52 @@
+import { privateFolder, type GroupFolder, type GroupList } from '../../src/api/shell/groups.ts';
+import type { Messages } from '../messages.ts';
+import { Alerts } from './alerts.ts';
+import { Notifications } from './notifications.ts';
+
+interface GroupAlertsOptions {
+  readonly window: { readonly isFocused: boolean; bringTo(folder: GroupFolder): void };
+  readonly groups: { readonly list: GroupList };
+  readonly messages: () => Messages;
+}
+
+/** The alerts of each group. With several groups, a notification names its group, and a click leads there. */
+export class GroupAlerts {
+  readonly #options: GroupAlertsOptions;
+  readonly #alerts = new Map<GroupFolder, Alerts>();
+
+  constructor(options: GroupAlertsOptions) {
+    this.#options = options;
+  }
+
+  of(folder: GroupFolder): Alerts {
+    const alerts = this.#alerts.get(folder) ?? this.#create(folder);
+    this.#alerts.set(folder, alerts);
+    return alerts;
+  }
+
+  #create(folder: GroupFolder): Alerts {
+    const { window, groups, messages } = this.#options;
+    const notifications = new Notifications({
+      get isFocused() {
+        return window.isFocused && groups.list.shown === folder;
+      },
+      show: () => window.bringTo(folder),
+    });
+    return new Alerts(
+      {
+        show: (topic, title, body) => notifications.show(topic, this.#withGroup(title, folder), body),
+        withdraw: (topic) => notifications.withdraw(topic),
+      },
+      messages,
+    );
+  }
+
+  #withGroup(title: string, folder: GroupFolder): string {
+    const { lines } = this.#options.groups.list;
+    const name =
+      folder === privateFolder
+        ? this.#options.messages().privateNotes
+        : lines.find((line) => line.folder === folder)?.name;
+    return lines.length > 1 && typeof name === 'string' ? `${title} · ${name}` : title;
+  }
+}

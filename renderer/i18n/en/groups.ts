@@ -1,0 +1,61 @@
+import { sharedFolders } from '../../../src/api/shell/groups.ts';
+import { count } from './grammar.ts';
+
+export const groupsEn = {
+  menu: 'Groups',
+  menuNeedsYou: 'Groups: another one needs you',
+  needsYou: 'Needs you',
+  former: 'kept notes',
+  unnamed: 'A group that is not open',
+  full: `This laptop is in ${sharedFolders.length} groups, and cannot be in more. Leave one of them first.`,
+  joinsBeside: 'Your other notes stay where they are, and this group does not see them.',
+
+  private: 'Private',
+  justWrite: 'Just write',
+  justWriteHint: '(private notes, only on this laptop)',
+  onlyHere: 'Only on this laptop',
+  privateLead: 'Private notes never reach the network, so no other laptop has a copy. Save a backup from time to time.',
+  notEncrypted: 'They are not encrypted: whoever can open your files can read them.',
+  firstPrivate: 'Your private notes',
+  writeFirst: 'Write a note',
+  copied: {
+    title: 'Your private notes came from another laptop',
+    text: 'Restore them with their history and files, and go on writing here. The other laptop keeps its own.',
+    restore: 'Restore my notes',
+    startEmpty: 'Start without them',
+  },
+
+  unkept: {
+    text: 'Only this window has this text. Copy it before you switch.',
+    stay: 'Stay here',
+    proceed: 'Switch without it',
+  },
+  guestsIn: (group: string): string => `These guests are in ${group}.`,
+
+  oneNote: (title: string): string => `“${title}”`,
+  severalNotes: (notes: number): string => count(notes, 'note', 'notes'),
+  copy: {
+    title: (subject: string): string => `Copy ${subject} to`,
+    action: 'Copy',
+    busy: 'Copying…',
+    done: (group: string): string => `Copied to ${group}.`,
+  },
+  move: {
+    title: (subject: string): string => `Move ${subject} to`,
+    action: 'Move',
+    busy: 'Moving…',
+    done: (group: string): string => `Moved to ${group}.`,
+  },
+  target: 'Where to',
+  everyoneReads: 'Everyone in this group can read it',
+  noTarget: 'This laptop is in no group yet. Choose “Join or start a group…” in the menu beside “Private”.',
+  historyStays: 'Text, comments, images and files go along. The history stays behind, because it holds deleted text.',
+  originalInBin: (group: string): string =>
+    `The original goes into the bin of ${group}, where everyone can restore it.`,
+  originalInOwnBin: 'The original goes into the bin of your private notes.',
+  show: 'Show',
+
+  search: 'Search the other groups',
+  searching: 'Searching…',
+  nothingFound: 'Nothing found',
+};

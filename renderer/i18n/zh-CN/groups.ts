@@ -1,0 +1,60 @@
+import { sharedFolders } from '../../../src/api/shell/groups.ts';
+import type { groupsEn } from '../en/groups.ts';
+
+export const groupsZhCN: typeof groupsEn = {
+  menu: '小组',
+  menuNeedsYou: '小组：另一个小组需要你处理',
+  needsYou: '需要你处理',
+  former: '保留的笔记',
+  unnamed: '尚未打开的小组',
+  full: `这台电脑已经在 ${sharedFolders.length} 个小组里，不能再多了。请先退出其中一个。`,
+  joinsBeside: '你的其他笔记保持不变，这个小组看不到它们。',
+
+  private: '私人笔记',
+  justWrite: '直接开始写',
+  justWriteHint: '（私人笔记，只在这台电脑上）',
+  onlyHere: '只在这台电脑上',
+  privateLead: '私人笔记从不进入网络，所以其他电脑上没有副本。请不时保存一份备份。',
+  notEncrypted: '它们没有加密：能打开你的文件的人都能阅读。',
+  firstPrivate: '你的私人笔记',
+  writeFirst: '写一篇笔记',
+  copied: {
+    title: '你的私人笔记来自另一台电脑',
+    text: '恢复笔记及其历史和文件，然后在这里继续写。另一台电脑上的笔记不受影响。',
+    restore: '恢复我的笔记',
+    startEmpty: '不恢复，重新开始',
+  },
+
+  unkept: {
+    text: '这些文字只在这个窗口里。请在切换前复制下来。',
+    stay: '留在这里',
+    proceed: '放弃并切换',
+  },
+  guestsIn: (group) => `这些访客在${group}里。`,
+
+  oneNote: (title) => `“${title}”`,
+  severalNotes: (notes) => ` ${notes} 篇笔记`,
+  copy: {
+    title: (subject) => `把${subject}复制到`,
+    action: '复制',
+    busy: '正在复制…',
+    done: (group) => `已复制到${group}。`,
+  },
+  move: {
+    title: (subject) => `把${subject}移动到`,
+    action: '移动',
+    busy: '正在移动…',
+    done: (group) => `已移动到${group}。`,
+  },
+  target: '目标',
+  everyoneReads: '这个小组的所有人都能阅读',
+  noTarget: '这台电脑还不在任何小组里。请在“私人笔记”旁的菜单中选择“加入或创建小组…”。',
+  historyStays: '文字、评论、图片和文件会一起带过去。历史不会，因为其中有已删除的文字。',
+  originalInBin: (group) => `原笔记会放进${group}的回收站，那里的所有人都能恢复它。`,
+  originalInOwnBin: '原笔记会放进私人笔记的回收站。',
+  show: '查看',
+
+  search: '搜索其他小组',
+  searching: '正在搜索…',
+  nothingFound: '没有找到',
+};

@@ -1,0 +1,109 @@
+<!-- Copies or moves notes to another group, or to the private notes. -->
+<script lang="ts">
+  import { privateFolder, type GroupFolder } from '../../../../src/api/shell/groups.ts';
+  import { MemberError } from '../../../client/rpc.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { copyNotes } from '../../../state/group/copy-notes.ts';
+  import type { NoteTransfer } from '../../../state/group/groups-state.svelte.ts';
+  import { preparePrivateNotes } from '../../../state/group/private-notes.ts';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import Choices from '../../../ui/Choices.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+
+  let { transfer }: { transfer: NoteTransfer } = $props();
+  const app = useApp();
+  const { groups } = app;
+  const t = $derived(i18n.messages);
+  const words = $derived(t.groups[transfer.type]);
+  const work = new Action();
+  const settleLimitMs = 5_000;
+
+  // The private notes come first, so that a hasty Enter shares nothing.
+  const targets = $derived<readonly GroupFolder[]>([
+    ...(groups.isPrivate ? [] : ([privateFolder] as const)),
+    ...groups.openOthers.filter((folder) => folder !== privateFolder),
+  ]);
+  let chosen = $state<GroupFolder | null>(null);
+  const target = $derived(chosen ?? targets[0]);
+  const choices = $derived(
+    targets.map((value) => ({
+      value,
+      name: groups.nameOf(value),
+      description: value === privateFolder ? t.groups.onlyHere : t.groups.everyoneReads,
+    })),
+  );
+  const subject = $derived.by(() => {
+    const [first = '', ...more] = transfer.notes;
+    if (more.length > 0) return t.groups.severalNotes(transfer.notes.length);
+    return t.groups.oneNote(app.notes.find(first)?.title || t.notes.untitled);
+  });
+
+  function close(): void {
+    if (groups.transfer === transfer) groups.transfer = null;
+  }
+
+  /** The work goes on if the person closes the dialog. */
+  async function carryOut({ type, notes }: NoteTransfer, folder: GroupFolder): Promise<void> {
+    const { groups: texts } = i18n.messages;
+    await requireSaved(notes);
+    const member = groups.memberOf(folder);
+    if (folder === privateFolder) await preparePrivateNotes(member, texts.private);
+    const pathOf = (name: string): Promise<string> => app.shell.shareAttachment({ name, folder });
+    const [note = ''] = await copyNotes(notes, { member: app.connection, pathOf }, member);
+    if (type === 'move') await Promise.all(notes.map((original) => app.notes.delete(original)));
+    const run = (): void => void app.closing.switchTo(folder, { type: 'note', note, place: [] });
+    app.toast.show(texts[type].done(groups.nameOf(folder)), { label: texts.show, run });
+  }
+
+  /** A copy would lack text that only this window has. */
+  async function requireSaved(notes: readonly string[]): Promise<void> {
+    await app.openNotes.settled(settleLimitMs);
+    if (app.openNotes.unsettled().some(({ note }) => notes.includes(note)))
+      throw new MemberError('storage-failed', 'the last changes are not saved');
+  }
+
+  async function confirm(): Promise<void> {
+    if (target === undefined || (await work.run(() => carryOut(transfer, target)))) close();
+  }
+</script>
+
+<ConfirmDialog
+  title={words.title(subject)}
+  confirmLabel={target === undefined ? t.app.close : work.busy ? words.busy : words.action}
+  cancelLabel={target === undefined ? null : t.app.cancel}
+  action={work}
+  danger={false}
+  onconfirm={() => void confirm()}
+  onclose={close}
+>
+  {#if target === undefined}
+    <p>{t.groups.noTarget}</p>
+  {:else}
+    <div class="targets" data-testid="transfer">
+      <Choices
+        label={t.groups.target}
+        {choices}
+        current={target}
+        columns={targets.length > 3 ? 2 : 1}
+        testId="target"
+        onchoose={(folder: GroupFolder) => (chosen = folder)}
+      />
+    </div>
+    <p>{t.groups.historyStays}</p>
+    {#if transfer.type === 'move'}
+      <p>{groups.isPrivate ? t.groups.originalInOwnBin : t.groups.originalInBin(groups.nameOf(groups.shown))}</p>
+    {/if}
+  {/if}
+</ConfirmDialog>
+
+<style>
+  .targets {
+    max-height: max(160px, 100vh - 360px);
+    margin: 0 -6px;
+    padding: 6px;
+    overflow-y: auto;
+    color: var(--ink);
+    overflow-wrap: anywhere;
+  }
+</style>

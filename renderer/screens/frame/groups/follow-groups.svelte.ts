@@ -1,0 +1,70 @@
+import { untrack } from 'svelte';
+import type { MemberStatus } from '../../../../src/api/contract.ts';
+import type { Arrival } from '../../../../src/api/shell/shell.ts';
+import { failureCode } from '../../../client/failure.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
+
+/** Carries out the arrival after a switch, and gives each cluster a page of its own. Call it while a component starts. */
+export function followGroups(app: AppState): void {
+  $effect(() => {
+    const { arrival } = app.groups;
+    const { status } = app.member;
+    if (arrival === null || status === null || !isReadyFor(app, arrival, status)) return;
+    app.groups.arrival = null;
+    untrack(() => void app.toasting(() => arrive(app, arrival, status)));
+  });
+
+  // A laptop can leave one cluster and enter another in the same folder. The open note, the undo history, the trail and
+  // the messages of this page then belong to the former one.
+  let pageCluster: string | undefined;
+  $effect.pre(() => {
+    const id = app.member.cluster?.id;
+    if (id === undefined || id === pageCluster) return;
+    if (pageCluster !== undefined) untrack(() => startAfresh(app));
+    pageCluster = id;
+  });
+}
+
+function startAfresh(app: AppState): void {
+  app.notes.select(null);
+  void app.closing.switchTo(app.groups.shown);
+}
+
+function isReadyFor(app: AppState, { type }: Arrival, { phase }: MemberStatus): boolean {
+  if (type === 'write' || type === 'note') return phase.type === 'member';
+  return type !== 'kept' || app.copies.lines.length > 0;
+}
+
+async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus): Promise<void> {
+  switch (arrival.type) {
+    case 'write': {
+      const title = i18n.messages.notes.untitled;
+      const note = await app.notes.create(title);
+      app.notes.unnamed.set(note, title);
+      return app.openNote(note);
+    }
+    case 'start':
+      if (phase.type === 'removed' && phase.copy !== null) app.copies.putAway(phase.copy);
+      return;
+    case 'kept':
+      return app.copies.show(app.copies.lines[0]?.copy ?? null);
+    case 'note': {
+      const [from, to] = arrival.place;
+      return app.openNote(arrival.note, from === undefined || to === undefined ? undefined : [from, to]);
+    }
+    case 'join':
+      return await join(app, arrival.link, arrival.laptopName);
+    default:
+      return arrival satisfies never;
+  }
+}
+
+async function join(app: AppState, link: string, name: string): Promise<void> {
+  try {
+    await app.connection.call('joinByInvite', { link, name });
+  } catch (error) {
+    // The first screen explains a failed attempt, and the person knows of a cancelled one.
+    if (app.member.status?.phase.type !== 'invite-failed' && failureCode(error) !== 'refused') throw error;
+  }
+}

@@ -1,0 +1,69 @@
+/** Copies notes to another group: title, text, comments and attachments. The history stays behind, because it holds deleted text. */
+import { attachmentAddress, attachmentsIn } from '../../../src/api/attachments/attachments.ts';
+import { MemberError, type Member } from '../../client/rpc.ts';
+
+export interface CopySource {
+  readonly member: Member<'notes.read' | 'files.check'>;
+  /** Returns the `path` with which the target can read an attachment of the source. */
+  pathOf(attachment: string): Promise<string>;
+}
+
+export type CopyTarget = Member<'files.add' | 'notes.create' | 'notes.edit' | 'notes.delete'>;
+
+interface NoteContent {
+  readonly title: string;
+  readonly text: string;
+}
+
+/** A copy needs no majority, so it does not wait for one. */
+const noWait = { timeoutMs: 1 };
+
+/**
+ * Returns the IDs of the copies, when all are on the disk of this laptop. After a failure, the target has none of them.
+ *
+ * @throws MemberError, with `attachment-missing` if this laptop lacks a file of a note
+ */
+export async function copyNotes(notes: readonly string[], source: CopySource, target: CopyTarget): Promise<string[]> {
+  const contents = await Promise.all(notes.map((note) => source.member.call('notes.read', { note, local: true })));
+  const newNames = await copyAttachments(contents, source, target);
+  const copies: string[] = [];
+  try {
+    for (const { title, text } of contents) {
+      const { note } = await target.call('notes.create', { title, ...noWait });
+      copies.push(note);
+      await target.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: withNames(text, newNames) }] });
+    }
+  } catch (error) {
+    await Promise.allSettled(copies.map((note) => target.call('notes.delete', { note, ...noWait })));
+    throw error;
+  }
+  return copies;
+}
+
+/** Returns the name of each attachment in the target. */
+async function copyAttachments(
+  contents: readonly NoteContent[],
+  source: CopySource,
+  target: CopyTarget,
+): Promise<ReadonlyMap<string, string>> {
+  const names = new Set(contents.flatMap(({ text }) => attachmentsIn(text)));
+  for (const name of names) {
+    const { intact } = await source.member.call('files.check', { name });
+    if (!intact) throw new MemberError('attachment-missing', 'an attachment is not on this laptop');
+  }
+  const newNames = new Map<string, string>();
+  for (const name of names) {
+    const added = await target.call('files.add', { path: await source.pathOf(name), fileName: name });
+    newNames.set(name, added.name);
+  }
+  return newNames;
+}
+
+/** A name changes only in its type: the target may accept a photo as an image that the source holds as a file. */
+function withNames(text: string, newNames: ReadonlyMap<string, string>): string {
+  let renamed = text;
+  for (const [name, newName] of newNames) {
+    if (newName !== name) renamed = renamed.replaceAll(attachmentAddress(name), attachmentAddress(newName));
+  }
+  return renamed;
+}

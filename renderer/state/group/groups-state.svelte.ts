@@ -1,0 +1,107 @@
+import type { InviteLine, Params, Results } from '../../../src/api/contract.ts';
+import {
+  firstFolder,
+  privateFolder,
+  type GroupFolder,
+  type GroupLine,
+  type GroupList,
+  type MethodAcrossGroups,
+} from '../../../src/api/shell/groups.ts';
+import type { Arrival, Shell } from '../../../src/api/shell/shell.ts';
+import { MemberError, type Member } from '../../client/rpc.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import { useMemoryOf } from '../../ui/window-memory.ts';
+import { hostedInvites } from './guests.ts';
+
+export type OtherMember = Member<MethodAcrossGroups>;
+
+/** The invites with which this laptop has let guests into one group. */
+export interface HostedGuests {
+  /** Null: the shown group. */
+  readonly folder: GroupFolder | null;
+  readonly invites: readonly InviteLine[];
+}
+
+/** The notes for which the person is choosing another group. */
+export interface NoteTransfer {
+  readonly type: 'copy' | 'move';
+  readonly notes: readonly string[];
+}
+
+/** A member that hangs must not keep the window open. */
+const statusLimitMs = 2_000;
+
+/** The groups of the app. A page shows one of them for its whole life. */
+export class GroupsState {
+  /** The first thing to do in this group. Null: nothing, or it is done. */
+  arrival = $state.raw<Arrival | null>(null);
+  transfer = $state.raw<NoteTransfer | null>(null);
+  readonly #shell: Shell;
+  #list = $state.raw<GroupList>({ shown: firstFolder, lines: [], free: null });
+
+  constructor(shell: Shell) {
+    this.#shell = shell;
+    // During a switch, the list already names the group of the next page.
+    shell.onGroups((list) => (this.#list = { ...list, shown: this.shown }));
+  }
+
+  /** Call this before the window connects to its member. */
+  async load(): Promise<void> {
+    [this.arrival, this.#list] = await Promise.all([this.#shell.takeArrival(), this.#shell.groups()]);
+    useMemoryOf(this.shown === firstFolder ? null : this.shown);
+  }
+
+  get shown(): GroupFolder {
+    return this.#list.shown;
+  }
+
+  get isPrivate(): boolean {
+    return this.shown === privateFolder;
+  }
+
+  get lines(): readonly GroupLine[] {
+    return this.#list.lines;
+  }
+
+  get others(): readonly GroupLine[] {
+    return this.lines.filter(({ folder }) => folder !== this.shown);
+  }
+
+  /** The other groups whose notes can be read and written. */
+  get openOthers(): readonly GroupFolder[] {
+    return this.others.filter(({ state }) => state === 'open').map(({ folder }) => folder);
+  }
+
+  /** The folder for the next group. Null: all are in use. */
+  get free(): GroupFolder | null {
+    return this.#list.free;
+  }
+
+  nameOf(folder: GroupFolder): string {
+    const words = i18n.messages.groups;
+    if (folder === privateFolder) return words.private;
+    return this.lines.find((line) => line.folder === folder)?.name ?? words.unnamed;
+  }
+
+  /** Calls reject with a `MemberError`. */
+  memberOf(folder: GroupFolder): OtherMember {
+    const call = async <M extends MethodAcrossGroups>(method: M, params: Params<M>): Promise<Results[M]> => {
+      const response = await this.#shell.callGroup({ folder, method, params });
+      if (response === null) throw new MemberError('disconnected', 'the member of that group does not run');
+      if ('error' in response) throw new MemberError(response.error.data.code, response.error.message);
+      // The member is built from the same contract.
+      return response.result as Results[M];
+    };
+    return { call };
+  }
+
+  async guestsElsewhere(): Promise<readonly HostedGuests[]> {
+    const tooLate = new Promise<null>((resolve) => setTimeout(() => resolve(null), statusLimitMs));
+    return await Promise.all(
+      this.openOthers.map(async (folder) => {
+        const status = this.memberOf(folder).call('status', {});
+        return { folder, invites: hostedInvites(await Promise.race([status.catch(() => null), tooLate])) };
+      }),
+    );
+  }
+}

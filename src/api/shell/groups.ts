@@ -1,0 +1,58 @@
+/** The groups of an app. Each has a folder in the profile, with its own member process, identity and `control.sock`. */
+import type { Method } from '../methods.ts';
+
+/** Earlier releases open only the first folder. */
+export const sharedFolders = [
+  'member',
+  'member-2',
+  'member-3',
+  'member-4',
+  'member-5',
+  'member-6',
+  'member-7',
+  'member-8',
+] as const;
+export const [firstFolder] = sharedFolders;
+/** Private notes are a group of one, whose member uses no network. */
+export const privateFolder = 'member-private';
+export const groupFolders = [...sharedFolders, privateFolder] as const;
+
+export type GroupFolder = (typeof groupFolders)[number];
+
+/** The methods that the window may call on the member of a group that it does not show. */
+export const methodsAcrossGroups = [
+  'status',
+  'create',
+  'search',
+  'notes.create',
+  'notes.edit',
+  'notes.delete',
+  'files.add',
+  'removeGuests',
+] as const satisfies readonly Method[];
+
+export type MethodAcrossGroups = (typeof methodsAcrossGroups)[number];
+
+export interface GroupList {
+  readonly shown: GroupFolder;
+  /** The folders with a group, with kept copies, or with private notes, in the order of `groupFolders`. */
+  readonly lines: readonly GroupLine[];
+  /** The folder for the next group. Null: all are in use. */
+  readonly free: GroupFolder | null;
+}
+
+export interface GroupLine {
+  readonly folder: GroupFolder;
+  /** Null: the member has never answered, or has no cluster. */
+  readonly clusterId: string | null;
+  /** Null: the member has never answered. */
+  readonly name: string | null;
+  /**
+   * - `open`: the notes can be read and written.
+   * - `closed`: the member is joining, repairs its files, or has failed.
+   * - `former`: this laptop has left the group, and keeps a copy.
+   */
+  readonly state: 'open' | 'closed' | 'former';
+  /** True for join requests, stuck text or a failure. */
+  readonly needsPerson: boolean;
+}

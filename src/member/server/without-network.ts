@@ -1,0 +1,19 @@
+import { ApiError } from '../errors.ts';
+import type { Handlers } from './rpc.ts';
+
+/** Returns the handlers of a member with `--listen none`. They refuse all that would connect it to another laptop. */
+export function withoutNetwork(handlers: Handlers): Handlers {
+  return {
+    ...handlers,
+    createInvite: refuse,
+    joinByInvite: refuse,
+    requestJoin: refuse,
+    network: refuse,
+    testPeer: refuse,
+    unplug: refuse,
+  };
+}
+
+function refuse(): never {
+  throw new ApiError('refused', 'These notes are private: their member uses no network. Nothing was changed.');
+}

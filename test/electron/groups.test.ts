@@ -1,0 +1,169 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { GroupFolders } from '../../electron/member/group-folders.ts';
+import { Groups, headStartMs, longestHeadStartMs, type GroupProcess } from '../../electron/member/groups.ts';
+import { networkArguments } from '../../electron/member/member-arguments.ts';
+import type { MemberProcessListener } from '../../electron/member/member-process.ts';
+import { sharedFolders, type GroupFolder } from '../../src/api/shell/groups.ts';
+import type { MemberSummary } from '../../src/api/shell/member-summary.ts';
+import type { MemberProcessState } from '../../src/api/shell/shell.ts';
+import { temporaryFolder } from './temporary-folder.ts';
+
+/** Does what `Groups` asks, and reports what the test says. A shutdown lasts until `exit`. */
+class ScriptedProcess implements GroupProcess {
+  state: MemberProcessState = { type: 'starting' };
+  life: 'new' | 'started' | 'stopping' = 'new';
+  isAsleep = false;
+  siblings: readonly string[] = [];
+  exit = (): void => undefined;
+  readonly #folder: string;
+  readonly #listener: MemberProcessListener;
+
+  constructor(folder: string, listener: MemberProcessListener) {
+    this.#folder = folder;
+    this.#listener = listener;
+  }
+
+  start(): void {
+    mkdirSync(this.#folder, { recursive: true });
+    this.life = 'started';
+  }
+
+  stop(): Promise<void> {
+    this.life = 'stopping';
+    return new Promise((resolve) => (this.exit = resolve));
+  }
+
+  killNow = (): void => this.exit();
+  sleep = (): void => void (this.isAsleep = true);
+  wake = (): void => void (this.isAsleep = false);
+  setSiblings = (clusterIds: readonly string[]): void => void (this.siblings = clusterIds);
+
+  becomes(state: MemberProcessState): void {
+    this.state = state;
+    this.#listener.onState(state);
+  }
+
+  reports(groupName: string | null, formerGroups: string[] = [], more: Partial<MemberSummary> = {}): void {
+    const contents = { clusterId: groupName && `id of ${groupName}`, groupName, formerGroups, laptopName: 'Mira' };
+    const quiet = { needsPerson: false, joinRequests: [], waitingAtIndex: null, otherVersions: [] };
+    this.#listener.onSummary({ contents, hasNotes: groupName !== null, ...quiet, ...more });
+    this.becomes({ type: 'running' });
+  }
+}
+
+function startApp(profile: string): Groups<ScriptedProcess> {
+  const folders = new GroupFolders(profile);
+  const ignore = (): void => undefined;
+  const groups = new Groups({
+    folders,
+    createProcess: (folder, listener) => new ScriptedProcess(folders.pathOf(folder), listener),
+    listener: { processChanged: ignore, summaryChanged: ignore, listChanged: ignore },
+  });
+  groups.start();
+  return groups;
+}
+
+/** Returns an app that has joined these groups in turn, and shows the last one. */
+function appWith(profile: string, ...names: string[]): Groups<ScriptedProcess> {
+  const groups = startApp(profile);
+  for (const name of names) {
+    groups.show(groups.list.free!);
+    groups.shownMember.reports(name);
+  }
+  return groups;
+}
+
+const running = (groups: Groups<ScriptedProcess>): GroupFolder[] => [...groups.running.keys()].sort();
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+describe('the groups of an app', () => {
+  it('start with the shown one, and the others follow', () => {
+    const profile = temporaryFolder();
+    appWith(profile, 'Team', 'Class');
+    const groups = startApp(profile);
+    expect(running(groups)).toEqual(['member-2']);
+    expect(groups.shownMember.siblings).toEqual(['id of Team']);
+    groups.shownMember.reports('Class');
+    vi.advanceTimersByTime(headStartMs);
+    expect(running(groups)).toEqual(['member', 'member-2']);
+  });
+
+  it('all start if the list is damaged, even if the shown one hangs', () => {
+    const profile = temporaryFolder();
+    appWith(profile, 'Team', 'Class');
+    writeFileSync(path.join(profile, 'groups.json'), '{');
+    const groups = startApp(profile);
+    vi.advanceTimersByTime(longestHeadStartMs);
+    expect(running(groups)).toEqual(['member', 'member-2']);
+    expect(groups.list.free).toBe('member-3');
+  });
+
+  it('leave a folder without a group alone, until another program has put a log there', () => {
+    const profile = temporaryFolder();
+    const first = startApp(profile);
+    first.shownMember.reports(null);
+    first.show('member-private');
+    first.shownMember.reports('Private');
+    const runningAfterStart = (): GroupFolder[] => {
+      const groups = startApp(profile);
+      vi.advanceTimersByTime(longestHeadStartMs);
+      return running(groups);
+    };
+    expect(runningAfterStart()).toEqual(['member-private']);
+    mkdirSync(path.join(profile, 'member', 'log'));
+    expect(runningAfterStart()).toEqual(['member', 'member-private']);
+  });
+
+  it('end a hidden member that was removed, and start the next one in its folder only after its exit', async () => {
+    const groups = appWith(temporaryFolder(), 'Team', 'Class');
+    const removed = groups.running.get('member')!;
+    removed.reports(null, ['Team'], { needsPerson: true });
+    expect(removed.life).toBe('stopping');
+    expect(groups.shownMember.siblings).toEqual([]);
+    expect(groups.list).toMatchObject({
+      free: 'member',
+      lines: [{ name: 'Team', state: 'former', needsPerson: true }, {}],
+    });
+    groups.show('member');
+    expect(groups.shownMember.life).toBe('new');
+    removed.exit();
+    await vi.advanceTimersByTimeAsync(0);
+    expect(groups.shownMember.life).toBe('started');
+    groups.show('member-2');
+    expect(groups.list.lines[0]).toMatchObject({ name: 'Team', needsPerson: false });
+  });
+
+  it('mark a hidden group with a request, stuck text or a failure', () => {
+    const groups = appWith(temporaryFolder(), 'Asked', 'Stuck', 'Failed', 'Calm', 'Shown');
+    groups.running.get('member')!.reports('Asked', [], { joinRequests: [{ member: 'bo', name: 'Bo' }] });
+    groups.running.get('member-2')!.reports('Stuck', [], { waitingAtIndex: 7 });
+    groups.running.get('member-3')!.becomes({ type: 'failed', detail: '' });
+    groups.shownMember.reports('Shown', [], { waitingAtIndex: 7 });
+    expect(groups.list.lines.map(({ needsPerson }) => needsPerson)).toEqual([true, true, true, false, false]);
+  });
+
+  it('are at most eight, and sleep and shut down together', () => {
+    const groups = appWith(temporaryFolder(), ...sharedFolders);
+    expect(groups.list.free).toBeNull();
+    groups.sleep();
+    void groups.stop();
+    const states = [...groups.running.values()].map(({ isAsleep, life }) => [isAsleep, life]);
+    expect(states).toEqual(sharedFolders.map(() => [true, 'stopping']));
+  });
+});
+
+it.each([
+  ['10.0.0.5:5000', '10.0.0.5'],
+  ['/ip4/10.0.0.5/tcp/5000', '10.0.0.5'],
+  ['[::1]:5000', '[::1]'],
+  ['::1', '::1'],
+])('of the options of the app, a further group gets the host of %s, and no port', (address, host) => {
+  const given = ['--no-mdns', '--listen', address, '--metrics-port', '9100'];
+  expect(networkArguments('member', given)).toEqual(given);
+  expect(networkArguments('member-3', given)).toEqual(['--first-port', '47103', '--no-mdns', '--listen', host]);
+  expect(networkArguments('member-private', given)).toEqual(['--listen', 'none']);
+});

@@ -1,0 +1,68 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterEach, expect, it } from 'vitest';
+import { copyNotes, type CopySource } from '../../../../renderer/state/group/copy-notes.ts';
+import { preparePrivateNotes } from '../../../../renderer/state/group/private-notes.ts';
+import { attachmentAddress, fileMarkdown } from '../../../../src/api/attachments/attachments.ts';
+import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../../../member/support/harness.ts';
+import { addImage, png } from '../../../member/support/images.ts';
+import { notesOf, writeNote } from '../../../member/support/notes.ts';
+
+const laptops = new Laptops();
+afterEach(() => laptops.close());
+
+const sourceOf = (member: MemberProcess): CopySource => ({
+  member,
+  pathOf: (name) => Promise.resolve(join(member.dataDirectory, attachmentAddress(name))),
+});
+
+async function privateNotes(): Promise<MemberProcess> {
+  const member = await laptops.start({ name: 'Ana', listen: 'none' });
+  await preparePrivateNotes(member, 'Private');
+  return member;
+}
+
+it('notes arrive with their titles, comments and attachments, and without deleted text', async () => {
+  const [source, target] = await Promise.all([privateNotes(), laptops.start({ name: 'Ana', listen: 'none' })]);
+  const path = join(await laptops.folder(), 'offer.pdf');
+  await writeFile(path, '%PDF-1.7');
+  const [file, image] = [await source.call('files.add', { path }), await addImage(source)];
+  const text = `{==Tents==}{>>Ana: two?<<} [[Empty]] ${image.markdown} ${fileMarkdown(file.name, 'offer.pdf')}`;
+  const note = await writeNote(source, 'Plan: week 3/4?', `A secret. ${text}`);
+  await source.call('notes.edit', { note, splices: [{ from: 0, to: 10, insert: '' }] });
+  const empty = await writeNote(source, 'Empty');
+
+  await preparePrivateNotes(target, 'Private');
+  const [copy = ''] = await copyNotes([note, empty], sourceOf(source), target);
+  await expect
+    .poll(async () => Object.fromEntries(await notesOf(target)))
+    .toEqual({ 'Plan: week 3/4?': text, Empty: '' });
+  for (const { name } of [file, image]) expect(await target.call('files.check', { name })).toEqual({ intact: true });
+  for (const { index } of (await target.call('history.list', { note: copy })).versions)
+    expect((await target.call('history.read', { note: copy, index })).text).not.toContain('secret');
+});
+
+it('a copy needs no majority, and none is made while an attachment is missing', async () => {
+  const [source, target, away] = await Promise.all([
+    privateNotes(),
+    laptops.start({ name: 'Ana' }),
+    laptops.start({ name: 'Bo' }),
+  ]);
+  await target.call('create', { clusterName: 'Team', votes: 'keep' });
+  await joinAt(target, away);
+  await everyoneVotes([target, away]);
+  await away.end('SIGKILL');
+  const [plain, broken] = [
+    await writeNote(source, 'Plain', 'Words'),
+    await writeNote(source, 'Broken', png().markdown),
+  ];
+
+  await expect(copyNotes([plain, broken], sourceOf(source), target)).rejects.toMatchObject({
+    code: 'attachment-missing',
+  });
+  expect((await target.call('notes.list', {})).notes).toEqual([]);
+  const [note = ''] = await copyNotes([plain], sourceOf(source), target);
+  await target.end('SIGKILL');
+  const restarted = await laptops.restart(target);
+  expect(await restarted.call('notes.read', { note, local: true })).toMatchObject({ title: 'Plain', text: 'Words' });
+});
