@@ -11,6 +11,7 @@ import { classParts, wholeClass } from './class/class.ts';
 import { commit } from './commit.ts';
 import { failover } from './failover.ts';
 import { table } from './figures.ts';
+import { groups } from './groups/groups.ts';
 import { idle } from './idle.ts';
 import { install } from './install.ts';
 import { keystroke } from './keystroke.ts';
@@ -33,6 +34,7 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   install,
   keystroke,
   idle,
+  groups,
   practice,
   recording,
   search,
@@ -41,7 +43,7 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   trace,
 };
 
-const withApps = ['keystroke', 'idle', 'practice', 'recording'];
+const withApps = ['keystroke', 'idle', 'groups', 'practice', 'recording'];
 /** These benchmarks run both versions themselves, in turns. */
 const takingTurns = ['commit', 'class', 'keystroke', 'snapshot'];
 
@@ -49,7 +51,8 @@ const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|CHEC
 
 NAME is one of: ${Object.keys(benches).join(', ')}. CHECKOUT is a folder with another version of Raftpad, built.
 FILE is an editing trace, for the benchmark trace.
-The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].`;
+The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].
+The benchmark groups also takes [--parts crowd] [--members 40].`;
 
 /** Set for the process that runs inside the namespace. */
 const insideKey = 'RAFTPAD_BENCH_INSIDE';

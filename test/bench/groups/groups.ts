@@ -1,0 +1,129 @@
+import type { GroupFolder } from '../../../src/api/shell/groups.ts';
+import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
+import { descendantsOf } from '../../desktop/support/processes.ts';
+import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
+import { writeNote } from '../../member/support/notes.ts';
+import { median, rounded, type Figures } from '../figures.ts';
+import type { BenchOptions, Report } from '../types.ts';
+import { cpuSeconds, memoryMb, pidOf, sleep, time } from '../usage.ts';
+import { crowd } from './crowd.ts';
+
+const threeGroups = ['Team', 'Class', 'Club'];
+/** As in the benchmark `idle`. A shorter measurement also settles for less time. */
+const settlingSeconds = 100;
+
+/** Compares an app with three groups and private notes with an app with one group. Each group has one more laptop. */
+export async function groups(options: BenchOptions): Promise<Report> {
+  if (options.parts?.includes('crowd') === true) return await crowd(options);
+  const [small, large] = [new Desktop(), new Desktop()];
+  try {
+    const one = await appWith(small, 'One', ['Alone']);
+    const several = await appWith(large, 'Several', threeGroups);
+    await several.page.evaluate(`raftpad.showGroup({ folder: 'member-private', arrival: { type: 'write' } })`);
+    await several.get('nav-people').filter({ hasText: 'Private' }).waitFor();
+    await several.type('Dear diary');
+    await switchTo(several, 'member');
+    const times = await measureTimes(one, several, options.rounds ?? 10);
+    const seconds = options.seconds ?? 60;
+    await Promise.all([one, several].map(closeWindow));
+    await sleep(Math.min(settlingSeconds, seconds));
+    const [oneMb, severalMb] = [totalOf(one, memoryMb), totalOf(several, memoryMb)];
+    const memberMb = descendantsOf(mainOf(several), 'node.mojom.NodeService').map(memoryMb);
+    // The members of the other app would be strangers nearby.
+    await small.close();
+    await sleep(Math.min(settlingSeconds, seconds));
+    const beforeSeconds = totalOf(several, cpuSeconds);
+    await sleep(seconds);
+    const figures = {
+      'groups.closed.cpuPercent': (100 * (totalOf(several, cpuSeconds) - beforeSeconds)) / seconds,
+      'groups.further.memoryMb': (severalMb - oneMb) / (memberMb.length - 1),
+      'groups.largestMember.memoryMb': Math.max(...memberMb),
+      ...times,
+    };
+    return { figures: Object.fromEntries(Object.entries(figures).map(([name, value]) => [name, rounded(value)])) };
+  } finally {
+    await Promise.all([small.close(), large.close()]);
+  }
+}
+
+async function appWith(desktop: Desktop, profile: string, names: readonly string[]): Promise<DesktopApp> {
+  const app = await desktop.start(profile);
+  await app.page.evaluate('raftpad.setSettings({ keepRunning: true })');
+  for (const name of names) {
+    const host = await hostOf(desktop, name);
+    await app.startAgain((await host.call('createInvite', {})).link);
+    await app.get('confirm-button').click();
+    await app.get('editor').filter({ hasText: name }).waitFor();
+    await everyoneVotes([host], 2);
+    host.client.close();
+  }
+  return app;
+}
+
+async function hostOf(desktop: Desktop, clusterName: string): Promise<MemberProcess> {
+  const host = await desktop.members.start({ name: `Host of ${clusterName}`, mdns: true, listen: '0.0.0.0:0' });
+  await host.call('create', { clusterName, votes: 'keep' });
+  await writeNote(host, 'Plan', `The plan of ${clusterName}`);
+  return host;
+}
+
+/** The two apps take turns, and the first round only warms up. */
+async function measureTimes(one: DesktopApp, several: DesktopApp, rounds: number): Promise<Figures> {
+  const samples: { oneMs: number; severalMs: number; switchMs: number }[] = [];
+  for (let round = 0; round <= rounds; round += 1) {
+    const oneMs = await measureStart(one);
+    const severalMs = await measureStart(several);
+    const switchMs = (await switchTo(several, 'member-2')) / 2 + (await switchTo(several, 'member')) / 2;
+    if (round > 0) samples.push({ oneMs, severalMs, switchMs });
+  }
+  const [oneMs, severalMs, switchMs] = [
+    median(samples.map((sample) => sample.oneMs)),
+    median(samples.map((sample) => sample.severalMs)),
+    median(samples.map((sample) => sample.switchMs)),
+  ];
+  return {
+    'groups.one.firstLetterMs': oneMs,
+    'groups.several.firstLetterMs': severalMs,
+    'groups.several.timesOne': severalMs / oneMs,
+    'groups.switch.firstLetterMs': switchMs,
+    'groups.switch.timesStart': switchMs / severalMs,
+  };
+}
+
+async function measureStart(app: DesktopApp): Promise<number> {
+  await app.close();
+  const tookMs = await time(async () => await typeLetter(await app.start()));
+  // The members of the hidden groups start now, and must not slow down the next measurement.
+  await sleep(5);
+  return tookMs;
+}
+
+/** Returns the milliseconds from the click to the first letter. */
+async function switchTo(app: DesktopApp, folder: GroupFolder): Promise<number> {
+  const tookMs = await time(async () => {
+    const click = `document.querySelector('[data-testid=group-item][data-folder=${folder}]').click()`;
+    await Promise.all([app.page.waitForEvent('domcontentloaded'), app.page.evaluate(click)]);
+    await typeLetter(app);
+  });
+  await sleep(1);
+  return tookMs;
+}
+
+/** Locators would wait up to half a second before they look again. */
+async function typeLetter({ page }: DesktopApp): Promise<void> {
+  const editor = `document.querySelector('[data-testid=editor]')`;
+  await page.waitForFunction(editor);
+  const length = await page.evaluate<number>(`${editor}.focus(), ${editor}.textContent.length`);
+  await page.keyboard.type('y');
+  await page.waitForFunction(`${editor}.textContent.length > ${length}`);
+}
+
+async function closeWindow(app: DesktopApp): Promise<void> {
+  await Promise.all([app.page.waitForEvent('close'), app.closeWindow()]);
+}
+
+const mainOf = (app: DesktopApp): number => pidOf({ child: app.electron.process() });
+
+function totalOf(app: DesktopApp, measure: (pid: number) => number): number {
+  return [mainOf(app), ...descendantsOf(mainOf(app))].reduce((sum, pid) => sum + measure(pid), 0);
+}
