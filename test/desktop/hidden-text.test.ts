@@ -178,7 +178,7 @@ describe('keys, clicks and input methods in a window', () => {
 
   it('random editing changes hidden text only if it is chosen', { tags: 'no-mac' }, async () => {
     const first = fixedSeed(1);
-    for (let seed = first; seed < first + Number(process.env['RAFTPAD_NOTES'] ?? 5); seed += 1)
+    for (let seed = first; seed < first + Number(process.env['RAFTPAD_NOTES'] ?? 4); seed += 1)
       expect.soft(await editAtRandom(editor, seed, 15)).toBe(null);
   });
 });

@@ -2,8 +2,9 @@
  * Gives the word of an input method the result of plain typing. An input method loses its word if the text moves, so the rules for
  * marks cannot run while it composes. They run before the word, with a sample letter, and after the word, with its real letters.
  */
+import { history } from '@codemirror/commands';
 import { ChangeSet } from '@codemirror/state';
-import type { EditorState, Extension, Transaction, TransactionSpec } from '@codemirror/state';
+import type { EditorState, Extension, Text, Transaction, TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { setStyles, typingState } from './typing-state.ts';
 
@@ -15,11 +16,13 @@ interface Composition {
 }
 
 const compositions = new WeakMap<EditorView, Composition>();
+const textsWithRoom = new WeakSet<Text>();
 
 export function beginComposition(view: EditorView): void {
   const before = view.state;
   const room = roomForComposition(before);
   if (room !== null) view.dispatch({ ...room, userEvent: 'input.room', filter: false });
+  if (view.state.doc !== before.doc) textsWithRoom.add(view.state.doc);
   compositions.set(view, { before, room: before.changes(room?.changes), start: view.state });
 }
 
@@ -80,9 +83,21 @@ function typed(before: EditorState, text: string): Pick<Transaction, 'state' | '
   return { state, changes, effects };
 }
 
+/**
+ * The room and the word are one step of undo, even if they lie apart.
+ *
+ *     '‸⏎---' Compose:"好" Mod-z → '‸⏎---'
+ */
+const oneStep = history({
+  joinToEvent: (transaction, isAdjacent) =>
+    isAdjacent || (transaction.isUserEvent('input.type.compose') && textsWithRoom.has(transaction.startState.doc)),
+});
+
 /** These observers run before CodeMirror's own, which deletes a selection of several lines. */
-export const compositionEvents: Extension = EditorView.domEventObservers({
+const events = EditorView.domEventObservers({
   compositionstart: (_event, view) => beginComposition(view),
   // CodeMirror reads the last change of the word in a microtask of its own, which comes first.
   compositionend: ({ data }, view) => queueMicrotask(() => queueMicrotask(() => endComposition(view, data))),
 });
+
+export const inputMethods: Extension = [events, oneStep];

@@ -76,6 +76,8 @@ function keepClosed({ state, changes }: Transaction, before: ClosedBlock, change
   const closing = { from: changes.mapPos(before.closing.from, 1), to: changes.mapPos(before.closing.to, -1) };
   const line = doc.lineAt(closing.to);
   if (block?.closing && contains(line, block.closing)) return null;
+  // Joined lines have made a pair of the fences.
+  if (changes.mapPos(before.from, 1) >= line.from) return null;
   if (changed.to > before.closing.from) return block && closeAgain(state, block, line);
   const isAlone = !/[^\s>]/.test(state.sliceDoc(line.from, closing.from) + state.sliceDoc(closing.to, line.to));
   const withoutClosing = isAlone ? { from: Math.max(0, line.from - 1), to: line.to } : closing;

@@ -122,6 +122,7 @@ const style = EditorView.theme({
     verticalAlign: '2px',
     cursor: 'pointer',
   },
+  '.cm-line .cm-folded::selection': { background: 'transparent' },
   '.cm-folded[data-selected]': { background: 'var(--selection)', color: 'var(--ink)' },
   '.cm-folded[data-selected]::after': { content: '" " attr(data-selected)' },
 });

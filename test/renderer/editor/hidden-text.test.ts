@@ -4,13 +4,14 @@ import { foldedRanges } from '@codemirror/language';
 import { Transaction } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
 import { expect, it } from 'vitest';
-import { insertBlock, quote } from '../../../renderer/editor/commands/formatting.ts';
 import { linkTo } from '../../../renderer/editor/commands/link-commands.ts';
 import { toggleAllFolds } from '../../../renderer/editor/outline/folding.ts';
-import { insertTable, runTableCommand } from '../../../renderer/editor/tables/table-commands.ts';
+import { runTableCommand } from '../../../renderer/editor/tables/table-commands.ts';
+import { formattingEn } from '../../../renderer/i18n/en/formatting.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { fixedSeed } from '../../seeded-random.ts';
 import { begin, say } from './support/commenting.ts';
+import { formatsOf, resetPictureSize } from './support/formats.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 import { commonKeys, editAtRandom, type EditorUnderTest, type Sight } from './support/random-editing.ts';
 
@@ -31,11 +32,13 @@ const run =
   ({ view }: Keyboard): unknown =>
     command(view);
 
+/** The others open a dialog or a menu. */
+const formats = formatsOf(formattingEn).filter(({ id }) => !['image', 'file', 'link', 'noteLink', 'tag'].includes(id));
+
 /** The commands without a key. */
 const commands: Readonly<Record<string, (keyboard: Keyboard) => unknown>> = {
-  quote: run(quote),
-  code: run(insertBlock('```\n\n```', 4)),
-  table: run(insertTable),
+  ...Object.fromEntries(formats.map((format) => [format.id, run(format.run)])),
+  resetPictureSize: run(resetPictureSize),
   link: ({ view }) => linkTo(view, 'x.org'),
   foldAll: ({ view }) => toggleAllFolds(view),
   ...Object.fromEntries(tableCommands.map((name) => [name, run((view) => runTableCommand(view, name))])),
@@ -50,6 +53,8 @@ class EditorWithoutWindow implements EditorUnderTest {
   readonly keys = [
     ...commonKeys,
     ...commonKeys,
+    ...commonKeys,
+    ...['"*"', '"[["', '"[] "', '"%%"'],
     ...['Mod-b', 'Mod-i', 'Mod-Alt-2', 'Mod-Shift-7', 'Mod-Shift-8', 'Mod-Shift-9'],
     ...Object.keys(commands),
   ];

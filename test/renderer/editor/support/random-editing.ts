@@ -30,7 +30,7 @@ export interface EditorUnderTest {
 
 export const commonKeys: readonly string[] = [
   ...[
-    '"x"',
+    '"ж"',
     '" "',
     '"```"',
     '"$$"',
@@ -87,6 +87,7 @@ class Person {
     await action.run();
     const after = await editor.look();
     const fault =
+      faultOfLetter(action.name, after) ??
       faultOfFolds(action.name, before, after) ??
       faultOfHiddenText(action.name, before, after) ??
       (await this.#faultOfUndo(action, before, after));
@@ -97,7 +98,7 @@ class Person {
     const editor = this.#editor;
     const chance = this.#random();
     if (chance < 0.12) {
-      const word = this.#notes.pick(['和水', '好，', 'ok ', '|', '（注）']);
+      const word = this.#notes.pick(['和水', '好，', 'ok ', '|', '（注）', '【【']);
       return { name: `Compose ${word}`, run: () => editor.compose(word) };
     }
     if (chance < 0.22) {
@@ -219,6 +220,10 @@ function placesOf({ text, folds }: Sight): number[] {
 
 /** Leaves out the numbers and boxes of lists, which follow their item. */
 const lettersOf = (text: string): string => text.replace(/^[\s>]*\d+[.)] |\[x\]|[^\p{L}\p{N}]/gmu, '');
+
+/** The rule must never refuse a typed letter. */
+const faultOfLetter = (action: string, after: Sight): string | null =>
+  action === '"ж"' && !after.text.slice(0, after.selection.to).endsWith('ж') ? 'the letter is not at the cursor' : null;
 
 function faultOfFolds(action: string, before: Sight, after: Sight): string | null {
   const { from, to } = before.selection;
