@@ -165,6 +165,34 @@ it.each([
   ['webPictures', '<img alt="Map" src="https://example.org/map.png">'],
   ['media', '<video src="a.mp4"></video>'],
   ['comments', '<div style="mso-element:comment-list"><p>Why?</p></div>'],
+  ['comments', '<meta name="generator" content="LibreOffice 24.2 (Linux)"><p>rope<!-- Is that enough? --></p>'],
+  ['comments', '<style>comment { display:none }</style><a class="comment-indicator"></a><comment>Why?</comment>'],
+  ['comments', '<span class="MsoCommentReference"><a href="#_msocom_1">[A1]</a></span>'],
 ])('%s that cannot come along are named', (loss, html) => {
   expect([...toMarkdown(read(`<p>Route</p>${html}`)).losses]).toEqual([loss]);
+});
+
+it.each([
+  '<p><b>Route</b><!-- a remark of a web page --></p>',
+  '<meta name="generator" content="LibreOffice"><body><!--StartFragment--><p><b>Route</b></p><!--EndFragment-->',
+])('no comment of a person is missing from %s', (html) => {
+  expect([...read(html).losses]).toEqual([]);
+});
+
+it.each(['footnote', 'endnote'])('the number of a %s of Writer stays apart from other numbers', (kind) => {
+  const reference = (number: number): string => `<a class="sd${kind}anc" href="#a"><sup>${number}</sup></a>`;
+  const text = `<div id="sd${kind}1"><p><a class="sd${kind}sym" href="#b">1</a>25 euros</p></div>`;
+  expect(markdownOf(`<p>Tents${reference(1)}${reference(2)}</p>${text}`)).toBe(
+    'Tents<sup>1,2</sup>\n\n<sup>1</sup> 25 euros',
+  );
+});
+
+it('text that looks like a comment of HTML is not left out of pages later', () => {
+  expect(markdownOf('<p><b>Write</b> &lt;!-- a --&gt;</p>')).toBe('**Write** \\<!-- a -->');
+});
+
+it('a table beyond the limit of the grammar becomes several tables with the same head', () => {
+  const row = (cell: string): string => `<tr>${`<td>${cell}`.repeat(50)}`;
+  const tables = markdownOf(`<table>${row('a')}${row('1').repeat(1_000)}</table>`).split('\n\n');
+  expect(tables.map((table) => `${table.slice(0, 5)} ${table.split('\n').length}`)).toEqual(['| a | 502', '| a | 502']);
 });

@@ -1,4 +1,5 @@
 /** Reads the HTML of a clipboard as a browser would show it. */
+import { followsReference, hasWriterComments, isNumberOfFootnote, isOfficeComment } from './annotations.ts';
 import { codeOf } from './code.ts';
 import type { Block, Content, Look, Loss, Picture, Run } from './content.ts';
 import { attribute, childrenOf, classesOf, integer, isElement, parseHtml, textOf } from './elements.ts';
@@ -24,6 +25,7 @@ export function readHtml(html: string): Content {
   const { pictures, losses } = reader;
   // Word can name a picture only in its own language for drawings.
   if (pictures.length === 0 && html.includes('<v:imagedata')) losses.add('pictures');
+  if (roots.some(hasWriterComments)) losses.add('comments');
   return { blocks, pictures, losses };
 }
 
@@ -68,12 +70,13 @@ class Reader {
 
   #isLeftOut(element: HtmlElement, style: Style, { isInHeading }: Context): boolean {
     const { tagName } = element;
-    if (isHidden(element, style) || unseen.test(tagName)) return true;
-    const loss = lossOf(element, style);
+    const isComment = isOfficeComment(element, style);
+    if (!isComment && (isHidden(element, style) || unseen.test(tagName))) return true;
+    const loss = isComment ? 'comments' : lossOf(element);
     if (loss !== null) this.losses.add(loss);
     // The number of a heading is part of its text.
     const isControl = !isInHeading && (tagName === 'button' || style.get('mso-list') === 'ignore');
-    return loss !== null || isControl || tagName === 'svg' || /\bMsoCommentReference\b/.test(classesOf(element));
+    return loss !== null || isControl || tagName === 'svg';
   }
 
   #contextIn(element: HtmlElement, style: Style, outer: Context): Context {
@@ -96,6 +99,7 @@ class Reader {
     const marker = tagName === 'li' ? markerOf(element, context.list) : this.#wordLists.markerOf(element, style);
     if (formula?.isBlock === true) flow.add({ type: 'formula', text: formula.text });
     else if (formula !== null) flow.run({ type: 'formula', text: formula.text, ...lookOf(context) });
+    else if (isNumberOfFootnote(element)) this.#readFootnoteNumber(element, context, flow);
     else if (tagName === 'br') flow.lineBreak();
     else if (tagName === 'hr') flow.add({ type: 'rule' });
     else if (tagName === 'img') this.#readPicture(element, style, context, flow);
@@ -118,9 +122,15 @@ class Reader {
     const before = flow.begin(border);
     // The reading of a Chinese or Japanese word stands above it.
     if (tagName === 'rt') flow.text('(', context);
+    if (followsReference(element)) flow.text(',', raised(context));
     for (const node of element.childNodes) this.#read(node, context, flow);
     if (tagName === 'rt') flow.text(')', context);
     flow.finish(border, before);
+  }
+
+  #readFootnoteNumber(element: HtmlElement, context: Context, flow: Flow): void {
+    flow.text(textOf(element), raised(context));
+    flow.text(' ', context);
   }
 
   #readPicture(element: HtmlElement, style: Style, context: Context, flow: Flow): void {
@@ -155,11 +165,12 @@ class Reader {
 
 const lookOf = ({ marks, link }: Look): Look => ({ marks, link });
 
+const raised = (context: Context): Context => ({ ...context, marks: [...context.marks, 'raised'] });
+
 const markerOf = (item: HtmlElement, list: ListCounter | null): ReturnType<ListCounter['markerOf']> =>
   list?.markerOf(item) ?? { number: null, isTicked: tickOf(item), level: 0 };
 
-function lossOf(element: HtmlElement, style: Style): Loss | null {
-  if (style.get('mso-element') === 'comment-list') return 'comments';
+function lossOf(element: HtmlElement): Loss | null {
   if (element.tagName === 'svg') return (integer(element, 'width') ?? 0) > 2 * iconSize ? 'pictures' : null;
   return media.test(element.tagName) ? 'media' : null;
 }

@@ -1,4 +1,5 @@
 /** Puts the cells of a table into a grid. Markdown has no merged cells, so the value of one stands in its first place. */
+import { tableLimits } from '../../../../src/notes/markdown/grammar/tables.ts';
 import type { Alignment, Block, Cell, Table } from './content.ts';
 import { attribute, childrenOf, find, integer, type HtmlElement } from './elements.ts';
 
@@ -48,7 +49,8 @@ export function tableOf(table: HtmlElement, reader: CellReader): Table {
     for (const [at, row] of group.entries()) if (!reader.isHidden(row)) grid.push(rows[at] ?? []);
   }
   const columns = grid.reduce((most, row) => Math.max(most, row.length), 1);
-  if (columns * grid.length > mostCells) throw new RangeError('The table is too large.');
+  if (columns > tableLimits.columns || columns * grid.length > mostCells)
+    throw new RangeError('The table is too large.');
   return {
     type: 'table',
     rows: grid.filter((row) => row.length > 0).map((row) => Array.from({ length: columns }, (_, at) => row[at] ?? [])),

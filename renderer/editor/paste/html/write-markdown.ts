@@ -1,4 +1,5 @@
 /** Writes pasted content as Markdown. */
+import { inTablesThatFit } from '../../../../src/notes/markdown/grammar/tables.ts';
 import { lineBreak } from './content.ts';
 import type { Alignment, Block, Cell, Item, Run, Table } from './content.ts';
 import { longestRun, writeRuns, type PictureAddresses } from './write-runs.ts';
@@ -71,7 +72,10 @@ const dashes: Readonly<Record<Alignment, string>> = { left: '---', center: ':---
 function writeTable({ rows, alignments }: Table, addresses: PictureAddresses): string {
   const [head, ...body] = rows.map((row) => row.map((cell) => writeCell(cell, addresses)));
   if (head === undefined || [head, ...body].flat().join('') === '') return '';
-  return [head, alignments.map((each) => dashes[each]), ...body].map((row) => `| ${row.join(' | ')} |`).join('\n');
+  const top = [head, alignments.map((each) => dashes[each])];
+  const tableOf = (part: readonly string[][]): string =>
+    [...top, ...part].map((row) => `| ${row.join(' | ')} |`).join('\n');
+  return inTablesThatFit(body, head.length).map(tableOf).join('\n\n');
 }
 
 /** A cell has one line of Markdown, so its blocks become lines that `<br>` separates. */

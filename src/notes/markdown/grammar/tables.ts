@@ -6,6 +6,13 @@ import { codePattern, formulaPattern } from './literals.ts';
 /** The editor reads a table again after each letter in it. The rows beyond these limits stay text. */
 export const tableLimits = { cells: 50_000, columns: 1_000 } as const;
 
+/** Divides the rows for a table that would exceed the limit into several tables. These have room for further rows. */
+export function inTablesThatFit<Item>(rows: readonly Item[], columns: number): (readonly Item[])[] {
+  if ((rows.length + 1) * columns <= tableLimits.cells) return [rows];
+  const size = Math.ceil(tableLimits.cells / 2 / columns);
+  return Array.from({ length: Math.ceil(rows.length / size) }, (_, at) => rows.slice(at * size, (at + 1) * size));
+}
+
 /** Each pattern also matches what hides a bar: an escape, `[[Title|label]]` and `![plan|300](…)`. */
 const bars = /\\.|\[\[[^[\]]{1,600}\]\]|\|\d{1,4}(?:x\d{1,4})?\][([]|\|/g;
 const barsOutsideCode = new RegExp(`${bars.source}|${codePattern.source}|${formulaPattern.source}`, 'g');

@@ -1,0 +1,33 @@
+import { Text } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { rangeBelow } from '../../../renderer/editor/outline/sections.ts';
+import { noteParser } from '../../../src/notes/markdown/grammar/note-parser.ts';
+import { Keyboard, stopTheClock } from './support/keyboard.ts';
+
+stopTheClock();
+
+it.each([
+  ['<details><summary>A</summary>\n\nb\n</details>\nc', '\n\nb\n</details>'],
+  ['<details><summary>A</summary>\n<details>\nb\n</details>\n</details>\nc', '\n<details>\nb\n</details>\n</details>'],
+  ['<details><summary>A</summary>\n\nnever closed', null],
+])('the summary in %j folds %j', (text, folded) => {
+  const doc = Text.of(text.split('\n'));
+  const range = rangeBelow(noteParser.parse(text), doc, doc.line(1));
+  expect(range && text.slice(range.from, range.to)).toBe(folded);
+});
+
+it.each([
+  '<details>\n<summary>Costs</summary>\n\nTent\n\n</details>\n\nEnd',
+  'Press <kbd>Ctrl</kbd>+<kbd>C</kbd>, <u>then</u> <mark>wait</mark> <!-- or not --> for $1 - p$.',
+])('%j can be typed letter by letter', (text) => {
+  const keys = text.split('\n').flatMap((line) => ['Enter', `"${line}"`]);
+  expect(Keyboard.at('‸').press(...keys.slice(1)).text).toBe(`${text}‸`);
+});
+
+it.each([
+  ['a <u>b‸c</u>', 'Enter', 'a <u>b</u>\n<u>‸c</u>'],
+  ['a <kbd>‸b‸</kbd> c', 'Backspace', 'a ‸ c'],
+  ['a <!--b‸c-->', 'Enter', 'a <!--b-->\n<!--‸c-->'],
+])('in %j, %s keeps the tags whole', (before, key, after) => {
+  expect(Keyboard.at(before).press(key).text).toBe(after);
+});
