@@ -44,6 +44,7 @@ export const filesEn = {
   chips: {
     save: 'Save…',
     show: 'Show in folder',
+    program: (type: string): string => `Program (${type})`,
     arriving: 'on its way',
     missing: 'arrives when a laptop that has it is here',
     notHere: 'This laptop does not have the file yet.',
@@ -80,6 +81,7 @@ export const filesEn = {
       renamed: 'Renamed, because the title was in use',
       converted: 'Changed: links, images, tags or the text format were converted',
       'other-encoding': 'Not UTF-8: check special characters',
+      'name-encoding': 'The ZIP file does not say how these names are encoded: check their letters',
       'damaged-text': 'Damaged characters became “\ufffd”, first in this line',
       'bad-properties': 'Properties count as text: not valid YAML, or not in the first line',
       'unclear-date': 'Unclear date: the note has the date of its file',

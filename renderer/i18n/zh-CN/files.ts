@@ -39,6 +39,7 @@ export const filesZhCN: typeof filesEn = {
   chips: {
     save: '保存…',
     show: '在文件夹中显示',
+    program: (type) => `程序（${type}）`,
     arriving: '正在接收',
     missing: '有这个文件的电脑上线后即可接收',
     notHere: '这台电脑还没有收到这个文件。',
@@ -74,6 +75,7 @@ export const filesZhCN: typeof filesEn = {
       renamed: '标题已被占用，已改名',
       converted: '有改动：已转换链接、图片、标签或文本格式',
       'other-encoding': '不是 UTF-8 编码：请检查是否有乱码',
+      'name-encoding': 'ZIP 文件未注明这些名称的编码：请检查是否有乱码',
       'damaged-text': '损坏的字符已变为“\ufffd”，首次出现在所示的行',
       'bad-properties': '属性被当作正文：不是有效的 YAML，或不在第一行',
       'unclear-date': '日期不明确：笔记使用文件的日期',

@@ -95,6 +95,7 @@ export type ImportRemarkKind =
   | 'images-full' // the cluster has no space for this image or file
   | 'missing-target' // a link or image refers to a file that is not in the folder
   | 'other-encoding' // imported, but the encoding was guessed
+  | 'name-encoding' // in a ZIP file: the encoding of the name was guessed
   | 'damaged-text' // imported, with U+FFFD for bytes that are no UTF-8
   | 'bad-properties' // imported, but the front matter counts as text
   | 'unclear-date' // imported with the time of the file, because the date in its properties has several meanings or none

@@ -15,7 +15,7 @@ import { completeTableOf, isNotionTable } from './apps/notion.ts';
 import { tagNameOf } from './folder-tags.ts';
 import { ImportRemarks } from './import-remarks.ts';
 import { ImportedAttachments, type AttachmentDestination } from './imported-attachments.ts';
-import { linkToAttachment, linkToNote } from './imported-links.ts';
+import { ConvertedText, linkToAttachment, linkToNote } from './imported-links.ts';
 import { isNoteFile, parseMarkdownFile, type FileContext, type MarkdownFile } from './markdown-file.ts';
 import { createdKey, dateChooser, parseDate, propertyOf, updatedKey, type NoteTimes } from './note-dates.ts';
 import { referencesIn, type FileReference } from '../shared/references.ts';
@@ -45,6 +45,12 @@ interface LinkTarget {
 
 const sliceMs = 5;
 const filesPerBatch = 16;
+
+/** Returns the files that GitHub or a generated site would show for a link: `map.png?raw=true`, `Plan.html`, `Trips/`. */
+function pathsOnTheWeb(path: string): string[] {
+  const bare = path.replace(/\?\w+(?:=.*)?$/, '');
+  return [bare, bare.replace(/\.html?$/i, '.md'), posix.join(bare, 'README.md'), posix.join(bare, 'index.md')];
+}
 
 /**
  * Converts the Markdown files of a folder into notes, and collects remarks for the report. Changes only the references
@@ -82,7 +88,7 @@ export class FolderNotes {
     const pageOf = (folder: string, title: string) => this.#byFolderAndTitle.get(titleKey(`${folder}\0${title}`));
     this.#context = { source, graph, pageOf };
     this.#attachments = new ImportedAttachments(source, this.remarks);
-    for (const remark of source.leftOut) this.remarks.add(remark);
+    for (const remark of source.remarks) this.remarks.add(remark);
   }
 
   /** Returns the newest note first. */
@@ -203,25 +209,21 @@ export class FolderNotes {
   async #convert(file: string, parsed: MarkdownFile, destination: AttachmentDestination): Promise<string> {
     const { text } = parsed;
     const note = await runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
-    let converted = '';
-    let end = 0;
+    const converted = new ConvertedText(text);
     for (const [index, reference] of referencesIn(text, note ?? undefined).entries()) {
       const target = this.#targetOf(file, reference, parsed.linksByTitle === true);
       const written = text.slice(reference.from, reference.to);
       // A property may be any text that ends like the name of an image.
       if (target === null && reference.syntax !== 'property')
         this.remarks.add({ kind: 'missing-target', file, detail: reference.path });
-      converted +=
-        text.slice(end, reference.from) +
-        (target === null ? written : await this.#link(reference, written, target, destination));
-      end = reference.to;
+      if (target !== null) converted.replace(reference, await this.#link(reference, written, target, destination));
       if (index % 100 === 99) await nextTurn(); // thousands of links must not delay a heartbeat
     }
     await nextTurn();
-    return converted + text.slice(end);
+    return converted.toString();
   }
 
-  #targetOf(from: string, { path, address }: FileReference, linksByTitle: boolean): LinkTarget | null {
+  #targetOf(from: string, { path, address, syntax }: FileReference, linksByTitle: boolean): LinkTarget | null {
     const named = (name: string): LinkTarget | undefined =>
       this.#byTitle.get(titleKey(name)) ?? this.#byAlias.get(titleKey(name));
     const find = (name: string): string | null => this.#context.source.resolve(from, name);
@@ -230,7 +232,9 @@ export class FolderNotes {
     const page = named(path);
     if (linksByTitle && page !== undefined) return page;
     // An export of Raftpad replaces the characters of a title that a file name cannot have.
-    const file = find(path) ?? find(`${path}.md`) ?? find(`${safeFileName(path)}.md`);
+    const exact = find(path) ?? find(`${path}.md`) ?? find(`${safeFileName(path)}.md`);
+    const file =
+      exact ?? (page === undefined && syntax !== 'wiki' ? (pathsOnTheWeb(path).map(find).find(Boolean) ?? null) : null);
     if (file !== null) return { file: this.#noteFileOf(file) };
     // Bear writes `[[Title/Heading]]`.
     const slash = linksByTitle && this.#context.graph === null ? path.lastIndexOf('/') : -1;

@@ -6,6 +6,8 @@ import {
   fileMarkdown,
   isImageName,
 } from '../../../api/attachments/attachments.ts';
+import { ParsedNote, type SourceRange } from '../../../notes/markdown/parsed-note.ts';
+import { ShownText } from '../../../notes/markdown/shown-text.ts';
 import { titleInLink, titleKey } from '../../../notes/text/tags-and-links.ts';
 import type { FileReference } from '../shared/references.ts';
 
@@ -19,11 +21,13 @@ export interface LinkedNote {
 export function linkToNote(reference: FileReference, written: string, note: LinkedNote): string {
   const { syntax, address, place, isEmbedded } = reference;
   const { title } = note;
-  if (syntax === 'definition' || (syntax === 'wiki' && titleKey(address) === titleKey(title))) return written;
+  // A definition cannot lead to a note, so each link that uses one names the note itself.
+  if (syntax === 'definition') return reference.isUsed === true ? '' : written;
+  if (syntax === 'wiki' && titleKey(address) === titleKey(title)) return written;
   if (syntax === 'wiki' && note.label === undefined && note.heading === undefined)
     return written.replace(`[[${address}`, () => `[[${titleInLink(title)}`);
   const heading = reference.heading ?? note.heading;
-  const label = reference.label === '' ? (note.label ?? '') : reference.label;
+  const label = (syntax === 'wiki' ? reference.label : wordsOf(reference)) || (note.label ?? '');
   const section = heading === undefined ? '' : `#${titleInLink(heading)}`;
   const shown = label === '' || label === title ? '' : `${place === 'table' ? '\\|' : '|'}${titleInLink(label)}`;
   return `${syntax === 'wiki' && isEmbedded ? '!' : ''}[[${titleInLink(title)}${section}${shown}]]`;
@@ -32,6 +36,10 @@ export function linkToNote(reference: FileReference, written: string, note: Link
 export function linkToAttachment(reference: FileReference, written: string, name: string): string {
   const { syntax, address, path, place } = reference;
   if (place === 'front matter') return attachmentAddress(name);
+  // The definition gets the new address.
+  if (syntax === 'reference' && reference.content === undefined) return written;
+  if (reference.content !== undefined || (syntax === 'html' && !reference.isEmbedded))
+    return fileMarkdown(name, wordsOf(reference) || posix.basename(path));
   // In Obsidian, the label of an image may end with its size.
   const [ending = '', size] = /(?:^|\\?\|) *(\d{1,4}(?:x\d{1,4})?)$/.exec(reference.label) ?? [];
   const label = reference.label.slice(0, reference.label.length - ending.length);
@@ -44,6 +52,53 @@ export function linkToAttachment(reference: FileReference, written: string, name
     const image = attachmentMarkdown(name, label || posix.parse(path).name);
     return size === undefined ? image : image.replace('](', `${place === 'table' ? '\\|' : '|'}${size}](`);
   }
-  const start = written.indexOf(address, written.indexOf(syntax === 'inline' ? '](' : ']:'));
+  const start = written.indexOf(
+    address,
+    syntax === 'inline' ? written.indexOf('](', reference.label.length) : written.indexOf(']:'),
+  );
   return written.slice(0, start) + attachmentAddress(name) + written.slice(start + address.length);
+}
+
+/** Returns the label as plain text in one line, because a `[[link]]` can have nothing else. Empty: the label stays beside the link. */
+function wordsOf({ label, content }: FileReference): string {
+  if (content !== undefined) return '';
+  const line = label.replace(/\n[\s>]*/g, ' ');
+  if (!/[\\*_~=`<[&$]/.test(line)) return line;
+  // The letter keeps the line from beginning a list or a heading.
+  return new ShownText(ParsedNote.of(`a ${line}`), undefined, ['HTMLTag']).text
+    .slice('a '.length)
+    .replace(/<\/\w+>/g, '');
+}
+
+interface Replacement extends SourceRange {
+  readonly text: string;
+}
+
+/** The text of a file with the new form of its references. */
+export class ConvertedText {
+  readonly #text: string;
+  readonly #replacements: Replacement[] = [];
+
+  constructor(text: string) {
+    this.#text = text;
+  }
+
+  /** Neither a `[[link]]` nor a chip can contain a picture. So the picture stays, and the link follows it. */
+  replace({ from, to, content, syntax }: FileReference, link: string): void {
+    if (link === this.#text.slice(from, to)) return;
+    const wasLine = link === '' && syntax === 'definition' && /^\n?$/.test(this.#text.charAt(from - 1));
+    if (content === undefined) this.#replacements.push({ from, to: wasLine ? to + 1 : to, text: link });
+    else this.#replacements.push({ from, to: content.from, text: '' }, { from: content.to, to, text: ` ${link}` });
+  }
+
+  toString(): string {
+    let [result, end] = ['', 0];
+    for (const { from, to, text } of this.#replacements.sort((a, b) => a.from - b.from)) {
+      // Marks that cross each other, as in `<a href="a.md">[b</a>](b.md)`, give only the first link.
+      if (from < end) continue;
+      result += this.#text.slice(end, from) + text;
+      end = to;
+    }
+    return result + this.#text.slice(end);
+  }
 }

@@ -25,6 +25,8 @@ export interface FileContext {
   readonly pageOf: (folder: string, title: string) => string | undefined;
 }
 
+type ReasonToLeaveOut = 'hidden' | 'unreadable' | 'too-long';
+
 /** Notepad adds `.txt` to `Plan.md`. */
 const markdownEnding = /\.(?:(?:md|markdown)\.txt|md|markdown|txt)\s*$/i;
 /** Joplin cuts file names at this length. */
@@ -39,7 +41,7 @@ export async function parseMarkdownFile(
   file: string,
   bytes: Buffer,
   context: FileContext,
-): Promise<MarkdownFile | 'not-text' | 'hidden' | 'unreadable'> {
+): Promise<MarkdownFile | 'not-text' | ReasonToLeaveOut> {
   // DOS ends a file with Ctrl+Z.
   const decoded = detectText(bytes.at(-1) === 0x1a && !bytes.includes(0) ? bytes.subarray(0, -1) : bytes);
   if (decoded === null) return 'not-text';
@@ -56,11 +58,11 @@ export async function parseMarkdownFile(
   return { ...page, remarks, isConverted: !bytes.equals(Buffer.from(page.text)) };
 }
 
-async function pageOf(file: string, text: string, context: FileContext): Promise<AppPage | 'hidden' | 'unreadable'> {
+async function pageOf(file: string, text: string, context: FileContext): Promise<AppPage | ReasonToLeaveOut> {
   const { source, graph } = context;
   const { dir, base, name: stem } = posix.parse(file);
   const name = (markdownEnding.test(base) ? base.replace(markdownEnding, '') : stem).normalize('NFC').trim();
-  if (isNotionTable(file)) return notionTable(file, text, context.pageOf) ?? 'unreadable';
+  if (isNotionTable(file)) return notionTable(file, text, context.pageOf);
   if (isNotionName(name)) return notionPage(file, name, text);
   if (isBundleText(file, source)) return (await bearPage(file, text, source)) ?? 'hidden';
   if (isLogseqBackup(file)) return 'hidden';

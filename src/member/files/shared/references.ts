@@ -1,5 +1,6 @@
 /** Finds the places where a Markdown file refers to other files. */
 import type { SyntaxNode } from '@lezer/common';
+import { decodeHTMLAttribute } from 'entities/decode';
 import { isScalar } from 'yaml';
 import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
 import { isInTable } from '../../../notes/markdown/hidden-marks.ts';
@@ -10,13 +11,14 @@ export interface FileReference extends SourceRange {
   /**
    * - `wiki`: `[[target#heading|label]]`
    * - `inline`: `[label](target#heading)`
-   * - `html`: `<img src="target">`, which Joplin writes for a resized image
+   * - `html`: `<img src="target">`, which Joplin writes for a resized image, `<a href="target">label</a>`, or a player
+   * - `reference`: `[label][name]`, with the target of its definition
    * - `definition`: `[label]: target`
    * - `block`: `((uuid))`, a block of Logseq
    * - `property`: `cover: target.png` in front matter
    */
-  readonly syntax: 'wiki' | 'inline' | 'html' | 'definition' | 'block' | 'property';
-  /** True for `![…]` and `<img>`. */
+  readonly syntax: 'wiki' | 'inline' | 'html' | 'reference' | 'definition' | 'block' | 'property';
+  /** True for `![…]`, `<img>` and players. */
   readonly isEmbedded: boolean;
   readonly place: 'text' | 'table' | 'front matter';
   /** The target as written. */
@@ -26,31 +28,46 @@ export interface FileReference extends SourceRange {
   readonly heading: string | null;
   /** Includes the size of an image, as in `plan|300`. */
   readonly label: string;
+  /** The range of the label, if it contains a picture or another reference: `[![Cover](cover.png)](Offer.pdf)`. */
+  readonly content?: SourceRange;
+  /** True for a definition that a link uses. */
+  readonly isUsed?: boolean;
 }
 
 export const imageEnding = /\.(?:png|jpe?g|gif|webp|svg|bmp|tiff?|heic|avif)$/i;
 
-/** Returns the references in the order of the text, without overlaps. Skips code, web addresses and links within the file. */
+/**
+ * Returns the references in the order of the text. One lies within another only in the `content` of the outer one. Skips code, web
+ * addresses and links within the file.
+ */
 export function referencesIn(text: string, note = ParsedNote.of(text)): FileReference[] {
   const found = [...propertyReferences(text), ...blockReferences(text, note)];
+  const usedDefinitions = new Set<number | undefined>();
   note.tree.iterate({
     enter({ node }) {
       const target = targetOf(node, note);
       if (target === null || target.path === '') return true;
-      const isEmbedded = /^[!<]/.test(text.charAt(node.from));
+      if (target.syntax === 'reference') usedDefinitions.add(note.definitionOf(node)?.from);
+      const isEmbedded = /^(?:!|<(?!a\s))/i.test(text.slice(node.from, node.from + 3));
       const place = node.parent?.name === 'FrontMatter' ? 'front matter' : isInTable(node) ? 'table' : 'text';
       found.push({ from: node.from, to: node.to, isEmbedded, place, ...target });
       return true;
     },
   });
-  // A link around an image stays as it is, so that the image can be converted.
-  return found.sort((a, b) => a.from - b.from).filter(({ to }, index) => to <= (found[index + 1]?.from ?? to));
+  found.sort((a, b) => a.from - b.from);
+  return found.flatMap(({ content, ...reference }, index): FileReference | [] => {
+    const next = found[index + 1];
+    if (reference.syntax === 'definition') return { ...reference, isUsed: usedDefinitions.has(reference.from) };
+    if (next === undefined || reference.to <= next.from) return reference;
+    const isAround = content !== undefined && content.from <= next.from && next.to <= content.to;
+    return isAround ? { ...reference, content } : [];
+  });
 }
 
+/** `content` is the range of any label here. */
 type ReferenceTarget = Omit<FileReference, 'from' | 'to' | 'isEmbedded' | 'place'> & { readonly to?: number };
 
 function targetOf(node: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
-  const label = (): string => note.slice(linkTextOf(node).from, node.getChildren('LinkMark')[1]?.from ?? node.from);
   switch (node.name) {
     case 'NoteLink': {
       const { title = '', heading = null, label: shown = null } = note.noteLinkOf(node) ?? {};
@@ -64,25 +81,56 @@ function targetOf(node: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
       const [written, meant] = [note.textOf(url), note.destinationOf(node)?.address];
       return node.name === 'LinkReference'
         ? fileAt('definition', written, '', meant)
-        : fileAt('inline', written, label(), meant);
+        : withLabel(fileAt('inline', written, '', meant), node, note);
     }
     case 'Reference':
-    case 'ImageReference': {
-      // Some apps leave spaces in an address. Such a link works after the import.
-      const [rest, address] =
-        /^\(((?:[^()"\n]|\([^()\n]*\))+(?:\.\w+|\]\]))\)/.exec(note.slice(node.to, node.to + 2_000)) ?? [];
-      const target = address === undefined ? null : fileAt('inline', address.trim(), label());
-      return target === null ? null : { ...target, to: node.to + (rest?.length ?? 0) };
-    }
-    case 'HTMLTag': {
-      const tag = note.textOf(node);
-      const attribute = (name: string): string => new RegExp(`\\s${name}=(["'])(.*?)\\1`).exec(tag)?.[2] ?? '';
-      const size = /^\d{1,4}$/.test(attribute('width')) ? `|${attribute('width')}` : '';
-      return /^<img\s/i.test(tag) ? fileAt('html', attribute('src').trim(), attribute('alt') + size) : null;
-    }
+    case 'ImageReference':
+      return withLabel(targetWithSpaces(node, note) ?? definedTarget(node, note), node, note);
+    case 'HTMLTag':
+      return targetOfTag(node, note);
     default:
       return null;
   }
+}
+
+function withLabel(target: ReferenceTarget | null, link: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
+  if (target === null) return null;
+  const content = linkTextOf(link);
+  return { ...target, content, label: note.slice(content.from, link.getChildren('LinkMark')[1]?.from ?? link.from) };
+}
+
+/** Some apps leave spaces in an address. Such a link works after the import. */
+function targetWithSpaces({ to }: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
+  const [rest = '', address] = /^\(((?:[^()"\n]|\([^()\n]*\))+(?:\.\w+|\]\]))\)/.exec(note.slice(to, to + 2_000)) ?? [];
+  const target = address === undefined ? null : fileAt('inline', address.trim(), '');
+  return target === null ? null : { ...target, to: to + rest.length };
+}
+
+function definedTarget(link: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
+  const definition = note.definitionOf(link);
+  return definition === null ? null : fileAt('reference', definition.address, '');
+}
+
+function targetOfTag(node: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
+  const tag = note.textOf(node);
+  const name = /^<(\w+)/.exec(tag)?.[1]?.toLowerCase() ?? '';
+  const attribute = (key: string): string => {
+    const [, double, single, bare] =
+      new RegExp(String.raw`\s${key}\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))`, 'i').exec(tag) ?? [];
+    return decodeHTMLAttribute(double ?? single ?? bare ?? '').trim();
+  };
+  if (name === 'img') {
+    const size = /^\d{1,4}$/.test(attribute('width')) ? `|${attribute('width')}` : '';
+    return fileAt('html', attribute('src'), attribute('alt') + size);
+  }
+  if (!/^(?:a|video|audio|source|embed|iframe|object)$/.test(name)) return null;
+  const behind = note.slice(node.to, Math.min(node.parent?.to ?? node.to, node.to + 2_000));
+  const [rest = '', label = ''] = new RegExp(`^((?:(?!<${name}\\s)[^])*?)</${name}>`, 'i').exec(behind) ?? [];
+  if (name === 'a' && rest === '') return null;
+  const target = fileAt('html', attribute('href') || attribute('src') || attribute('data'), name === 'a' ? label : '');
+  // The text in a player is for browsers that cannot play the file. It stays, with the end tag.
+  if (target === null || (name !== 'a' && label.trim() !== '')) return target;
+  return { ...target, to: node.to + rest.length, content: { from: node.to, to: node.to + label.length } };
 }
 
 function fileAt(

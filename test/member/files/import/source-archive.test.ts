@@ -21,6 +21,18 @@ function zipOf(files: FolderContents): Promise<Buffer> {
 /** Returns the record of a file in the directory at the end of an archive. Its name begins at byte 46. */
 const recordOf = (zip: Buffer, name: string): Buffer => zip.subarray(zip.lastIndexOf(name) - 46);
 
+/** Returns an archive whose names are these bytes, without the flag for Unicode. */
+async function zipWithRawNames(names: readonly Buffer[], text: string): Promise<Buffer> {
+  const placeholders = names.map((name, index) => 'xyz'.charAt(index).repeat(name.length));
+  const zip = await zipOf(Object.fromEntries(placeholders.map((name) => [`${name}.md`, text])));
+  for (const [index, name] of names.entries()) {
+    const record = recordOf(zip, `${placeholders[index]}.md`);
+    record.writeUInt16LE(0, 8);
+    name.copy(record, 46);
+  }
+  return zip;
+}
+
 async function convert(zip: Buffer) {
   const folder = await mkdtemp(join(tmpdir(), 'raftpad-archive-'));
   onTestFinished(() => rm(folder, { recursive: true }));
@@ -43,16 +55,51 @@ describe('A ZIP file', () => {
     expect((await convert(await zipOf(parts))).notes).toEqual({ A: '[[B|b]]', B: 'b' });
   });
 
+  it('may have names in UTF-8 without saying so', async () => {
+    const zip = await zipWithRawNames([Buffer.from('会议记录'), Buffer.from('Cafe\u0301')], 'text');
+    expect(await convert(zip)).toMatchObject({ notes: { 会议记录: 'text', Café: 'text' }, remarks: [] });
+  });
+
   it.each([
-    ['UTF-8', Buffer.from('会议记录')],
-    ['GBK', Buffer.from('bbe1d2e9bcc7c2bc', 'hex')],
-  ])('may have names in %s without saying so', async (_encoding, name) => {
-    const placeholder = 'x'.repeat(name.length);
-    const zip = await zipOf({ [`${placeholder}.md`]: 'text' });
-    const record = recordOf(zip, placeholder);
-    record.writeUInt16LE(0, 8);
-    name.copy(record, 46);
-    expect((await convert(zip)).notes).toEqual({ 会议记录: 'text' });
+    ['gb18030', '会议记录, 行程', 'bbe1d2e9bcc7c2bc d0d0b3cc'],
+    ['gb18030', '周报', 'd6dcb1a8'],
+    ['big5', '會議記錄, 預算', 'b77cc4b3b04fbffd b977bae2'],
+    ['shift_jis', '会議メモ, 予定表', '89ef8b6383818382 975c92e8955c'],
+    ['euc-kr', '회의록, 일정', 'c8b8c0c7b7cf c0cfc1a4'],
+    ['ibm866', 'Протокол собрания, Маршрут', '8fe0aee2aeaaaeab20e1aea1e0a0ada8ef 8ca0e0e8e0e3e2'],
+    ['ibm866', 'План', '8faba0ad'],
+    ['windows-1251', 'Список покупок', 'd1efe8f1eeea20efeeeaf3efeeea'],
+    ['cp852', 'Środa, Łódź', '97726f6461 9da264ab'],
+    ['cp852', 'Příliš, Schůzka', '50fda16c69e7 536368857a6b61'],
+    ['cp850', 'Reunião, Ações', '5265756e69c66f 4187e46573'],
+    ['cp850', 'Größe, Übung', '477294e165 9a62756e67'],
+    ['cp850', 'Été', '907482'],
+    ['cp850', 'Møde', '4d9b6465'],
+    ['windows-1252', 'Réunion, Dépenses', '52e9756e696f6e 44e970656e736573'],
+    ['cp857', 'Toplantı, Alışveriş', '546f706c616e748d 416c8d9f766572699f'],
+    ['cp737', 'Σημειώσεις', '919ea39ca0e9a99ca0aa'],
+    ['cp862', 'רשימה', '9899898e84'],
+    ['cp720', 'اجتماع', '9fa4a2ea9fe3'],
+    ['windows-874', 'การประชุม', 'a1d2c3bbc3d0aad8c1'],
+  ])('may have names in %s, and says that it guessed: %s', async (encoding, titles, hex) => {
+    const names = hex.split(' ').map((name) => Buffer.from(name, 'hex'));
+    const { notes, remarks } = await convert(await zipWithRawNames(names, 'text'));
+    expect(Object.keys(notes).sort()).toEqual(titles.split(', ').sort());
+    expect(remarks).toEqual(
+      titles
+        .split(', ')
+        .map((title) => `name-encoding ${title}.md ${encoding}`)
+        .sort(),
+    );
+  });
+
+  it.each([
+    ['일정', 'c0cfc1a4'],
+    ['图片', 'cdbcc6ac'],
+    ['預算', 'b977bae2'],
+  ])('has the name %s, which its links use, if the bytes have several readings', async (title, hex) => {
+    const { notes } = await convert(await zipWithRawNames([Buffer.from(hex, 'hex')], `[a](${encodeURI(title)}.md)`));
+    expect(notes).toEqual({ [title]: `[[${title}|a]]` });
   });
 
   it('gives its good files, and names the cause for each other file', async () => {

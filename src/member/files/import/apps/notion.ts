@@ -1,8 +1,10 @@
 /** Notion ends each name with an ID. A database is a CSV file, and a folder beside it has a page for each row. */
 import { posix } from 'node:path';
-import { parse } from 'csv-parse/sync';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { inTablesThatFit } from '../../../../notes/markdown/grammar/tables.ts';
 import { tagNameOf } from '../folder-tags.ts';
 import { firstHeading, type AppPage } from './app-page.ts';
+import { csvRows } from './csv-rows.ts';
 
 const notionId = / [0-9a-f]{32}(?:_all)?$/i;
 
@@ -50,42 +52,32 @@ export function notionPage(file: string, name: string, text: string): AppPage {
 }
 
 /**
- * Converts a database into a note with a table. Returns null if the CSV is broken.
+ * Converts a database into a note with a table. Returns the kind of a remark if the file is left out.
  *
  * @param pageOf returns the file of the page with this title in this folder, or undefined
  */
-export function notionTable(
+export async function notionTable(
   file: string,
   csv: string,
   pageOf: (folder: string, title: string) => string | undefined,
-): AppPage | null {
-  const rows = rowsOf(csv);
-  if (rows === null) return null;
+): Promise<AppPage | 'too-long' | 'unreadable'> {
+  const rows = await csvRows(csv);
+  if (typeof rows === 'string') return rows;
   const { dir, name } = posix.parse(file);
   const [title, folder] = [name.replace(notionId, ''), withoutNotionIds(dir)];
-  const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
-  if (width * rows.length > 1_000_000) return null;
-  const line = (cells: readonly string[]): string =>
-    `| ${Array.from({ length: width }, (_, column) => cells[column] ?? '').join(' | ')} |\n`;
-  const lines = rows.map(([first = '', ...others], index) => {
-    const page = index === 0 ? undefined : pageOf(posix.join(folder, title), first.trim());
+  const [head, ...body] = rows;
+  if (head === undefined) return { title, text: '', folder };
+  const lineOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |\n`;
+  const lines: string[] = [];
+  for (const [first = '', ...others] of body) {
+    const page = pageOf(posix.join(folder, title), first.trim());
     const link = page === undefined ? cellOf(first) : `[](/${encodeURIComponent(page).replace(/[()]/g, '\\$&')})`;
-    return line([link, ...others.map(cellOf)]) + (index === 0 ? line(Array<string>(width).fill('---')) : '');
-  });
-  return { title, text: lines.join(''), folder };
-}
-
-/** A spreadsheet may have saved the file again, with another delimiter. */
-function rowsOf(csv: string): string[][] | null {
-  const [hint = '', declared] = /^sep=(.)\n/i.exec(csv) ?? [];
-  const header = /^.+/m.exec(csv.slice(0, 100_000).replace(/"[^"]*"/g, 'x'))?.[0] ?? '';
-  const [commonest = ','] = [',', ';', '\t'].sort((a, b) => header.split(b).length - header.split(a).length);
-  try {
-    const options = { delimiter: declared ?? commonest, relax_quotes: true, relax_column_count: true };
-    return parse(csv.slice(hint.length), options).filter((row) => row.some((cell) => cell.trim() !== ''));
-  } catch {
-    return null;
+    lines.push(lineOf([link, ...others.map(cellOf)]));
+    if (lines.length % 200 === 0) await nextTurn(); // a long table must not delay a heartbeat
   }
+  const top = lineOf(head.map(cellOf)) + lineOf(head.map(() => '---'));
+  const tables = inTablesThatFit(lines, head.length).map((part) => top + part.join(''));
+  return { title, text: tables.join('\n'), folder };
 }
 
 /** A cell is plain text, except for web addresses and for relations, which are `Title (path.md)`. */

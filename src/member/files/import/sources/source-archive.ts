@@ -8,18 +8,17 @@ import { pipeline } from 'node:stream/promises';
 import crc32 from 'crc-32';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
 import type { ImportRemark, ImportRemarkKind } from '../../../../api/contract.ts';
-import { detectText } from '../../../../api/files/text-encoding.ts';
 import { errorCode } from '../../../../storage/errors.ts';
 import { ApiError, messageOf } from '../../../errors.ts';
+import { nameReader, type EntryName } from './archive-names.ts';
 import { maxEntries, SourceFiles, type SourceFile } from './source-files.ts';
 
 /** Sizes after unpacking. yauzl stops an entry that is larger than it claims. */
 const archiveLimits = { bytes: 4 * 2 ** 30, textBytes: 2 ** 29, pathLength: 1_024, parts: 100 } as const;
 
-interface NamedEntry {
+interface NamedEntry extends EntryName {
   readonly zip: ZipFile;
   readonly entry: Entry;
-  readonly name: string;
 }
 
 /** @throws ApiError `file-unreadable` or `too-many-files`, and errors of the system */
@@ -44,16 +43,20 @@ class Archive {
 
   async list(path: string): Promise<SourceFiles> {
     const entries = await this.#unwrapped(await this.#entriesOf(path));
-    const leftOut: ImportRemark[] = [];
+    const remarks: ImportRemark[] = [];
     const accepted = new Map<string, NamedEntry>();
     for (const named of entries) {
       const kind = accepted.has(named.name) ? 'unsafe-path' : objectionTo(named);
       if (kind === null) accepted.set(named.name, named);
-      else leftOut.push({ kind, file: hiddenPart(named.name) ?? named.name.slice(0, archiveLimits.pathLength) });
+      else remarks.push({ kind, file: hiddenPart(named.name) ?? named.name.slice(0, archiveLimits.pathLength) });
     }
     const start = wrapperOf([...accepted.keys()]).length;
     const files = new Map(Array.from(accepted, ([name, named]) => [name.slice(start), fileOf(named)]));
-    return new SourceFiles(files, leftOut, () => this.close());
+    for (const { name, guessedEncoding: detail } of accepted.values()) {
+      const file = name.slice(start);
+      if (detail !== null && /\P{ASCII}/u.test(file)) remarks.push({ kind: 'name-encoding', file, detail });
+    }
+    return new SourceFiles(files, remarks, () => this.close());
   }
 
   async close(): Promise<void> {
@@ -87,9 +90,9 @@ class Archive {
     if (totals.entries > maxEntries) throw tooLargeError();
     const entries: Entry[] = [];
     for await (const entry of zip.eachEntry()) entries.push(entry);
-    const nameOf = nameDecoder(entries);
+    const nameOf = await nameReader(entries, (entry, maxBytes) => fileOf({ zip, entry }).read(maxBytes));
     const files = entries
-      .map((entry) => ({ zip, entry, name: nameOf(entry) }))
+      .map((entry) => ({ zip, entry, ...nameOf(entry) }))
       .filter(({ name }) => !/(^|\/)$/.test(name));
     for (const { entry, name } of files) {
       totals.bytes += entry.uncompressedSize;
@@ -98,24 +101,6 @@ class Archive {
     if (totals.bytes > archiveLimits.bytes || totals.textBytes > archiveLimits.textBytes) throw tooLargeError();
     return files;
   }
-}
-
-/** macOS writes UTF-8 without saying so, and Windows writes the code page of its language. */
-function nameDecoder(entries: readonly Entry[]): (entry: Entry) => string {
-  const declaresUnicode = ({ generalPurposeBitFlag, extraFields }: Entry): boolean =>
-    (generalPurposeBitFlag & 0x800) !== 0 || extraFields.some(({ id }) => id === 0x7075);
-  const names = entries.flatMap((entry) => (declaresUnicode(entry) ? [] : [entry.fileNameRaw, Buffer.from(' ')]));
-  const { encoding = '' } = detectText(Buffer.concat(names)) ?? {};
-  const decoder = ['utf-8', 'gb18030', 'shift_jis', 'big5', 'euc-kr'].includes(encoding)
-    ? new TextDecoder(encoding)
-    : null;
-  return (entry) => {
-    const name =
-      decoder === null || declaresUnicode(entry)
-        ? yauzl.getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, false)
-        : decoder.decode(entry.fileNameRaw).replaceAll('\\', '/');
-    return name.replace(/^(?:\.\/)+/, '').replace(/\/{2,}/g, '/');
-  };
 }
 
 function objectionTo({ entry, name }: NamedEntry): ImportRemarkKind | null {
@@ -140,7 +125,7 @@ function wrapperOf(names: readonly string[]): string {
   return !isMeaningful && names.every((name) => name.startsWith(wrapper)) ? wrapper : '';
 }
 
-function fileOf({ zip, entry }: NamedEntry): SourceFile {
+function fileOf({ zip, entry }: Pick<NamedEntry, 'zip' | 'entry'>): SourceFile {
   return {
     async read(maxBytes) {
       if (entry.uncompressedSize > maxBytes) return null;

@@ -18,7 +18,8 @@ export const maxEntries = 100_000;
  */
 export class SourceFiles {
   readonly files: ReadonlyMap<string, SourceFile>;
-  readonly leftOut: readonly ImportRemark[];
+  /** Names the files that were left out, and the names that were guessed. */
+  readonly remarks: readonly ImportRemark[];
   readonly close: () => Promise<void>;
   readonly #byPath = new Map<string, string>();
   /** Files near the root come first. */
@@ -26,14 +27,14 @@ export class SourceFiles {
 
   constructor(
     files: ReadonlyMap<string, SourceFile>,
-    leftOut: readonly ImportRemark[],
+    remarks: readonly ImportRemark[],
     close = () => Promise.resolve(),
   ) {
     const depths = [...files].map((entry) => ({ entry, depth: entry[0].split('/').length }));
     // A repeated import must give the same titles and links, whatever the order on the disk is.
     depths.sort((a, b) => a.depth - b.depth || (a.entry[0] < b.entry[0] ? -1 : 1));
     this.files = new Map(depths.map(({ entry }) => entry));
-    this.leftOut = leftOut;
+    this.remarks = remarks;
     this.close = close;
     for (const file of this.files.keys()) {
       const key = keyOf(file);

@@ -1,0 +1,49 @@
+/** Reads the names of the entries in a ZIP file. */
+import { isAscii } from 'node:buffer';
+import yauzl, { type Entry } from 'yauzl';
+import { detectText } from '../../../../api/files/text-encoding.ts';
+import { decodedAddress } from '../../../../notes/markdown/places.ts';
+import { decoderFor } from './code-pages.ts';
+import { guessNameEncoding } from './name-encoding.ts';
+
+export interface EntryName {
+  readonly name: string;
+  /** Null: the name is ASCII or UTF-8. */
+  readonly guessedEncoding: string | null;
+}
+
+/** Returns null for an entry with more bytes. Throws if the entry is unreadable. */
+type EntryReader = (entry: Entry, maxBytes: number) => Promise<Buffer | null>;
+
+const sample = { notes: 20, bytesOfNote: 100_000 } as const;
+
+export async function nameReader(entries: readonly Entry[], read: EntryReader): Promise<(entry: Entry) => EntryName> {
+  const unclear = entries.filter(hasUnclearName).map(({ fileNameRaw }) => fileNameRaw);
+  const encoding = unclear.length === 0 ? 'utf-8' : guessNameEncoding(unclear, await someText(entries, read));
+  const decode = decoderFor(encoding);
+  return (entry) => {
+    const isUnclear = hasUnclearName(entry);
+    const path = isUnclear
+      ? decode(entry.fileNameRaw).replaceAll('\\', '/')
+      : yauzl.getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, false);
+    const name = path.replace(/^(?:\.\/)+/, '').replace(/\/{2,}/g, '/');
+    return { name, guessedEncoding: isUnclear && encoding !== 'utf-8' ? encoding : null };
+  };
+}
+
+function hasUnclearName({ generalPurposeBitFlag, extraFields, fileNameRaw }: Entry): boolean {
+  const declaresUnicode = (generalPurposeBitFlag & 0x800) !== 0 || extraFields.some(({ id }) => id === 0x7075);
+  return !declaresUnicode && !isAscii(fileNameRaw);
+}
+
+/** Returns the text of the first notes, with readable addresses. Text whose encoding is itself a guess would prove nothing. */
+async function someText(entries: readonly Entry[], read: EntryReader): Promise<string> {
+  const notes = entries.filter(({ fileNameRaw }) => /\.(?:md|markdown|txt)$/i.test(fileNameRaw.toString('latin1')));
+  let text = '';
+  for (const entry of notes.slice(0, sample.notes)) {
+    const bytes = await read(entry, sample.bytesOfNote).catch(() => null); // the import reports the file
+    const decoded = bytes === null ? null : detectText(bytes);
+    if (decoded?.encoding.startsWith('utf-') === true) text += decoded.text;
+  }
+  return text.replace(/(?:%[89a-f][\da-f])+/gi, decodedAddress);
+}
