@@ -96,7 +96,10 @@ module.exports = {
       comment: 'The main process contains no Raft logic. It uses only the API, and replaces files as the storage does.',
       severity: 'error',
       from: { path: '^electron/' },
-      to: { path: '^(src|renderer|build|test)/', pathNot: '^src/(api/|storage/files/(rename|temporary-names)\\.ts$)' },
+      to: {
+        path: '^(src|renderer|build|test)/',
+        pathNot: '^src/(api/|storage/files/(origin-mark|rename|temporary-names)\\.ts$)',
+      },
     },
     {
       name: 'renderer-uses-only-the-api',

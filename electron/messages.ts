@@ -35,6 +35,11 @@ const english = {
   backupFiles: 'Raftpad backups',
   recordingFiles: 'Raftpad recordings',
   allFiles: 'All files',
+  isProgram: (fileName: string) => `“${fileName}” is a program`,
+  isProgramAdvice:
+    'Anyone in the group can attach a program. Run it only if you know who attached it, and trust that person.',
+  showProgram: 'Show in Folder',
+  cancel: 'Cancel',
   memberAway: 'The member on this laptop is not running right now. Try again in a moment.',
   memberStopped: (reason: string) =>
     `The member on this laptop stopped (${reason}). What was kept is safe; it is being started again.`,
@@ -97,6 +102,10 @@ const chinese: Messages = {
   backupFiles: 'Raftpad 备份',
   recordingFiles: 'Raftpad 记录',
   allFiles: '所有文件',
+  isProgram: (fileName) => `“${fileName}”是一个程序`,
+  isProgramAdvice: '小组中的任何人都可以附加程序。请只在知道并信任附加它的人时才运行。',
+  showProgram: '在文件夹中显示',
+  cancel: '取消',
   memberAway: '本机的成员进程现在没有运行，请稍后再试。',
   memberStopped: (reason) => `本机的成员进程已停止（${reason}）。已保存的内容不受影响，正在重新启动。`,
   memberFailed: (reason) => `本机的成员进程反复停止（${reason}）。已保存的内容不受影响。请重试，或重新启动 Raftpad。`,

@@ -98,7 +98,8 @@ function shellHandlers(parts: ShellParts): ShellHandlers {
     },
     printPage: (html) => pages.print(html),
     saveAttachment: (file) => (window.current === null ? null : saveAttachment(window.current, file, dataFolder())),
-    showAttachment: (file) => showAttachment(file, dataFolder()),
+    showAttachment: (file) =>
+      window.current === null ? undefined : showAttachment(window.current, file, dataFolder(), messages()),
     showDataFolder: async () => {
       const failure = await shell.openPath(dataFolder());
       if (failure !== '') throw new Error(`${dataFolder()}: ${failure}`);

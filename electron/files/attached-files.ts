@@ -3,9 +3,12 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { lstat, mkdir } from 'node:fs/promises';
 import path from 'node:path';
-import { app, shell, type BrowserWindow } from 'electron';
+import { app, dialog, shell, type BrowserWindow } from 'electron';
 import { attachmentAddress, savedFileName } from '../../src/api/attachments/attachments.ts';
+import { isProgram } from '../../src/api/attachments/file-kinds.ts';
 import type { AttachedFile } from '../../src/api/shell/shell.ts';
+import { markOrigin } from '../../src/storage/files/origin-mark.ts';
+import type { Messages } from '../messages.ts';
 import { askWhereToSave } from './file-dialogs.ts';
 import { replaceFile } from './replace-file.ts';
 
@@ -25,24 +28,47 @@ export async function saveAttachment(
  * Shows a copy in the folder `Raftpad` of the downloads. The original has a hash as its name, and a program that saved it
  * would damage it. An unchanged earlier copy is shown again, and a changed one stays. Throws system errors.
  */
-export async function showAttachment({ name, label }: AttachedFile, dataFolder: string): Promise<void> {
+export async function showAttachment(
+  window: BrowserWindow,
+  { name, label }: AttachedFile,
+  dataFolder: string,
+  messages: Messages,
+): Promise<void> {
+  const fileName = savedFileName(name, label);
+  if (isProgram(fileName) && !(await wantsProgram(window, fileName, messages))) return;
   const folder = path.join(app.getPath('downloads'), 'Raftpad');
   await mkdir(folder, { recursive: true });
-  const { name: stem, ext } = path.parse(savedFileName(name, label));
+  const { name: stem, ext } = path.parse(fileName);
   for (let count = 1; ; count += 1) {
     const file = path.join(folder, `${stem}${count === 1 ? '' : ` (${count})`}${ext}`);
     const present = await lstat(file).catch(() => null);
     if (present === null) await copy(name, dataFolder, file);
-    else if (!present.isFile() || !name.startsWith(await hashOfFile(file))) continue;
+    // An earlier release has left its copies without a mark.
+    else if (present.isFile() && name.startsWith(await hashOfFile(file))) await markOrigin(file);
+    else continue;
     return shell.showItemInFolder(file);
   }
+}
+
+/** In the file manager, a program is one double click away from running. */
+async function wantsProgram(window: BrowserWindow, fileName: string, messages: Messages): Promise<boolean> {
+  const buttons = [messages.cancel, messages.showProgram];
+  const { response } = await dialog.showMessageBox(window, {
+    type: 'warning',
+    message: messages.isProgram(fileName),
+    detail: messages.isProgramAdvice,
+    buttons,
+    defaultId: 0,
+    cancelId: 0,
+  });
+  return buttons[response] === messages.showProgram;
 }
 
 function copy(name: string, dataFolder: string, file: string): Promise<void> {
   async function* content(): AsyncGenerator<Uint8Array> {
     yield* createReadStream(path.join(dataFolder, attachmentAddress(name)));
   }
-  return replaceFile(file, content());
+  return replaceFile(file, content(), { isFromOthers: true });
 }
 
 async function hashOfFile(file: string): Promise<string> {

@@ -39,7 +39,7 @@ export class NotePages {
   /** Replaces the file atomically. Returns the number of attachments that this laptop does not have. Throws system errors. */
   async save({ format, html }: PageExport, file: string): Promise<number> {
     const content = format === 'html' ? this.#withAttachments(html) : await this.#inHiddenWindow(html, toPdf);
-    await replaceFile(file, content);
+    await replaceFile(file, content, { isFromOthers: true });
     const names = namesIn(format === 'html' ? html : html.replace(linkToFile, ''));
     return names.filter((name) => !existsSync(path.join(this.#dataFolder(), attachmentAddress(name)))).length;
   }

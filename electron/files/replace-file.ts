@@ -1,4 +1,5 @@
 import { rm, writeFile } from 'node:fs/promises';
+import { markOrigin } from '../../src/storage/files/origin-mark.ts';
 import { renameFile } from '../../src/storage/files/rename.ts';
 import { temporaryBeside } from '../../src/storage/files/temporary-names.ts';
 
@@ -6,10 +7,12 @@ import { temporaryBeside } from '../../src/storage/files/temporary-names.ts';
 export async function replaceFile(
   file: string,
   content: Uint8Array | AsyncIterable<string | Uint8Array>,
+  { isFromOthers = false } = {},
 ): Promise<void> {
   const temporary = temporaryBeside(file);
   try {
     await writeFile(temporary, content, { flag: 'wx' });
+    if (isFromOthers) await markOrigin(temporary);
     await renameFile(temporary, file);
   } finally {
     await rm(temporary, { force: true });

@@ -7,6 +7,7 @@ import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import { directionControls } from '../../../src/notes/markdown/direction.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { attachmentAtCursor, attachmentHost, attachmentOf, AttachmentWidget, type FileAction } from './attachments.ts';
 import type { Preview } from './preview.ts';
@@ -21,6 +22,8 @@ export function decorateFile(node: SyntaxNode, preview: Preview): boolean {
   const { name, label, from, labelFrom, labelTo, to } = file;
   preview.add(chip, from, to);
   preview.hide(from, labelFrom, Decoration.replace({ widget: new AttachmentWidget({ part: 'icon', name }) }));
+  for (const { index, 0: controls } of preview.note.slice(labelFrom, labelTo).matchAll(directionControls))
+    preview.hide(labelFrom + index, labelFrom + index + controls.length);
   preview.hide(labelTo, to, Decoration.replace({ widget: new AttachmentWidget({ part: 'file', name, label }) }));
   return true;
 }
@@ -55,6 +58,8 @@ export const fileChips: Extension = [
       textIndent: '0',
     },
     '.cm-file > span': { color: 'inherit' },
+    // An entity can be a control of the direction too.
+    '.cm-file [contenteditable=false]': { unicodeBidi: 'isolate' },
     '.cm-file .cm-attachment-icon': { marginInlineEnd: '6px', cursor: 'default' },
     '.cm-attachment-icon, .cm-attachment-file': { display: 'inline-block', verticalAlign: 'middle' },
   }),

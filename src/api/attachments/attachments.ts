@@ -4,6 +4,7 @@
  * digits, a dot, and the type. Only an image that a member has recognised gets the type of an image.
  */
 import { safeFileName } from '../files/file-names.ts';
+import { withoutEffect } from './file-kinds.ts';
 
 export const attachmentLimits = {
   /** The size and the pixels of an image. */
@@ -99,7 +100,7 @@ export function savedFileName(name: string, label: string): string {
   const [, stem = label, ending = ''] = /^(.*)(\.[0-9a-z]{1,12})$/is.exec(label.trim()) ?? [];
   const given = ending.slice(1).toLowerCase();
   const fits = type === unknownType || type === given || (type === 'jpg' && given === 'jpeg');
-  return (safeFileName(fits ? stem : label) || 'Raftpad') + (fits ? ending : `.${type}`);
+  return withoutEffect((safeFileName(fits ? stem : label) || 'Raftpad') + (fits ? ending : `.${type}`));
 }
 
 /** Returns each name that a text refers to, once. Addresses in code and in broken Markdown count too. */

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { attachmentsIn, fileMarkdown, savedFileName, typeOfFile } from '../../../src/api/attachments/attachments.ts';
+import { isProgram, shownTypeOf } from '../../../src/api/attachments/file-kinds.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
@@ -28,8 +29,23 @@ it.each([
   ['pdf', '../../.profile', 'profile.pdf'],
   ['pdf', 'CON.pdf', '_CON.pdf'],
   ['pdf', '', 'Raftpad.pdf'],
+  ['url', 'Offer.pdf', 'Offer.pdf.url.download'],
+  ['ini', 'Desktop.ini', 'Desktop.ini.download'],
+  ['bin', 'Photos.library-ms. ', 'Photos.library-ms.download'],
 ])('a %s with the label %j is saved as %j', (type, label, file) => {
   expect(savedFileName(named(type), label)).toBe(file);
+});
+
+it.each([
+  ['exe', 'Offer\u202efdp.exe', 'EXE', true],
+  ['exe', 'Offer.pdf', 'EXE', true],
+  ['bin', 'Offer.pdf.Cmd. ', 'CMD', true],
+  ['pdf', 'setup.exe', 'PDF', false],
+  ['lnk', 'Offer.pdf', 'LNK', false],
+  ['bin', 'Makefile', '', false],
+])('a %s with the label %j shows the type %j', (type, label, shown, isRun) => {
+  const fileName = savedFileName(named(type), label);
+  expect([shownTypeOf(fileName), isProgram(fileName)]).toEqual([shown, isRun]);
 });
 
 it('the name of a file stays text in its note', () => {

@@ -20,8 +20,9 @@ it.each([
   ['$\\mathbb{R}$', '<span class="mord mathbb">R</span>'],
   [
     `![a\\<b\\>&amp;c](attachments/${'0'.repeat(64)}.svg)`,
-    '.svg" class="file" download="a b &amp;c.svg">a&lt;b&gt;&amp;c</a>',
+    '.svg" class="file" download="a b &amp;c.svg">a&lt;b&gt;&amp;c <small>SVG</small></a>',
   ],
+  [`[Offer\u202efdp.exe](attachments/${'0'.repeat(64)}.exe)`, '>Offerfdp.exe <small>EXE</small></a>'],
   ['![map](example.com/a.png)', '<a href="https://example.com/a.png" rel="noreferrer">map</a>'],
 ])('the page of %j contains %j', (text, html) => {
   expect(htmlOf(text)).toContain(html);

@@ -1,6 +1,8 @@
 import { decodeHTML } from 'entities/decode';
 import katex from 'katex';
 import { attachmentAt, savedFileName } from '../../../../src/api/attachments/attachments.ts';
+import { shownTypeOf } from '../../../../src/api/attachments/file-kinds.ts';
+import { directionControls } from '../../../../src/notes/markdown/direction.ts';
 import { escapeHtml, noteHtml } from '../../../../src/notes/markdown/html.ts';
 import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
 import { findPlace, placesOf, type LinkPlace } from '../../../../src/notes/markdown/places.ts';
@@ -118,13 +120,14 @@ export class NotePage {
   }
 }
 
-/** Makes each link to an attachment save the file. The text of a note is escaped, so every tag here is one of the renderer. */
+/** Makes each link to an attachment save the file, and name its type. The text of a note is escaped, so every tag here is one of the renderer. */
 function withChips(html: string): string {
   return html.replace(
     /(?<=<a href="attachments\/([\w.]+)")[^>]*>(.*?)<\/a>/gs,
     (_link, name: string, label: string) => {
       const file = savedFileName(name, decodeHTML(label.replace(/<[^>]*>/g, '')));
-      return ` class="file" download="${escapeHtml(file)}">${label}</a>`;
+      const [words, type] = [label.replace(directionControls, ''), escapeHtml(shownTypeOf(file))];
+      return ` class="file" download="${escapeHtml(file)}">${words} <small>${type}</small></a>`;
     },
   );
 }

@@ -1,6 +1,7 @@
 <!-- The end of a file chip: the size, the laptops that have the file, and the buttons. -->
 <script lang="ts">
   import { savedFileName } from '../../../../src/api/attachments/attachments.ts';
+  import { isProgram, shownTypeOf } from '../../../../src/api/attachments/file-kinds.ts';
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import type { FileAction } from '../../../editor/preview/attachments.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -15,10 +16,9 @@
   const t = $derived(i18n.messages.chips);
   const line = $derived(app.images.stateOf(name));
   const fileName = $derived(savedFileName(name, label));
-  const endingOf = (file: string): string => /\.(\w+)$/.exec(file)?.[1] ?? '';
-  /** A label can claim any type, so the chip names the real one if they differ. */
-  const type = $derived(endingOf(fileName) === endingOf(label) ? '' : endingOf(fileName).toUpperCase());
-  const facts = $derived([type, line === null ? '' : i18n.bytes(line.bytes)]);
+  /** Anyone can write any label, so the chip always names the type of the saved file. */
+  const type = $derived(shownTypeOf(fileName));
+  const facts = $derived([isProgram(fileName) ? '' : type, line === null ? '' : i18n.bytes(line.bytes)]);
 </script>
 
 {#snippet button(action: FileAction, icon: IconName, key: string)}
@@ -34,6 +34,7 @@
 {/snippet}
 
 <span class="details">
+  {#if isProgram(fileName)}<strong data-testid="file-program">{t.program(type)}</strong>{/if}
   <span class="facts-of-file" data-testid="file-state">
     {facts.map((fact) => (fact === '' ? '' : `${fact} · `)).join('')}{#if line?.here === true}<PictureState
         {app}
@@ -53,6 +54,13 @@
     /* The chip has its height before the buttons appear. */
     min-height: 32px;
     white-space: normal;
+  }
+  strong {
+    margin-inline-start: 8px;
+    color: var(--warn);
+    font-size: 12.5px;
+    font-weight: 650;
+    white-space: nowrap;
   }
   .facts-of-file {
     padding-inline: 8px 6px;

@@ -81,7 +81,8 @@ export class MirrorFiles {
     if (found !== hash) {
       await this.#ledger.record(name, { note, stem, hashes: found === null ? [hash] : [found, hash] });
       const isUnchanged = async (): Promise<boolean> => (await this.#hashOnDisk(name)) === found;
-      if (!(await writeUserFile(join(this.#folder, name), text, isUnchanged))) return void this.#changed.add(name);
+      if (!(await writeUserFile(join(this.#folder, name), text, { mayReplace: isUnchanged })))
+        return void this.#changed.add(name);
     }
     // The earlier content may return with a power cut until the new name is durable.
     if (this.#ledger.files.get(name)?.hashes.length !== 1) await nodeFiles.syncDirectory(this.#folder);

@@ -21,7 +21,7 @@ export async function copyImages(text: string, attachments: AttachmentReader, fo
     }
     // Not recursive, which would create the mount point of an unplugged disk.
     if (!(await exists(dirname(path)))) await mkdir(dirname(path));
-    await writeUserFile(path, content);
+    await writeUserFile(path, content, { isFromOthers: true });
   }
   return missing;
 }

@@ -2,6 +2,7 @@
 import { constants, open, readdir, realpath, rm } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { limits } from '../../../notes/types.ts';
+import { markOrigin } from '../../../storage/files/origin-mark.ts';
 import { renameFile } from '../../../storage/files/rename.ts';
 import { isTemporaryName, temporaryIn } from '../../../storage/files/temporary-names.ts';
 import { ApiError } from '../../errors.ts';
@@ -10,14 +11,18 @@ import { fileError } from '../../shared/file-errors.ts';
 /** UTF-8 needs up to three bytes for each UTF-16 unit. */
 export const maxNoteBytes = 3 * limits.noteLength;
 
-/**
- * Replaces a file atomically. The umask decides who may read it, unlike in the data directory. `mayReplace` is called after the
- * slow part, and its answer is the result.
- */
+interface UserFileOptions {
+  /** Is called after the slow part, and its answer is the result. */
+  readonly mayReplace?: () => Promise<boolean>;
+  /** True for a file that needs the mark of its origin. */
+  readonly isFromOthers?: boolean;
+}
+
+/** Replaces a file atomically. The umask decides who may read it, unlike in the data directory. */
 export async function writeUserFile(
   path: string,
   content: string | Uint8Array,
-  mayReplace = (): Promise<boolean> => Promise.resolve(true),
+  { mayReplace = () => Promise.resolve(true), isFromOthers = false }: UserFileOptions = {},
 ): Promise<boolean> {
   const temporary = temporaryIn(dirname(path));
   try {
@@ -28,6 +33,7 @@ export async function writeUserFile(
     } finally {
       await file.close();
     }
+    if (isFromOthers) await markOrigin(temporary);
     const isAllowed = await mayReplace();
     await (isAllowed ? renameFile(temporary, path) : rm(temporary));
     return isAllowed;

@@ -9,7 +9,9 @@ it('keeps a file that may no longer be replaced when its replacement is ready', 
   const laptops = new Laptops();
   onTestFinished(() => laptops.close());
   const folder = await writeFolder(await laptops.folder(), { 'Camp.md': 'mine' });
-  expect(await writeUserFile(join(folder, 'Camp.md'), 'theirs', () => Promise.resolve(false))).toBe(false);
+  expect(await writeUserFile(join(folder, 'Camp.md'), 'theirs', { mayReplace: () => Promise.resolve(false) })).toBe(
+    false,
+  );
   expect(await markdownIn(folder)).toEqual({ 'Camp.md': 'mine' });
   expect(await readdir(folder)).toEqual(['Camp.md']);
 });

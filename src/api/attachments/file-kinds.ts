@@ -1,0 +1,34 @@
+/** The kinds of files that can harm the person who saves them. Each function takes the name under which a file is saved. */
+
+const endings = (list: string): ReadonlySet<string> => new Set(list.trim().split(/\s+/));
+
+/** A double click runs or installs these on Windows, macOS or Linux. */
+const programs = endings(`
+  exe com scr pif cpl msi msp mst msc msix msixbundle appx appxbundle appinstaller application appref-ms
+  bat cmd ps1 vb vbs vbe js jse ws wsf wsh hta reg inf chm xll jar jnlp py pyw pyz
+  app pkg mpkg dmg command terminal tool scpt applescript workflow mobileconfig
+  sh run appimage deb rpm flatpak flatpakref snap apk
+`);
+
+/** A file manager obeys these as soon as it shows their folder, or disguises them with another name and icon. */
+const shortcuts = endings(`
+  lnk url scf website library-ms search-ms searchconnector-ms settingcontent-ms local desktop directory inetloc fileloc
+`);
+const folderSettings = /^(?:desktop\.ini|autorun\.inf)$/i;
+const harmlessEnding = '.download';
+
+/** Returns the type that a person should see, in capitals. Empty: the name has no ending. */
+export function shownTypeOf(fileName: string): string {
+  return endingOf(fileName.replace(/(?<=\.[\w-]+)\.download$/, '')).toUpperCase();
+}
+
+export function isProgram(fileName: string): boolean {
+  return programs.has(endingOf(fileName));
+}
+
+/** Adds an ending to a name on which a file manager would act by itself: `Offer.url` becomes `Offer.url.download`. */
+export function withoutEffect(fileName: string): string {
+  return shortcuts.has(endingOf(fileName)) || folderSettings.test(fileName) ? fileName + harmlessEnding : fileName;
+}
+
+const endingOf = (fileName: string): string => /\.([\w-]{1,20})$/.exec(fileName)?.[1]?.toLowerCase() ?? '';

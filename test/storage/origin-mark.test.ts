@@ -1,0 +1,77 @@
+/**
+ * Runs the code for Windows and macOS on Linux. The stream of Windows is an ordinary file here, which keeps the temporary name, and
+ * the tool of macOS is replaced. So these tests show which files get which mark and when, but not how a system reacts to it.
+ */
+import { execFile } from 'node:child_process';
+import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { replaceFile } from '../../electron/files/replace-file.ts';
+import { copyImages } from '../../src/member/files/shared/image-copies.ts';
+
+vi.mock('node:child_process', () => ({ execFile: vi.fn() }));
+
+const name = `${'0'.repeat(64)}.exe`;
+const content = Buffer.from('a program');
+let root: string;
+
+beforeEach(async () => {
+  root = await mkdtemp(join(tmpdir(), 'raftpad-origin-'));
+});
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await rm(root, { recursive: true });
+});
+
+const runOn = (system: NodeJS.Platform): void => void vi.spyOn(process, 'platform', 'get').mockReturnValue(system);
+
+/** Returns the words of each call. */
+function replaceTool(error: Error | null): string[][] {
+  const calls: string[][] = [];
+  const tool = (path: string, words: string[], _options: object, done: (error: Error | null) => void): void => {
+    calls.push([path, ...words]);
+    done(error);
+  };
+  vi.mocked(execFile).mockImplementation(tool as unknown as typeof execFile);
+  return calls;
+}
+
+describe.each([
+  ['A saved file', '', () => replaceFile(join(root, name), content, { isFromOthers: true })],
+  [
+    'A file of an export or a mirror',
+    'attachments',
+    () => copyImages(`[a](attachments/${name})`, { read: () => Promise.resolve(content) }, root),
+  ],
+])('%s', (_what, folder, write) => {
+  it('is in the zone of the internet on Windows before it gets its name', { tags: 'posix' }, async () => {
+    runOn('win32');
+    await write();
+    const [stream = ''] = (await readdir(join(root, folder))).filter((each) => each !== name);
+    expect(stream).toMatch(/\.tmp:Zone\.Identifier$/);
+    expect(await readFile(join(root, folder, stream), 'utf8')).toBe('[ZoneTransfer]\r\nZoneId=3\r\n');
+  });
+
+  it('is in quarantine on macOS before it gets its name', async () => {
+    runOn('darwin');
+    const calls = replaceTool(null);
+    await write();
+    expect(calls.map((words) => words.join(' '))).toEqual([
+      expect.stringMatching(/^\/usr\/bin\/xattr -w com\.apple\.quarantine 0081;[\da-f]{8};Raftpad; .+\.tmp$/),
+    ]);
+  });
+
+  it('is written also on a disk that takes no mark', async () => {
+    runOn('darwin');
+    replaceTool(new Error('Operation not supported'));
+    await write();
+    expect(await readFile(join(root, folder, name))).toEqual(content);
+  });
+
+  it('cannot be run on Linux', { tags: 'linux' }, async () => {
+    await write();
+    expect(await readdir(join(root, folder))).toEqual([name]);
+    expect((await stat(join(root, folder, name))).mode & 0o111).toBe(0);
+  });
+});
