@@ -131,7 +131,8 @@ function bitsOfText(text: string, language: Language, seen: ReadonlySet<string>)
 function bitsOfCharacter(character: string, language: Language, seen: ReadonlySet<string>): number {
   if (character < '\x80') return costs.ascii;
   if (/[\p{C}\ufffd]/u.test(character)) return costs.foreign;
-  if (language !== unicode && /[°ªº§«»¿¡№·–—‘’“”…\u3000-\u301f\uff01-\uff20]/.test(character)) return costs.punctuation;
+  if (language !== unicode && /[°ªº§£©®´«»¿¡№·–—‘’“”…\u3000-\u301f\uff01-\uff20]/.test(character))
+    return costs.punctuation;
   const letter = character.toLowerCase();
   const bits = language.bitsOf(letter);
   if (bits === null) return costs.foreign;
