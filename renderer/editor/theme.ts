@@ -39,7 +39,7 @@ export const theme = EditorView.theme({
   '.cm-subscript': { verticalAlign: 'sub' },
   '.cm-footnote': { paddingInline: '1px', color: 'var(--accent)' },
   '.cm-aside': { color: 'var(--ink-3)', fontSize: '.85em' },
-  '.cm-comment': { color: 'var(--ink-3)', fontStyle: 'italic' },
+  '.cm-comment': { color: 'var(--ink-3)', fontStyle: 'italic', fontVariantLigatures: 'none' },
   '.cm-footnote-text': { color: 'var(--ink-2)', fontSize: '14px' },
 
   '.cm-nested': { marginInlineStart: 'var(--indent)', textIndent: 'var(--hanging)' },

@@ -60,3 +60,36 @@ it('each row of a Hebrew table begins on the right, also one without Hebrew lett
   expect(await leftOf(head.first())).toBeGreaterThan(await leftOf(head.last()));
   expect(await leftOf(row.first())).toBe(await leftOf(head.first()));
 });
+
+it('a click on the triangle of a summary folds its details', async () => {
+  await openNote('Details', 'Trip\n\n<details>\n<summary>Costs</summary>\n\nThree tents\n\n</details>\n');
+  const tents = app.get('editor').getByText('Three tents');
+  await tents.waitFor();
+  await app.page.locator('.cm-summary').click({ position: { x: 4, y: 10 } });
+  await tents.waitFor({ state: 'detached' });
+  await expect.poll(() => app.get('editor').innerText(), patience).toMatch(/Costs\s*…/);
+});
+
+it('in an exported page, Hebrew items and their boxes stand on the right', { tags: 'electron' }, async () => {
+  await openNote('List', '- rope\n- [ ] אוהל\n');
+  await app.chooseInDialogs(desktop.file('list.html'));
+  await app.get('menu-button').click();
+  await app.get('export-note').click();
+  await app.get('format-html').press('Space');
+  await app.get('confirm-button').press('Enter');
+  await app.get('confirm-dialog').waitFor({ state: 'detached' });
+  const [english, hebrew, box] = await app.electron.evaluate(async ({ BrowserWindow }, file) => {
+    const viewer = new BrowserWindow({ width: 900, show: false, webPreferences: { partition: 'viewer' } });
+    await viewer.loadFile(file);
+    const edges = (await viewer.webContents.executeJavaScript(`
+      [...[...document.querySelectorAll('li')].map((item) => item.lastChild), document.querySelector('.box')].map((node) => {
+        const range = new Range();
+        range.selectNode(node);
+        return range.getBoundingClientRect().toJSON();
+      })`)) as { left: number; right: number }[];
+    viewer.destroy();
+    return edges;
+  }, desktop.file('list.html'));
+  expect(hebrew!.left - english!.right).toBeGreaterThan(400);
+  expect(box!.left).toBeGreaterThanOrEqual(hebrew!.right);
+});

@@ -79,8 +79,20 @@ export function foldControls(words: () => FoldWords): Extension {
     if (foldedRanges(state).size > 0 && (selectionSet || docChanged || viewportChanged))
       showSelectedFolds(view, words());
   });
-  return [plugin, mark, selected, style];
+  return [plugin, summaryTriangle, mark, selected, style];
 }
+
+/** The triangle in front of a `<summary>` folds too. It is drawn by a style, so only its place tells it from the text. */
+const summaryTriangle = EditorView.domEventHandlers({
+  mousedown({ target, clientX, button }, view) {
+    if (button !== 0 || !(target instanceof Element) || !target.matches('.cm-summary')) return false;
+    const { left = 0, right = 0 } = target.getClientRects()[0] ?? {};
+    const distance = getComputedStyle(target).direction === 'rtl' ? right - clientX : clientX - left;
+    if (Math.abs(distance) > size / 2) return false;
+    toggleFoldOfLine(view, view.state.doc.lineAt(view.posAtDOM(target)));
+    return true;
+  },
+});
 
 /** The mark of a selected fold says how many lines the next key would replace. */
 function showSelectedFolds(view: EditorView, words: FoldWords): void {

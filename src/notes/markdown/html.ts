@@ -63,7 +63,7 @@ const fixedMarkup: Readonly<Partial<Record<string, Markup>>> = {
 /** Text stands only in these blocks. Between blocks, there are only marks and white space. */
 const textBlock = /^(?:Paragraph|Task|CalloutTitle|TableCell|LinkReference|(?:ATX|Setext)Heading\d)$/;
 /** The blocks that have the direction of their own text. Rows and cells follow their table. */
-const directedBlock = /^(?:Paragraph|CalloutTitle|ListItem|Blockquote|Table|FootnoteDefinition|\w+Heading\d)$/;
+const directedBlock = /^(?:Paragraph|CalloutTitle|\w+List|ListItem|Blockquote|Table|FootnoteDefinition|\w+Heading\d)$/;
 /** These begin and end a line by themselves, so the line breaks beside them are left out. */
 const partOfDetails = /^(?:DetailsStart|DetailsEnd|Summary)$/;
 

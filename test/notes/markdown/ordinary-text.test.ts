@@ -118,8 +118,11 @@ describe('An indented fence', () => {
 describe('In a page, a block has the direction of its first letter', () => {
   it.each([
     ['שלום\n\nHello\n\n## مرحبا', '<p dir="rtl">שלום</p><p>Hello</p><h2 dir="rtl">مرحبا</h2>'],
-    ['- [ ] אוהל\n- rope', '<ul><li dir="rtl" class="task"><span class="box"></span>אוהל</li><li>rope</li></ul>'],
-    ['1. אוהל\n   - 12\n   - rope', '<li dir="rtl" value="1">אוהל<ul><li>12</li><li dir="ltr">rope</li></ul></li>'],
+    [
+      '- [ ] אוהל\n- rope',
+      '<ul dir="rtl"><li class="task"><span class="box"></span>אוהל</li><li dir="ltr">rope</li></ul>',
+    ],
+    ['1. אוהל\n   - 12\n   - חבל', '<ol dir="rtl"><li value="1">אוהל<ul><li>12</li><li>חבל</li>'],
     ['> [!warning]\n> גשם', '<blockquote dir="rtl" class="callout warning">'],
     ['[^a]: מקור', '<div dir="rtl" class="footnote">'],
     ['[אתר](https://example.org)', '<p dir="rtl">'],

@@ -3,9 +3,9 @@ import { beforeEach, expect, it, vi } from 'vitest';
 import { csvRows } from '../../../../src/member/files/import/apps/csv-rows.ts';
 import { notionTable } from '../../../../src/member/files/import/apps/notion.ts';
 
-vi.mock(import('csv-parse'), async (original) => {
-  const library = await original();
-  return { ...library, parse: vi.fn(library.parse) as typeof parse };
+vi.mock('csv-parse', async (original) => {
+  const library = await original<{ parse: typeof parse }>();
+  return { ...library, parse: vi.fn(library.parse) };
 });
 beforeEach(() => void vi.mocked(parse).mockClear());
 
