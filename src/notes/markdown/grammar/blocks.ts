@@ -93,7 +93,7 @@ const htmlComment: BlockParser = {
   parse: (context, line) => beginsHtmlComment(line) && addEnclosed(context, line, 'Comment', '<!--', '-->'),
 };
 
-/** As a block of its own, the tag cannot become a heading with the rule below it. */
+/** The tag is a block of its own, so that a rule below it makes no heading of it. */
 const detailsEnd: BlockParser = {
   name: 'DetailsEnd',
   parse: (context, line) => /^<\/details>\s*$/i.test(restOf(line)) && addLine(context, line, 'Paragraph', []),

@@ -112,7 +112,7 @@ export function guessNameEncoding(names: readonly Uint8Array[], notes: string): 
   for (const language of languages) {
     for (const [rank, encoding] of language.encodings.entries()) {
       // Only a few programs write the second encoding of a language.
-      const bits = language.bits + 4 * rank + bitsOfText(decoderFor(encoding)(sample), language, seen);
+      const bits = language.bits + 3 * rank + bitsOfText(decoderFor(encoding)(sample), language, seen);
       if (bits < best.bits) best = { encoding, bits };
     }
   }
