@@ -35,6 +35,11 @@ export function hindranceOf(cluster: {
 }
 
 /** Tells if leadership can be transferred to this member now. */
-export function mayLead({ member, vote, connected }: MemberLine, { writable, leader }: ClusterStatus): boolean {
-  return vote && connected && writable && member !== leader;
+export function mayLead({ member, vote, connected }: MemberLine, cluster: ClusterStatus): boolean {
+  return vote && connected && cluster.writable && member !== cluster.leader && !observes(cluster);
+}
+
+/** True if this laptop is a guest without a vote, which decides nothing about the members. */
+export function observes({ members }: Pick<ClusterStatus, 'members'>): boolean {
+  return members.some(({ self, observer }) => self && observer);
 }

@@ -148,6 +148,8 @@ describe('an invite', () => {
   it('for a room shows who came in, and the app offers to remove the guests at its end and before it closes', async () => {
     await app.page.getByText('Create another one').click();
     await app.get('invite-for-room').check();
+    expect(await app.get('guests-vote').isChecked()).toBe(false);
+    await app.get('guests-vote').check();
     await app.get('make-invite').click();
     await dana.call('joinByInvite', { link: await app.get('invite-link').inputValue() });
     await app.get('guest-list').filter({ hasText: 'Dana’s Framework' }).waitFor();

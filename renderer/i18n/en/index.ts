@@ -11,6 +11,7 @@ import { liveEn } from './live.ts';
 import { navigationEn } from './navigation.ts';
 import { networkEn } from './network.ts';
 import { notesEn } from './notes.ts';
+import { observersEn } from './observers.ts';
 import { settingsEn } from './settings.ts';
 import { stageEn } from './stage.ts';
 import { welcomeEn } from './welcome.ts';
@@ -27,6 +28,7 @@ export const en = {
   formatting: formattingEn,
   groups: groupsEn,
   network: networkEn,
+  observers: observersEn,
   lab: labEn,
   stage: stageEn,
   live: liveEn,

@@ -24,6 +24,8 @@ export const liveEn = {
   behind: (names: readonly string[]): string => few(names, 'catches up.', 'catch up.'),
   back: (name: string): string => `${name} is back.`,
   outOfReach: 'out of reach',
+  /** A recording does not tell whether a learner will get a vote. */
+  learner: 'has no vote',
   formerLaptop: 'Former laptop',
 
   silent: 'No events arrive. Your notes are not affected. Close other programs that watch this laptop.',

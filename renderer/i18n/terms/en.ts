@@ -34,6 +34,7 @@ export const termsEn: Terms<Messages> = {
     noLeader: (term) => `No leader is known in term ${term}.`,
     alone: 'The cluster has no other member.',
     outOfReach: 'unreachable',
+    learner: 'learner',
     entries: 'The latest entries',
     entry: 'An entry',
     charts: { majority: 'Commit latency', commands: 'Commands per second', disk: 'Disk latency' },

@@ -33,6 +33,7 @@ export const termsZhCN: Terms<Messages> = {
     noLeader: (term) => `任期 ${term} 没有已知的领导者。`,
     alone: '集群没有其他成员。',
     outOfReach: '不可达',
+    learner: '学习者',
     entries: '最近的条目',
     entry: '一个条目',
     charts: { majority: '提交延迟', commands: '每秒命令数', disk: '磁盘延迟' },

@@ -12,6 +12,7 @@ import { liveZhCN } from './live.ts';
 import { navigationZhCN } from './navigation.ts';
 import { networkZhCN } from './network.ts';
 import { notesZhCN } from './notes.ts';
+import { observersZhCN } from './observers.ts';
 import { settingsZhCN } from './settings.ts';
 import { stageZhCN } from './stage.ts';
 import { welcomeZhCN } from './welcome.ts';
@@ -28,6 +29,7 @@ export const zhCN: Messages = {
   formatting: formattingZhCN,
   groups: groupsZhCN,
   network: networkZhCN,
+  observers: observersZhCN,
   lab: labZhCN,
   stage: stageZhCN,
   live: liveZhCN,

@@ -12,6 +12,7 @@ export const liveZhCN: typeof liveEn = {
   behind: (names) => `${few(names)}正在补齐。`,
   back: (name) => `${name}回来了。`,
   outOfReach: '联系不上',
+  learner: '没有投票权',
   formerLaptop: '以前的电脑',
 
   silent: '收不到事件，笔记不受影响。请关闭其他正在观看这台电脑的程序。',

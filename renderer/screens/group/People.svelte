@@ -1,6 +1,7 @@
 <!-- The people of the group, where they are, and the way to invite more. -->
 <script lang="ts">
   import type { ClusterStatus, MemberStatus } from '../../../src/api/contract.ts';
+  import { observes } from '../../client/quorum.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import Face from '../../ui/people/Face.svelte';
@@ -26,11 +27,12 @@
     <div>
       <header>
         <h1 class="title">{cluster.name}</h1>
-        <button type="button" class="button primary" data-testid="invite-button" onclick={() => (isInviting = true)}
-          ><Icon name="invite" />{t.invite.action}</button
-        >
+        {#if !observes(cluster)}
+          <button type="button" class="button primary" data-testid="invite-button" onclick={() => (isInviting = true)}
+            ><Icon name="invite" />{t.invite.action}</button
+          >{/if}
       </header>
-      <p class="lead">{t.people.lead}</p>
+      <p class="lead">{observes(cluster) ? t.observers.self : t.people.lead}</p>
       <ul class:columns={isLargeGroup(cluster.members)}>
         {#each app.member.people as person (person.member)}
           <li data-testid="person">

@@ -5,7 +5,7 @@
   import InviteDialog from '../group/invites/InviteDialog.svelte';
   import LeaveDialog from '../group/members/LeaveDialog.svelte';
   import Members from '../group/members/Members.svelte';
-  import { mayLead } from '../../client/quorum.ts';
+  import { mayLead, observes } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import type { FaultItem } from '../../lab/inspector/fault-items.ts';
@@ -64,7 +64,7 @@
 
   function itemsOf(member: string): FaultItem[] {
     const line = cluster.members.find((each) => each.member === member);
-    if (line === undefined) return [];
+    if (line === undefined || (observes(cluster) && !line.self)) return [];
     const label = line.self ? t.cluster.takeOver : t.cluster.handOver;
     const transfer: FaultItem = {
       id: 'transfer',
@@ -92,9 +92,10 @@
         data-testid="check-network"
         onclick={() => app.show('network')}><Icon name="network" /></button
       >
-      <button type="button" class="button primary" data-testid="invite-button" onclick={() => (dialog = 'invite')}
-        ><Icon name="invite" />{t.invite.action}</button
-      >
+      {#if !observes(cluster)}
+        <button type="button" class="button primary" data-testid="invite-button" onclick={() => (dialog = 'invite')}
+          ><Icon name="invite" />{t.invite.action}</button
+        >{/if}
     </LabBar>
   {/snippet}
   {#snippet stage()}

@@ -16,6 +16,7 @@ export function liveEventSentence(event: LiveEvent, names: string[], { live, lab
 export function liveRoles(members: readonly MemberView[], { lab, live, stage }: Messages): Role[] {
   return rolesOf(members, lab).map((role, member) => {
     if (role.id === 'off') return { id: 'off', name: live.outOfReach };
+    if (role.id === 'learner') return { id: 'learner', name: live.learner };
     return role.id === 'follower' && members[member]?.term === 0 ? { id: 'unknown', name: stage.unknownRole } : role;
   });
 }

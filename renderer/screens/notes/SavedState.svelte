@@ -4,7 +4,7 @@
   import { loneVoter } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { countHolders, DraftDelivery } from '../../state/group/delivery.ts';
+  import { countExpected, countHolders, DraftDelivery } from '../../state/group/delivery.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 
   /** Null: the note is deleted, or none is open. */
@@ -18,7 +18,8 @@
   const isHeldUp = $derived(draft !== null || (app.member.delivery.isHeldUp && line?.waiting !== false));
   const standing = $derived(isUnkept ? 'unkept' : !app.member.connected ? 'unknown' : isHeldUp ? 'waiting' : 'safe');
   const icons = { unkept: 'warning', unknown: 'info', waiting: 'laptop', safe: 'check' } as const;
-  const hint = $derived(standing === 'waiting' ? t.waitingHint : standing === 'safe' ? t.safeHint : undefined);
+  const hints = $derived(cluster?.members.some(({ observer }) => observer) ? i18n.messages.observers : t);
+  const hint = $derived(standing === 'waiting' ? hints.waitingHint : standing === 'safe' ? hints.safeHint : undefined);
 
   let draftHolders = $state(1);
   const draftNote = $derived(draft === null ? null : line?.note);
@@ -35,8 +36,13 @@
     if (!connected) return t.reconnecting;
     if (draft !== null && draftHolders > 1) return t.draftOn(draftHolders, app.member.laptops.length);
     if (isHeldUp) return writable ? t.sending : t.waiting;
-    const holders = countHolders(members, line ?? { changedIndex: commitIndex, waiting: waitingEdits > 0 }, delivery);
-    if (holders > 1) return holders === members.length ? t.savedOnAll(holders) : t.savedOn(holders, members.length);
+    const change = line ?? { changedIndex: commitIndex, waiting: waitingEdits > 0 };
+    const holders = countHolders(members, change, delivery);
+    if (holders > 1) {
+      if (holders === members.length) return t.savedOnAll(holders);
+      const expected = countExpected(members, change, delivery);
+      return holders === expected ? i18n.messages.observers.savedOn(holders) : t.savedOn(holders, expected);
+    }
     // After a restart, this laptop does not know what the absent ones have.
     const knowsOthers = members.every(({ matchIndex }) => (matchIndex ?? 0) > 0);
     return loneVoter(members)?.self === true && knowsOthers ? t.savedOnlyHere : t.savedHere;

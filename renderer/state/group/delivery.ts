@@ -33,6 +33,16 @@ export function countHolders(
   ).length;
 }
 
+/** Returns the number of laptops that have the last change of a note or should get it. Nobody waits for an absent observer. */
+export function countExpected(
+  members: readonly (Replica & Pick<MemberLine, 'observer'>)[],
+  change: Pick<NoteLine, 'changedIndex' | 'waiting'>,
+  delivery: Delivery,
+): number {
+  const gone = members.filter(({ observer, connected }) => observer && !connected);
+  return members.length - gone.length + countHolders(gone, change, delivery);
+}
+
 /** Counts the laptops that have the draft of one note. A reachable laptop that had it still counts while a step is on its way. */
 export class DraftDelivery {
   readonly #report: (holders: number) => void;

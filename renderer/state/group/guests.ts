@@ -1,16 +1,33 @@
-import type { InviteLine, MemberStatus } from '../../../src/api/contract.ts';
+import type { ClusterStatus, InviteLine, MemberStatus } from '../../../src/api/contract.ts';
+import { observes } from '../../client/quorum.ts';
 import type { Member } from '../../client/rpc.ts';
 
 /** The invites whose guests this laptop can remove. A guest removes no guests. */
-export function invitesWithGuests({ self, invites }: MemberStatus): readonly InviteLine[] {
+export function invitesWithGuests({ self, invites, cluster }: MemberStatus): readonly InviteLine[] {
   const isGuest = invites.some(({ guests }) => guests?.some(({ member }) => member === self.member));
-  return isGuest ? [] : invites.filter(({ guests }) => guests !== null && guests.length > 0);
+  if (isGuest || (cluster !== null && observes(cluster))) return [];
+  return invites.filter(({ guests }) => guests !== null && guests.length > 0);
 }
 
-/** The invites of this laptop that have guests, if they can be removed now. */
+/** The invites of this laptop whose guests vote, if they can be removed now. */
 export function hostedInvites(status: MemberStatus | null): readonly InviteLine[] {
   if (status?.cluster?.writable !== true) return [];
-  return invitesWithGuests(status).filter(({ inviter }) => inviter === status.self.member);
+  return invitesWithGuests(status).filter(({ inviter, guestsVote }) => inviter === status.self.member && guestsVote);
+}
+
+/** Absent guests that take up the last places, or that keep the group from its update. */
+export interface GuestsInTheWay {
+  readonly reason: 'full' | 'outdated';
+  readonly members: readonly string[];
+}
+
+/** Null: there are none, or this laptop cannot remove them now. */
+export function guestsInTheWay(cluster: ClusterStatus): GuestsInTheWay | null {
+  if (!cluster.writable || observes(cluster)) return null;
+  const absent = cluster.members.filter(({ guest, connected }) => guest && !connected).map(({ member }) => member);
+  if (cluster.full && absent.length > 0) return { reason: 'full', members: absent };
+  const outdated = absent.filter((guest) => cluster.featureLevel.heldBackBy.some(({ member }) => member === guest));
+  return outdated.length > 0 ? { reason: 'outdated', members: outdated } : null;
 }
 
 export const guestsOf = (invites: readonly InviteLine[]): NonNullable<InviteLine['guests']> =>

@@ -1,4 +1,4 @@
-<!-- Reminds of the guests on the page of the laptops, because the group loses its majority if they never return. -->
+<!-- Reminds of the guests on the page of the laptops, because they keep their access and may count for the majority. -->
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -15,7 +15,7 @@
 {#each invites as line (line.invite)}
   <Offer
     title={t.offer(guestsOf([line]).length, line.inviterName)}
-    text={t.offerText}
+    text={line.guestsVote ? t.offerText : i18n.messages.observers.offerText}
     label={t.ask}
     testId="guests-offer"
     actionTestId="remove-guests"

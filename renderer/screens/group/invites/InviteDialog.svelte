@@ -15,7 +15,9 @@
   import Choices from '../../../ui/Choices.svelte';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
+  import AbsentGuests from './AbsentGuests.svelte';
   import GuestList from './GuestList.svelte';
+  import GuestVotes from './GuestVotes.svelte';
   import QrCode from './QrCode.svelte';
   import RemoveGuests from './RemoveGuests.svelte';
 
@@ -32,6 +34,7 @@
   const revoking = new Action();
   let period = $state<keyof typeof periods>('day');
   let kind = $state<(typeof kinds)[number]>('one');
+  let guestsVote = $state(false);
   const isOpen = ({ state }: InviteLine): boolean => state === 'open' || state === 'claimed';
   // svelte-ignore state_referenced_locally
   const isRoomOpen = invites.some((each) => each.invite === latestRoom?.invite && isOpen(each));
@@ -59,6 +62,8 @@
   const withGuests = $derived(app.member.status === null ? [] : invitesWithGuests(app.member.status));
   const hasGuests = (id: string): boolean => withGuests.some(({ invite }) => invite === id);
   const isRoomUnsupported = $derived(kind === 'room' && cluster.featureLevel.current < 2);
+  const mustGuestsVote = $derived(cluster.featureLevel.current < 3);
+  const outdated = $derived(cluster.featureLevel.heldBackBy.map(({ name }) => name));
 
   function choose(chosen: typeof kind): void {
     kind = chosen;
@@ -68,7 +73,8 @@
 
   function make(): void {
     void making.run(async () => {
-      made = await app.connection.call('createInvite', { expiresInMs: periods[period], room: kind === 'room' });
+      const audience = kind === 'room' ? { room: true, guestsVote: guestsVote || mustGuestsVote } : {};
+      made = await app.connection.call('createInvite', { expiresInMs: periods[period], ...audience });
       if (kind === 'room') latestRoom = made;
     });
   }
@@ -115,9 +121,16 @@
       />
     </div>
     {#if isRoomUnsupported}
-      <p role="status">{t.invite.room.unsupported(cluster.featureLevel.heldBackBy.map(({ name }) => name))}</p>
+      <p role="status">{t.invite.room.unsupported(outdated)}</p>
+    {:else if kind === 'one'}
+      <p>{t.invite.text}</p>
     {:else}
-      <p>{kind === 'room' ? t.invite.room.text : t.invite.text}</p>
+      <p>{t.invite.room.text}</p>
+      {#if mustGuestsVote}
+        <p role="status" data-testid="guests-must-vote">{t.observers.unsupported(outdated)}</p>
+      {:else}
+        <GuestVotes bind:isOn={guestsVote} />
+      {/if}
     {/if}
     <div class="make">
       <label for="{id}-period">{t.invite.goodFor}</label>
@@ -177,6 +190,8 @@
       </div>
     </div>
   {/if}
+
+  <div class="absent"><AbsentGuests {cluster} /></div>
 
   {#if room && (!hasEnded || guestsOf([room]).length > 0)}
     <h3 class="caption arrived" aria-live="polite" data-testid="guest-count">
@@ -249,6 +264,9 @@
   }
   .kinds {
     margin: 12px 0 14px;
+  }
+  .absent:has(:global(*)) {
+    margin-top: 16px;
   }
   .steps {
     display: flex;

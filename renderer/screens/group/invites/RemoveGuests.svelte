@@ -46,7 +46,7 @@
       {#if onproceed !== undefined && app.groups.others.length > 0}
         <p><b>{t.groups.guestsIn(app.groups.nameOf(folder ?? app.groups.shown))}</b></p>
       {/if}
-      <p>{t.guests.reason}</p>
+      <p>{shown.some(({ guestsVote }) => guestsVote) ? t.guests.reason : t.observers.removeReason}</p>
       <GuestList invites={shown} />
       <p>{t.guests.notes}</p>
       {#if removal.failure !== null}<p class="error" role="alert">{t.failures[removal.failure]}</p>{/if}

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { ClusterStatus, MemberStatus } from '../../../../src/api/contract.ts';
+  import { observes } from '../../../client/quorum.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -16,7 +17,8 @@
   async function leave(): Promise<void> {
     // Without a majority, it is useless to wait for the removal.
     const timeoutMs = cluster.lostMajority === null ? 10_000 : 500;
-    const params = force ? { force, timeoutMs } : { timeoutMs };
+    // An observer needs no majority, and a call that names `force` is sent without one.
+    const params = force || observes(cluster) ? { force, timeoutMs } : { timeoutMs };
     await leaving.run(async () => {
       const { keptIn } = await app.connection.call('leave', params);
       app.notices.add({ type: 'left', keptIn });
@@ -39,6 +41,10 @@
   {:else}
     {#if cluster.members.length === 1}
       <p>{t.cluster.leaveLast}</p>
+    {:else if observes(cluster)}
+      <p>{t.observers.leaveText}</p>
+    {:else if cluster.members.every(({ self, observer }) => self || observer)}
+      <p>{t.observers.leaveHost}</p>
     {:else}
       <p>{t.cluster.leaveText}</p>
       {#if cluster.role === 'leader'}<p>{t.cluster.leaveLeader}</p>{/if}

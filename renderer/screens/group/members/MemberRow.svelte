@@ -4,7 +4,7 @@
   import Face from '../../../ui/people/Face.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { mayLead } from '../../../client/quorum.ts';
+  import { mayLead, observes } from '../../../client/quorum.ts';
 
   interface Props {
     cluster: ClusterStatus;
@@ -22,6 +22,7 @@
   const ownVersion = $derived(app.member.status?.self.appVersion ?? '');
   const vote = $derived.by(() => {
     const { demotedFor, connected } = member;
+    if (member.observer) return connected ? t.observers.role : t.observers.roleAway;
     if (member.vote) return connected ? t.cluster.vote : t.attendance.stillCounts;
     if (demotedFor === 'resting') return connected ? t.attendance.closing : t.attendance.closed;
     if (demotedFor === 'silent') return connected ? t.attendance.returning : t.attendance.unheard;
@@ -109,7 +110,7 @@
         {member.self ? t.cluster.takeOver : t.cluster.handOver}
       </button>
     {/if}
-    {#if !member.self}
+    {#if !member.self && !observes(cluster)}
       <button
         type="button"
         class="button quiet"

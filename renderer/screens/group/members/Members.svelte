@@ -6,6 +6,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import AbsentGuests from '../invites/AbsentGuests.svelte';
   import GuestsOffer from '../invites/GuestsOffer.svelte';
   import MemberRow from './MemberRow.svelte';
   import Standing from './Standing.svelte';
@@ -48,6 +49,7 @@
     </div>
     <button type="button" class="button" data-testid="leave-button" onclick={onleave}>{t.cluster.leave}</button>
   </header>
+  <AbsentGuests {cluster} />
   <GuestsOffer />
   <UnseenLaptops {cluster} />
   <ul>

@@ -4,11 +4,15 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { absent } from './absent.ts';
-  import { hindranceOf, loneVoter, spareVoters } from '../../../client/quorum.ts';
+  import { hindranceOf, loneVoter, observes, spareVoters } from '../../../client/quorum.ts';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
+  const fullMembers = $derived(cluster.members.filter(({ observer }) => !observer));
+  const observers = $derived(cluster.members.length - fullMembers.length);
+  /** The only member that is no observer. */
+  const host = $derived(observers > 0 && fullMembers.length === 1 ? fullMembers[0] : undefined);
   const voters = $derived(cluster.members.filter((each) => each.vote).length);
   // One voter can still give up its vote with notice if their number is even.
   const keepsVotes = $derived(cluster.votes === 'keep' && voters % 2 === 1);
@@ -19,8 +23,14 @@
 </script>
 
 <p data-testid="cluster-standing">
-  {#if lone === null}
-    {t.cluster.standing(voters, cluster.members.length - voters, spareVoters(cluster.members), keepsVotes)}
+  {#if host?.self}
+    {t.observers.decidesHere}
+  {:else if host?.connected}
+    {t.observers.decidesThere(app.member.nameOf(host.member))}
+  {:else if host !== undefined}
+    <span class="warn">{t.observers.waitsFor(app.member.nameOf(host.member))}</span>
+  {:else if lone === null}
+    {t.cluster.standing(voters, fullMembers.length - voters, spareVoters(cluster.members), keepsVotes)}
     <span class:warn={hindrance !== null}
       >{hindrance === null ? t.cluster.writable : t.cluster.notWritable[hindrance]}</span
     >
@@ -34,6 +44,9 @@
     >
   {/if}
 </p>
+{#if observers > 0}
+  <p data-testid="cluster-observers">{observes(cluster) ? t.observers.self : t.observers.others(observers)}</p>
+{/if}
 {#if away.resting.length + away.silent.length + away.missing.length > 0}
   <p data-testid="cluster-attendance">
     {#if away.resting.length > 0}<span>{t.attendance.resting(away.resting)}</span>{/if}

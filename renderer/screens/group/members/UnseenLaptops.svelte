@@ -5,12 +5,14 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { observes } from '../../../client/quorum.ts';
   import Offer from '../Offer.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.cluster);
-  const members = $derived((app.member.status?.unseen ?? []).map(({ member }) => member));
+  const counts = (member: string): boolean => cluster.members.some((line) => line.member === member && !line.observer);
+  const members = $derived((app.member.status?.unseen ?? []).map(({ member }) => member).filter(counts));
   const names = $derived(members.map((member) => app.member.nameOf(member)));
   const removal = new Action();
   let isAsked = $state(false);
@@ -26,7 +28,7 @@
 </script>
 
 <!-- Without a leader, this laptop may only have missed what the others did. -->
-{#if members.length > 0 && cluster.writable}
+{#if members.length > 0 && cluster.writable && !observes(cluster)}
   <Offer
     title={t.unseen(names)}
     text={t.unseenText}

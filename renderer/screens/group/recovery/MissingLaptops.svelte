@@ -1,6 +1,7 @@
 <!-- Too few laptops are here to agree on changes: wait for the others, or go on without them. -->
 <script lang="ts">
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
+  import { observes } from '../../../client/quorum.ts';
   import Faces from '../../../ui/people/Faces.svelte';
   import SoloScreen from '../../shared/SoloScreen.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -8,6 +9,7 @@
   import { waitsAfterUpdate } from './after-update.ts';
   import AfterUpdate from './AfterUpdate.svelte';
   import LaptopList from './LaptopList.svelte';
+  import OwnGroup from './OwnGroup.svelte';
   import RecoverDialog from './RecoverDialog.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
@@ -45,10 +47,15 @@
         {t.network.open}
       </button>
       <h2>{words.gone}</h2>
-      <p>{here.length === 0 ? words.goneText : `${words.together.goneText} ${words.together.follow(here)}`}</p>
-      <button type="button" class="button" data-testid="recover-button" onclick={() => (isAsked = true)}>
-        {words.recover(names)}
-      </button>
+      {#if observes(cluster)}
+        <p>{t.observers.own.text}</p>
+        <OwnGroup {cluster} />
+      {:else}
+        <p>{here.length === 0 ? words.goneText : `${words.together.goneText} ${words.together.follow(here)}`}</p>
+        <button type="button" class="button" data-testid="recover-button" onclick={() => (isAsked = true)}>
+          {words.recover(names)}
+        </button>
+      {/if}
     </section>
   {:else}
     <section data-testid="recovered" role="status">

@@ -1,0 +1,39 @@
+import { describe, expect, it } from 'vitest';
+import { countExpected, noDelivery } from '../../../../renderer/state/group/delivery.ts';
+import { guestsInTheWay } from '../../../../renderer/state/group/guests.ts';
+import type { ClusterStatus, MemberLine } from '../../../../src/api/contract.ts';
+
+const line = (member: string, fields: Partial<MemberLine> = {}): MemberLine =>
+  ({ member, self: false, connected: true, guest: false, observer: false, matchIndex: 10, ...fields }) as MemberLine;
+const host = line('host', { self: true });
+const away = { connected: false, matchIndex: 4 };
+const guest = { guest: true, observer: true };
+const members = [host, line('colleague', away), line('here', guest), line('gone', { ...guest, ...away })];
+
+function cluster(fields: Partial<ClusterStatus>, outdated: readonly string[] = []): ClusterStatus {
+  const featureLevel = { current: 2, supported: 3, heldBackBy: outdated.map((member) => ({ member, name: member })) };
+  return { members, writable: true, full: false, featureLevel, ...fields } as ClusterStatus;
+}
+
+describe('The offer to remove absent guests', () => {
+  it('names all of them in a full group, and those that hold back an update', () => {
+    expect(guestsInTheWay(cluster({ full: true }))).toEqual({ reason: 'full', members: ['gone'] });
+    expect(guestsInTheWay(cluster({}, ['colleague', 'here', 'gone']))).toEqual({
+      reason: 'outdated',
+      members: ['gone'],
+    });
+  });
+
+  it('is not made without a reason, without a majority, or to a guest without a vote', () => {
+    expect(guestsInTheWay(cluster({}, ['colleague']))).toBeNull();
+    expect(guestsInTheWay(cluster({ full: true, writable: false }))).toBeNull();
+    expect(
+      guestsInTheWay(cluster({ full: true, members: [...members, line('me', { ...guest, self: true })] })),
+    ).toBeNull();
+  });
+});
+
+it('the total above a note has an absent guest only if that guest has the change', () => {
+  expect(countExpected(members, { changedIndex: 10, waiting: false }, noDelivery)).toBe(3);
+  expect(countExpected(members, { changedIndex: 4, waiting: false }, noDelivery)).toBe(4);
+});
