@@ -74,8 +74,8 @@ export class RestoreDetector {
     const restored = { ...file, session, restored: true } as const;
     if (cluster?.id !== file.cluster.id) return { ...restored, voters: [] };
     // The entry is newer than the copy, so it names the right members to ask for a repair.
-    const { members, voters, epoch } = cluster;
-    return { ...restored, members, voters, epoch };
+    const { members, voters, epoch, hasObservers } = cluster;
+    return { ...restored, members, voters, epoch, ...(hasObservers ? { hadObservers: true } : {}) };
   }
 
   /**
@@ -94,11 +94,13 @@ export class RestoreDetector {
   }
 
   /** Saves the entry. Call this after `member.json` is durable. */
-  async save({ session, cluster, members = [], voters = [], epoch }: MemberFile): Promise<void> {
+  async save(file: MemberFile): Promise<void> {
+    const { session, cluster, members = [], voters = [], epoch } = file;
+    const observed = hasObservers(file) ? { hasObservers: true } : {};
     const entry = entrySchema.parse({
       session,
       directory: this.#directory,
-      cluster: cluster === null ? null : { id: cluster.id, members, voters, epoch },
+      cluster: cluster === null ? null : { id: cluster.id, members, voters, epoch, ...observed },
     });
     if (JSON.stringify(entry) === JSON.stringify(this.#entry)) return;
     try {
@@ -114,6 +116,12 @@ export class RestoreDetector {
   }
 }
 
+/** `starts` names all members, and `members` no observers. In a restored copy, the two are of different ages. */
+function hasObservers({ restored, hadObservers, starts = [], members }: MemberFile): boolean {
+  if (restored === true || members === undefined) return hadObservers === true;
+  return starts.some((start) => members.every(({ member }) => member !== start.member));
+}
+
 const entrySchema = z.strictObject({
   /** The counter of starts (`MemberFile.session`). */
   session: z.int().min(1),
@@ -125,6 +133,7 @@ const entrySchema = z.strictObject({
       members: memberAddresses,
       voters: z.array(z.string()),
       epoch: z.int().min(0).optional(),
+      hasObservers: z.literal(true).optional(),
     })
     .nullable(),
 });

@@ -173,6 +173,8 @@ export interface MemberFile {
    * are not sent again. Log and snapshots are only used if this laptop is the only member.
    */
   readonly restored?: true | undefined;
+  /** Set with `restored` if the cluster had observers before, which the copy may not name yet. */
+  readonly hadObservers?: true | undefined;
   /**
    * Set while the only member of a cluster starts again with the readable part of its damaged data. `keptIn` is the
    * folder for the damaged files and a backup of the readable notes.

@@ -106,7 +106,7 @@ export class CurrentCluster {
     };
     const savedNewcomers = await this.#savedNewcomers.read(identity.id);
     const cluster = new Cluster(options, opened ?? (await openCluster(directory, record)));
-    if (record.file.restored === true) await record.save({ restored: undefined });
+    if (record.file.restored === true) await record.save({ restored: undefined, hadObservers: undefined });
     cluster.parts.divergence.diverged.listen((finding) => {
       record.save({ diverged: finding }).catch((error: unknown) => events.halt(error));
     });

@@ -63,7 +63,7 @@ export class OpenOrRepair {
     if (others.length === 0) {
       // No other laptop can repair this one, and the outbox is as old as the log.
       await leaveObserversBehind(this.#parts);
-      await record.save({ restored: undefined });
+      await record.save({ restored: undefined, hadObservers: undefined });
       return false;
     }
     // With two voters, both have stored every committed entry, and neither can be elected without the other. The other one

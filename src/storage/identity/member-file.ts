@@ -149,6 +149,7 @@ const memberFile = z.strictObject({
   machine: z.string().optional(),
   isCopy: z.literal(true).optional(),
   restored: z.literal(true).optional(),
+  hadObservers: z.literal(true).optional(),
   epoch: z.int().min(0).optional(),
   recovery: recoveryFacts.optional(),
   repair: repair.optional(),

@@ -1,4 +1,5 @@
 import type { Network } from '../../../network/network.ts';
+import { isObserver } from '../../../raft/configuration.ts';
 import { asLogIndex, numberLimit, type MemberId } from '../../../raft/types.ts';
 import type { StoredSnapshot } from '../../../storage/types.ts';
 import { backgroundDelay, type LaptopClock, type Timer } from '../../../system/clock.ts';
@@ -143,15 +144,18 @@ export class Quarantine {
     );
   }
 
-  /** The members with right notes come first. The leader comes last, because it has the most to do. */
+  /**
+   * The members with right notes come first. The leader comes last, because it has the most to do. A snapshot contains
+   * the members, so observers are not asked.
+   */
   #candidates(wrong: WrongDigest): readonly MemberId[] {
     const { consensus, divergence, connected } = this.#options;
-    const { leader } = consensus.status();
+    const { leader, configuration } = consensus.status();
     const holders = divergence.holdersOf(wrong);
     const rank = (member: MemberId): number => (holders.includes(member) ? 0 : 2) + (member === leader ? 1 : 0);
     return connected
       .all()
-      .filter((member) => !divergence.differs(member))
+      .filter((member) => !divergence.differs(member) && !isObserver(configuration, member))
       .sort((a, b) => rank(a) - rank(b));
   }
 }

@@ -18,12 +18,13 @@ interface RestoredHost {
 }
 
 /**
- * Begins a new epoch if the restored directory of a sole voter names observers. They may have committed entries that the copy
+ * Begins a new epoch if a sole voter with a restored directory has observers. They may have committed entries that the copy
  * lacks, and in the old epoch this laptop would commit others at the same indexes.
  */
 export async function leaveObserversBehind({ clock, random, directory, record, network }: RestoredHost): Promise<void> {
-  const { observers } = await configurationOnDisk(directory);
-  if (observers === undefined) return;
+  const { voters, observers = [] } = await configurationOnDisk(directory);
+  const hasObservers = observers.length > 0 || record.file.hadObservers === true;
+  if (voters.length === 0 || !hasObservers) return;
   const { self } = network;
   const plan = { self, ownName: record.file.name, nowMs: clock.dateMs(), others: observers, before: null };
   await recoverOnDisk(directory, record, { ...plan, isRestored: true }, random.fraction);

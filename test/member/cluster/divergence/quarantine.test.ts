@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { emptyConfiguration } from '../../../../src/raft/configuration.ts';
 import { Quarantine } from '../../../../src/member/cluster/divergence/quarantine.ts';
 import { decodePeerFrame, encodePeerFrame } from '../../../../src/network/codec/frame-codec.ts';
 import type { PeerFrame } from '../../../../src/network/types.ts';
@@ -17,7 +18,7 @@ function quarantineWith(...members: MemberId[]) {
   const quarantine = new Quarantine({
     clock: systemClock,
     consensus: {
-      status: () => ({ role: 'follower', leader: null }) as RaftStatus,
+      status: () => ({ role: 'follower', leader: null, configuration: emptyConfiguration }) as RaftStatus,
       transferLeadership: () => Promise.resolve(bo),
     },
     divergence: { resumeDiverged: () => undefined, holdersOf: () => [], differs: () => false },

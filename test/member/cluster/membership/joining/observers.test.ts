@@ -1,8 +1,8 @@
-import { cp, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { MemberStatus } from '../../../../../src/api/contract.ts';
-import { addressOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
+import { addressOf, idOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
 import { notesHere, notesOf, patiently, writeNote } from '../../../support/notes.ts';
 
 const laptops = new Laptops();
@@ -27,6 +27,19 @@ async function restartWithDamagedSeal(member: MemberProcess): Promise<MemberProc
   await member.end('SIGTERM');
   await writeFile(join(member.dataDirectory, 'log', 'seal'), 'damaged');
   return await laptops.restart(member);
+}
+
+/** Stops a member and copies its directory. Returns a function that starts a later run of it again from that copy. */
+async function backUp(member: MemberProcess): Promise<(later: MemberProcess) => Promise<MemberProcess>> {
+  const copy = await laptops.folder();
+  await member.end('SIGTERM');
+  await cp(member.dataDirectory, copy, { recursive: true });
+  return async (later) => {
+    await later.end('SIGTERM');
+    await rm(later.dataDirectory, { recursive: true });
+    await cp(copy, later.dataDirectory, { recursive: true });
+    return await laptops.restart(later);
+  };
 }
 
 describe('A guest without a vote', () => {
@@ -93,19 +106,26 @@ describe('A sole voter with a guest', () => {
     expect((await damaged.now()).cluster?.id).not.toBe(guest.status.cluster?.id);
   });
 
+  it('leaves the old epoch also with a copy from before the guest came', async () => {
+    const [[lecturer], guest] = await Promise.all([laptops.cluster('Lecturer'), laptops.start({ name: 'Guest' })]);
+    const restore = await backUp(lecturer!);
+    const later = await laptops.restart(lecturer!);
+    const { link } = await later.call('createInvite', { room: true, guestsVote: false, ...patiently });
+    await guest.call('joinByInvite', { link });
+    const record = (): Promise<string> => readFile(join(later.dataDirectory, 'member.json'), 'utf8');
+    await expect.poll(record).toContain(idOf(guest));
+    const restored = await restore(later);
+    await restored.until('a new epoch has begun', ({ cluster }) => cluster?.recovery?.bySelf === true);
+  });
+
   it('goes on in a new epoch with a restored directory, and the guest brings back what the copy lacks', async () => {
     const { lecturer, guest } = await lecture();
-    const copy = await laptops.folder();
-    await lecturer.end('SIGTERM');
-    await cp(lecturer.dataDirectory, copy, { recursive: true });
+    const restore = await backUp(lecturer);
     const later = await laptops.restart(lecturer);
     await writeNote(later, 'Answers', 'Because.');
     await notesOf(guest);
-    await later.end('SIGTERM');
-    await rm(lecturer.dataDirectory, { recursive: true });
-    await cp(copy, lecturer.dataDirectory, { recursive: true });
 
-    const restored = await laptops.restart(later);
+    const restored = await restore(later);
 
     expect(await notesOf(restored)).toEqual([['Questions', 'Why?']]);
     const { cluster } = await guest.until('it sees the new epoch', (status) => status.cluster?.elsewhere.length === 1);
