@@ -140,7 +140,7 @@ export type PeerFrame =
       readonly type: 'membership';
       readonly configurationIndex: LogIndex;
       readonly members: readonly KnownMember[];
-      /** Those of `members` that never vote. Absent: none. */
+      /** The `members` that never vote. Absent: none. */
       readonly observers?: readonly MemberId[];
       /** Later members, as other members named them to the sender. Absent: the sender runs release 38f6b2b or an earlier one. */
       readonly newcomers?: readonly Pick<KnownMember, 'member' | 'name'>[];

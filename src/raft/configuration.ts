@@ -130,7 +130,7 @@ export function changesOnLeavingJoint(
 }
 
 /** Leaves an empty list out, so that equal configurations have the same fields. */
-export function withObservers(configuration: Configuration, observers: readonly MemberId[]): Configuration {
+function withObservers(configuration: Configuration, observers: readonly MemberId[]): Configuration {
   const { voters, learners, votersOutgoing, demoted, votes } = configuration;
   return {
     voters,

@@ -24,7 +24,7 @@ export interface Introduction {
   /** The epoch of that term. Absent: 0, or the epoch of the log that will arrive. */
   readonly epoch?: number | undefined;
   readonly members: readonly KnownMember[];
-  /** Those of `members` that never vote. An admission names no other observers, so it needs no such list. */
+  /** The `members` that never vote. An admission names no other observers, so it needs no such list. */
   readonly observers?: readonly MemberId[] | undefined;
 }
 
