@@ -1,19 +1,18 @@
 import type { JoinAnswer, JoinRequest } from '../../../../network/types.ts';
-import type { MemberId } from '../../../../raft/types.ts';
+import type { ConfigurationChange, MemberId } from '../../../../raft/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { TrustedPeers } from '../peers/trusted-peers.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
-import type { Guests } from '../joining/guests.ts';
 import type { MajorityRecovery } from './majority-recovery.ts';
 
 export interface ReadmissionsOptions {
   readonly consensus: Pick<Consensus, 'read' | 'change'>;
   readonly trusted: Pick<TrustedPeers, 'isNamed' | 'isIn' | 'removalOf'>;
   readonly recovery: Pick<MajorityRecovery, 'mayReturn'>;
-  readonly guests: Pick<Guests, 'readmissionOf'>;
+  readonly guests: { readmissionOf(member: MemberId): ConfigurationChange };
   readonly directory: Pick<MemberDirectory, 'approvalFor' | 'introduce'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast'>;
   readonly clock: LaptopClock;
