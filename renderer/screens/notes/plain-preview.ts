@@ -1,3 +1,5 @@
+import { directionControls } from '../../../src/notes/markdown/direction.ts';
+import { hiddenTagPattern } from '../../../src/notes/markdown/grammar/html-tags.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 
@@ -25,7 +27,8 @@ export function plainPreview(preview: string): string {
     text += plain;
     wasItem = isItem;
   }
-  return text;
+  // One of these would turn all later lines around.
+  return text.replace(directionControls, '');
 }
 
 /** Closes the construct in which a preview was cut off. */
@@ -39,8 +42,20 @@ function withEnding(preview: string): string {
   const open = ['`', '~~', '==', '**'].filter(
     (mark) => isOpen(lastLine, mark) && /^[^\s`=~*]/.test(lastLine.split(mark).at(-1) ?? ''),
   );
-  const endings = preview.length < cutLength ? [] : [...open, ...(isOpen(closed, '%%') ? ['%%'] : [])];
-  return closed.trimEnd() + endings.join('');
+  if (preview.length < cutLength) return closed.trimEnd();
+  return withEndTags(closed.trimEnd()) + [...open, ...(isOpen(closed, '%%') ? ['%%'] : [])].join('');
+}
+
+/** Removes a tag that was cut in two, and closes the tags and the comment of HTML that are open. */
+function withEndTags(preview: string): string {
+  const text = preview.replace(/<(?:\/?[a-z]+(?: \w+=[^<>]*)?|\/)?$/i, '');
+  if (text.lastIndexOf('<!--') > text.lastIndexOf('-->')) return `${text}-->`;
+  const open: string[] = [];
+  for (const [tag] of text.slice(text.lastIndexOf('\n') + 1).matchAll(new RegExp(hiddenTagPattern, 'gi'))) {
+    if (tag.startsWith('</')) open.shift();
+    else open.unshift(tag.replace(/^<(\w+)[^]*/, '</$1>'));
+  }
+  return text + open.join('');
 }
 
 /** The member cuts a preview at 120 characters. */
