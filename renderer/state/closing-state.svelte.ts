@@ -64,7 +64,10 @@ export class ClosingState {
     const wanted = { folder, arrival };
     this.#switch = wanted;
     sendTitle();
-    await this.#openNotes.settled(switchLimitMs);
+    const untilMs = performance.now() + switchLimitMs;
+    // The editor may report one more letter between the end of a wait and the next line.
+    do await this.#openNotes.settled(untilMs - performance.now());
+    while (this.#openNotes.unsettled().length > 0 && performance.now() < untilMs);
     if (this.#switch !== wanted) return;
     const texts = [...this.#openNotes.unsettled(), ...this.#window.returnedTexts];
     if (texts.length > 0) this.#step = { type: 'unkept', texts, isSwitch: true };

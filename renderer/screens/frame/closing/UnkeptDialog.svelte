@@ -38,6 +38,9 @@
     display: grid;
     gap: 6px;
     max-height: 200px;
+    /* Leaves room for the ring of the focus. */
+    margin: -4px;
+    padding: 4px;
     overflow-y: auto;
   }
   li {
