@@ -144,7 +144,13 @@
 <div hidden>
   <div class="cards" class:comment-margin={hasMargin} bind:this={layer}>
     {#each cards as card (card.key)}
-      <div class="place" data-active={card.key === active} {@attach observed}>
+      {@const isOnlyBubble = !hasMargin && card.key !== opened}
+      <div
+        class="place"
+        data-active={card.key === active}
+        data-testid={isOnlyBubble ? 'comment-thread' : undefined}
+        {@attach observed}
+      >
         {#if hasMargin}
           <Thread {view} {card} {isReadOnly} isActive={card.key === active} />
         {:else}
