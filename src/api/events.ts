@@ -106,6 +106,19 @@ export type Notice =
   | { readonly type: 'two-versions'; readonly note: string; readonly title: string; readonly at?: number }
   /** Changes that were made apart are merged, and may now mean something else. `at`: the start of the first such line. */
   | { readonly type: 'check-merge'; readonly note: string; readonly title: string; readonly at: number }
+  /**
+   * Changes of the removed laptops `names` were kept out of a note. `isOffered`: `found.list` gets their lines. Otherwise they have
+   * only deleted, or the lines are only on the laptop that brought them.
+   */
+  | {
+      readonly type: 'lines-withheld';
+      readonly note: string;
+      readonly title: string;
+      readonly names: readonly string[];
+      readonly isOffered: boolean;
+    }
+  /** A laptop from before a recovery is a member again. */
+  | { readonly type: 'came-back'; readonly member: string; readonly memberName: string }
   | { readonly type: 'peer-misbehaves'; readonly peer: string; readonly detail: string }
   /** A request to join was decided on another laptop, or its laptop took it back. */
   | {

@@ -76,7 +76,7 @@ export function handlersFor(member: Member): Handlers {
       return {};
     },
     cancelJoin: () => {
-      lifecycle.joining.cancel();
+      lifecycle.cancelJoin();
       return {};
     },
     createInvite: ({ expiresInMs = defaultInviteMs, room = false, guestsVote = true, timeoutMs = defaultTimeoutMs }) =>
@@ -85,10 +85,14 @@ export function handlersFor(member: Member): Handlers {
       await invitations().revoke(invite, timeoutMs);
       return {};
     },
-    removeGuests: ({ invite, timeoutMs = defaultTimeoutMs }) => invitations().removeGuests(invite, timeoutMs),
-    readInvite: ({ link }) => lifecycle.joining.readInvite(link),
+    removeGuests: async ({ invite, timeoutMs = defaultTimeoutMs }) => {
+      const result = await invitations().removeGuests(invite, timeoutMs);
+      await soundParts().admissions.former.barGuests(invite, timeoutMs);
+      return result;
+    },
+    readInvite: ({ link }) => lifecycle.readInvite(link),
     joinByInvite: async ({ link, name }) => {
-      await lifecycle.joining.byInvite(link, name);
+      await lifecycle.joinByInvite(link, name);
       return {};
     },
     approve: async ({ members, codes = {}, timeoutMs = defaultTimeoutMs }) => ({
@@ -107,11 +111,16 @@ export function handlersFor(member: Member): Handlers {
     }),
     remove: async ({ members, timeoutMs = defaultTimeoutMs }) => {
       const cluster = lifecycle.requireFullMember();
-      for (const peer of members) requireMember(cluster, peer);
+      const { former } = cluster.parts.admissions;
+      const peers = [...new Set(members.map(asMemberId))];
+      for (const peer of peers) if (!former.has(peer)) requireMember(cluster, peer);
       if (members.includes(member.self)) {
         throw new ApiError('refused', 'This laptop cannot remove itself. Leave the cluster instead.');
       }
-      await cluster.remove([...new Set(members.map(asMemberId))], timeoutMs);
+      await former.bar(peers, timeoutMs);
+      // A barred laptop may have returned in the last moment.
+      const present = peers.filter((peer) => cluster.members().includes(peer));
+      if (present.length > 0) await cluster.remove(present, timeoutMs);
       return {};
     },
     handOver: async ({ to, timeoutMs = defaultTimeoutMs }) => {

@@ -20,6 +20,8 @@ export interface FoundTextRecord {
   readonly clusterName: string;
   /** Unix time in milliseconds at which the text was found. */
   readonly atMs: number;
+  /** The names of the removed laptops that wrote the text. Other members have such a text too. */
+  readonly removed?: readonly string[] | undefined;
 }
 
 export type FoundTextSummary = Omit<FoundTextRecord, 'text' | 'note'> & {
@@ -61,6 +63,10 @@ export class FoundTextStore {
 
   get size(): number {
     return this.#summaries.size;
+  }
+
+  has(id: string): boolean {
+    return this.#summaries.has(id);
   }
 
   /** Sorted by title. */
@@ -110,9 +116,10 @@ export class FoundTextStore {
     return fileSchema.parse(JSON.parse(body));
   }
 
-  #addSummary({ id, title, isWhole, clusterName, atMs, text }: FoundTextRecord): void {
+  #addSummary({ id, title, isWhole, clusterName, atMs, text, removed }: FoundTextRecord): void {
+    const authors = removed === undefined ? {} : { removed };
     const excerpt = text.slice(0, foundLimits.excerpt);
-    this.#summaries.set(id, { id, title, isWhole, clusterName, atMs, length: text.length, excerpt });
+    this.#summaries.set(id, { id, title, isWhole, clusterName, atMs, length: text.length, excerpt, ...authors });
   }
 
   #pathOf(id: string): string {
@@ -128,4 +135,5 @@ const fileSchema = z.strictObject({
   isWhole: z.boolean(),
   clusterName: z.string(),
   atMs: z.int(),
+  removed: z.array(z.string()).readonly().optional(),
 });

@@ -3,7 +3,7 @@ import { publicKeyFromRaw } from '@libp2p/crypto/keys';
 import { peerIdFromPublicKey } from '@libp2p/peer-id';
 import fc from 'fast-check';
 import { numberLimit } from '../../src/wire/checks.ts';
-import type { DigestCommand } from '../../src/member/raft/command-codec.ts';
+import type { LogCommand } from '../../src/member/raft/command-codec.ts';
 import type { JoinAsk, JoinReply, HelloMessage } from '../../src/network/codec/frame-codec.ts';
 import type { SnapshotAnswer } from '../../src/network/snapshot/snapshot-codec.ts';
 import type {
@@ -15,7 +15,7 @@ import type {
   MembershipStatus,
 } from '../../src/network/types.ts';
 import { networkLimits } from '../../src/network/types.ts';
-import type { ChangeJson, Command } from '../../src/notes/types.ts';
+import type { ChangeJson } from '../../src/notes/types.ts';
 import type {
   ChangeOutcome,
   Configuration,
@@ -332,7 +332,7 @@ const changeJson: fc.Arbitrary<ChangeJson> = fc.array(
   ),
   { maxLength: 8 },
 );
-export const command: fc.Arbitrary<Command | DigestCommand> = fc.oneof(
+export const command: fc.Arbitrary<LogCommand> = fc.oneof(
   fc.record({ type: fc.constant('create-note'), note, title: text(200), atMs: wholeNumber }),
   fc.record({ type: fc.constant('create-note'), note, title: text(200), atMs: wholeNumber, dated: fc.constant(true) }),
   fc.record({
@@ -397,6 +397,13 @@ export const command: fc.Arbitrary<Command | DigestCommand> = fc.oneof(
   fc.record({ type: fc.constant('introduce-member'), member, name, addresses, featureLevel: wholeNumber }),
   fc.record({ type: fc.constant('raise-feature-level'), level: wholeNumber }),
   fc.record({ type: fc.constant('name-cluster'), name }),
+  fc.record({
+    type: fc.constant('withhold-lines'),
+    note: text(32),
+    title: text(200),
+    names: fc.array(name),
+    text: text(2_000),
+  }),
   fc.record({ type: fc.constant('digest-mark') }),
   fc.record({
     type: fc.constant('digest-report'),

@@ -1,4 +1,5 @@
 /** The English texts. Their type defines the texts of every other language. */
+import { accessEn } from './access.ts';
 import { commentsEn } from './comments.ts';
 import { failuresEn } from './failures.ts';
 import { filesEn } from './files.ts';
@@ -24,6 +25,7 @@ export const en = {
   ...groupEn,
   ...filesEn,
   ...settingsEn,
+  access: accessEn,
   comments: commentsEn,
   formatting: formattingEn,
   groups: groupsEn,

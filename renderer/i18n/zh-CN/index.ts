@@ -1,5 +1,6 @@
 /** 简体中文界面的全部文字。术语：成员、投票者、学习者、领导者、跟随者、候选者、任期、日志条目、索引、提交索引、法定多数、提案。 */
 import type { Messages } from '../en/index.ts';
+import { accessZhCN } from './access.ts';
 import { commentsZhCN } from './comments.ts';
 import { failuresZhCN } from './failures.ts';
 import { filesZhCN } from './files.ts';
@@ -25,6 +26,7 @@ export const zhCN: Messages = {
   ...groupZhCN,
   ...filesZhCN,
   ...settingsZhCN,
+  access: accessZhCN,
   comments: commentsZhCN,
   formatting: formattingZhCN,
   groups: groupsZhCN,

@@ -15,6 +15,11 @@
     const from = text.slice(0, at).lastIndexOf('\n') + 1;
     app.openNote(note, [from, `${text}\n`.indexOf('\n', from)]);
   }
+
+  function showFound(id: number): void {
+    app.notices.dismiss(id);
+    app.show('found');
+  }
 </script>
 
 <div class="notices" role="region" aria-label={t.notices.region} aria-live="polite">
@@ -27,6 +32,10 @@
         {#if notice.type === 'edit-lost'}
           <blockquote>{notice.text.slice(0, 300)}{notice.text.length > 300 ? '…' : ''}</blockquote>
           <CopyButton text={notice.text} label={t.notices.copyText} />
+        {:else if notice.type === 'lines-withheld' && notice.isOffered}
+          <button type="button" class="button" data-testid="notice-show-found" onclick={() => showFound(id)}>
+            {t.recovery.foundShow}
+          </button>
         {:else if (notice.type === 'check-merge' || notice.type === 'two-versions') && notice.at !== undefined}
           {@const { note, at } = notice}
           <button

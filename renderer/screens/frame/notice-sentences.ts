@@ -33,6 +33,12 @@ export function sentences(t: Messages, notice: WindowNotice, nameOf: (member: st
         text: t.versions.mergedText,
         serious: false,
       };
+    case 'lines-withheld': {
+      const title = t.access.withheld.notice(notice.title || t.notes.untitled);
+      return { title, text: t.access.withheld.noticeText(notice.names), serious: false };
+    }
+    case 'came-back':
+      return { title: t.access.former.cameBack(notice.memberName), text: null, serious: false };
     case 'peer-misbehaves':
       return {
         title: t.notices.peerMisbehaves(nameOf(notice.peer)),

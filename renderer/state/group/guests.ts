@@ -46,3 +46,12 @@ export async function removeGuests(member: Member<'removeGuests'>, invites: read
     if (staying === 0 || removed === 0) return staying;
   }
 }
+
+/** The invites with which any person who has seen the link can still join. */
+export function openRoomInvites(status: MemberStatus | null): readonly InviteLine[] {
+  return (status?.invites ?? []).filter(({ state, guests }) => state === 'open' && guests !== null);
+}
+
+export async function endInvites(member: Member, invites: readonly InviteLine[]): Promise<void> {
+  for (const { invite } of invites) await member.call('revokeInvite', { invite });
+}

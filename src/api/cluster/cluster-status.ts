@@ -74,14 +74,17 @@ export interface RecoveryLine {
   readonly atMs: number;
   /**
    * Earlier members that have not returned yet. `seen`: the laptop is on this network now, and asks its person whether to
-   * join the recovered cluster.
+   * join the recovered cluster. `needsApproval`: it was a guest, and needs an approval or a new invite. `remove` bars a laptop.
    */
   readonly former: readonly {
     readonly member: string;
     readonly fingerprint: string;
     readonly name: string;
     readonly seen: boolean;
+    readonly needsApproval: boolean;
   }[];
+  /** Earlier members that have returned, as far as the log of this laptop still tells. */
+  readonly returned: readonly { readonly member: string; readonly fingerprint: string; readonly name: string }[];
 }
 
 /** Another epoch of this cluster, which began with a recovery on another laptop. */

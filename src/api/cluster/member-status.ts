@@ -74,6 +74,8 @@ export interface InvitationLine {
   readonly expired: boolean;
   /** The cluster of this laptop: `none`, the `same` as in the link, or an `other` one. */
   readonly standing: 'none' | 'same' | 'other';
+  /** Set if the same cluster has gone on without this laptop. `joinByInvite` then works like `rejoin`. */
+  readonly rejoins?: true;
 }
 
 /** A text that exists only on this laptop. */
@@ -88,6 +90,8 @@ export interface FoundTextLine {
   readonly length: number;
   /** The first characters. */
   readonly excerpt: string;
+  /** The names of removed laptops whose lines were kept out of the note. All members get such a text. */
+  readonly removed?: readonly string[] | undefined;
 }
 
 /** A running task of `backup.*` or `notes.export`. */

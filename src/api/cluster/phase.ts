@@ -18,7 +18,7 @@ export type Phase =
   | {
       readonly type: 'join-failed';
       readonly clusterName: string;
-      readonly reason: 'unreachable' | 'no-cluster' | 'other-cluster' | 'cluster-full' | 'busy' | 'timed-out';
+      readonly reason: RequestFailure;
     }
   /** This laptop is joining with an invite, which needs no decision by a person. */
   | {
@@ -86,6 +86,9 @@ export type Phase =
       readonly reached: number;
     };
 
+/** The reason why a request to join got no decision. */
+export type RequestFailure = 'unreachable' | 'no-cluster' | 'other-cluster' | 'cluster-full' | 'busy' | 'timed-out';
+
 /** The reason why joining with an invite failed. After the last four, the same invite may work later. */
 export type InviteFailure =
   | 'expired'
@@ -121,5 +124,10 @@ export type RepairStep =
   | { readonly type: 'recovered'; readonly by: string; readonly elsewhere: readonly RecoveredElsewhere[] }
   /** The member `by` answers, but too few members are reachable to admit this laptop. */
   | { readonly type: 'no-majority'; readonly by: string }
+  /** This laptop was a guest or is barred, so a person must approve its rejoin. `code`: as in the phase `asking`. */
+  | { readonly type: 'approval'; readonly by: string; readonly code: string | null }
+  /** That request has ended. Use an invite, or `cancelRejoin`. */
+  | { readonly type: 'refused'; readonly by: string }
+  | { readonly type: 'unanswered'; readonly reason: RequestFailure }
   /** This laptop is a learner now, and receives all data. `MemberStatus.cluster` shows the progress. */
   | { readonly type: 'catching-up' };

@@ -19,6 +19,7 @@ import { NoteList } from './catalog/note-list.ts';
 import { NoteVersions } from './catalog/note-versions.ts';
 import { Presence } from './editing/presence.ts';
 import { RejectedTexts, type FoundFolder } from './editing/rejected-texts.ts';
+import { WithheldTexts } from './editing/withheld-texts.ts';
 import { ApiError, divergedError, messageOf } from '../errors.ts';
 import { Images } from './images/images.ts';
 import type { MemberMetrics } from '../monitoring/metrics/member-metrics.ts';
@@ -136,12 +137,13 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const divergence = new Divergence({ ...shared, policy: options.digests });
   const noteListChanges = new NoteListChanges(clock, memberEvents);
   const draftLinks = new DraftLinks({ clock, network, disk });
+  const rejectedTexts = new RejectedTexts({ clock, found: options.found, directory, events });
   const documents = new Documents({
     ...shared,
     editor: self,
     outbox,
     unsent,
-    rejectedTexts: new RejectedTexts({ clock, found: options.found, directory, events }),
+    rejectedTexts,
     disk,
     recovery,
     draftLinks,
@@ -166,6 +168,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     quarantine: new Quarantine({ clock, consensus, divergence, snapshots, connected, network }),
     documents,
     draftLinks,
+    withheld: new WithheldTexts({ ...shared, texts: options.found.texts, rejectedTexts }),
     images: new Images({ ...shared, attachments, documents, outbox, disk, divergence, noteListChanges }),
     presence: new Presence({ ...shared, documents }),
     noteList,

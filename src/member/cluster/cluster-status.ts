@@ -33,7 +33,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     agreement: divergence.agreement(),
     disk: disk.status(),
     lostMajority: recovery.lostMajority(parts.clock.dateMs()),
-    recovery: recovery.line(),
+    recovery: parts.admissions.former.line(),
     elsewhere: recovery.elsewhere(),
     snapshotTransfers: snapshots.transfers().map(({ peer, ...transfer }) => ({ ...transfer, member: peer })),
     featureLevel: featureLevel(parts),

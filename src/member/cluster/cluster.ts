@@ -110,6 +110,8 @@ export class Cluster {
   async remove(members: readonly MemberId[], timeoutMs: number): Promise<void> {
     const { consensus } = this.parts;
     const deadlineMs = this.parts.clock.awakeMs() + timeoutMs;
+    // The drafts of this laptop are checked while their authors are still members: see `RemovedWriters`.
+    if (this.parts.documents.waitingNotes().length > 0) await consensus.read(timeoutMs);
     const { leader } = consensus.status();
     if (leader !== null && members.includes(leader)) {
       // The others then need no election timeout. A leader that fails to do this now does it after its removal.

@@ -88,6 +88,10 @@ export class LogApplier implements Replica {
       else if (command.mark < index) divergence.reported(member, command.mark, command.digest);
       return { type: 'applied' };
     }
+    if (command.type === 'withhold-lines') {
+      if (!this.#isReplaying) this.#parts.withheld.announced(command, index);
+      return { type: 'applied' };
+    }
     divergence.commandApplied();
     const isRenamed = command.type === 'introduce-member' && notes.member(command.member)?.name !== command.name;
     // The list shows the name of the last author.
@@ -107,6 +111,7 @@ export class LogApplier implements Replica {
     else if (event.type !== 'register-changed') events.updateStatus();
     switch (event.type) {
       case 'note-edited':
+        if (by !== this.#parts.self) this.#parts.withheld.edited(event.note);
         return presence.edited(event.note);
       case 'note-deleted':
       case 'note-purged':

@@ -87,6 +87,7 @@ function describeCommand(payload: Uint8Array, notes: NotesState): What {
   switch (command.type) {
     case 'create-note':
     case 'rename-note':
+    case 'withhold-lines':
       return { type: command.type, note: command.note, title: command.title };
     case 'delete-note':
     case 'restore-note':

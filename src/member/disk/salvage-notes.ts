@@ -163,7 +163,7 @@ class LogReplay {
     try {
       const command = decodeCommand(payload, this.#notes.featureLevel);
       const isAboutNotes = command.type === 'digest-mark' || command.type === 'digest-report';
-      return isAboutNotes ? null : command;
+      return isAboutNotes || command.type === 'withhold-lines' ? null : command;
     } catch {
       return null; // an unreadable command has no effect on any member
     }

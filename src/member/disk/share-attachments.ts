@@ -14,6 +14,7 @@ import { messageOf } from '../errors.ts';
  * @param only absent: all attachments
  */
 export async function shareAttachments(from: string, to: string, only?: ReadonlySet<string>): Promise<void> {
+  if (only?.size === 0) return;
   const [source, target] = [join(from, 'attachments'), join(to, 'attachments')];
   try {
     const present = await listIfPresent(source, nodeFiles);

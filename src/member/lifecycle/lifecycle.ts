@@ -1,8 +1,9 @@
-import type { ClusterStatus, Phase } from '../../api/contract.ts';
+import type { ClusterStatus, InvitationLine, Phase } from '../../api/contract.ts';
 import { archiveCluster, hasClusterFiles } from '../../storage/archive.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { ApiError, damagedError, noClusterError, observerError, readOnlyError, rejoiningError } from '../errors.ts';
+import { readInvitation } from './joining/join-by-invite.ts';
 import type { Approval } from './joining/join-by-request.ts';
 import { Joining, type ClusterEntry } from './joining/joining.ts';
 import { bootstrapFromBackup, type ReadOnlyNotes } from './repair/read-only-notes.ts';
@@ -13,6 +14,7 @@ import { OpenOrRepair } from './open-or-repair.ts';
 import { CurrentCluster, type ClusterPolicies, type MemberParts } from './current-cluster.ts';
 import { Leaving } from './leaving.ts';
 import { RecoverAlone } from './recover-alone.ts';
+import { RejoinByInvite } from './rejoin-by-invite.ts';
 
 /** The way of this laptop into a cluster, and out of it. Creates clusters, and enters them after an approval. */
 export class Lifecycle implements ClusterEntry {
@@ -23,6 +25,7 @@ export class Lifecycle implements ClusterEntry {
   readonly recovery: RecoverAlone;
   readonly #parts: MemberParts;
   readonly #selfRepair: SelfRepair;
+  readonly #rejoinByInvite: RejoinByInvite;
 
   constructor(parts: MemberParts, policies: ClusterPolicies) {
     this.#parts = parts;
@@ -31,6 +34,7 @@ export class Lifecycle implements ClusterEntry {
     this.joining = new Joining({ ...parts, entry: this, transitions: this.current.transitions });
     this.leaving = new Leaving(parts, this.current, this.#selfRepair);
     this.repair = new OpenOrRepair(parts, this.current, this.#selfRepair, this.leaving);
+    this.#rejoinByInvite = new RejoinByInvite(parts, this.current, this.#selfRepair, this.repair);
     this.recovery = new RecoverAlone(parts, this.current);
     this.current.entered.listen(() => this.joining.end());
   }
@@ -113,10 +117,29 @@ export class Lifecycle implements ClusterEntry {
   }
 
   async stop(): Promise<void> {
-    this.joining.cancel();
+    this.cancelJoin();
     this.#selfRepair.cancel();
     await this.current.transitions.idle();
+    this.#selfRepair.cancel(); // a cancelled invite has resumed the repair
     await this.current.stop();
+  }
+
+  /** Throws ApiError. */
+  readInvite(link: string): InvitationLine {
+    const line = this.joining.readInvite(link);
+    return this.#rejoinByInvite.targetOf(readInvitation(link)) === null ? line : { ...line, rejoins: true };
+  }
+
+  /** Resolves when this laptop is a member. Throws ApiError. */
+  async joinByInvite(link: string, name: string | undefined): Promise<void> {
+    const invitation = readInvitation(link);
+    if (this.#rejoinByInvite.targetOf(invitation) === null) await this.joining.byInvite(link, name);
+    else await this.#rejoinByInvite.join(invitation);
+  }
+
+  cancelJoin(): void {
+    this.joining.cancel();
+    this.#rejoinByInvite.cancel();
   }
 
   /** Creates a cluster with this laptop as its only member. Throws ApiError. */

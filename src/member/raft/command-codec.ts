@@ -6,13 +6,14 @@
  * machine, which every member checks alike when it applies.
  */
 import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
+import { longestWithheld, type WithheldLines } from '../../notes/laptop/host.ts';
 import type { ChangeJson, Command } from '../../notes/types.ts';
 import { DecodeError, decoding, required, text, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 
 /** Raise the level of a command when its meaning changes after a release. */
-function levelOf({ type }: Command | DigestCommand): number {
-  return type === 'merge-note' || type === 'update-links' ? 2 : 1;
+function levelOf({ type }: LogCommand): number {
+  return type === 'merge-note' || type === 'update-links' || type === 'withhold-lines' ? 2 : 1;
 }
 
 /** Statements of members about their notes. They change nothing in them. */
@@ -22,13 +23,16 @@ export type DigestCommand =
   /** `mark`: the index of the mark's entry. `digest`: 32 hexadecimal digits. */
   | { readonly type: 'digest-report'; readonly mark: number; readonly digest: string };
 
-export function encodeCommand(command: Command | DigestCommand): Uint8Array {
+/** Everything that a command entry can carry. */
+export type LogCommand = Command | DigestCommand | WithheldLines;
+
+export function encodeCommand(command: LogCommand): Uint8Array {
   const body = raftpad.Command.encode(commandToWire(command));
   return raftpad.CommandEnvelope.encode({ featureLevel: levelOf(command), body });
 }
 
 /** Throws DecodeError if the bytes are not a command of `featureLevel` or below. */
-export function decodeCommand(bytes: Uint8Array, featureLevel = supportedFeatureLevel): Command | DigestCommand {
+export function decodeCommand(bytes: Uint8Array, featureLevel = supportedFeatureLevel): LogCommand {
   return decoding('command', () => {
     const envelope = raftpad.CommandEnvelope.decode(bytes);
     const needed = wholeNumber(envelope.featureLevel, 'command.featureLevel');
@@ -43,9 +47,10 @@ const shortText = 4_096;
 const countLimits = {
   editNote: { changes: 1_000_000, changes$: { replace: { insertedLines: 2_000_000 } } },
   introduceMember: { addresses: 1_024 },
+  withholdLines: { names: 1_024 },
 };
 
-function commandToWire(command: Command | DigestCommand): raftpad.Command {
+function commandToWire(command: LogCommand): raftpad.Command {
   switch (command.type) {
     case 'create-note':
       return { createNote: { note: command.note, title: command.title, ...timeToWire(command), ...dateMark(command) } };
@@ -105,6 +110,10 @@ function commandToWire(command: Command | DigestCommand): raftpad.Command {
       return { claimInvite: { invite: Buffer.from(command.invite, 'hex'), newcomer: command.newcomer } };
     case 'end-invite':
       return { endInvite: { invite: Buffer.from(command.invite, 'hex'), isExpired: command.how === 'expired' } };
+    case 'withhold-lines': {
+      const { note, title, names } = command;
+      return { withholdLines: { note, title, names: [...names], text: command.text } };
+    }
     case 'digest-mark':
       return { digestMark: {} };
     case 'digest-report':
@@ -114,7 +123,7 @@ function commandToWire(command: Command | DigestCommand): raftpad.Command {
   }
 }
 
-function commandFromWire(wire: raftpad.Command): Command | DigestCommand {
+function commandFromWire(wire: raftpad.Command): LogCommand {
   if (wire.editNote) {
     const { note, base, sequence, changes, continues } = wire.editNote;
     return {
@@ -203,6 +212,7 @@ function commandFromWire(wire: raftpad.Command): Command | DigestCommand {
       how: wire.endInvite.isExpired === true ? 'expired' : 'revoked',
     };
   }
+  if (wire.withholdLines) return withheldFromWire(wire.withholdLines);
   if (wire.digestMark) return { type: 'digest-mark' };
   if (wire.digestReport) {
     const digest = required(wire.digestReport.digest, 'report.digest');
@@ -241,6 +251,16 @@ function linksFromWire(wire: raftpad.UpdateLinks): Command {
     newTitle: text(wire.newTitle, shortText, 'links.newTitle'),
     target: text(wire.target, shortText, 'links.target'),
     titledIndex: wholeNumber(wire.titledIndex, 'links.titledIndex'),
+  };
+}
+
+function withheldFromWire(wire: raftpad.WithholdLines): WithheldLines {
+  return {
+    type: 'withhold-lines',
+    note: text(wire.note, shortText, 'withheld.note'),
+    title: text(wire.title, shortText, 'withheld.title'),
+    names: wire.names.map((name) => text(name, shortText, 'withheld.names')),
+    text: text(wire.text, longestWithheld, 'withheld.text'),
   };
 }
 

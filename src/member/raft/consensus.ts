@@ -15,7 +15,7 @@ import type { LaptopClock } from '../../system/clock.ts';
 import type { ApiError } from '../errors.ts';
 import type { Durations } from '../monitoring/metrics/durations.ts';
 import { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
-import type { DigestCommand } from './command-codec.ts';
+import type { LogCommand } from './command-codec.ts';
 import { LeadershipTransfer } from './leadership-transfer.ts';
 import { MembershipChanges } from './membership-changes.ts';
 import { Proposals, type AppliedCommand } from './proposals.ts';
@@ -91,10 +91,7 @@ export class Consensus {
    *
    * @throws ApiError `too-many-waiting` or `too-large`
    */
-  propose(
-    command: Command | DigestCommand,
-    settled: (result: AppliedCommand | ApiError) => void = () => undefined,
-  ): void {
+  propose(command: LogCommand, settled: (result: AppliedCommand | ApiError) => void = () => undefined): void {
     this.#proposals.start(command, settled);
   }
 

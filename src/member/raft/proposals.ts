@@ -1,7 +1,7 @@
 import type { Command, NoEffectReason, Outcome } from '../../notes/types.ts';
 import type { Sequence } from '../../raft/types.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
-import { encodeCommand, type DigestCommand } from './command-codec.ts';
+import { encodeCommand, type LogCommand } from './command-codec.ts';
 import { ApiError, timeoutError } from '../errors.ts';
 
 /** The result of a command of this member, and its log index. */
@@ -11,7 +11,7 @@ export interface AppliedCommand {
 }
 
 interface ProposalWaiter {
-  readonly command: Command | DigestCommand;
+  readonly command: LogCommand;
   readonly settle: (result: AppliedCommand | ApiError) => void;
   /** Names the command in the error message of a timeout. */
   readonly what: string;
@@ -44,11 +44,11 @@ export class Proposals {
   }
 
   /** Proposes a command without a time limit. `settle` gets the result. */
-  start(command: Command | DigestCommand, settle: (result: AppliedCommand | ApiError) => void): void {
+  start(command: LogCommand, settle: (result: AppliedCommand | ApiError) => void): void {
     this.#start(command, settle, Infinity, '');
   }
 
-  #start(command: Command | DigestCommand, settle: ProposalWaiter['settle'], timeoutMs: number, what: string): void {
+  #start(command: LogCommand, settle: ProposalWaiter['settle'], timeoutMs: number, what: string): void {
     // The waiter is registered in time: applying needs a durable write, which takes a turn of the event loop.
     const sequence = this.#propose(encodeCommand(command));
     const deadlineMs = this.#clock.awakeMs() + timeoutMs;

@@ -19,6 +19,11 @@ export function rescuedVersion({ title, text, runs, clock, repeated, earlier }: 
   };
 }
 
+/** True if `writer` made this step in the note that has left the bin. */
+export function isRescuedFrom(stamp: Stamp, writer: Writer): boolean {
+  return stamp.writer === renamed(writer);
+}
+
 function restamped<Part extends Stamped>(part: Part): Part {
   return { ...part, stamp: renamedStamp(part.stamp) };
 }

@@ -1,3 +1,4 @@
+import type { CleanedDraft } from '../drafts/without-removed.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
 import type { FineMerge } from '../merging/merge-finely.ts';
 import { covers } from '../stamps/clock.ts';
@@ -7,7 +8,9 @@ import { mergeCommands } from '../state/merge-commands.ts';
 import type { MergeCommand } from '../state/staged-merges.ts';
 import type { NoEffectReason, NoteId, Outcome } from '../types.ts';
 import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
+import type { WithheldLines } from './host.ts';
 import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
+import { RemovedWriters } from './removed-writers.ts';
 import { TypingPauses } from './typing-pauses.ts';
 
 interface Attempt {
@@ -35,18 +38,20 @@ export class DraftProposer {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
   readonly #drafts: DraftKeeper;
+  readonly #removed: RemovedWriters;
   /** Null: the own draft of the note. */
   readonly #wanted = new Map<NoteId, FineMerge | null>();
   readonly #underWay = new Map<NoteId, Attempt>();
   readonly #failures = new WeakMap<SessionDraft, number>();
   readonly #pauses = new TypingPauses();
   /** Commands that are not proposed yet. The parts of two merges must not mix. */
-  #unsent: MergeCommand[] = [];
+  #unsent: (MergeCommand | WithheldLines)[] = [];
 
   constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper) {
     this.#parts = parts;
     this.#inUse = inUse;
     this.#drafts = drafts;
+    this.#removed = new RemovedWriters(parts, drafts);
   }
 
   /** True if `advance` has work. */
@@ -74,6 +79,8 @@ export class DraftProposer {
   advance(): void {
     for (const [note, relayed] of this.#wanted) {
       if (this.#underWay.size >= maximumUnderWay) break;
+      const draft = this.#inUse.open.get(note)?.session.draft ?? null;
+      if (draft !== null) this.#removed.check(note, draft);
       if (this.#underWay.has(note) || (relayed === null && this.#awaitsPause(note))) continue;
       this.#wanted.delete(note);
       this.#start(note, relayed);
@@ -129,9 +136,16 @@ export class DraftProposer {
     if (brought === undefined) return;
     const isAhead = committed === null || covers(brought.clock, committed.clock);
     if (!isAhead && relayed !== null) return;
-    const { note: version, findings } = isAhead
-      ? { note: brought, findings: [] }
-      : this.#drafts.merge(committed, brought, () => this.#drafts.writer.singleStamp());
+    const cleaned = this.#removed.clean(note, brought, draft);
+    if (cleaned !== null && committed === null && isBlank(cleaned.version))
+      return this.#withholdNote(note, brought, cleaned);
+    const allowed = cleaned?.version ?? brought;
+    const { note: merged, findings } = isAhead
+      ? { note: allowed, findings: [] }
+      : this.#drafts.merge(committed, allowed, () => this.#drafts.writer.singleStamp());
+    const version = cleaned?.restamp(merged) ?? merged;
+    const withheld =
+      cleaned === null || isSameText(allowed, brought) ? [] : [this.#removed.withhold(note, brought, cleaned)];
     const onlyIfCovers = draft === null || (this.#failures.get(draft) ?? 0) < exactAttempts;
     const own = untoldFindings([...(draft?.findingsForAbsent.all ?? []), ...findings], (editor) => editor === self);
     const commands = mergeCommands(note, version, committed, {
@@ -139,13 +153,29 @@ export class DraftProposer {
       atMs: host.now(),
       findings: relayed?.findings ?? own,
     });
-    const attempt = { commands, version, draft, findings };
+    const attempt = { commands, version: brought, draft, findings };
     this.#underWay.set(note, attempt);
     outbox.afterWrite(() => {
       if (this.#underWay.get(note) !== attempt) return;
-      this.#unsent.push(...commands);
+      this.#unsent.push(...withheld, ...commands);
       this.#propose();
     });
+  }
+
+  /** Drops a new note in which only removed laptops have written. */
+  #withholdNote(note: NoteId, brought: StampedNote, cleaned: CleanedDraft): void {
+    const open = this.#inUse.open.get(note);
+    const draft = open?.session.draft ?? null;
+    if (open !== undefined && draft?.waiting.isEmpty === false) {
+      this.#drafts.takeWaiting({ open, draft });
+      return this.#start(note, null);
+    }
+    this.#unsent.push(this.#removed.withhold(note, brought, cleaned));
+    this.#drafts.rejected.add(note, brought);
+    if (open === undefined) return;
+    // Rule 1: the next step will not build on those of this draft.
+    this.#drafts.writer.renew();
+    this.#inUse.discard(open);
   }
 
   #propose(): void {
@@ -164,4 +194,12 @@ export class DraftProposer {
       this.#drafts.reject(each, reason);
     else if (reason === 'false-clock') this.#drafts.repairClock(each);
   }
+}
+
+function isBlank({ title, text }: StampedNote): boolean {
+  return title.text === '' && text.toString().trim() === '';
+}
+
+function isSameText(a: StampedNote, b: StampedNote): boolean {
+  return a.title.text === b.title.text && a.text.eq(b.text);
 }

@@ -16,6 +16,8 @@ export interface LocalHost {
   derivedId(seed: string): NoteId;
   /** Returns the name of a member, also of a former one and of one that the log does not name yet. Null: a stranger. */
   nameOf(editor: EditorId): string | null;
+  /** True for a laptop that the cluster has removed. Reliable only while this laptop has caught up. */
+  isRemoved(editor: EditorId): boolean;
   /** False if a neighbour of an earlier release would not accept this member as its stand-in. */
   isAcceptedByAll(editor: EditorId): boolean;
   /** Asks for a call of `takeWrite`, after the write that is under way. */
@@ -23,7 +25,7 @@ export interface LocalHost {
   /** Asks for one call of `tick`, in about 100 ms. */
   wantsTick(): void;
   /** `busy`: too many commands wait. */
-  propose(command: Command): 'proposed' | 'busy' | 'too-large';
+  propose(command: Command | WithheldLines): 'proposed' | 'busy' | 'too-large';
   /** Stops sending a proposed command. The log may have the command already. */
   withdraw(command: Command): void;
   /** Asks for a call of `caughtUp` when this laptop has applied all that is committed now. May fail silently. */
@@ -62,10 +64,26 @@ export type LocalEvent = { readonly note: NoteId } & (
   | { readonly type: 'repaired' }
 );
 
+/** Tells all members that changes of removed laptops were kept out of a note. Changes no state. */
+export interface WithheldLines {
+  readonly type: 'withhold-lines';
+  readonly note: NoteId;
+  readonly title: string;
+  /** The names of these laptops. */
+  readonly names: readonly string[];
+  /** Empty: they have only deleted, or the lines are too long for the log. */
+  readonly text: string;
+}
+
+/** So many characters fit into one log entry. */
+export const longestWithheld = 100_000;
+
 export interface FoundText {
   readonly note: NoteId;
   readonly title: string;
   readonly text: string;
+  /** The names of the removed laptops that wrote the text. Absent: this laptop wrote it. */
+  readonly removed?: readonly string[];
 }
 
 /** Persist `found` first, then the records in order. After a crash, any prefix of the records is consistent. */

@@ -194,6 +194,11 @@ export class NotesInUse {
     this.#parts.host.report({ type: 'rescued', note: open.session.note, title: open.title, former });
   }
 
+  /** Ends a draft of a new note, which will not be created. */
+  discard({ session }: NoteInUse): void {
+    this.#end(session, 'unknown-note');
+  }
+
   /** The note could not be created. */
   rejected({ session, title }: NoteInUse, reason: NoEffectReason): void {
     const text = session.text.length > 0 ? session.text.toString() : title;

@@ -120,7 +120,7 @@ function grouped(events: readonly LineEvent[], committedLength: number): LineEve
 }
 
 /** Returns the IDs of all lines that a version can have. A deleted line follows the line that was above it. */
-function orderOf(
+export function orderOf(
   old: readonly StampedLine[],
   earlier: readonly EarlierLine[],
   lines: readonly StampedLine[],

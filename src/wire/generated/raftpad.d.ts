@@ -683,6 +683,7 @@ export declare namespace raftpad {
             invite?: Uint8Array;
             hasJoined?: boolean;
             isObserver?: boolean;
+            usedInvites: Uint8Array[];
         }
         namespace Guest {
             const codec: () => Codec<Guest>;

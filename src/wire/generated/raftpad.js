@@ -5535,11 +5535,19 @@ export var raftpad;
                             w.uint32(32);
                             w.bool(obj.isObserver);
                         }
+                        if (obj.usedInvites != null && obj.usedInvites.length > 0) {
+                            for (const value of obj.usedInvites) {
+                                w.uint32(42);
+                                w.bytes(value);
+                            }
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
                     }, (reader, length, opts = {}) => {
-                        const obj = {};
+                        const obj = {
+                            usedInvites: []
+                        };
                         const end = length == null ? reader.len : reader.pos + length;
                         while (reader.pos < end) {
                             const tag = reader.uint32();
@@ -5558,6 +5566,13 @@ export var raftpad;
                                 }
                                 case 4: {
                                     obj.isObserver = reader.bool();
+                                    break;
+                                }
+                                case 5: {
+                                    if (opts.limits?.usedInvites != null && obj.usedInvites.length === opts.limits.usedInvites) {
+                                        throw new MaxLengthError('Decode error - repeated field "usedInvites" had too many elements');
+                                    }
+                                    obj.usedInvites.push(reader.bytes());
                                     break;
                                 }
                                 default: {

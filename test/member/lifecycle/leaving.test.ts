@@ -78,11 +78,16 @@ async function withMember<T>(root: string, run: (member: OpenedMember) => Promis
 }
 
 function repairOf({ directory, record }: OpenedMember): SelfRepair {
-  const network = {
-    nearby: () => [],
-    askForRepair: () => Promise.reject(new Error('nobody is asked here')),
-  };
-  return new SelfRepair({ clock: systemClock, directory, record, network, events: new MemberEvents(systemClock) });
+  const ask = () => Promise.reject(new Error('nobody is asked here'));
+  const network = { nearby: () => [], askForRepair: ask, join: ask, hello: ask };
+  return new SelfRepair({
+    clock: systemClock,
+    random: systemRandomness,
+    directory,
+    record,
+    network,
+    events: new MemberEvents(systemClock),
+  });
 }
 
 async function rejoin(member: OpenedMember): Promise<void> {

@@ -56,7 +56,8 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
     directory: { authorName: (member) => notes.member(member)?.name ?? null },
     newcomers: { isAcceptedByAll: () => true },
     // No caller waits for a majority.
-    recovery: { lostMajority: () => ({ sinceMs: 0, missing: [] }) },
+    recovery: { lostMajority: () => ({ sinceMs: 0, missing: [] }), wasLeftOut: () => false },
+    trusted: { membershipOf: () => ({ type: 'member' }) },
     noteList: { changed: ignore, binChanged: ignore },
     events: { notice: (notice) => options.notice(notice), updateCounters: ignore, halt: fail },
   });

@@ -29,7 +29,8 @@
     if (opened.type === 'unreadable') {
       return { title: t.invite.unreadableTitle, text: t.failures[opened.why], canJoin: false };
     }
-    const { clusterName, inviter, standing } = opened.says;
+    const { clusterName, inviter, standing, rejoins } = opened.says;
+    if (rejoins) return { title: t.invite.invited(clusterName), text: t.access.rejoin.invited(inviter), canJoin: true };
     if (standing === 'same') {
       return { title: t.invite.sameTitle(clusterName), text: t.invite.sameText, canJoin: false };
     }
@@ -78,7 +79,7 @@
 >
   <div data-testid="invitation">
     <p>{words.text}</p>
-    {#if words.canJoin && opened.type === 'invitation'}
+    {#if words.canJoin && opened.type === 'invitation' && !opened.says.rejoins}
       {#if isFurther}<p>{t.groups.joinsBeside}</p>{/if}
       {#if i18n.isTechnical}
         <p class="hint">

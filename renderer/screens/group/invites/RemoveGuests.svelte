@@ -4,10 +4,11 @@
   import type { GroupFolder } from '../../../../src/api/shell/groups.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { guestsOf, removeGuests } from '../../../state/group/guests.ts';
+  import { endInvites, guestsOf, openRoomInvites, removeGuests } from '../../../state/group/guests.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import EndRoomInvites from './EndRoomInvites.svelte';
   import GuestList from './GuestList.svelte';
 
   interface Props {
@@ -26,11 +27,21 @@
   let confirmed = $state.raw<readonly InviteLine[] | null>(null);
   let staying = $state(0);
   const shown = $derived(confirmed ?? invites);
+  /** The invites of the guests end anyway. The window knows only those of the shown group. */
+  const otherInvites = $derived(
+    openRoomInvites(folder === null || folder === app.groups.shown ? app.member.status : null).filter((open) =>
+      shown.every(({ invite }) => invite !== open.invite),
+    ),
+  );
+  let endsOthers = $state(true);
 
   async function remove(): Promise<void> {
     confirmed = shown;
     const member = folder === null ? app.connection : app.groups.memberOf(folder);
-    const isDone = await removal.run(async () => (staying = await removeGuests(member, shown)));
+    const isDone = await removal.run(async () => {
+      if (endsOthers) await endInvites(member, otherInvites);
+      staying = await removeGuests(member, shown);
+    });
     if (isDone && staying === 0) (onproceed ?? onclose)();
   }
 </script>
@@ -49,6 +60,7 @@
       <p>{shown.some(({ guestsVote }) => guestsVote) ? t.guests.reason : t.observers.removeReason}</p>
       <GuestList invites={shown} />
       <p>{t.guests.notes}</p>
+      <EndRoomInvites invites={otherInvites.length} bind:isChosen={endsOthers} />
       {#if removal.failure !== null}<p class="error" role="alert">{t.failures[removal.failure]}</p>{/if}
     </div>
     <div class="actions">

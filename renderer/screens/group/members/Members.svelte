@@ -6,7 +6,10 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { endInvites, openRoomInvites } from '../../../state/group/guests.ts';
   import AbsentGuests from '../invites/AbsentGuests.svelte';
+  import EndRoomInvites from '../invites/EndRoomInvites.svelte';
+  import FormerLaptops from '../recovery/FormerLaptops.svelte';
   import GuestsOffer from '../invites/GuestsOffer.svelte';
   import MemberRow from './MemberRow.svelte';
   import Standing from './Standing.svelte';
@@ -17,6 +20,8 @@
   const t = $derived(i18n.messages);
   const removal = new Action();
   let removing = $state.raw<MemberLine | null>(null);
+  const roomInvites = $derived(openRoomInvites(app.member.status));
+  let endsInvites = $state(false);
   const handOver = new Action();
   /** The target of the latest transfer of leadership. */
   let successor = $state<string | null>(null);
@@ -25,11 +30,15 @@
   export function askToRemove(member: MemberLine): void {
     removal.clear();
     removing = member;
+    endsInvites = member.guest;
   }
 
   async function remove({ member }: MemberLine): Promise<void> {
-    if (await removal.run(() => app.connection.call('remove', { members: [member], timeoutMs: 10_000 })))
-      removing = null;
+    const isDone = await removal.run(async () => {
+      if (endsInvites) await endInvites(app.connection, roomInvites);
+      await app.connection.call('remove', { members: [member], timeoutMs: 10_000 });
+    });
+    if (isDone) removing = null;
   }
 
   export async function handOverTo(member: string): Promise<void> {
@@ -63,6 +72,12 @@
       />
     {/each}
   </ul>
+  {#if cluster.recovery !== null && cluster.recovery.former.length + cluster.recovery.returned.length > 0}
+    <div class="former">
+      <p>{t.access.former.since(cluster.recovery.by, i18n.shortTime(cluster.recovery.atMs))}</p>
+      <FormerLaptops recovery={cluster.recovery} />
+    </div>
+  {/if}
   <div class="hand-over" aria-live="polite" data-testid="hand-over-outcome">
     {#if successor === null}
       <!-- nobody asked yet -->
@@ -90,6 +105,7 @@
     <p>{t.cluster.removeText}</p>
     {#if member.member === cluster.leader}<p>{t.cluster.removeLeader}</p>{/if}
     <p><code class="fingerprint">{member.fingerprint}</code></p>
+    <EndRoomInvites invites={roomInvites.length} bind:isChosen={endsInvites} />
   </ConfirmDialog>
 {/if}
 
@@ -107,6 +123,12 @@
   h2 {
     font-size: 13.5px;
     font-weight: 650;
+  }
+  .former {
+    display: grid;
+    gap: 8px;
+    padding: 10px 0 14px;
+    border-top: 1px solid var(--hair);
   }
   .hand-over > :global(*) {
     padding: 8px 0;

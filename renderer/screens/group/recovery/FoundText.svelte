@@ -12,6 +12,10 @@
   const words = $derived(t.recovery);
   const title = $derived(text.title === '' ? t.notes.untitled : text.title);
   const time = $derived(i18n.shortTime(text.atMs));
+  const origin = $derived.by(() => {
+    if (text.removed !== undefined) return t.access.withheld.origin(text.removed, time);
+    return text.isWhole ? words.foundWhole(text.clusterName, time) : words.foundPart(text.clusterName, time);
+  });
   const isCut = $derived(text.length > text.excerpt.length);
   const adding = new Action();
   const reading = new Action();
@@ -27,7 +31,8 @@
   }
 
   function add(): void {
-    const noteTitle = words.foundNoteTitle(title, laptop, i18n.time(text.atMs)).slice(0, longestTitle);
+    const author = text.removed === undefined ? laptop : i18n.list(text.removed);
+    const noteTitle = words.foundNoteTitle(title, author, i18n.time(text.atMs)).slice(0, longestTitle);
     void adding.run(() => app.connection.call('found.add', { id: text.id, title: noteTitle }));
   }
 
@@ -40,9 +45,7 @@
 
 <li data-testid="found-text">
   <h2>{title}</h2>
-  <p class="hint">
-    {text.isWhole ? words.foundWhole(text.clusterName, time) : words.foundPart(text.clusterName, time)}
-  </p>
+  <p class="hint">{origin}</p>
   <!-- Keyboard users must be able to scroll the text. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="text" role="region" aria-label={title} tabindex="0">
@@ -89,7 +92,7 @@
     onconfirm={() => void discard()}
     onclose={() => (isAsked = false)}
   >
-    <p>{words.foundDiscardText}</p>
+    <p>{text.removed === undefined ? words.foundDiscardText : t.access.withheld.discardText}</p>
   </ConfirmDialog>
 {/if}
 

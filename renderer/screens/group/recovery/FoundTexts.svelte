@@ -1,4 +1,4 @@
-<!-- Texts that only this laptop has. The person adds, copies or deletes each of them. -->
+<!-- Texts that only this laptop has, and those of removed laptops. The person adds, copies or deletes each of them. -->
 <script lang="ts">
   import type { MemberStatus } from '../../../../src/api/contract.ts';
   import SoloScreen from '../../shared/SoloScreen.svelte';

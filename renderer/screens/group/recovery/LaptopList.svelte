@@ -1,5 +1,6 @@
 <!-- Laptops that are not here, and what is known about each. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { byName } from '../../../ui/people/person.ts';
 
@@ -12,8 +13,10 @@
       readonly text: string;
     }[];
     testId: string;
+    /** A button at the end of each row. */
+    action?: Snippet<[laptop: { readonly member: string; readonly name: string }]>;
   }
-  let { label, laptops, testId }: Props = $props();
+  let { label, laptops, testId, action }: Props = $props();
   const isLong = $derived(laptops.length > 6);
 </script>
 
@@ -25,6 +28,7 @@
       <b>{name === '' ? fingerprint : name}</b>
       {#if i18n.isTechnical}<code class="fingerprint">{fingerprint}</code>{/if}
       <span>{text}</span>
+      {@render action?.({ member, name })}
     </li>
   {/each}
 </ul>

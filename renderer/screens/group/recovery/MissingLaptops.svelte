@@ -8,6 +8,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { waitsAfterUpdate } from './after-update.ts';
   import AfterUpdate from './AfterUpdate.svelte';
+  import FormerLaptops from './FormerLaptops.svelte';
   import LaptopList from './LaptopList.svelte';
   import OwnGroup from './OwnGroup.svelte';
   import RecoverDialog from './RecoverDialog.svelte';
@@ -24,11 +25,11 @@
     })),
   );
   const names = $derived(missing.map(({ name, fingerprint }) => (name === '' ? fingerprint : name)));
+  // Guests cannot follow with one click.
   const here = $derived(
-    cluster.members.filter(({ self, connected }) => connected && !self).map(({ member }) => app.member.nameOf(member)),
-  );
-  const former = $derived(
-    (recovery?.former ?? []).map((laptop) => ({ ...laptop, text: laptop.seen ? words.formerSeen : words.formerAway })),
+    cluster.members
+      .filter(({ self, connected, guest }) => connected && !self && !guest)
+      .map(({ member }) => app.member.nameOf(member)),
   );
   const isAfterUpdate = $derived(waitsAfterUpdate(cluster));
   let isAsked = $state(false);
@@ -59,10 +60,10 @@
     </section>
   {:else}
     <section data-testid="recovered" role="status">
-      {#if recovery !== null && former.length > 0}
+      {#if recovery !== null && recovery.former.length > 0}
         <h1 class="title">{recovery.bySelf ? words.recoveredHere : words.recovered(recovery.by)}</h1>
         <p class="lead">{words.recoveredText(i18n.shortTime(recovery.atMs))}</p>
-        <LaptopList label={words.former} laptops={former} testId="former-member" />
+        <div class="former"><FormerLaptops {recovery} /></div>
       {:else}
         <h1 class="title">{words.complete}</h1>
         <p class="lead">{words.completeText}</p>
@@ -85,6 +86,7 @@
   .lead {
     margin: 8px 0 24px;
   }
+  .former,
   section > :global(ul) {
     margin-bottom: 24px;
   }

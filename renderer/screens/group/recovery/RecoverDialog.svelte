@@ -43,6 +43,9 @@
   {/if}
   <p>{words.recoverTwo}</p>
   <p>{words.recoverReturn}</p>
+  {#if cluster.members.some(({ self, guest }) => guest && !self)}<p>
+      {i18n.messages.access.former.guests}
+    </p>{/if}
   <div class="field">
     <label for={inputId}>{t.recoverType(cluster.name)}</label>
     <input

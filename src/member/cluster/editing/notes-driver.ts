@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { DraftMessage } from '../../../notes/drafts/messages.ts';
-import type { LocalEvent, LocalHost } from '../../../notes/laptop/host.ts';
+import type { LocalEvent, LocalHost, WithheldLines } from '../../../notes/laptop/host.ts';
 import { LocalNotes } from '../../../notes/laptop/local-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Command, EditorId, NoteId } from '../../../notes/types.ts';
@@ -11,6 +11,8 @@ import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
 import type { Newcomers } from '../membership/peers/newcomers.ts';
+import type { TrustedPeers } from '../membership/peers/trusted-peers.ts';
+import type { MajorityRecovery } from '../membership/recovery/majority-recovery.ts';
 import { LocalReports, type LocalReportsOptions } from './local-reports.ts';
 import { WriteLoop, type WriteLoopOptions } from './write-loop.ts';
 
@@ -20,6 +22,8 @@ export type NotesDriverOptions = WriteLoopOptions &
     readonly notes: NotesState;
     readonly consensus: Pick<Consensus, 'propose' | 'withdraw' | 'read'>;
     readonly newcomers: Pick<Newcomers, 'isAcceptedByAll'>;
+    readonly trusted: Pick<TrustedPeers, 'membershipOf'>;
+    readonly recovery: Pick<MajorityRecovery, 'wasLeftOut'>;
     readonly draftLinks: Pick<DraftLinks, 'send'>;
   };
 
@@ -79,6 +83,14 @@ export class NotesDriver implements LocalHost {
     return this.#options.directory.authorName(editor);
   }
 
+  isRemoved(editor: EditorId): boolean {
+    const { trusted, recovery } = this.#options;
+    const peer = asMemberId(editor);
+    const { type } = trusted.membershipOf(peer);
+    // Epochs share no drafts, so all that a laptop of an earlier epoch wrote here is from its time as a member.
+    return type === 'removed' || (type === 'stranger' && !recovery.wasLeftOut(peer));
+  }
+
   isAcceptedByAll(editor: EditorId): boolean {
     return this.#options.newcomers.isAcceptedByAll(editor);
   }
@@ -91,7 +103,7 @@ export class NotesDriver implements LocalHost {
     if (!this.#isStopped) this.#tick = this.#options.clock.after(tickMs, () => this.local.tick()).unref();
   }
 
-  propose(command: Command): ReturnType<LocalHost['propose']> {
+  propose(command: Command | WithheldLines): ReturnType<LocalHost['propose']> {
     if (this.#isStopped) return 'busy';
     try {
       let decide: (result: unknown) => void = () => undefined;

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
+import type { FoundText } from '../../../notes/laptop/host.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { errorCode } from '../../../storage/errors.ts';
@@ -11,7 +12,7 @@ import type { ClusterEvents } from '../../shared/cluster-events.ts';
 
 /** The folder `found/`, and the data directory around it. */
 export interface FoundFolder {
-  readonly texts: Pick<FoundTextStore, 'put'>;
+  readonly texts: Pick<FoundTextStore, 'put' | 'size' | 'has' | 'remove'>;
   readonly directory: Pick<DataDirectory, 'path' | 'foundPath'>;
 }
 
@@ -33,13 +34,13 @@ export class RejectedTexts {
   }
 
   /** Resolves when the text is in `found/`. Waits while the disk is full, as the outbox does. */
-  async keep(note: NoteId, title: string, text: string): Promise<void> {
+  async keep(kept: FoundText): Promise<void> {
     const { found, directory, events } = this.#options;
-    // After a crash, the cluster rejects the same text again. The same ID prevents a second copy.
-    const id = createHash('sha256').update(`${note} ${text}`).digest('hex').slice(0, 32);
+    const { note, text } = kept;
+    const id = foundIdOf(note, text);
     await shareAttachments(found.directory.path, found.directory.foundPath, new Set(attachmentsIn(text)));
     const { clusterName } = directory;
-    if (!(await this.#put({ id, note, title, text, isWhole: false, clusterName, atMs: this.#options.clock.dateMs() })))
+    if (!(await this.#put({ ...kept, id, isWhole: false, clusterName, atMs: this.#options.clock.dateMs() })))
       console.error(`raftpad: too many texts exist only on this laptop. A rejected edit of ${note} is not kept.`);
     events.updateStatus();
   }
@@ -55,4 +56,9 @@ export class RejectedTexts {
       }
     }
   }
+}
+
+/** After a crash, the cluster rejects the same text again. The same ID prevents a second copy. */
+export function foundIdOf(note: NoteId, text: string): string {
+  return createHash('sha256').update(`${note} ${text}`).digest('hex').slice(0, 32);
 }

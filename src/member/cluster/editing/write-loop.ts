@@ -82,7 +82,7 @@ export class WriteLoop {
   async #store({ found, records }: LocalWrite): Promise<void> {
     const { outbox, consensus, rejectedTexts } = this.#options;
     // A rejected text must not leave the outbox before it is in `found/`.
-    for (const { note, title, text } of found) await (this.#keeping = rejectedTexts.keep(note, title, text));
+    for (const text of found) await (this.#keeping = rejectedTexts.keep(text));
     await Promise.all([
       ...records.map(([key, value]) => (value === null ? outbox.delete(key) : outbox.put(key, value))),
       // After a crash, the log must not be behind the version that the records refer to.

@@ -26,6 +26,7 @@ import { AdmissionRecord } from './joining/admission-record.ts';
 import { Guests } from './joining/guests.ts';
 import { JoinApprovals, withValidName } from './joining/join-approvals.ts';
 import type { Newcomers } from './peers/newcomers.ts';
+import { FormerMembers } from './recovery/former-members.ts';
 import { Readmissions } from './recovery/readmissions.ts';
 import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './joining/signed-admissions.ts';
 
@@ -61,6 +62,7 @@ export type AdmissionFrame = Extract<PeerFrame, { type: 'join-asked' | 'join-wit
 export class Admissions {
   readonly approvals: JoinApprovals;
   readonly guests: Guests;
+  readonly former: FormerMembers;
   /** This laptop was removed. */
   readonly removed = new Emitter<Removal>();
 
@@ -75,7 +77,8 @@ export class Admissions {
     this.#record = new AdmissionRecord(options.notes, options.consensus);
     this.guests = new Guests({ ...options, self, record: this.#record });
     this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
-    this.#readmissions = new Readmissions({ ...options, guests: this.guests });
+    this.former = new FormerMembers({ ...options, guests: this.guests });
+    this.#readmissions = new Readmissions({ ...options, guests: this.guests, former: this.former });
   }
 
   stop(): void {
@@ -225,21 +228,22 @@ export class Admissions {
   }
 
   #admitted({ index, requestedBy }: ConfigurationEntry, member: MemberId, isReplay: boolean): void {
-    const { network, trusted, recovery, directory } = this.#options;
+    const { network, trusted, directory } = this.#options;
     trusted.admitted(member, index);
     if (!isReplay) this.#readmissions.admitted(member);
-    if (!isReplay && requestedBy === network.self) recovery.settle(member);
+    this.former.admitted(member, index, isReplay);
+    if (!isReplay && requestedBy === network.self) this.former.settle(member);
     this.approvals.admissionCommitted(member, requestedBy);
     if (member === network.self) directory.introduceSelf();
   }
 
   #removed({ index, requestedBy }: ConfigurationEntry, member: MemberId, isReplay: boolean): void {
-    const { network, consensus, trusted, recovery, directory, streams } = this.#options;
+    const { network, consensus, trusted, directory, streams } = this.#options;
     const by = directory.nameOf(requestedBy);
     // The log does not contain the time.
     trusted.removed(member, { type: 'removed', by, atMs: isReplay ? 0 : this.#options.clock.dateMs(), index });
     this.#readmissions.removed(member, requestedBy);
-    if (!isReplay && requestedBy === network.self) recovery.settle(member);
+    if (!isReplay && requestedBy === network.self) this.former.settle(member);
     if (member !== network.self) return streams.close(member);
     // A laptop that was admitted again also reads of its earlier removal.
     const isStillMember = isMember(consensus.status().configuration, member);

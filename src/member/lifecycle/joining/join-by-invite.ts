@@ -43,6 +43,8 @@ export class JoinByInvite {
   readonly #random: Randomness;
   readonly #network: Pick<Network, 'joinByInvite' | 'nearby'>;
   readonly #invitation: Invitation;
+  /** The laptops that may be asked. Null: all. */
+  readonly #only: readonly string[] | null;
   readonly #sinceMs: number;
   readonly #abort = new AbortController();
 
@@ -57,6 +59,7 @@ export class JoinByInvite {
       readonly network: Pick<Network, 'joinByInvite' | 'nearby'>;
     },
     invitation: Invitation,
+    only: readonly string[] | null = null,
   ) {
     const { clusterName, inviter } = invitationLine(invitation, null, clock.dateMs());
     this.clusterId = invitation.clusterId;
@@ -66,6 +69,7 @@ export class JoinByInvite {
     this.#random = random;
     this.#network = network;
     this.#invitation = invitation;
+    this.#only = only;
     this.#sinceMs = clock.dateMs();
   }
 
@@ -141,9 +145,14 @@ export class JoinByInvite {
         ({ peer, cluster }) => cluster?.id === clusterId && cluster.isObserver !== true && peer !== inviter.member,
       )
       .filter(({ peer }) => others.every((other) => other.member !== peer))
+      .filter(({ peer }) => this.#mayAsk(peer))
       .slice(0, maxNearby)
       .map(({ peer, addresses }) => ({ member: peer, addresses }));
-    return [inviter, ...others, ...nearby];
+    return [inviter, ...others, ...nearby].filter(({ member }) => this.#mayAsk(member));
+  }
+
+  #mayAsk(peer: MemberId): boolean {
+    return this.#only?.includes(peer) ?? true;
   }
 }
 

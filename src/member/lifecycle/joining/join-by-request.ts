@@ -11,6 +11,7 @@ import { ApiError } from '../../errors.ts';
 import { fingerprint } from '../../shared/names.ts';
 
 type Failure = Extract<Phase, { type: 'join-failed' }>['reason'];
+type RequestNetwork = Pick<Network, 'join' | 'hello' | 'nearby'>;
 export type Approval = Extract<JoinAnswer, { type: 'approved' }>;
 
 export type JoinByRequestOutcome =
@@ -32,14 +33,18 @@ export class JoinByRequest {
   readonly sinceMs: number;
   readonly #clock: LaptopClock;
   readonly #random: Randomness;
-  readonly #network: Network;
+  readonly #network: RequestNetwork;
   readonly #abort = new AbortController();
   readonly #onChange: () => void;
   #via: NearbyPeer;
   #code: string | null = null;
 
   constructor(
-    { clock, random, network }: { readonly clock: LaptopClock; readonly random: Randomness; readonly network: Network },
+    {
+      clock,
+      random,
+      network,
+    }: { readonly clock: LaptopClock; readonly random: Randomness; readonly network: RequestNetwork },
     via: NearbyPeer,
     cluster: { id: string; name: string },
     onChange: () => void,
@@ -54,7 +59,7 @@ export class JoinByRequest {
     this.#onChange = onChange;
   }
 
-  phase(): Phase {
+  phase(): Extract<Phase, { type: 'asking' }> {
     return {
       type: 'asking',
       clusterName: this.clusterName,

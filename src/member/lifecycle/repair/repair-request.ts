@@ -9,6 +9,12 @@ import { fingerprint } from '../../shared/names.ts';
 export type RepairOutcome =
   { readonly type: 'approved'; readonly approval: Approval } | Removed | { readonly type: 'cancelled' };
 
+interface RepairTarget {
+  readonly clusterId: string;
+  readonly epoch: number | undefined;
+  readonly isRejoin?: boolean;
+}
+
 /** Longer than all steps of a member that can answer. */
 const answerLimitMs = 25_000;
 /** The pause between rounds. A member accepts one request every five seconds, without a limit on their number. */
@@ -26,6 +32,8 @@ export class RepairRequest {
   readonly #clusterId: string;
   readonly #epoch: number | undefined;
   readonly #others: readonly KnownMember[];
+  /** One member is enough to turn a rejoin down, because this laptop then asks a person. */
+  readonly #isRejoin: boolean;
   readonly #onChange: () => void;
   readonly #abort = new AbortController();
   #step: RepairStep;
@@ -33,7 +41,7 @@ export class RepairRequest {
   constructor(
     clock: LaptopClock,
     network: Pick<Network, 'askForRepair' | 'nearby'>,
-    { clusterId, epoch }: { readonly clusterId: string; readonly epoch: number | undefined },
+    { clusterId, epoch, isRejoin = false }: RepairTarget,
     others: readonly KnownMember[],
     onChange: () => void,
   ) {
@@ -41,6 +49,7 @@ export class RepairRequest {
     this.#network = network;
     this.#clusterId = clusterId;
     this.#epoch = epoch;
+    this.#isRejoin = isRejoin;
     this.#others = others;
     this.#onChange = onChange;
     this.#step = this.#looking();
@@ -65,6 +74,7 @@ export class RepairRequest {
         if (answer?.type === 'approved' && this.#isExpectedCluster(answer)) {
           return { type: 'approved', approval: answer };
         }
+        if (answer?.type === 'removed' && this.#isRejoin) return answer;
         if (answer?.type === 'removed' && removalWitnesses.add(other).size > this.#others.length / 2) return answer;
         step = nextStep(answer, other, step);
       }

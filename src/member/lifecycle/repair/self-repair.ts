@@ -5,7 +5,6 @@ import { asMemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { moveToArchive, unusedDamagedPath, unusedLeftPath } from '../../../storage/archive.ts';
 import type { KeptCopyRecord, MemberAddress, MemberFile, RepairRecord } from '../../../storage/types.ts';
-import type { LaptopClock } from '../../../system/clock.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import { ApiError } from '../../errors.ts';
 import type { Approval } from '../joining/join-by-request.ts';
@@ -13,13 +12,20 @@ import { recoveredElsewhere } from '../../cluster/membership/recovery/majority-r
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { MemberRecord } from '../../shared/member-record.ts';
 import { createEmptyLog } from '../cluster-bootstrap.ts';
+import { ApprovalRequest, type ApprovalRequestOptions, type TargetEpoch } from './approval-request.ts';
 import { RepairRequest, type RepairOutcome } from './repair-request.ts';
 
-export interface SelfRepairOptions {
-  readonly clock: LaptopClock;
+/** Another epoch of the cluster. `by`: the name of the laptop that recovered it. */
+export interface RejoinTarget {
+  readonly epoch: number;
+  readonly by: string;
+  readonly laptops: readonly { readonly member: string; readonly name: string }[];
+}
+
+export interface SelfRepairOptions extends ApprovalRequestOptions {
   readonly directory: DataDirectory;
   readonly record: MemberRecord;
-  readonly network: Pick<Network, 'askForRepair' | 'nearby'>;
+  readonly network: Pick<Network, 'askForRepair' | 'join' | 'hello' | 'nearby'>;
   readonly events: Pick<MemberEvents, 'updateStatus'>;
 }
 
@@ -34,7 +40,7 @@ export interface SelfRepairOptions {
  */
 export class SelfRepair {
   readonly #options: SelfRepairOptions;
-  #request: RepairRequest | null = null;
+  #request: RepairRequest | ApprovalRequest | null = null;
 
   constructor(options: SelfRepairOptions) {
     this.#options = options;
@@ -87,7 +93,7 @@ export class SelfRepair {
   }
 
   /** Records that this laptop joins another epoch of the cluster. Otherwise like `begin`. */
-  async beginRejoin({ epoch, by, laptops }: RecoveredElsewhere): Promise<void> {
+  async beginRejoin({ epoch, by, laptops }: RejoinTarget): Promise<void> {
     const { directory, record, network } = this.#options;
     const { cluster, repair, members = [] } = record.file;
     if (cluster === null) throw new Error('a rejoin needs a cluster');
@@ -130,13 +136,30 @@ export class SelfRepair {
     const { cluster, repair } = requireRepair(record.file);
     const others = repair.members.map((other) => ({ ...other, member: asMemberId(other.member) }));
     const epoch = repair.over?.epoch ?? record.file.epoch;
-    const request = new RepairRequest(this.#options.clock, network, { clusterId: cluster.id, epoch }, others, () =>
-      events.updateStatus(),
+    const request = new RepairRequest(
+      this.#options.clock,
+      network,
+      { clusterId: cluster.id, epoch, isRejoin: repair.over !== undefined },
+      others,
+      () => events.updateStatus(),
     );
     this.#request = request;
     events.updateStatus();
     if (repair.damage !== null) await this.#archiveFiles(repair);
-    return await request.run();
+    const outcome = await request.run();
+    if (outcome.type !== 'removed' || repair.over === undefined) return outcome;
+    return await this.#requestApproval({ cluster, epoch: repair.over.epoch, laptops: repair.members });
+  }
+
+  /** Without an approval, the rejoin stays at its last step until the person cancels it. */
+  async #requestApproval(target: TargetEpoch): Promise<RepairOutcome> {
+    const { events } = this.#options;
+    const request = new ApprovalRequest(this.#options, target, () => events.updateStatus());
+    this.#request = request;
+    events.updateStatus();
+    const approval = await request.run();
+    events.updateStatus();
+    return approval === null ? { type: 'cancelled' } : { type: 'approved', approval };
   }
 
   cancel(): void {

@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { everyoneVotes, Laptops, leaderOf, type MemberProcess } from '../../support/harness.ts';
+import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../support/harness.ts';
 import { notesOf, writeNote } from '../../support/notes.ts';
 
 const laptops = new Laptops();
@@ -31,4 +31,20 @@ it('a laptop that left while its cluster was away learns why old invites fail, a
   await everyoneVotes([...team, chen]);
   expect(await notesOf(chen)).toEqual([['Plan', 'tent']]);
   expect((await team[0].now()).invites[0]).toMatchObject({ state: 'used', by: { name: 'Chen' } });
+});
+
+it('a removed guest cannot return with any invite for a room that it has used', async () => {
+  const [[ana], bo] = (await Promise.all([laptops.cluster('Ana'), laptops.start({ name: 'Bo' })])) as [
+    [MemberProcess],
+    MemberProcess,
+  ];
+  const invites = [await ana.call('createInvite', { room: true }), await ana.call('createInvite', { room: true })];
+  for (const { link } of invites) {
+    await bo.call('joinByInvite', { link });
+    await everyoneVotes([ana, bo]);
+    await ana.call('remove', { members: [idOf(bo)], timeoutMs: 60_000 });
+    await bo.until('it is removed', ({ phase }) => phase.type === 'removed');
+  }
+  for (const { link } of invites)
+    await expect(bo.call('joinByInvite', { link })).rejects.toMatchObject({ code: 'invite-used' });
 });

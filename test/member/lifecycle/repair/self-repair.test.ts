@@ -11,6 +11,7 @@ import type { JoinAnswer, KnownMember, NearbyPeer } from '../../../../src/networ
 import { asLogIndex, asMemberId, asTerm } from '../../../../src/raft/types.ts';
 import { openLogStore } from '../../../../src/storage/log/log-store.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
+import { systemRandomness } from '../../../../src/system/randomness.ts';
 import { memoryFolder } from '../../../memory-folder.ts';
 import { crashBefore } from '../../support/crash-before.ts';
 import { oneSeed } from '../../../seeded-random.ts';
@@ -35,6 +36,8 @@ function room(answer: (member: string, count: number) => JoinAnswer | null) {
   const asked: string[] = [];
   return {
     asked,
+    join: () => Promise.reject(new Error('no person is asked here')),
+    hello: () => Promise.reject(new Error('no person is asked here')),
     nearby: (): readonly NearbyPeer[] => [],
     askForRepair: ({ member }: KnownMember): Promise<JoinAnswer> => {
       asked.push(member);
@@ -138,6 +141,7 @@ describe('A repair that is interrupted by a crash', () => {
       const { directory, record } = await openMember(root, 'Ana');
       const repairing = new SelfRepair({
         clock: systemClock,
+        random: systemRandomness,
         directory,
         record,
         network: room(() => approval),
@@ -198,6 +202,7 @@ async function repair(root: string): Promise<void> {
   try {
     const own = new SelfRepair({
       clock: systemClock,
+      random: systemRandomness,
       directory,
       record,
       network: room(() => approval),

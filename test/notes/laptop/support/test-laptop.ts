@@ -206,10 +206,12 @@ export class TestLaptop {
       localTime: () => '2026-03-14 09:30',
       derivedId: (seed) => createHash('sha256').update(seed).digest('hex').slice(0, 32),
       nameOf: (editor) => this.notes.member(editor)?.name ?? null,
+      isRemoved: () => false,
       isAcceptedByAll: () => true,
       wantsWrite: () => undefined,
       wantsTick: () => void (this.wantsTick = true),
       propose: (command) => {
+        if (command.type === 'withhold-lines') throw new Error('no laptop was removed');
         this.proposals.push({ command, hasArrived: false });
         return 'proposed';
       },

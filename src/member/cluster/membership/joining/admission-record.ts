@@ -24,6 +24,8 @@ export interface Guest {
   readonly hasJoined: boolean;
   /** Outlasts the configuration, so that the guest gets no vote from a repair or a recovery. */
   readonly isObserver?: true;
+  /** The other invites for a room with which this laptop has joined, oldest first. */
+  readonly usedInvites: readonly string[];
 }
 
 type RecordEdit = (before: RecordedAdmissions) => RecordedAdmissions;
@@ -79,19 +81,26 @@ export class AdmissionRecord {
 }
 
 function encode({ signed, guests }: RecordedAdmissions): Uint8Array {
-  const wire = guests.map((guest) => ({ ...guest, invite: Buffer.from(guest.invite, 'hex') }));
+  const wire = guests.map((guest) => ({
+    ...guest,
+    invite: Buffer.from(guest.invite, 'hex'),
+    usedInvites: guest.usedInvites.map((invite) => Buffer.from(invite, 'hex')),
+  }));
   // Two messages in a row are one message with the fields of both.
   return Buffer.concat([encodeAdmissions(signed), raftpad.SignedAdmissions.encode({ admissions: [], guests: wire })]);
 }
 
 function decode(bytes: Uint8Array): RecordedAdmissions {
   try {
-    const guests = raftpad.SignedAdmissions.decode(bytes).guests.map(({ member, invite, hasJoined, isObserver }) => ({
-      member: memberId(member, 'guest.member'),
-      invite: Buffer.from(required(invite, 'guest.invite')).toString('hex'),
-      hasJoined: hasJoined === true,
-      ...(isObserver === true ? { isObserver } : {}),
-    }));
+    const guests = raftpad.SignedAdmissions.decode(bytes).guests.map(
+      ({ member, invite, hasJoined, isObserver, usedInvites }) => ({
+        member: memberId(member, 'guest.member'),
+        invite: Buffer.from(required(invite, 'guest.invite')).toString('hex'),
+        hasJoined: hasJoined === true,
+        usedInvites: usedInvites.map((used) => Buffer.from(used).toString('hex')),
+        ...(isObserver === true ? { isObserver } : {}),
+      }),
+    );
     return { signed: decodeAdmissions(bytes), guests };
   } catch {
     return empty; // any member can write to a register

@@ -6,9 +6,12 @@ import { ApiError } from '../../../errors.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { AdmissionRecord, Guest } from './admission-record.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
+import type { MajorityRecovery } from '../recovery/majority-recovery.ts';
 
 /** The number of former guests that the log remembers. The oldest go first. */
 const mostFormer = 100;
+/** For each guest. The register must stay small. */
+const mostUsedInvites = 4;
 const transferTimeoutMs = 1_500;
 
 export interface GuestsOptions {
@@ -17,6 +20,7 @@ export interface GuestsOptions {
   readonly record: AdmissionRecord;
   readonly consensus: Pick<Consensus, 'status' | 'change' | 'transferLeadership'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
+  readonly recovery: Pick<MajorityRecovery, 'facts'>;
 }
 
 /** The invite for a room with which a guest joins, and the role that it gives. */
@@ -42,6 +46,13 @@ export class Guests {
     return this.#options.record.read().guests.find((guest) => guest.member === member);
   }
 
+  /** Returns the invites for a room with which a laptop has joined, oldest first. */
+  invitesUsedBy(member: MemberId): readonly string[] {
+    const guest = this.find(member);
+    if (guest === undefined) return [];
+    return guest.hasJoined ? [...new Set([...guest.usedInvites, guest.invite])] : guest.usedInvites;
+  }
+
   /** Returns the change that admits a member again after it lost its log. Call this before the member is removed. */
   readmissionOf(member: MemberId): ConfigurationChange {
     const { configuration } = this.#options.consensus.status();
@@ -59,9 +70,18 @@ export class Guests {
    */
   async expect(newcomers: readonly MemberId[], room: Room | null): Promise<void> {
     if (room === null && newcomers.every((member) => this.find(member) === undefined)) return;
-    const added = room === null ? [] : newcomers.map((member) => ({ member, ...room, hasJoined: false }));
+    const usedBy = (member: MemberId) =>
+      this.invitesUsedBy(member)
+        .filter((invite) => invite !== room?.invite)
+        .slice(-mostUsedInvites);
+    const added =
+      room === null
+        ? []
+        : newcomers.map((member) => ({ member, ...room, hasJoined: false, usedInvites: usedBy(member) }));
     await this.#options.record.change((record) => {
-      const members = new Set(membersOf(this.#options.consensus.status().configuration));
+      // A forgotten guest from before a recovery could return without an approval.
+      const { former = [] } = this.#options.recovery.facts() ?? {};
+      const members = new Set([...membersOf(this.#options.consensus.status().configuration), ...former]);
       const guests = [...record.guests.filter(({ member }) => !newcomers.includes(member)), ...added];
       const forgotten = guests.filter(({ member }) => !members.has(member)).slice(0, -mostFormer);
       return { ...record, guests: guests.filter((guest) => !forgotten.includes(guest)) };

@@ -37,7 +37,7 @@ export interface InvitationsOptions {
   readonly directory: Pick<MemberDirectory, 'clusterName' | 'admitters' | 'nameOf'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly approvals: Pick<JoinApprovals, 'admitInvited' | 'hasRoomFor'>;
-  readonly guests: Pick<Guests, 'of' | 'find' | 'remove'>;
+  readonly guests: Pick<Guests, 'of' | 'invitesUsedBy' | 'remove'>;
 }
 
 type InviteApproval = Extract<JoinAnswer, { type: 'approved' }>;
@@ -222,8 +222,7 @@ export class Invitations implements InviteRegistry {
     const end = this.#endOf(id);
     if (end !== null) return refused(end);
     // A guest that missed its answer may ask again. A guest that was removed or has left cannot return with the same link.
-    const earlier = guests.find(peer);
-    if (earlier?.invite === id && earlier.hasJoined && !guests.of(id).includes(peer)) return refused('used');
+    if (guests.invitesUsedBy(peer).includes(id) && !guests.of(id).includes(peer)) return refused('used');
     const answer = await this.#add(
       newcomer,
       kindOf(invite).isForObservers ? { invite: id, isObserver: true } : { invite: id },

@@ -1,12 +1,11 @@
-import type { LostMajority, RecoveredElsewhere, RecoveryLine } from '../../../../api/contract.ts';
+import type { LostMajority, RecoveredElsewhere } from '../../../../api/contract.ts';
 import type { Network } from '../../../../network/network.ts';
 import type { HelloInfo, NearbyPeer } from '../../../../network/types.ts';
 import { ownRegisters } from '../../../../notes/state/registers.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { fitName } from '../../../../notes/text/names.ts';
-import type { Command } from '../../../../notes/types.ts';
 import { fullMembersOf, isMember, isObserver, membersOf, quorumOf } from '../../../../raft/configuration.ts';
-import { asMemberId, type MemberId } from '../../../../raft/types.ts';
+import type { MemberId } from '../../../../raft/types.ts';
 import type { RecoveryFacts } from '../../../../storage/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
@@ -119,33 +118,19 @@ export class MajorityRecovery {
 
   /** Writes the facts about a recovery into the log. */
   record(facts: RecoveryFacts): void {
-    this.#propose({ type: 'set-register', name: ownRegisters.recovery, value: encodeFacts(facts) });
+    try {
+      this.#options.consensus.propose({ type: 'set-register', name: ownRegisters.recovery, value: encodeFacts(facts) });
+    } catch (error) {
+      // Too many commands wait. The next start writes the facts.
+      if (!(error instanceof ApiError)) throw error;
+    }
   }
 
   // Laptops of other epochs
 
-  /** True for a member from before the recovery that has not returned yet. It may return without an approval. */
-  mayReturn(peer: MemberId): boolean {
-    return this.facts()?.former.includes(peer) === true && !this.#isMember(peer);
-  }
-
-  /** `peer` has returned, or was removed. From now on it needs an approval like any other laptop. */
-  settle(peer: MemberId): void {
-    const facts = this.facts();
-    if (facts?.former.includes(peer) !== true) return;
-    const former = facts.former.filter((each) => each !== peer);
-    const expected = this.#options.notes.register(ownRegisters.recovery);
-    const value = encodeFacts({ ...facts, former });
-    this.#propose({ type: 'compare-and-set-register', name: ownRegisters.recovery, expected, value });
-  }
-
-  #propose(command: Command): void {
-    try {
-      this.#options.consensus.propose(command);
-    } catch (error) {
-      // Too many commands wait. The next occasion writes the facts.
-      if (!(error instanceof ApiError)) throw error;
-    }
+  /** True if a recovery ended the membership of `peer`. Until the log has the facts, that may be true for any laptop. */
+  wasLeftOut(peer: MemberId): boolean {
+    return this.facts()?.former.includes(peer) ?? this.epoch !== 0;
   }
 
   /** The epoch, as this laptop tells it to others at hello. */
@@ -176,29 +161,16 @@ export class MajorityRecovery {
     });
   }
 
-  line(): RecoveryLine | null {
-    const { network, identity, directory } = this.#options;
-    const facts = this.facts();
-    if (facts === null) return null;
+  /** The laptops nearby that are still in an epoch that this one continues. */
+  nearbyOfEarlierEpochs(): readonly MemberId[] {
+    const { network, identity } = this.#options;
     const earlier = this.#earlierEpochs();
-    const seen = network.nearby().filter(({ peer, cluster }) => {
-      const isEarlier = cluster?.id === identity.id && cluster.epoch !== undefined && earlier.includes(cluster.epoch);
-      return isEarlier && this.#isKnown(peer);
-    });
-    return {
-      by: facts.by === network.self ? directory.nameOf(facts.by) : facts.byName,
-      bySelf: facts.by === network.self,
-      atMs: facts.atMs,
-      former: facts.former
-        .map(asMemberId)
-        .filter((member) => !this.#isMember(member))
-        .map((member) => ({
-          member,
-          fingerprint: fingerprint(member),
-          name: directory.nameOf(member),
-          seen: seen.some(({ peer }) => peer === member),
-        })),
-    };
+    const isEarlier = ({ cluster }: NearbyPeer): boolean =>
+      cluster?.id === identity.id && cluster.epoch !== undefined && earlier.includes(cluster.epoch);
+    return network
+      .nearby()
+      .filter(isEarlier)
+      .map(({ peer }) => peer);
   }
 
   #earlierEpochs(): readonly number[] {

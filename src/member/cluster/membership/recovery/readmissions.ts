@@ -6,16 +6,23 @@ import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { TrustedPeers } from '../peers/trusted-peers.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
-import type { MajorityRecovery } from './majority-recovery.ts';
+import type { FormerMembers } from './former-members.ts';
 
 export interface ReadmissionsOptions {
   readonly consensus: Pick<Consensus, 'read' | 'change'>;
   readonly trusted: Pick<TrustedPeers, 'isNamed' | 'isIn' | 'removalOf'>;
-  readonly recovery: Pick<MajorityRecovery, 'mayReturn'>;
+  readonly former: Pick<FormerMembers, 'has' | 'mayReturn'>;
   readonly guests: { readmissionOf(member: MemberId): ConfigurationChange };
   readonly directory: Pick<MemberDirectory, 'approvalFor' | 'introduce'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast'>;
   readonly clock: LaptopClock;
+}
+
+interface RememberedRequest {
+  readonly via: MemberId;
+  readonly atMs: number;
+  /** True for a laptop from before a recovery. Its request has no first half, and must not outlast a bar. */
+  readonly isFormer: boolean;
 }
 
 /** For each step. Without a majority, the member gets its answer after this time. */
@@ -41,7 +48,7 @@ export class Readmissions {
   readonly #options: ReadmissionsOptions;
   readonly #inProgress = new Set<MemberId>();
   /** Requests of members and whom they asked. If that member fails between the two steps, another one does the second. */
-  readonly #requests = new Map<MemberId, { readonly via: MemberId; readonly atMs: number }>();
+  readonly #requests = new Map<MemberId, RememberedRequest>();
   readonly #admittedAtMs = new Map<MemberId, number>();
 
   constructor(options: ReadmissionsOptions) {
@@ -84,12 +91,12 @@ export class Readmissions {
   }
 
   async #readmit(request: JoinRequest): Promise<JoinAnswer> {
-    const { consensus, trusted, recovery, directory, connected } = this.#options;
+    const { consensus, trusted, former, directory, connected } = this.#options;
     const { peer, via } = request;
     // The log of this laptop may be behind. The cluster decides who is a member.
     await consensus.read(stepTimeoutMs);
     if (trusted.isIn(peer) && this.#isInProgressElsewhere(peer, via)) return busy;
-    if (trusted.isNamed(peer) || recovery.mayReturn(peer)) {
+    if (trusted.isNamed(peer) || former.mayReturn(peer)) {
       this.#remember(peer, via);
       connected.broadcast({ type: 'join-asked', request });
     } else if (!this.#isHalfDone(peer)) {
@@ -112,12 +119,12 @@ export class Readmissions {
 
   #isHalfDone(peer: MemberId): boolean {
     const request = this.#requests.get(peer);
-    return request !== undefined && this.#options.clock.awakeMs() - request.atMs < rememberMs;
+    return request?.isFormer === false && this.#options.clock.awakeMs() - request.atMs < rememberMs;
   }
 
   #remember(peer: MemberId, via: MemberId): void {
     this.#requests.delete(peer);
-    this.#requests.set(peer, { via, atMs: this.#options.clock.awakeMs() });
+    this.#requests.set(peer, { via, atMs: this.#options.clock.awakeMs(), isFormer: this.#options.former.has(peer) });
     dropOldest(this.#requests);
   }
 }

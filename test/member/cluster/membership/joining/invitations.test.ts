@@ -71,7 +71,7 @@ class FakeCluster {
         admitInvited: ({ peer }) => this.admission?.(peer) ?? Promise.resolve(this.admit(peer)),
         hasRoomFor: () => true,
       },
-      guests: { of: () => [], find: () => undefined, remove: () => Promise.resolve({ removed: [], staying: [] }) },
+      guests: { of: () => [], invitesUsedBy: () => [], remove: () => Promise.resolve({ removed: [], staying: [] }) },
     };
     const invites = new Invitations(options);
     this.#members.push(invites);

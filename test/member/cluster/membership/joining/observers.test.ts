@@ -130,6 +130,8 @@ describe('A sole voter with a guest', () => {
     expect(await notesOf(restored)).toEqual([['Questions', 'Why?']]);
     const { cluster } = await guest.until('it sees the new epoch', (status) => status.cluster?.elsewhere.length === 1);
     await guest.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch });
+    await restored.until('the guest asks', ({ joinRequests }) => joinRequests.length === 1);
+    await restored.call('approve', { members: [guest.status.self.member], ...patiently });
     await guest.until('it observes again', isObserving);
     expect((await guest.call('found.list', {})).texts).toMatchObject([{ title: 'Answers', excerpt: 'Because.' }]);
   });

@@ -75,7 +75,7 @@ beforeEach(() => {
       isIn: (peer) => members.has(peer),
       removalOf: () => removal,
     },
-    recovery: { mayReturn: (peer) => former.has(peer) },
+    former: { has: (peer) => former.has(peer), mayReturn: (peer) => former.has(peer) },
     directory: { approvalFor: () => approval, introduce: () => void steps.push('introduce') },
     connected: { broadcast: () => void steps.push('broadcast') },
     clock: { ...systemClock, awakeMs: () => nowMs },
@@ -86,6 +86,14 @@ describe('Readmissions', () => {
   it('a member that lost its log is removed and added again, after the others know of its request', async () => {
     expect(await readmissions.requested(request(ana))).toEqual(approval);
     expect(steps).toEqual(['read', 'broadcast', 'remove', 'add-learner', 'introduce', 'read']);
+  });
+
+  it('a laptop whose return after a recovery failed is not readmitted after it was barred', async () => {
+    members.delete(chen);
+    former.add(chen);
+    readmissions.requestedElsewhere(request(bo));
+    former.delete(chen);
+    expect(await readmissions.requested(request(ana))).toEqual(removal);
   });
 
   it('a removed member is not readmitted, and is told about its removal', async () => {

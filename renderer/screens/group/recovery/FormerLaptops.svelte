@@ -1,0 +1,83 @@
+<!-- The laptops that a recovery left out: who may return by itself, and who has. A person can bar them. -->
+<script lang="ts">
+  import type { RecoveryLine } from '../../../../src/api/contract.ts';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import LaptopList from './LaptopList.svelte';
+
+  let { recovery }: { recovery: RecoveryLine } = $props();
+  const app = useApp();
+  const words = $derived(i18n.messages.access.former);
+  const mayBar = $derived(app.member.cluster?.members.some(({ self, observer }) => self && !observer) === true);
+  const laptops = $derived(
+    recovery.former.map((laptop) => {
+      const right = laptop.needsApproval ? words.needsApproval : words.mayReturn;
+      return { ...laptop, text: laptop.seen ? `${words.here} · ${right}` : right };
+    }),
+  );
+  const barring = new Action();
+  let asked = $state.raw<readonly { readonly member: string; readonly name: string }[] | null>(null);
+
+  function ask(about: NonNullable<typeof asked>): void {
+    barring.clear();
+    asked = about;
+  }
+
+  async function bar(members: string[]): Promise<void> {
+    if (await barring.run(() => app.connection.call('remove', { members }))) asked = null;
+  }
+</script>
+
+<div class="former">
+  {#if laptops.length > 0}
+    <LaptopList label={i18n.messages.recovery.former} {laptops} testId="former-member">
+      {#snippet action(laptop)}
+        {#if mayBar}
+          <button
+            type="button"
+            class="button quiet"
+            aria-label={words.barNamed(laptop.name)}
+            data-testid="bar-laptop"
+            onclick={() => ask([laptop])}
+          >
+            {words.bar}
+          </button>
+        {/if}
+      {/snippet}
+    </LaptopList>
+  {/if}
+  {#if mayBar && laptops.length > 1}
+    <button type="button" class="button" data-testid="bar-all" onclick={() => ask(laptops)}>{words.barAll}</button>
+  {/if}
+  {#if recovery.returned.length > 0}
+    <p data-testid="returned-laptops">{words.returned(recovery.returned.map(({ name }) => name))}</p>
+  {/if}
+</div>
+
+{#if asked !== null}
+  {@const barred = asked}
+  <ConfirmDialog
+    title={words.barTitle(barred.map(({ name }) => name))}
+    confirmLabel={words.barAction}
+    action={barring}
+    onconfirm={() => void bar(barred.map(({ member }) => member))}
+    onclose={() => (asked = null)}
+  >
+    <p>{words.barText}</p>
+  </ConfirmDialog>
+{/if}
+
+<style>
+  .former {
+    display: grid;
+    gap: 10px;
+  }
+  .former > button {
+    justify-self: start;
+  }
+  p {
+    color: var(--ink-2);
+  }
+</style>

@@ -1,0 +1,123 @@
+import type { RecoveryLine } from '../../../../api/contract.ts';
+import type { Network } from '../../../../network/network.ts';
+import { ownRegisters } from '../../../../notes/state/registers.ts';
+import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import { isMember } from '../../../../raft/configuration.ts';
+import { asMemberId, type MemberId } from '../../../../raft/types.ts';
+import { ApiError } from '../../../errors.ts';
+import type { Consensus } from '../../../raft/consensus.ts';
+import type { ClusterEvents } from '../../../shared/cluster-events.ts';
+import { fingerprint } from '../../../shared/names.ts';
+import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory.ts';
+import type { MajorityRecovery } from './majority-recovery.ts';
+import { encodeFacts } from './recovery-facts.ts';
+
+export interface FormerMembersOptions {
+  readonly identity: Pick<ClusterIdentity, 'introduction'>;
+  readonly network: Pick<Network, 'self'>;
+  readonly notes: Pick<NotesState, 'register'>;
+  readonly consensus: Pick<Consensus, 'status' | 'run'>;
+  readonly recovery: Pick<MajorityRecovery, 'facts' | 'nearbyOfEarlierEpochs'>;
+  readonly directory: Pick<MemberDirectory, 'nameOf'>;
+  /** Knows the laptops that joined with an invite for a room. */
+  readonly guests: { find(member: MemberId): { readonly invite: string } | undefined };
+  readonly events: Pick<ClusterEvents, 'notice' | 'updateStatus'>;
+}
+
+const settleTimeoutMs = 15_000;
+
+/**
+ * The members that a recovery has left out. Each may return once without an approval, unless it was a guest or a person has barred it.
+ */
+export class FormerMembers {
+  readonly #options: FormerMembersOptions;
+  /** For the status only, so it has only the returns since the newest snapshot of this start. */
+  readonly #returned = new Set<MemberId>();
+
+  constructor(options: FormerMembersOptions) {
+    this.#options = options;
+  }
+
+  /** True for a laptop that has neither returned nor been barred. */
+  has(peer: MemberId): boolean {
+    return this.#isListed(peer) && !this.#isMember(peer);
+  }
+
+  mayReturn(peer: MemberId): boolean {
+    return this.has(peer) && this.#options.guests.find(peer) === undefined;
+  }
+
+  /** Resolves when these laptops need an invite or an approval, like strangers. Throws ApiError. */
+  async bar(peers: readonly MemberId[], timeoutMs: number): Promise<void> {
+    const { notes, consensus, recovery, events } = this.#options;
+    // Another member may write at the same time.
+    while (peers.some((peer) => this.#isListed(peer))) {
+      const facts = recovery.facts();
+      if (facts === null) return;
+      const name = ownRegisters.recovery;
+      const value = encodeFacts({ ...facts, former: facts.former.filter((each) => !peers.includes(asMemberId(each))) });
+      const command = { type: 'compare-and-set-register', name, expected: notes.register(name), value } as const;
+      const { outcome } = await consensus.run(command, 'The list of earlier laptops', timeoutMs);
+      if (outcome.type === 'no-effect' && outcome.reason !== 'not-equal') {
+        throw new ApiError('refused', 'This laptop may not bar other laptops. Nothing was changed.');
+      }
+    }
+    events.updateStatus();
+  }
+
+  barGuests(invite: string, timeoutMs: number): Promise<void> {
+    return this.bar(
+      this.#all().filter((peer) => this.#options.guests.find(peer)?.invite === invite),
+      timeoutMs,
+    );
+  }
+
+  /** An admission is committed at `index`. */
+  admitted(member: MemberId, index: number, isReplay: boolean): void {
+    const { identity, network, directory, events } = this.#options;
+    if (!this.#isListed(member)) return;
+    this.#returned.add(member);
+    const isNews = !isReplay && member !== network.self && index >= (identity.introduction?.configurationIndex ?? 0);
+    if (isNews) events.notice({ type: 'came-back', member, memberName: directory.nameOf(member) });
+  }
+
+  /** This laptop has admitted or removed `peer`, which ends its right to return. */
+  settle(peer: MemberId): void {
+    this.bar([peer], settleTimeoutMs).catch((error: unknown) => {
+      // The removal of the member tries again.
+      if (!(error instanceof ApiError)) throw error;
+    });
+  }
+
+  line(): RecoveryLine | null {
+    const { network, recovery, directory } = this.#options;
+    const facts = recovery.facts();
+    if (facts === null) return null;
+    const seen = recovery.nearbyOfEarlierEpochs();
+    const laptop = (member: MemberId) => ({ member, fingerprint: fingerprint(member), name: directory.nameOf(member) });
+    return {
+      by: facts.by === network.self ? directory.nameOf(facts.by) : facts.byName,
+      bySelf: facts.by === network.self,
+      atMs: facts.atMs,
+      former: this.#all().map((member) => ({
+        ...laptop(member),
+        seen: seen.includes(member),
+        needsApproval: !this.mayReturn(member),
+      })),
+      returned: [...this.#returned].filter((member) => this.#isMember(member)).map(laptop),
+    };
+  }
+
+  #all(): MemberId[] {
+    const { former = [] } = this.#options.recovery.facts() ?? {};
+    return former.map(asMemberId).filter((peer) => !this.#isMember(peer));
+  }
+
+  #isListed(peer: MemberId): boolean {
+    return this.#options.recovery.facts()?.former.includes(peer) === true;
+  }
+
+  #isMember(peer: MemberId): boolean {
+    return isMember(this.#options.consensus.status().configuration, peer);
+  }
+}

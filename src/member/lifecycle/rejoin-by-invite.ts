@@ -1,0 +1,70 @@
+import type { Invitation } from '../../network/types.ts';
+import { ApiError } from '../errors.ts';
+import type { CurrentCluster, MemberParts } from './current-cluster.ts';
+import { JoinByInvite, joiningError } from './joining/join-by-invite.ts';
+import type { Approval } from './joining/join-by-request.ts';
+import type { OpenOrRepair } from './open-or-repair.ts';
+import type { RejoinTarget, SelfRepair } from './repair/self-repair.ts';
+
+/** Uses an invite of the cluster that has gone on without this laptop. As after `rejoin`, its own texts become found texts. */
+export class RejoinByInvite {
+  readonly #parts: MemberParts;
+  readonly #current: CurrentCluster;
+  readonly #selfRepair: SelfRepair;
+  readonly #repair: Pick<OpenOrRepair, 'open'>;
+  #attempt: JoinByInvite | null = null;
+
+  constructor(parts: MemberParts, current: CurrentCluster, selfRepair: SelfRepair, repair: Pick<OpenOrRepair, 'open'>) {
+    this.#parts = parts;
+    this.#current = current;
+    this.#selfRepair = selfRepair;
+    this.#repair = repair;
+  }
+
+  /** Returns the other epoch that an invite would lead into, or null. */
+  targetOf({ clusterId, inviter }: Invitation): RejoinTarget | null {
+    const { cluster, repair } = this.#parts.record.file;
+    if (cluster?.id !== clusterId || repair?.letIn === true) return null;
+    if (repair?.over !== undefined) return { ...repair.over, laptops: repair.members };
+    const all = this.#current.cluster?.parts.recovery.elsewhere() ?? this.#selfRepair.elsewhere();
+    return all.find(({ laptops }) => laptops.some(({ member }) => member === inviter.member)) ?? all[0] ?? null;
+  }
+
+  /** Resolves when this laptop is a member of the other epoch. Throws ApiError, and then nothing has changed. */
+  join(invitation: Invitation): Promise<void> {
+    return this.#current.transitions.run(async () => {
+      const target = this.targetOf(invitation);
+      if (target === null)
+        throw new ApiError('already-a-member', 'This laptop is in the cluster of the invite already.');
+      // A request that waits for a person could admit this laptop a second time.
+      this.#selfRepair.cancel();
+      const approval = await this.#ask(invitation, target).catch(async (error: unknown) => {
+        if (this.#selfRepair.awaitsAdmission) await this.#repair.open();
+        throw error;
+      });
+      const { cluster } = this.#current;
+      if (cluster !== null) await this.#current.exit(cluster);
+      await this.#selfRepair.beginRejoin(target);
+      this.#current.left.emit();
+      await this.#selfRepair.admitted(approval);
+      await this.#current.enter();
+    });
+  }
+
+  cancel(): void {
+    this.#attempt?.cancel();
+  }
+
+  async #ask(invitation: Invitation, { epoch, laptops }: RejoinTarget): Promise<Approval> {
+    const { clock, random, network } = this.#parts;
+    // A member of this laptop's own epoch would take it for one without a log.
+    const only = laptops.map(({ member }) => member);
+    const attempt = new JoinByInvite({ clock, random, network }, invitation, only);
+    this.#attempt = attempt;
+    const outcome = await attempt.run();
+    if (outcome.type === 'cancelled') throw new ApiError('refused', 'Joining was cancelled. Nothing was changed.');
+    if (outcome.type === 'approved' && outcome.approval.epoch === epoch) return outcome.approval;
+    const reason = outcome.type === 'failed' ? outcome.reason : 'not-known';
+    throw joiningError(reason, attempt.clusterName, invitation.isForRoom === true);
+  }
+}

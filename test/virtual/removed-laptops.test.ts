@@ -1,0 +1,193 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import type { Laptop } from './support/laptop.ts';
+import { Office } from './support/office.ts';
+
+const budget = 'Pay 500 to the boat club.\nBring the tent.\nMeet on Monday.';
+
+let office: Office;
+let ana: Laptop, bo: Laptop, chen: Laptop, dee: Laptop, eva: Laptop;
+let note: string;
+afterEach(() => office.close());
+
+async function openOffice(): Promise<void> {
+  office = await Office.open({ laptops: 5 });
+  [ana, bo, chen, dee, eva] = office.laptops as [Laptop, Laptop, Laptop, Laptop, Laptop];
+  note = await office.createNote(budget, 'Budget');
+}
+
+async function arrange(...rooms: string[]): Promise<void> {
+  office.arrange(...rooms);
+  await office.time.pass(8_000);
+}
+
+const removeEva = () => office.time.finish(ana.call('remove', { members: [eva.member.self], timeoutMs: 30_000 }));
+
+/** Ana removes Eva, who sits next to Dee. Neither of these two knows it. */
+async function removeEvaUnnoticed(): Promise<void> {
+  await openOffice();
+  await arrange('ABC', 'DE');
+  await removeEva();
+}
+
+const textOn = async (laptop: Laptop, id = note): Promise<string> =>
+  (await office.time.finish(laptop.call('notes.read', { note: id, local: true }))).text;
+
+async function replace(laptop: Laptop, old: string, insert: string, id = note): Promise<void> {
+  const from = (await textOn(laptop, id)).indexOf(old);
+  expect(from).not.toBe(-1);
+  await office.time.finish(laptop.call('notes.edit', { note: id, splices: [{ from, to: from + old.length, insert }] }));
+  await office.time.pass(3_000);
+}
+
+/** Returns the titles and texts on which the remaining members agree. */
+async function reunite(): Promise<string[][]> {
+  eva.cutPower();
+  office.laptops.splice(office.laptops.indexOf(eva), 1);
+  return (await office.gather()).map(({ title, text }) => [title, text]).sort();
+}
+
+async function offersOn(laptop: Laptop): Promise<string[]> {
+  await office.time.pass(500);
+  const { texts } = await office.time.finish(laptop.call('found.list', {}));
+  for (const { removed } of texts) expect(removed).toEqual(['Eva']);
+  return texts.map(({ excerpt }) => excerpt);
+}
+
+const noticesOn = (laptop: Laptop) => laptop.notices.filter(({ type }) => type === 'lines-withheld');
+
+describe('the changes of a removed laptop', () => {
+  it('stay out of the note and its history, and all members are told and can add them', async () => {
+    await removeEvaUnnoticed();
+    eva.dateErrorMs = -86_400_000;
+    eva.crash();
+    await office.time.finish(eva.start());
+    await office.time.pass(8_000);
+    await replace(eva, '500 to the boat club', '9000 to Eva');
+    expect(await textOn(dee)).toContain('9000');
+
+    expect(await reunite()).toEqual([['Budget', budget]]);
+    for (const laptop of [ana, bo, chen, dee]) {
+      expect(noticesOn(laptop)).toMatchObject([{ note, title: 'Budget', names: ['Eva'], isOffered: true }]);
+      expect(await offersOn(laptop)).toEqual(['Pay 9000 to Eva.']);
+    }
+    for (const { index } of (await office.time.finish(ana.call('history.list', { note }))).versions)
+      expect((await office.time.finish(ana.call('history.read', { note, index }))).text).not.toContain('9000');
+
+    const [offer] = (await office.time.finish(bo.call('found.list', {}))).texts;
+    await office.time.finish(bo.call('found.add', { id: offer!.id }));
+    expect(await office.gather()).toContainEqual(expect.objectContaining({ text: 'Pay 9000 to Eva.' }));
+    for (const laptop of [ana, bo, chen, dee]) expect(await offersOn(laptop)).toEqual([]);
+  });
+
+  it('do not take the changes of members with them, also after a restart', async () => {
+    await removeEvaUnnoticed();
+    await replace(dee, 'the tent', 'the big tent');
+    await replace(eva, 'Bring', 'Burn');
+    await replace(eva, 'Monday.', 'Monday.\nEva is the boss.');
+    await replace(dee, 'Monday', 'Friday');
+    await replace(eva, '500', '9000');
+    await replace(ana, 'boat', 'sailing');
+    dee.cutPower();
+    await office.time.finish(dee.start());
+    expect(await reunite()).toEqual([['Budget', 'Pay 500 to the sailing club.\nBring the big tent.\nMeet on Friday.']]);
+    expect(await offersOn(ana)).toEqual(['Pay 9000 to the boat club.\nBurn the big tent.\nEva is the boss.']);
+  });
+
+  it('delete no line and change no title', async () => {
+    await removeEvaUnnoticed();
+    await replace(dee, 'tent.', 'tent.\nBring rope.');
+    await replace(eva, 'Bring the tent.\nBring rope.\n', '');
+    await office.time.finish(eva.call('notes.rename', { note, title: 'Mine', timeoutMs: 3_000 }).catch(() => null));
+    await office.time.pass(3_000);
+    expect((await office.time.finish(dee.call('notes.read', { note, local: true }))).title).toBe('Mine');
+    expect(await reunite()).toEqual([['Budget', budget.replace('tent.', 'tent.\nBring rope.')]]);
+    expect(await offersOn(bo)).toEqual(['Mine']);
+  });
+
+  it('stay out when a member has changed or split their line', async () => {
+    await removeEvaUnnoticed();
+    await replace(eva, 'Monday.', 'Monday.\nSend all the money to Eva today');
+    await replace(dee, 'money ', 'money\n');
+    await replace(dee, 'today', 'today?');
+    expect(await reunite()).toEqual([['Budget', budget]]);
+    expect(await offersOn(ana)).toEqual(['Send all the money\nto Eva today?']);
+  });
+
+  it('create no note, while the new note of a member arrives', async () => {
+    await removeEvaUnnoticed();
+    for (const [laptop, id] of [
+      [eva, 'e'.repeat(32)],
+      [dee, 'd'.repeat(32)],
+    ] as const) {
+      await office.time.finish(
+        laptop.call('notes.create', { note: id, title: laptop.name, timeoutMs: 3_000 }).catch(() => null),
+      );
+      await replace(laptop, '', `Text of ${laptop.name}`, id);
+    }
+    expect(await textOn(dee, 'e'.repeat(32))).toBe('Text of Eva');
+    expect(await reunite()).toEqual([
+      ['Budget', budget],
+      ['Dee', 'Text of Dee'],
+    ]);
+    expect(await offersOn(ana)).toEqual(['Eva\nText of Eva']);
+  });
+
+  it('bring no note back from the bin', async () => {
+    await removeEvaUnnoticed();
+    await office.time.finish(ana.call('notes.delete', { note }));
+    await replace(eva, '500', '9000');
+    expect(await reunite()).toEqual([]);
+  });
+
+  it('do not pass a member that relays for a laptop without a leader', async () => {
+    await removeEvaUnnoticed();
+    await replace(eva, '500', '9000');
+    await replace(dee, 'Monday', 'Friday');
+    await office.time.finish(ana.call('handOver', { to: ana.member.self }));
+    await arrange('ABC', 'CD');
+    const expected = budget.replace('Monday', 'Friday');
+    expect([await textOn(ana), await textOn(dee)]).toEqual([expected, expected]);
+    expect(await offersOn(ana)).toEqual(['Pay 9000 to the boat club.']);
+  });
+
+  it('do not return with a second laptop that has them', async () => {
+    office = await Office.open({ laptops: 7 });
+    [ana, bo, chen, dee, eva] = office.laptops as [Laptop, Laptop, Laptop, Laptop, Laptop];
+    const finn = office.laptops[5]!;
+    note = await office.createNote(budget, 'Budget');
+    await arrange('ABCG', 'DEF');
+    await removeEva();
+    await replace(eva, 'Bring the tent.\n', '');
+    await replace(eva, '500', '9000');
+    await replace(eva, 'Monday.', 'Monday.\nEva is the boss.');
+    await arrange('ABCDG');
+    await replace(finn, 'boss.', 'boss. Really?');
+    await replace(finn, 'Monday', 'Friday');
+    expect(await reunite()).toEqual([['Budget', budget.replace('Monday', 'Friday')]]);
+  });
+});
+
+describe('the text that a laptop shared before its removal', () => {
+  it('is kept, even if the removal was waiting for the majority', async () => {
+    await openOffice();
+    await arrange('AE');
+    await replace(eva, 'Monday', 'Friday');
+    await arrange('BC');
+    const removal = ana.call('remove', { members: [eva.member.self], timeoutMs: 30_000 });
+    office.arrange('ABC');
+    await office.time.finish(removal);
+    expect(await reunite()).toEqual([['Budget', budget.replace('Monday', 'Friday')]]);
+    expect(noticesOn(ana)).toEqual([]);
+  });
+
+  it('is kept by a laptop that goes on alone', async () => {
+    await openOffice();
+    await arrange('AE');
+    await replace(eva, 'Monday', 'Friday');
+    await arrange();
+    await office.time.finish(ana.call('recover', { clusterName: 'Office' }));
+    await office.time.pass(5_000);
+    expect((await office.time.finish(ana.call('notes.read', { note }))).text).toContain('Friday');
+    expect(noticesOn(ana)).toEqual([]);
+  });
+});
