@@ -1,4 +1,5 @@
 import type { Messages } from '../../i18n/en/index.ts';
+import { namesOfKey } from '../../ui/input/shortcuts.ts';
 import type { LabIcon } from '../inspector/fault-items.ts';
 import type { Player } from '../time/player.ts';
 
@@ -6,7 +7,7 @@ export interface LabCommand {
   readonly id: string;
   readonly icon: LabIcon;
   readonly label: string;
-  /** Values of `KeyboardEvent.key` in lower case. They are those of RaftScope. */
+  /** Results of `namesOfKey`. They are those of RaftScope. */
   readonly keys: readonly string[];
   /** False if the interface has a button for the command. */
   readonly isInMenu: boolean;
@@ -32,7 +33,8 @@ export function runKey(event: KeyboardEvent, commands: readonly LabCommand[], sh
   if (isElsewhere || isForField || event.ctrlKey || event.metaKey || event.altKey) return;
   // Space clicks the focused button.
   if (key === ' ' && target instanceof HTMLButtonElement) return;
-  const run = key === '?' ? showKeys : commands.find(({ keys }) => keys.includes(key.toLowerCase()))?.run;
+  const names = namesOfKey(event);
+  const run = key === '?' ? showKeys : commands.find(({ keys }) => names.some((name) => keys.includes(name)))?.run;
   if (run === undefined) return;
   event.preventDefault();
   run();

@@ -2,7 +2,11 @@
 
 export const isMac = /^Mac/.test(navigator.platform);
 
-type KeyPress = { readonly key: string } & Readonly<Record<'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey', boolean>>;
+interface KeyPress extends Readonly<Record<'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey', boolean>> {
+  readonly key: string;
+  /** Follows the letters of a Latin layout such as Dvorak, and the American layout for other scripts. `code` is only the place. */
+  readonly keyCode: number;
+}
 
 export function isShortcut(event: KeyPress, key: string): boolean {
   const parts = key.toLowerCase().split('-');
@@ -10,7 +14,22 @@ export function isShortcut(event: KeyPress, key: string): boolean {
   // Some keyboards need Shift for a sign such as “/”.
   const shiftMatches = event.shiftKey === parts.includes('shift') || /-\W$/.test(key);
   const modifiersMatch = modifier === parts.includes('mod') && event.altKey === parts.includes('alt') && !other;
-  return modifiersMatch && shiftMatches && event.key.toLowerCase() === parts.at(-1);
+  return modifiersMatch && shiftMatches && namesOfKey(event).includes(parts.at(-1) ?? '');
+}
+
+const signKeys: Readonly<Record<number, string>> = { 188: ',', 190: '.', 191: '/' };
+
+/**
+ * Returns what a key types, in lower case, and its Latin name if the layout has another script. Russian `з` is also `p`, and the
+ * Russian `.` lies on `/`. A Latin layout has its own place for each sign, so German `#` or French `:` get no other name.
+ */
+export function namesOfKey({ key, keyCode }: Pick<KeyPress, 'key' | 'keyCode'>): string[] {
+  const typed = key.toLowerCase();
+  const isLetterKey = keyCode >= 65 && keyCode <= 90;
+  if (isLetterKey) return /^[a-z]$/.test(typed) ? [typed] : [typed, String.fromCharCode(keyCode).toLowerCase()];
+  const sign = signKeys[keyCode];
+  const isOtherScript = /^[^\p{Script=Latin}\p{ASCII}]+$/u.test(key) || (sign === '/' && key === '.');
+  return sign !== undefined && isOtherScript ? [typed, sign] : [typed];
 }
 
 const arrows: Readonly<Record<string, string>> = { ArrowLeft: '←', ArrowRight: '→', ArrowUp: '↑', ArrowDown: '↓' };
