@@ -13,11 +13,16 @@ import { failureCode } from '../../client/failure.ts';
 import type { FailureCode } from '../../client/rpc.ts';
 import { isAddress } from '../syntax/addresses.ts';
 import { attachmentHost, leaveLabel } from '../preview/attachments.ts';
+import { shownPosition } from '../marks/folds.ts';
+import { dropSelection } from '../marks/refusal.ts';
 import { cellAt } from '../marks/table-cells.ts';
-import { insertText, replacingSelection } from './insertion.ts';
+import { insertText } from './insertion.ts';
+import type { InsertionTarget } from './insertion-target.ts';
+import { KeptPlace, keptPlaces } from './kept-places.ts';
 import { problems, setProblems } from './problems.ts';
 
 export interface DroppedFileWords {
+  readonly adding: (file: string, number: number, count: number) => string;
   readonly unreadable: (file: string) => string;
   readonly notInserted: (file: string) => string;
   readonly noteLeft: string;
@@ -42,8 +47,7 @@ export function droppedFiles(words: FileWords): Extension {
     drop(event, view) {
       const files = Array.from(event.dataTransfer?.files ?? []);
       if (files.length === 0) return false;
-      // The selection moves along if others write while the files are read.
-      view.dispatch({ selection: { anchor: view.posAtCoords(event, false) } });
+      view.dispatch({ selection: { anchor: shownPosition(view.state, view.posAtCoords(event, false)) } });
       void insertFiles(view, files, true);
       return true;
     },
@@ -56,7 +60,7 @@ export function droppedFiles(words: FileWords): Extension {
       return true;
     },
   });
-  return [dropCursor(), fileWords.of(words), problems(words.close), Prec.high(handlers)];
+  return [dropCursor(), keptPlaces, fileWords.of(words), problems(words.close), Prec.high(handlers)];
 }
 
 /** Opens the file dialog of the system, and inserts the chosen images. */
@@ -84,27 +88,33 @@ async function insertFiles(view: EditorView, files: readonly File[], insertsText
   const [words] = view.state.facet(fileWords);
   if (words === undefined || view.state.readOnly) return;
   view.focus();
-  const keepNewSelection = replacingSelection(view);
+  leaveLabel(view);
+  const place = new KeptPlace(view);
   const results: Converted[] = [];
-  for (const file of files) results.push(await convert(file, insertsText, view.state, words));
-  if (!view.dom.isConnected) {
+  for (const [index, file] of files.entries()) {
+    place.showProgress(words.adding(file.name, index + 1, files.length));
+    results.push(await convert(file, insertsText, view.state, words));
+  }
+  const parts = results.filter(({ type }) => type !== 'problem');
+  const isInserted = await place.finish((target, hasCursor) => {
+    if (parts.length > 0) insertConverted(target, parts, hasCursor);
+    else if (hasCursor) dropSelection(view);
+  });
+  if (!isInserted) {
     return words.notify(`${words.notInserted(files.map(({ name }) => name).join(', '))} ${words.noteLeft}`);
   }
-  keepNewSelection();
-  const inserted = results.filter(({ type }) => type !== 'problem');
-  if (inserted.length > 0) insertConverted(view, inserted);
   const messages = results.filter(({ type }) => type === 'problem').map(({ text }) => text);
   if (messages.length > 0) view.dispatch({ effects: setProblems.of(messages) });
 }
 
-/** An attachment gets a line of its own, and the cursor continues below. A line break would end a table. */
-function insertConverted(view: EditorView, parts: readonly Converted[]): void {
-  leaveLabel(view);
-  const { from } = view.state.selection.main;
-  const gap = cellAt(view.state, from) === null ? '\n' : ' ';
-  const before = parts[0]?.type === 'attachment' && from > view.state.doc.lineAt(from).from ? gap : '';
-  const after = parts.at(-1)?.type === 'attachment' ? gap : '';
-  insertText(view, before + parts.map(({ text }) => text).join(gap) + after, 'input.drop');
+/** An attachment gets a line of its own, and a cursor at its place continues below. A line break would end a table. */
+function insertConverted(target: InsertionTarget, parts: readonly Converted[], hasCursor: boolean): void {
+  const { doc, selection } = target.state;
+  const { from, to } = selection.main;
+  const gap = cellAt(target.state, from) === null ? '\n' : ' ';
+  const before = parts[0]?.type === 'attachment' && from > doc.lineAt(from).from ? gap : '';
+  const after = parts.at(-1)?.type === 'attachment' && (hasCursor || to < doc.lineAt(to).to) ? gap : '';
+  insertText(target, before + parts.map(({ text }) => text).join(gap) + after, 'input.drop');
 }
 
 async function convert(file: File, insertsText: boolean, state: EditorState, words: FileWords): Promise<Converted> {

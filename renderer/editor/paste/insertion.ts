@@ -1,22 +1,22 @@
 /** Puts pasted and dropped text at the selection. */
 import type { EditorState } from '@codemirror/state';
-import type { EditorView } from '@codemirror/view';
 import { itemStart, lineMarksAt } from '../marks/line-marks.ts';
 import { cellAt } from '../marks/table-cells.ts';
 import type { Pasted } from './html-to-markdown.ts';
+import type { InsertionTarget } from './insertion-target.ts';
 import { pasteCells } from './pasted-cells.ts';
 
-export function insertPasted(view: EditorView, { markdown, isBlock, cells, inCell }: Pasted): void {
-  const { state } = view;
-  if (pasteCells(view, () => cells)) return;
+export function insertPasted(target: InsertionTarget, { markdown, isBlock, cells, inCell }: Pasted): void {
+  const { state } = target;
+  if (pasteCells(target, () => cells)) return;
   const isInTable = cellAt(state, state.selection.main.from) !== null;
-  insertText(view, isInTable ? inCell() : isBlock ? asBlock(state, markdown) : markdown, 'input.paste');
+  insertText(target, isInTable ? inCell() : isBlock ? asBlock(state, markdown) : markdown, 'input.paste');
 }
 
 /** Replaces the selection as a paste of plain text does. */
-export function insertText(view: EditorView, text: string, userEvent: string): void {
-  const { state } = view;
-  view.dispatch(state.replaceSelection(state.toText(text)), { userEvent, scrollIntoView: true });
+export function insertText(target: InsertionTarget, text: string, userEvent: string): void {
+  const { state } = target;
+  target.dispatch(state.replaceSelection(state.toText(text)), { userEvent, scrollIntoView: true });
 }
 
 /** Adds the line breaks that keep a block apart from the text around the selection. A table would take the next line as a row. */
@@ -32,13 +32,4 @@ function asBlock(state: EditorState, markdown: string): string {
   const before = isEmpty(doc.sliceString(first.from, from)) ? gapTo(first.number - 1) : '\n\n';
   const after = doc.sliceString(to, last.to).trim() === '' ? gapTo(last.number + 1) : '\n\n';
   return before + markdown + after;
-}
-
-/** Large files take seconds. Call the result before the insertion: text that the person has selected meanwhile must stay. */
-export function replacingSelection(view: EditorView): () => void {
-  const selected = (): string => view.state.sliceDoc(view.state.selection.main.from, view.state.selection.main.to);
-  const replaced = selected();
-  return () => {
-    if (selected() !== replaced) view.dispatch({ selection: { anchor: view.state.selection.main.to } });
-  };
 }

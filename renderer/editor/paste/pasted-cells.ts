@@ -1,9 +1,9 @@
 /** Pastes cells into a table as a spreadsheet does: from the cell at the cursor on, with more rows and columns if needed. */
 import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
-import type { EditorView } from '@codemirror/view';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
 import { continuationOf, lineMarksAt, linesBetween } from '../marks/line-marks.ts';
 import { cellAt, cellsOf, type Place } from '../marks/table-cells.ts';
+import type { InsertionTarget } from './insertion-target.ts';
 
 type Cells = readonly (readonly string[])[];
 
@@ -20,11 +20,11 @@ export function cellsInText(text: string): Cells | null {
 }
 
 /** Returns false if the selection is in no table, or the clipboard has no cells. */
-export function pasteCells(view: EditorView, read: () => Cells | null): boolean {
-  const { from, to } = view.state.selection.main;
-  const place = cellAt(view.state, from);
+export function pasteCells(target: InsertionTarget, read: () => Cells | null): boolean {
+  const { from, to } = target.state.selection.main;
+  const place = cellAt(target.state, from);
   const cells = place !== null && to <= place.table.to ? read() : null;
-  if (place !== null && cells !== null) view.dispatch(fillCells(view.state, place, cells));
+  if (place !== null && cells !== null) target.dispatch(fillCells(target.state, place, cells));
   return cells !== null;
 }
 

@@ -4,16 +4,20 @@ import { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAddress } from '../../../src/api/attachments/attachments.ts';
 import { linkTo } from '../commands/link-commands.ts';
+import { dropSelection } from '../marks/refusal.ts';
 import { attachmentHost } from '../preview/attachments.ts';
 import { completeAddress, isAddress } from '../syntax/addresses.ts';
 import type { Content, Loss, Picture } from './html/content.ts';
 import { pictureFiles } from './html/picture-files.ts';
 import { readClipboardHtml, toMarkdown } from './html-to-markdown.ts';
-import { insertPasted, insertText, replacingSelection } from './insertion.ts';
+import { insertPasted, insertText } from './insertion.ts';
+import { KeptPlace, keptPlaces } from './kept-places.ts';
 import { cellsInText, pasteCells } from './pasted-cells.ts';
 import { setProblems } from './problems.ts';
 
-export type PasteWords = Readonly<Record<Loss | 'noteLeft', string>>;
+export interface PasteWords extends Readonly<Record<Loss | 'noteLeft', string>> {
+  readonly addingPictures: (number: number, count: number) => string;
+}
 
 /**
  * Pastes formatted content as Markdown, and makes a link of selected text if an address is pasted. Ctrl+Shift+V pastes plain
@@ -25,15 +29,23 @@ export function pastedContent(words: PasteWords, notify: (message: string) => vo
 
   async function pasteContent(view: EditorView, content: Content, rtf: string): Promise<void> {
     const files = pictureFiles(content.pictures, rtf);
-    const keepNewSelection = replacingSelection(view);
-    const pasted = toMarkdown(content, files.size === 0 ? new Map() : await stored(view.state, files));
-    if (!view.dom.isConnected) return notify(words.noteLeft);
-    keepNewSelection();
-    if (pasted.markdown !== '') insertPasted(view, pasted);
-    report(view, pasted.losses);
+    const place = new KeptPlace(view);
+    const addresses = new Map<Picture, string>();
+    for (const [index, [picture, bytes]] of [...files].entries()) {
+      place.showProgress(words.addingPictures(index + 1, files.size));
+      const address = await stored(view.state, bytes);
+      if (address !== null) addresses.set(picture, address);
+    }
+    const isInserted = await place.finish((target, hasCursor) => {
+      const pasted = toMarkdown(content, addresses);
+      if (pasted.markdown !== '') insertPasted(target, pasted);
+      else if (hasCursor) dropSelection(view);
+      report(view, pasted.losses);
+    });
+    if (!isInserted) notify(words.noteLeft);
   }
 
-  return EditorView.domEventHandlers({
+  const handlers = EditorView.domEventHandlers({
     paste({ clipboardData: data }, view) {
       if (data === null || view.state.readOnly || isInCode(view.state)) return false;
       const text = data.getData('text/plain');
@@ -52,22 +64,16 @@ export function pastedContent(words: PasteWords, notify: (message: string) => vo
       return true;
     },
   });
+  return [keptPlaces, handlers];
 }
 
-/** Leaves out each picture that the member refuses. */
-async function stored(
-  state: EditorState,
-  files: ReadonlyMap<Picture, Uint8Array<ArrayBuffer>>,
-): Promise<Map<Picture, string>> {
-  const addresses = new Map<Picture, string>();
-  for (const [picture, bytes] of files) {
-    const name = await state
-      .facet(attachmentHost)
-      ?.add(bytes)
-      .catch(() => undefined);
-    if (name !== undefined) addresses.set(picture, attachmentAddress(name));
-  }
-  return addresses;
+/** Returns the address of the picture. Null: the member has refused it. */
+async function stored(state: EditorState, bytes: Uint8Array<ArrayBuffer>): Promise<string | null> {
+  const name = await state
+    .facet(attachmentHost)
+    ?.add(bytes)
+    .catch(() => undefined);
+  return name === undefined ? null : attachmentAddress(name);
 }
 
 function canBecomeLink(state: EditorState): boolean {

@@ -33,6 +33,7 @@ export const notesEn = {
       removeTable: 'Remove the table',
     },
     paste: {
+      addingPictures: (number: number, all: number) => `Pasting picture ${number} of ${all}…`,
       pictures: 'Some pictures could not be pasted. Copy each one by itself, or drop its file here.',
       webPictures: 'Pictures from the web were pasted as links. To keep a picture, copy it by itself.',
       media: 'Videos, sounds and embedded pages were left out.',
@@ -42,6 +43,8 @@ export const notesEn = {
       noteLeft: 'Nothing was pasted, because you left the note too early. Please try again.',
     },
     droppedFiles: {
+      adding: (file: string, number: number, all: number) =>
+        `Adding “${file}”${all > 1 ? ` (${number} of ${all})` : ''}…`,
       unreadable: (file: string) => `“${file}” could not be read. If it is a folder, attach it as a ZIP file.`,
       notInserted: (file: string) => `“${file}” was not inserted.`,
       noteLeft: 'You left the note too early. Please try again.',

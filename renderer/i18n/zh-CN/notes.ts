@@ -32,6 +32,7 @@ export const notesZhCN: typeof notesEn = {
       removeTable: '删除表格',
     },
     paste: {
+      addingPictures: (number: number, all: number) => `正在粘贴第 ${number} 张图片，共 ${all} 张…`,
       pictures: '有些图片没能粘贴。请逐张复制，或把图片文件拖到这里。',
       webPictures: '网页上的图片已粘贴为链接。要保存某张图片，请单独复制它。',
       media: '视频、音频和嵌入的网页没有粘贴。',
@@ -40,6 +41,8 @@ export const notesZhCN: typeof notesEn = {
       noteLeft: '你在粘贴完成前离开了笔记，没有粘贴任何内容。请重试。',
     },
     droppedFiles: {
+      adding: (file: string, number: number, all: number) =>
+        `正在添加“${file}”${all > 1 ? `（${number}/${all}）` : ''}…`,
       unreadable: (file: string) => `无法读取“${file}”。如果它是文件夹，请压缩成 ZIP 文件后再添加。`,
       notInserted: (file: string) => `没有插入“${file}”。`,
       noteLeft: '你在插入完成前离开了笔记。请重试。',
