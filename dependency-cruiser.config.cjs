@@ -35,9 +35,10 @@ const layers = {
   renderer: [['lab-page'], ['screens'], ['state'], ['editor', 'lab'], ['ui'], ['i18n'], ['client']],
   'renderer/editor': [
     ['paste', 'tables', 'find', 'outline', 'people'],
+    ['spelling'],
     ['commands'],
     ['preview', 'comments'],
-    ['marks'],
+    ['marks', 'diagrams'],
     ['syntax'],
   ],
 };
@@ -150,7 +151,7 @@ module.exports = {
       name: 'nothing-unresolved',
       severity: 'error',
       from: {},
-      to: { couldNotResolve: true, pathNot: '^(vite/client|virtual:lab-cores)$' },
+      to: { couldNotResolve: true, pathNot: '^(vite/client|virtual:(lab-cores|word-lists))$' },
     },
   ],
   options: {

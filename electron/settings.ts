@@ -47,6 +47,8 @@ function withChanges(settings: Settings, changes: Changes): Settings {
     words: changes.words ?? settings.words,
     keepRunning: changes.keepRunning ?? settings.keepRunning,
     checkForUpdates: changes.checkForUpdates ?? settings.checkForUpdates,
+    checkSpelling: changes.checkSpelling ?? settings.checkSpelling,
+    ownWords: changes.ownWords ?? settings.ownWords,
   };
 }
 

@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { z } from 'zod';
-import { outputDirectory, pinnedElectronVersion, projectDirectory } from '../project.ts';
+import { outputDirectory, projectDirectory } from '../project.ts';
 
 /** The list that Vite writes into the folder of each bundle. */
 export const bundleLicences = (bundle: string): string => `.licences-${bundle}.json`;
@@ -16,6 +16,14 @@ const packageSchema = z.object({
 });
 export type LicensedPackage = z.output<typeof packageSchema>;
 
+/** The packages in the app that Vite does not list, with the files of their licences and notices. */
+const unbundledPackages = {
+  electron: ['LICENSE'],
+  mermaid: ['LICENSE', 'THIRD_PARTY_NOTICES'],
+  '@cspell/dict-en_us': ['LICENSE', 'src/hunspell/README_en_US-large.txt'],
+  '@cspell/dict-en-gb-mit': ['LICENSE'],
+};
+
 export const licencesFile = path.join(outputDirectory, 'licences.json');
 
 /** Writes `out/licences.json`, an array of `LicensedPackage` that is sorted by name. All bundles must exist. */
@@ -24,15 +32,18 @@ export async function writeLicences(): Promise<void> {
     path.join(outputDirectory, path.dirname(bundle), bundleLicences(path.basename(bundle))),
   );
   const lists = await Promise.all(files.map(readLicences));
-  const electron: LicensedPackage = {
-    name: 'electron',
-    version: pinnedElectronVersion,
-    identifier: 'MIT',
-    text: await readFile(path.join(projectDirectory, 'node_modules', 'electron', 'LICENSE'), 'utf8'),
-  };
-  const packages = new Map([electron, ...lists.flat()].map((each) => [`${each.name}@${each.version}`, each]));
+  const others = await Promise.all(Object.entries(unbundledPackages).map(([name, texts]) => licenceOf(name, texts)));
+  const packages = new Map([...others, ...lists.flat()].map((each) => [`${each.name}@${each.version}`, each]));
   const sorted = [...packages.values()].sort((a, b) => a.name.localeCompare(b.name, 'en'));
   await writeFile(licencesFile, JSON.stringify(sorted));
+}
+
+async function licenceOf(name: string, files: readonly string[]): Promise<LicensedPackage> {
+  const read = (file: string): Promise<string> =>
+    readFile(path.join(projectDirectory, 'node_modules', name, file), 'utf8');
+  const manifest = z.object({ version: z.string(), license: z.string() }).parse(JSON.parse(await read('package.json')));
+  const texts = await Promise.all(files.map(read));
+  return { name, version: manifest.version, identifier: manifest.license, text: texts.join('\n\n') };
 }
 
 export async function readLicences(file: string): Promise<LicensedPackage[]> {

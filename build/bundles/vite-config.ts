@@ -8,6 +8,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { InlineConfig, Plugin } from 'vite';
 import { labCores } from './lab-cores.ts';
 import { bundleLicences } from './licences.ts';
+import { wordLists } from './word-lists.ts';
 import { appVersion, outputDirectory, pinnedElectronVersion, projectDirectory } from '../project.ts';
 
 export type Bundle = 'main' | 'preload' | 'member' | 'renderer' | 'lab' | 'command';
@@ -26,7 +27,7 @@ function rendererConfig(): InlineConfig {
     ...shared,
     root: path.join(projectDirectory, 'renderer'),
     base: './',
-    plugins: [svelte({ configFile: false })],
+    plugins: [svelte({ configFile: false }), wordLists()],
     worker: { plugins: () => [labCores()] },
     build: {
       outDir: path.join(outputDirectory, 'renderer'),
@@ -37,7 +38,7 @@ function rendererConfig(): InlineConfig {
       // The content security policy allows no inline scripts, no data: URLs and no requests.
       modulePreload: { polyfill: false },
       assetsInlineLimit: 0,
-      chunkSizeWarningLimit: 2000,
+      chunkSizeWarningLimit: 3000,
       // The main process answers each request, so the window starts sooner with one script than with twenty.
       rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'app', tags: ['$initial'] }] } } },
     },

@@ -95,7 +95,7 @@ export class NotePages {
     const url = `${appOrigin}/${randomUUID()}`;
     // Nobody can open details on paper.
     const printed = html.replace(linkToFile, '').replaceAll('<details', '<details open');
-    this.#pages.set(url, preamble("'self' blob:") + printed);
+    this.#pages.set(url, preamble("'self' blob: data:") + printed);
     try {
       return await new Promise<T>((resolve, reject) => {
         window.webContents.once('render-process-gone', (_event, { reason }) => reject(new Error(reason)));

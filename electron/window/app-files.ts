@@ -1,24 +1,32 @@
-/** The answers of the scheme `app://raftpad/`: only the built renderer and images, under a strict content security policy. */
+/** The answers of the scheme `app://raftpad/`: only the built renderer, images and diagrams, under a strict content security policy. */
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { attachmentAddress, imageAt } from '../../src/api/attachments/attachments.ts';
+import { diagramAt } from '../../src/api/shell/diagram-address.ts';
 import { imageForScreen } from './upright-images.ts';
 
 export const appOrigin = 'app://raftpad';
 
 export function answerRequest(url: string, rendererDirectory: string, dataDirectory: string): Promise<Response> {
-  const image = url.startsWith(`${appOrigin}/`) ? imageAt(url.slice(appOrigin.length + 1)) : null;
+  const address = url.startsWith(`${appOrigin}/`) ? url.slice(appOrigin.length + 1) : '';
+  const diagram = diagramAt(address);
+  if (diagram !== null) return Promise.resolve(imageResponse('image/svg+xml', diagram));
+  const image = imageAt(address);
   return image === null ? answer(url, rendererDirectory) : answerImage(image, dataDirectory);
 }
 
-/** The files come from other laptops. The fixed type and the policy keep them from running as a script or a page. */
 async function answerImage(name: string, dataDirectory: string): Promise<Response> {
   const stored = await readFile(path.join(dataDirectory, attachmentAddress(name))).catch(() => null);
   if (stored === null) return new Response('Not found', { status: 404 });
   const { type, bytes } = await imageForScreen(name, stored);
+  return imageResponse(type, bytes);
+}
+
+/** Images and diagrams come from other laptops. The fixed type and the policy keep them from running as a script or a page. */
+function imageResponse(type: string, content: Uint8Array<ArrayBuffer> | string): Response {
   const headers = { 'Content-Type': type, 'Content-Security-Policy': "default-src 'none'; sandbox", ...fixedHeaders };
-  return new Response(bytes, { headers });
+  return new Response(content, { headers });
 }
 
 async function answer(url: string, rendererDirectory: string): Promise<Response> {

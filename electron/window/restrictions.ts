@@ -27,7 +27,7 @@ export function restrictSession(session: Session): void {
   session.webRequest.onBeforeRequest((details, decide) =>
     decide({ cancel: !isOwn(details.url) && !isDeveloperTools(details.url) }),
   );
-  // macOS has its own dictionaries. Elsewhere Chromium would download them.
+  // macOS has its own dictionaries. Elsewhere Chromium would download them, so `renderer/editor/spelling/` checks instead.
   session.setSpellCheckerEnabled(process.platform === 'darwin');
 }
 

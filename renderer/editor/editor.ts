@@ -123,7 +123,6 @@ function extensionsOf(visit: EditorVisit): Extension {
     EditorView.contentAttributes.of({
       'aria-label': words.label,
       'data-testid': 'editor',
-      spellcheck: 'true',
       tabindex: '0',
     }),
     EditorView.updateListener.of(({ transactions }) => {

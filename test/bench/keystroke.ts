@@ -34,6 +34,7 @@ export async function keystroke({ against, rounds }: BenchOptions): Promise<Repo
     const shownAfterMs = await inTurns(pairs, turns, measureOtherWindow);
     const startsMs = await inTurns(pairs, turns, async ({ ana }) => [await measureStart(ana)]);
     for (const pair of pairs) await lengthenNote(pair);
+    if (process.platform !== 'darwin') await untilSpellingIsChecked(pairs[0]);
     const spans = await inTurns(pairs, turns, measureLongNote);
     const megabytes = await Promise.all(pairs.map(({ ana }) => memoryMb(ana)));
     const [ours = {}, theirs] = pairs.map((_, side) => {
@@ -176,6 +177,11 @@ async function lengthenNote({ ana, bo, bosMember, note }: Pair): Promise<void> {
   await ana.page.evaluate(recordWork);
 }
 
+/** The long note has a misspelled word in each section. Older versions have no spelling check. */
+async function untilSpellingIsChecked(ours: Pair | undefined): Promise<void> {
+  await ours?.ana.page.locator('.cm-misspelled').first().waitFor();
+}
+
 /**
  * Returns the time on the main thread for each letter, from the key event to the layout of the new text. Three others type ten
  * letters per second each, near the same place.
@@ -207,7 +213,7 @@ We meet in the morning at the **station** and take the train to [the lake](https
 
 - [ ] tents and pegs
 - [x] food for *three* days
-  - bread, cheese and apples
+  - bread, cheese and aples
 
 | What | Costs |
 | --- | ---: |

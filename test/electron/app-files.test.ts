@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { fileFor } from '../../electron/window/app-files.ts';
+import { answerRequest, fileFor } from '../../electron/window/app-files.ts';
+import { diagramAddress } from '../../src/api/shell/diagram-address.ts';
 
 const folder = path.resolve('/app/out/renderer');
 
@@ -20,4 +21,16 @@ it.each([
 ])('the app scheme serves no file outside the renderer folder: %s', (url) => {
   const file = fileFor(url, folder);
   expect(file === null || file.startsWith(folder + path.sep)).toBe(true);
+});
+
+it('the app scheme answers the address of a diagram with an image that can run nothing', async () => {
+  const svg = '<svg><text>港口 100% #1</text></svg>';
+  const response = await answerRequest(`app://raftpad/${diagramAddress(encodeURIComponent(svg))}`, folder, folder);
+  expect(await response.text()).toBe(svg);
+  expect(Object.fromEntries(response.headers)).toMatchObject({
+    'content-type': 'image/svg+xml',
+    'content-security-policy': "default-src 'none'; sandbox",
+    'x-content-type-options': 'nosniff',
+  });
+  expect((await answerRequest(`app://raftpad/${diagramAddress('%E0%A4%A')}`, folder, folder)).status).toBe(404);
 });

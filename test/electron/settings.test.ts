@@ -24,6 +24,8 @@ describe('settings', () => {
       words: 'plain',
       keepRunning: null,
       checkForUpdates: true,
+      checkSpelling: true,
+      ownWords: [],
       resolvedLanguage: 'en',
     });
     open().change({ colorScheme: 'dark' });
@@ -34,6 +36,8 @@ describe('settings', () => {
       words: 'plain',
       keepRunning: null,
       checkForUpdates: true,
+      checkSpelling: true,
+      ownWords: [],
       resolvedLanguage: 'zh-CN',
     });
     expect(readdirSync(folder)).toEqual(['settings.json']);

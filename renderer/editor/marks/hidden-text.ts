@@ -17,6 +17,7 @@ import { EditorState, Prec, StateEffect, Transaction } from '@codemirror/state';
 import type { ChangeSet, Extension, StateEffectType } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
+import { diagramSourceOf } from '../../../src/notes/markdown/diagrams.ts';
 import { hiddenMarksOf } from '../../../src/notes/markdown/hidden-marks.ts';
 import { addressNodeOf, linkTextOf } from '../../../src/notes/markdown/parsed-note.ts';
 import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
@@ -140,10 +141,8 @@ function hiddenTextOf(node: SyntaxNode, note: ParsedNote): HiddenText | null {
     case 'InlineFormula':
     case 'BlockFormula':
       return hidden('drawing', node);
-    case 'FencedCode': {
-      const language = node.getChild('CodeInfo');
-      return language !== null && /^mermaid\b/i.test(note.textOf(language)) ? hidden('drawing', node) : null;
-    }
+    case 'FencedCode':
+      return diagramSourceOf(node, note) === null ? null : hidden('drawing', node);
     case 'NoteLink': {
       const [target] = hiddenMarksOf(node, note);
       return target === undefined ? null : hidden('address', target);

@@ -3,6 +3,7 @@ import { Decoration } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import { isFirstBlock } from '../../../src/notes/markdown/parsed-note.ts';
 import { highlightCode } from './code-highlighting.ts';
+import { decorateDiagram } from './diagrams.ts';
 import { decorateFormula } from './formulas.ts';
 import { decorateDetailsTag, decorateTaggedText } from './html-tags.ts';
 import { decorateImage } from './images.ts';
@@ -54,6 +55,7 @@ const calloutType = mark('cm-callout-type');
 export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting): boolean | undefined {
   const { name, from, to } = node;
   if (name === 'Document' || name === 'Section' || !preview.isFirstVisit(name, from, to)) return undefined;
+  if (name === 'FencedCode' && decorateDiagram(node, preview)) return false;
   const [lineStyle, textStyle] = [lineStyles[name], textStyles[name]];
   if (lineStyle !== undefined) preview.eachLine(from, to, (each) => preview.add(lineStyle, each.from));
   if (textStyle !== undefined) preview.add(textStyle, from, to);

@@ -1,23 +1,15 @@
 import type { EditorView } from '@codemirror/view';
-import { Decoration, WidgetType } from '@codemirror/view';
+import { WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import type { KatexOptions } from 'katex';
 import { formulaLimits, isDrawable } from '../syntax/formula-limits.ts';
+import { drawInsteadOf } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
-
-const collapsed = Decoration.line({ class: 'cm-collapsed', attributes: { 'aria-hidden': 'true' } });
 
 /** Draws formulas that the cursor does not touch. */
 export function decorateFormula({ name, from, to, node }: SyntaxNodeRef, preview: Preview): false {
   if (preview.isTouched(from, to)) return false;
-  const widget = new Formula(preview.note.formulaOf(node), name === 'BlockFormula');
-  preview.hide(from, to, Decoration.replace({ widget }));
-  // The first line shows the formula and the others have no height. A block widget would need the whole text.
-  preview.eachLine(from, to, (line) => {
-    const hasOtherText = line.from <= from || preview.note.slice(to, Math.max(to, line.to)).trim() !== '';
-    if (!hasOtherText) preview.add(collapsed, line.from);
-  });
-  preview.skip(from, to);
+  drawInsteadOf(node, new Formula(preview.note.formulaOf(node), name === 'BlockFormula'), preview);
   return false;
 }
 

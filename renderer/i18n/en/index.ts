@@ -16,6 +16,7 @@ import { observersEn } from './observers.ts';
 import { settingsEn } from './settings.ts';
 import { stageEn } from './stage.ts';
 import { welcomeEn } from './welcome.ts';
+import { writingAidsEn } from './writing-aids.ts';
 
 export const en = {
   ...frameEn,
@@ -26,6 +27,7 @@ export const en = {
   ...filesEn,
   ...settingsEn,
   access: accessEn,
+  ...writingAidsEn,
   comments: commentsEn,
   formatting: formattingEn,
   groups: groupsEn,

@@ -17,6 +17,7 @@ import { observersZhCN } from './observers.ts';
 import { settingsZhCN } from './settings.ts';
 import { stageZhCN } from './stage.ts';
 import { welcomeZhCN } from './welcome.ts';
+import { writingAidsZhCN } from './writing-aids.ts';
 
 export const zhCN: Messages = {
   ...frameZhCN,
@@ -27,6 +28,7 @@ export const zhCN: Messages = {
   ...filesZhCN,
   ...settingsZhCN,
   access: accessZhCN,
+  ...writingAidsZhCN,
   comments: commentsZhCN,
   formatting: formattingZhCN,
   groups: groupsZhCN,

@@ -16,6 +16,7 @@
   import { formattedCopy } from '../../editor/formatted-copy.ts';
   import { foldControls } from '../../editor/outline/fold-controls.ts';
   import { folding } from '../../editor/outline/folding.ts';
+  import { diagrams } from '../../editor/preview/diagrams.ts';
   import { twoVersions } from '../../editor/preview/two-versions.ts';
   import CommandButton from '../commands/CommandButton.svelte';
   import CommandItem from '../commands/CommandItem.svelte';
@@ -30,6 +31,7 @@
   import LineAuthors from './presence/LineAuthors.svelte';
   import { notePresence } from './presence/note-presence.ts';
   import PeopleHere from './presence/PeopleHere.svelte';
+  import { noteSpelling } from './note-spelling.ts';
   import NoteTitle from './NoteTitle.svelte';
   import Outline from './Outline.svelte';
   import { pendingRanges, showPending } from '../../state/sync/pending-ranges.ts';
@@ -106,6 +108,8 @@
           extensions: [
             synchronization,
             noteImages(app),
+            diagrams(() => i18n.messages.diagrams),
+            noteSpelling(app),
             findBar,
             formattedCopy(async () => (await import('../files/export/clipboard-html.ts')).clipboardHtml),
             folding,

@@ -23,7 +23,8 @@
     const commands = tableCommandsAt(view.state);
     // The menu key opens the menu at the cursor.
     const isAtTable = event.button !== 2 || (event.target instanceof Element && event.target.closest('.cm-table'));
-    if (commands.length === 0 || !isAtTable) return;
+    // A misspelled word in a cell has its own menu.
+    if (commands.length === 0 || !isAtTable || event.defaultPrevented) return;
     event.preventDefault();
     const items = [
       ...commands.map((name) => ({ label: t[name], run: () => run(() => runTableCommand(view, name)) })),

@@ -8,6 +8,7 @@
   import About from './About.svelte';
   import Background from './Background.svelte';
   import Laptop from './Laptop.svelte';
+  import Spelling from './Spelling.svelte';
   import Technical from './Technical.svelte';
   import WindowSettings from './WindowSettings.svelte';
   import Words from './Words.svelte';
@@ -24,6 +25,7 @@
       <WindowSettings />
       <Words />
       <Laptop self={status.self} />
+      <Spelling />
       <Background />
       <FileSettings />
       <section>

@@ -42,7 +42,12 @@ export const settingsSchema = (z: Zod) =>
     keepRunning: z.boolean().nullable(),
     /** True: the app asks the release page for the newest version once a day. */
     checkForUpdates: z.boolean(),
+    checkSpelling: z.boolean(),
+    /** The words that the person has added to the dictionary, the oldest first. */
+    ownWords: z.array(z.string().max(100)).max(maxOwnWords).readonly(),
   });
+
+export const maxOwnWords = 10_000;
 
 /** HTML without its document type. Attachments have the addresses that notes use. */
 const notePage = (z: Zod) => z.string().max(250_000_000);
@@ -105,9 +110,9 @@ export const shellMethods = {
   },
   /**
    * Shows the context menu of a text with further items. Returns the index of the chosen item. Without a choice, returns null when
-   * the next such menu opens.
+   * the next such menu opens. An item that is null becomes a separator.
    */
-  showEditMenu: { params: (z) => z.array(z.string().max(100)).max(20), result: typed<number | null>() },
+  showEditMenu: { params: (z) => z.array(z.string().max(100).nullable()).max(20), result: typed<number | null>() },
   /** Copies text to the clipboard. */
   copyText: { params: (z) => z.string().max(1_000_000) },
   /**
@@ -234,6 +239,8 @@ export const defaultSettings: Settings = {
   words: 'plain',
   keepRunning: null,
   checkForUpdates: true,
+  checkSpelling: true,
+  ownWords: [],
 };
 
 export interface ShellSettings extends Settings {

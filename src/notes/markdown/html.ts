@@ -6,6 +6,7 @@ import { directionOf, hasRightToLeft, type Direction } from './direction.ts';
 import { elementOfTag } from './grammar/html-tags.ts';
 import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
+import { diagramSourceOf } from './diagrams.ts';
 import { placeInAddress, placesOf, type LinkPlace } from './places.ts';
 import { ShownText } from './shown-text.ts';
 import { columnsOf, type TableColumn } from './table-columns.ts';
@@ -20,6 +21,8 @@ export interface HtmlTarget {
   showsImage(address: string): boolean;
   /** Returns safe HTML. */
   formula(tex: string, isBlock: boolean): string;
+  /** Returns safe HTML. `code`: the HTML of the source, which readers get without this method. */
+  diagram?(source: string, code: string): string;
   /** Returns safe HTML for the place of a comment. Without this method, comments are left out. */
   comment?(position: number): string;
   /** Stands before the anchor of each place, in its `id`. */
@@ -233,7 +236,9 @@ class HtmlWriter {
     const [label = '', code = ''] = ['CodeInfo', 'CodeText'].map((name) =>
       escapeHtml(node.getChildren(name).reduce((text, part) => text + this.#note.textOf(part), '')),
     );
-    return `<pre>${label === '' ? '' : `<small>${label}\n</small>`}<code>${code}</code></pre>\n`;
+    const html = `<pre>${label === '' ? '' : `<small>${label}\n</small>`}<code>${code}</code></pre>\n`;
+    const diagram = diagramSourceOf(node, this.#note);
+    return diagram === null ? html : (this.#target.diagram?.(diagram, html) ?? html);
   }
 
   #inlineMarkup(node: SyntaxNode): Markup {

@@ -2,6 +2,8 @@
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import { MemberError } from '../../../client/rpc.ts';
+import { painter } from '../../../editor/diagrams/window-painter.ts';
+import { NoteDiagrams } from './note-diagrams.ts';
 import { NotePage } from './note-page.ts';
 import style from './note-page.css?inline';
 
@@ -27,7 +29,7 @@ export async function exportNotes(
     const { notes, folder, missingImages } = await app.connection.call('notes.export', params);
     return outcome(t.backup.exported(notes, folder), missingImages);
   }
-  const html = await render(app, note, maxLength[format], hasComments);
+  const html = await render(app, note, maxLength[format], { hasComments, signal });
   if (signal.aborted) return null;
   const saved = await app.shell.savePage({ format, name: exportTitle(app, note), html }).catch((error: unknown) => {
     throw new MemberError('file-unwritable', String(error));
@@ -51,13 +53,19 @@ export function exportTitle(app: AppState, note: string | null): string {
   return title === '' ? i18n.messages.notes.untitled : title;
 }
 
-async function render(app: AppState, only: string | null, limit: number, hasComments = false): Promise<string> {
+async function render(
+  app: AppState,
+  only: string | null,
+  limit: number,
+  { hasComments = false, signal }: { readonly hasComments?: boolean; readonly signal?: AbortSignal } = {},
+): Promise<string> {
   const ids = only === null ? (app.notes.notes ?? []).map(({ note }) => note) : [only];
   const notes = ids.map((note) => ({ note, title: exportTitle(app, note) }));
   const { targets } = await app.connection.call('links.targets', {});
   const exported = targets.filter(({ note }) => only === null || note === only);
   let formulas: typeof import('./note-formulas.ts') | undefined;
-  const page = new NotePage(exported, (tex) => formulas?.formulaWidth(tex) ?? 0);
+  const diagrams = new NoteDiagrams(painter, i18n.messages.diagrams);
+  const page = new NotePage(exported, (tex) => formulas?.formulaWidth(tex) ?? 0, diagrams);
   const commentWords = { heading: i18n.messages.comments.heading, time: (atMs: number) => i18n.time(atMs) };
   for (const line of notes) {
     // Someone may delete a note during a long export.
@@ -67,6 +75,7 @@ async function render(app: AppState, only: string | null, limit: number, hasComm
       formulas = await import('./note-formulas.ts');
       await formulas.loadFormulaFonts();
     }
+    await diagrams.drawAllIn(text, signal);
     page.add(line, text, hasComments ? commentWords : null);
     if (page.length > limit) throw new MemberError('page-too-long', 'The notes do not fit into one document.');
   }

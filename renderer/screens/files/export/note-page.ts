@@ -9,6 +9,7 @@ import { findPlace, placesOf, type LinkPlace } from '../../../../src/notes/markd
 import { titleKey } from '../../../../src/notes/text/tags-and-links.ts';
 import { formulaLimits, isDrawable } from '../../../editor/syntax/formula-limits.ts';
 import { exportedComments, type CommentWords } from './exported-comments.ts';
+import type { NoteDiagrams } from './note-diagrams.ts';
 import { standAlone } from './note-markdown.ts';
 
 interface TitledNote {
@@ -26,6 +27,7 @@ export class NotePage {
   readonly #links: { readonly note: string; readonly heading: string }[] = [];
   readonly #isSingle: boolean;
   readonly #formulaWidth: (tex: string) => number;
+  readonly #diagrams: NoteDiagrams | undefined;
   readonly #contents: string[] = [];
   #articles = '';
   #hasFormulas = false;
@@ -34,10 +36,11 @@ export class NotePage {
    * `notes`: the targets of `[[links]]`, the last changed one first.
    * `formulaWidth`: measures the widest part of a formula that cannot break, in em.
    */
-  constructor(notes: readonly TitledNote[], formulaWidth: (tex: string) => number = () => 0) {
+  constructor(notes: readonly TitledNote[], formulaWidth: (tex: string) => number = () => 0, diagrams?: NoteDiagrams) {
     for (const { note, title } of [...notes].reverse()) this.#notesByTitle.set(titleKey(title), note);
     this.#isSingle = notes.length === 1;
     this.#formulaWidth = formulaWidth;
+    this.#diagrams = diagrams;
   }
 
   /** The number of characters so far. */
@@ -65,6 +68,7 @@ export class NotePage {
         linkToNote: (link) =>
           this.#linkTo(titleKey(link.title) === '' ? note : this.#notesByTitle.get(titleKey(link.title)), link.heading),
         formula: (tex, isBlock) => this.#formula(tex, isBlock),
+        diagram: (source, code) => this.#diagrams?.html(source, code) ?? code,
         ...(comments && { comment: comments.comment }),
         idPrefix: this.#idPrefix(note),
       },

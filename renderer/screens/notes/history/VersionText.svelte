@@ -3,6 +3,7 @@
   import { EditorState, Text } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
   import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
+  import { diagrams } from '../../../editor/preview/diagrams.ts';
   import { formattedText } from '../../../editor/editor.ts';
   import { noteImages } from '../images/note-images.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -29,6 +30,7 @@
       extensions: [
         formattedText((address) => void app.shell.openLink(address)),
         noteImages(app),
+        diagrams(() => i18n.messages.diagrams),
         marks,
         EditorState.readOnly.of(true),
         EditorView.contentAttributes.of({

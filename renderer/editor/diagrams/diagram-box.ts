@@ -1,0 +1,83 @@
+import { diagramAddress } from '../../../src/api/shell/diagram-address.ts';
+import { descriptionOf, problemSentence, type DiagramWords } from './diagram-words.ts';
+import type { DiagramPicture, DiagramRequest, Drawing } from './drawing.ts';
+import { painter } from './window-painter.ts';
+
+/** Half-typed lines are mistakes, so a changed source waits for a pause. */
+const typingPauseMs = 300;
+/** A wider diagram scrolls, because smaller letters cannot be read. */
+const smallestScale = 0.55;
+
+/** The element of a diagram in the editor. It keeps its picture until the next one is ready, so that the text does not jump. */
+export class DiagramBox {
+  readonly dom = element('span', 'cm-diagram');
+  readonly #words: DiagramWords;
+  readonly #onResize: () => void;
+  readonly #darkScheme = matchMedia('(prefers-color-scheme: dark)');
+  readonly #repeat = (): void => this.#request(0);
+  #source = '';
+  #isBelowSource = false;
+  #picture: HTMLElement | null = null;
+  #pending = new AbortController();
+
+  constructor(words: DiagramWords, onResize: () => void) {
+    this.#words = words;
+    this.#onResize = onResize;
+    this.#darkScheme.addEventListener('change', this.#repeat);
+    this.dom.append(element('span', 'cm-diagram-wait', words.drawing));
+  }
+
+  show(source: string, isBelowSource: boolean): void {
+    const delayMs = this.#source === '' ? 0 : typingPauseMs;
+    this.#source = source;
+    this.#isBelowSource = isBelowSource;
+    this.#request(delayMs);
+  }
+
+  destroy(): void {
+    this.#pending.abort();
+    this.#darkScheme.removeEventListener('change', this.#repeat);
+  }
+
+  #request(delayMs: number): void {
+    this.#pending.abort();
+    this.#pending = new AbortController();
+    const { signal } = this.#pending;
+    const request: DiagramRequest = { source: this.#source, scheme: this.#darkScheme.matches ? 'dark' : 'light' };
+    const known = painter.known(request);
+    if (known !== null) return this.#display(known);
+    setTimeout(() => {
+      void painter.draw(request, signal).then((drawing) => {
+        if (drawing === null || signal.aborted) return;
+        this.#display(drawing);
+        this.#onResize();
+      });
+    }, delayMs);
+  }
+
+  #display(drawing: Drawing): void {
+    this.dom.dataset['state'] = drawing.type;
+    if (drawing.type === 'picture') {
+      this.#picture = this.#imageOf(drawing);
+      return this.dom.replaceChildren(this.#picture);
+    }
+    const message = element('span', 'cm-diagram-problem', problemSentence(drawing, this.#words));
+    // Without a picture, readers get the source.
+    const rest = this.#isBelowSource ? this.#picture : element('span', 'cm-diagram-source', this.#source);
+    this.dom.replaceChildren(message, rest ?? '');
+  }
+
+  #imageOf({ encodedSvg, width, height, background }: DiagramPicture): HTMLImageElement {
+    const image = new Image(width, height);
+    image.alt = descriptionOf(this.#source, this.#words);
+    image.draggable = false;
+    Object.assign(image.style, { background, minWidth: `${width * smallestScale}px` });
+    image.addEventListener('error', () => image.isConnected && this.#display({ type: 'failed' }));
+    image.src = diagramAddress(encodedSvg);
+    return image;
+  }
+}
+
+function element(tag: string, className: string, textContent = ''): HTMLElement {
+  return Object.assign(document.createElement(tag), { className, textContent });
+}

@@ -1,0 +1,18 @@
+import type { DiagramProblem } from './drawing.ts';
+
+export interface DiagramWords {
+  /** The description of the picture, for people who cannot see it. */
+  readonly description: (source: string) => string;
+  readonly drawing: string;
+  readonly mistake: (line: number, detail: string) => string;
+  readonly problems: Readonly<Record<Exclude<DiagramProblem['type'], 'mistake'>, string>>;
+}
+
+export function problemSentence(problem: DiagramProblem, words: DiagramWords): string {
+  return problem.type === 'mistake' ? words.mistake(problem.line, problem.detail) : words.problems[problem.type];
+}
+
+/** The comments of Mermaid begin with `%%`. They stay out of exported pages, like the remarks of a note. */
+export function descriptionOf(source: string, words: DiagramWords): string {
+  return words.description(source.replace(/%%.*/g, '').trim());
+}

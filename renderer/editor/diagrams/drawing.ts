@@ -1,0 +1,70 @@
+/** Turns the source of a diagram into a picture with Mermaid, or into the reason why there is none. */
+import type { InitializeConfig, Mermaid, MermaidError } from 'mermaid';
+
+export interface DiagramRequest {
+  readonly source: string;
+  readonly scheme: 'light' | 'dark';
+}
+
+export interface DiagramPicture {
+  readonly type: 'picture';
+  /** The SVG after `encodeURIComponent`, for the address of an image. */
+  readonly encodedSvg: string;
+  readonly width: number;
+  readonly height: number;
+  /** A CSS colour. A diagram that chooses a light theme needs a light background, also on a dark page. */
+  readonly background: string;
+}
+
+export type DiagramProblem =
+  /** `line` counts within the source. `detail` is Mermaid's own sentence, in English. */
+  | { readonly type: 'mistake'; readonly line: number; readonly detail: string }
+  | { readonly type: 'unknown-kind' | 'too-large' | 'failed' };
+
+export type Drawing = DiagramPicture | DiagramProblem;
+
+const limits = { maxSourceLength: 20_000, maxNodes: 1_000, maxEdges: 500, maxOutputLength: 1_000_000 };
+const maxLines = 500;
+/** Chromium loads no address with more than 2 MB. */
+const maxEncodedLength = 2_000_000;
+const maxDetailLength = 160;
+
+const themes = { light: 'default', dark: 'dark' } as const;
+const backgrounds = { light: '#ffffff', dark: '#15181b' };
+
+export function isTooLarge(source: string): boolean {
+  return source.length > limits.maxSourceLength || source.split('\n').length > maxLines;
+}
+
+/** May take long, so the app calls this in a worker. */
+export async function drawWith(mermaid: Mermaid, { source, scheme }: DiagramRequest): Promise<Drawing> {
+  if (isTooLarge(source)) return { type: 'too-large' };
+  const config: InitializeConfig = {
+    theme: themes[scheme],
+    // A PDF would store each shape with a shadow as pixels.
+    themeVariables: { dropShadow: 'none' },
+    // The variables need relative colours, which Chromium 114 lacks.
+    output: { cssVariables: false, dataAst: false },
+    linkSchemes: [],
+    limits,
+  };
+  try {
+    const { theme } = (await mermaid.prepare(source, { config })).config;
+    const { svg, width, height } = mermaid.renderSync(source, { config });
+    const encodedSvg = encodeURIComponent(svg);
+    if (encodedSvg.length > maxEncodedLength) return { type: 'too-large' };
+    const ownScheme = theme?.includes('dark') === true ? 'dark' : 'light';
+    const background = ownScheme === scheme ? 'transparent' : backgrounds[ownScheme];
+    return { type: 'picture', encodedSvg, width: Math.ceil(width), height: Math.ceil(height), background };
+  } catch (error) {
+    return problemOf(error as Partial<MermaidError>);
+  }
+}
+
+function problemOf({ code, line = 1, shortMessage = '' }: Partial<MermaidError>): DiagramProblem {
+  if (code === 'LIMIT') return { type: 'too-large' };
+  if (code === 'UNSUPPORTED_DIAGRAM') return { type: 'unknown-kind' };
+  if (code !== 'SYNTAX' && code !== 'SEMANTIC') return { type: 'failed' };
+  const isLong = shortMessage.length > maxDetailLength;
+  return { type: 'mistake', line, detail: isLong ? `${shortMessage.slice(0, maxDetailLength)}…` : shortMessage };
+}

@@ -1,0 +1,18 @@
+import type { Drawing } from './drawing.ts';
+import { DiagramPainter, type DrawingThread } from './painter.ts';
+
+/** The editor and the export share one worker. */
+export const painter = new DiagramPainter(startWorker);
+
+function startWorker(): DrawingThread {
+  const worker = new Worker(new URL('./worker.ts', import.meta.url));
+  return {
+    draw: (request) =>
+      new Promise((resolve) => {
+        worker.onmessage = ({ data }: MessageEvent<Drawing>) => resolve(data);
+        worker.onerror = () => resolve({ type: 'failed' });
+        worker.postMessage(request);
+      }),
+    stop: () => worker.terminate(),
+  };
+}

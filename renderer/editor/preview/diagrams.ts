@@ -1,0 +1,103 @@
+/** Shows a diagram instead of its source. At the cursor, the source appears, with the diagram below it. */
+import { Facet, type Extension } from '@codemirror/state';
+import { Decoration, EditorView, WidgetType } from '@codemirror/view';
+import type { SyntaxNodeRef } from '@lezer/common';
+import { diagramSourceOf } from '../../../src/notes/markdown/diagrams.ts';
+import { DiagramBox } from '../diagrams/diagram-box.ts';
+import type { DiagramWords } from '../diagrams/diagram-words.ts';
+import { isTooLarge } from '../diagrams/drawing.ts';
+import { drawInsteadOf } from './drawn-lines.ts';
+import type { Preview } from './preview.ts';
+
+const diagramWords = Facet.define<() => DiagramWords>();
+
+export const diagrams = (words: () => DiagramWords): Extension => [diagramWords.of(words), look];
+
+/** Returns true if a diagram has taken the place of the block of code. */
+export function decorateDiagram({ from, to, node }: SyntaxNodeRef, preview: Preview): boolean {
+  const source = diagramSourceOf(node, preview.note);
+  if (source === null) return false;
+  const isHuge = isTooLarge(source);
+  if (isHuge || preview.isTouched(from, to)) {
+    // Few people would scroll to a message at the end of a huge source.
+    const place = isHuge ? preview.doc.lineAt(from).to : to;
+    preview.add(Decoration.widget({ widget: new Diagram(source, true), side: 1 }), place);
+    return false;
+  }
+  drawInsteadOf(node, new Diagram(source, false), preview);
+  return true;
+}
+
+const boxes = new WeakMap<HTMLElement, DiagramBox>();
+
+class Diagram extends WidgetType {
+  readonly #source: string;
+  readonly #isBelowSource: boolean;
+
+  constructor(source: string, isBelowSource: boolean) {
+    super();
+    this.#source = source;
+    this.#isBelowSource = isBelowSource;
+  }
+
+  override eq(other: Diagram): boolean {
+    return other.#source === this.#source && other.#isBelowSource === this.#isBelowSource;
+  }
+
+  toDOM(view: EditorView): HTMLElement {
+    const [words] = view.state.facet(diagramWords);
+    if (words === undefined) throw new Error('The editor lacks the extension `diagrams`.');
+    const box = new DiagramBox(words(), () => view.requestMeasure());
+    box.show(this.#source, this.#isBelowSource);
+    box.dom.addEventListener('mousedown', (event) => {
+      const isAtScrollbar = event.target === box.dom && event.offsetY >= box.dom.clientHeight;
+      if (event.button !== 0 || isAtScrollbar) return;
+      event.preventDefault();
+      enterSource(view, view.posAtDOM(box.dom));
+    });
+    boxes.set(box.dom, box);
+    return box.dom;
+  }
+
+  override updateDOM(dom: HTMLElement): boolean {
+    boxes.get(dom)?.show(this.#source, this.#isBelowSource);
+    return boxes.has(dom);
+  }
+
+  override destroy(dom: HTMLElement): void {
+    boxes.get(dom)?.destroy();
+  }
+}
+
+/** Puts the cursor into the line next to the fence at `position`. Beside a fence, the next letter would end the diagram. */
+function enterSource(view: EditorView, position: number): void {
+  const { doc } = view.state;
+  const fence = doc.lineAt(position);
+  const isOpening = /mermaid/i.test(fence.text);
+  view.dispatch({ selection: { anchor: doc.line(fence.number + (isOpening ? 1 : -1)).to } });
+  view.focus();
+}
+
+const look = EditorView.theme({
+  '.cm-diagram': {
+    display: 'inline-block',
+    width: '100%',
+    paddingBlock: '8px',
+    overflow: 'auto hidden',
+    verticalAlign: 'middle',
+    fontFamily: 'var(--sans)',
+    fontSize: '13px',
+    cursor: 'default',
+  },
+  '.cm-diagram > *': { display: 'block' },
+  '.cm-diagram > img': { maxWidth: '100%', height: 'auto', marginInline: 'auto', borderRadius: '8px' },
+  '.cm-diagram-wait': { color: 'var(--ink-3)' },
+  '.cm-diagram-problem': { color: 'var(--warn)' },
+  '.cm-diagram-problem + img': { opacity: '.35' },
+  '.cm-diagram-source': {
+    padding: '10px 14px',
+    borderRadius: '8px',
+    background: 'var(--paper-2)',
+    fontFamily: 'var(--mono)',
+  },
+});

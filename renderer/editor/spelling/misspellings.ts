@@ -1,0 +1,78 @@
+/** Decides which words of a note are checked. A word is what a reader sees: `**b**old` is one. */
+import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
+import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
+import type { ParsedNote, SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
+
+export interface WrittenWord extends SourceRange {
+  readonly text: string;
+}
+
+const textBlock = /^(?:Paragraph|Task|CalloutTitle|TableCell|(?:ATX|Setext)Heading\d)$/;
+const notProse = new Set([
+  ...['InlineCode', 'FencedCode', 'CodeBlock', 'InlineFormula', 'BlockFormula', 'FrontMatter'],
+  ...['URL', 'Autolink', 'LinkReference', 'NoteLink', 'NoteTag', 'BlockId', 'FootnoteReference', 'FootnoteLabel'],
+  ...['Image', 'ImageReference', 'CalloutMark'],
+]);
+
+/** Latin letters with the signs and digits that touch them. Spaces and other scripts, such as Chinese, end a run. */
+const run = /[\p{Script=Latin}\p{M}!-~’]+/gu;
+/** Addresses, paths, file names, identifiers and markup: `a.org`, `bo@a`, `/usr`, `a/b/c`, `x2`, `a_b`, `<div>`, `--force`. */
+const technicalRun = /\w[.:]\w|[\d@\\_<>={}]|^\W*\/|\/.*\/|^--?\w/;
+const latinWord = /[\p{Script=Latin}\p{M}]+(?:['’]\p{Script=Latin}+)*/gu;
+/** Abbreviations and names such as `NASA` and `iPad`. */
+const innerCapital = /.\p{Lu}/u;
+const longestRun = 60;
+const longestWord = 40;
+
+/** A block with this many words, of which most are unknown, is in another language. */
+const wordsToJudgeLanguage = 8;
+
+/** Returns the unknown words within `range`, in the order of the text. */
+export function misspellingsIn(note: ParsedNote, range: SourceRange, knows: (word: string) => boolean): WrittenWord[] {
+  const found: WrittenWord[] = [];
+  const enter = ({ name, node }: SyntaxNodeRef): boolean => {
+    if (!textBlock.test(name)) return true;
+    const words = wordsIn(node, note, range);
+    const unknown = words.filter(({ text }) => !knows(text));
+    if (words.length < wordsToJudgeLanguage || unknown.length <= words.length / 2) found.push(...unknown);
+    return false;
+  };
+  note.tree.iterate({ from: range.from, to: range.to, enter });
+  return found;
+}
+
+/** Returns the code, addresses and names that touch `range`. */
+export function uncheckedParts(note: ParsedNote, { from, to }: SourceRange): SourceRange[] {
+  const parts: SourceRange[] = [];
+  const enter = (node: SyntaxNodeRef): boolean => {
+    const isFile = node.name === 'Link' && attachmentAt(note.destinationOf(node.node)?.address ?? '') !== null;
+    const isKey = node.name === 'TaggedText' && /^<(?:kbd|code)/i.test(note.textOf(node));
+    if (!notProse.has(node.name) && !isFile && !isKey) return true;
+    parts.push({ from: node.from, to: node.to });
+    return false;
+  };
+  note.tree.iterate({ from, to, enter });
+  return parts;
+}
+
+function wordsIn(block: SyntaxNode, note: ParsedNote, range: SourceRange): WrittenWord[] {
+  // The margin completes the words at the ends of the range.
+  const from = Math.max(block.from, range.from - longestRun);
+  const to = Math.min(block.to, range.to + longestRun);
+  const shown = new ShownText(note, block);
+  const start = shown.positionOf(from);
+  const unchecked = uncheckedParts(note, { from, to });
+  const words: WrittenWord[] = [];
+  for (const { 0: letters, index: runAt } of shown.text.slice(start, shown.positionOf(to)).matchAll(run)) {
+    if (letters.length > longestRun || technicalRun.test(letters)) continue;
+    for (const { 0: text, index } of letters.matchAll(latinWord)) {
+      if (text.length < 2 || text.length > longestWord || innerCapital.test(text)) continue;
+      const place = shown.sourceOf(start + runAt + index, start + runAt + index + text.length);
+      if (overlap(place, range) && !unchecked.some((part) => overlap(part, place))) words.push({ ...place, text });
+    }
+  }
+  return words;
+}
+
+const overlap = (a: SourceRange, b: SourceRange): boolean => a.from < b.to && b.from < a.to;

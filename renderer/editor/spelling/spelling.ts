@@ -1,0 +1,184 @@
+/**
+ * Underlines misspelled words in the visible text. A key only moves the underlines. The check waits for a pause, and the first
+ * check loads the dictionary.
+ *
+ * Chromium's own check would download its dictionaries, and does not see the letters of `direct-typing.ts`. macOS has
+ * dictionaries for many languages, so the system checks there, and this file only tells it what to skip.
+ */
+import { syntaxTree } from '@codemirror/language';
+import { Transaction, type Extension, type Range } from '@codemirror/state';
+import { Decoration, EditorView, logException, ViewPlugin } from '@codemirror/view';
+import type { DecorationSet, ViewUpdate } from '@codemirror/view';
+import { isMac } from '../../ui/input/shortcuts.ts';
+import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import type { Dictionary } from './dictionary.ts';
+import { misspellingsIn, uncheckedParts, type WrittenWord } from './misspellings.ts';
+
+export interface SpellingHost {
+  isOn(): boolean;
+  /** The words that the person has added to the dictionary. */
+  ownWords(): readonly string[];
+  addWord(word: string): Promise<void>;
+  /** Shows the context menu of a misspelled word. */
+  showMenu(offer: SpellingOffer): void;
+}
+
+export interface SpellingOffer {
+  readonly suggestions: readonly string[];
+  correct(suggestion: string): void;
+  addToDictionary(): Promise<void>;
+}
+
+export function spelling(host: SpellingHost): Extension {
+  return [
+    checker.of(host),
+    EditorView.contentAttributes.of(() => ({ spellcheck: String(isMac && host.isOn()) })),
+    EditorView.theme({
+      '.cm-misspelled': { textDecoration: 'underline wavy var(--danger) 1px', textUnderlineOffset: '3px' },
+    }),
+  ];
+}
+
+const pauseMs = 400;
+const misspelled = Decoration.mark({ class: 'cm-misspelled', attributes: { 'aria-invalid': 'spelling' } });
+const skippedBySystem = Decoration.mark({ attributes: { spellcheck: 'false' } });
+
+let dictionary: Dictionary | null = null;
+
+class SpellChecker {
+  decorations: DecorationSet = Decoration.none;
+  readonly #view: EditorView;
+  readonly #host: SpellingHost;
+  #timer: ReturnType<typeof setTimeout> | null = null;
+  /** The cursor behind the last typed letter. The word there is not finished. */
+  #typingAt: number | null = null;
+  /** The start of the word in the open menu. Other people may write before the person chooses. */
+  #offeredAt = 0;
+  #isDestroyed = false;
+
+  constructor(view: EditorView, host: SpellingHost) {
+    this.#view = view;
+    this.#host = host;
+    this.#checkLater();
+  }
+
+  update({ changes, docChanged, viewportChanged, startState, state, transactions }: ViewUpdate): void {
+    const wasTyping = this.#typingAt !== null;
+    for (const each of transactions) this.#followTyping(each);
+    if (docChanged) {
+      this.#offeredAt = changes.mapPos(this.#offeredAt, 1);
+      this.decorations = this.decorations.map(changes);
+    }
+    const hasLeftWord = wasTyping && this.#typingAt === null;
+    if (docChanged || viewportChanged || hasLeftWord || syntaxTree(startState) !== syntaxTree(state))
+      this.#checkLater();
+  }
+
+  destroy(): void {
+    this.#isDestroyed = true;
+    this.#cancelCheck();
+  }
+
+  /** Returns false if the mouse, or for the menu key the cursor, is at no underlined word. */
+  offerCorrections({ button, target }: MouseEvent): boolean {
+    const view = this.#view;
+    const underlined = target instanceof Element ? target.closest('.cm-misspelled') : null;
+    if (dictionary === null || view.state.readOnly || (button === 2 && underlined === null)) return false;
+    const word = this.#misspellingAt(underlined === null ? view.state.selection.main.head : view.posAtDOM(underlined));
+    if (word === undefined) return false;
+    this.#offeredAt = word.from;
+    this.#host.showMenu({
+      suggestions: dictionary.suggestionsFor(word.text),
+      correct: (suggestion) => this.#correct(word.text, suggestion),
+      addToDictionary: () => this.#host.addWord(word.text).then(() => this.#check()),
+    });
+    return true;
+  }
+
+  #followTyping(transaction: Transaction): void {
+    const { changes, docChanged, selection, newSelection } = transaction;
+    if (transaction.annotation(Transaction.remote) === true) {
+      if (this.#typingAt !== null) this.#typingAt = changes.mapPos(this.#typingAt);
+    } else if (docChanged) {
+      const isTyped = transaction.isUserEvent('input.type') || transaction.isUserEvent('delete');
+      this.#typingAt = isTyped ? newSelection.main.head : null;
+      // Only own changes postpone the check. Other people may never pause.
+      this.#cancelCheck();
+    } else if (selection !== undefined && selection.main.head !== this.#typingAt) this.#typingAt = null;
+  }
+
+  #checkLater(): void {
+    this.#timer ??= setTimeout(() => {
+      this.#timer = null;
+      this.#check().catch((error: unknown) => logException(this.#view.state, error, 'spelling'));
+    }, pauseMs);
+  }
+
+  #cancelCheck(): void {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    this.#timer = null;
+  }
+
+  async #check(): Promise<void> {
+    const view = this.#view;
+    if (!this.#host.isOn() || view.state.doc.length === 0) return;
+    if (!isMac) dictionary ??= (await import('./english.ts')).english;
+    if (this.#isDestroyed) return;
+    // A new element around the composed word would end the composition.
+    if (view.composing) return this.#checkLater();
+    const decorations = Decoration.set(isMac ? this.#skippedParts() : this.#underlines(), true);
+    if (placesOf(decorations) === placesOf(this.decorations)) return;
+    this.decorations = decorations;
+    view.dispatch({});
+  }
+
+  #underlines(): Range<Decoration>[] {
+    const isUnfinished = ({ to }: WrittenWord): boolean => to === this.#typingAt;
+    return this.#misspellings().flatMap((word) => (isUnfinished(word) ? [] : misspelled.range(word.from, word.to)));
+  }
+
+  #skippedParts(): Range<Decoration>[] {
+    const parts = uncheckedParts(parsedNoteOf(this.#view.state), this.#view.viewport);
+    return parts.map(({ from, to }) => skippedBySystem.range(from, to));
+  }
+
+  #misspellings(): WrittenWord[] {
+    const ownWords = new Set(this.#host.ownWords().map(stemOf));
+    const knows = (word: string): boolean => (dictionary?.knows(word) ?? true) || ownWords.has(stemOf(word));
+    const note = parsedNoteOf(this.#view.state);
+    return this.#view.visibleRanges.flatMap((range) => misspellingsIn(note, range, knows));
+  }
+
+  #misspellingAt(position: number): WrittenWord | undefined {
+    return this.#misspellings().find(({ from, to }) => from <= position && position <= to);
+  }
+
+  /** Does nothing if someone has changed the word meanwhile. */
+  #correct(text: string, suggestion: string): void {
+    const view = this.#view;
+    const word = this.#isDestroyed ? undefined : this.#misspellingAt(this.#offeredAt);
+    if (word?.text !== text) return;
+    view.dispatch({ selection: { anchor: word.from, head: word.to } });
+    view.dispatch(view.state.replaceSelection(suggestion), { userEvent: 'input.paste' });
+    view.focus();
+  }
+}
+
+/** `RangeSet.eq` ignores marks. */
+function placesOf(decorations: DecorationSet): string {
+  const ends: number[] = [];
+  for (const cursor = decorations.iter(); cursor.value !== null; cursor.next()) ends.push(cursor.from, cursor.to);
+  return ends.join();
+}
+
+/** An added word counts in any case, and with `’s`. */
+const stemOf = (word: string): string => word.toLowerCase().replace(/['’]s$/, '');
+
+const checker = ViewPlugin.define((view, host: SpellingHost) => new SpellChecker(view, host), {
+  decorations: (plugin) => plugin.decorations,
+  eventHandlers: {
+    contextmenu(event) {
+      return this.offerCorrections(event);
+    },
+  },
+});

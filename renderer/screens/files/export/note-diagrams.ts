@@ -1,0 +1,37 @@
+import { diagramSourcesIn } from '../../../../src/notes/markdown/diagrams.ts';
+import { escapeHtml } from '../../../../src/notes/markdown/html.ts';
+import { ParsedNote } from '../../../../src/notes/markdown/parsed-note.ts';
+import { descriptionOf, problemSentence, type DiagramWords } from '../../../editor/diagrams/diagram-words.ts';
+import type { Drawing } from '../../../editor/diagrams/drawing.ts';
+import type { DiagramPainter } from '../../../editor/diagrams/painter.ts';
+
+/** The diagrams of an exported note. Each is an image within the page, so it runs no script and loads nothing. */
+export class NoteDiagrams {
+  readonly #painter: Pick<DiagramPainter, 'draw'>;
+  readonly #words: DiagramWords;
+  readonly #drawings = new Map<string, Drawing | null>();
+
+  constructor(painter: Pick<DiagramPainter, 'draw'>, words: DiagramWords) {
+    this.#painter = painter;
+    this.#words = words;
+  }
+
+  /** Must resolve before `html` is called for the diagrams of this note. */
+  async drawAllIn(text: string, signal?: AbortSignal): Promise<void> {
+    this.#drawings.clear();
+    if (!/mermaid/i.test(text)) return;
+    for (const source of diagramSourcesIn(ParsedNote.of(text)))
+      this.#drawings.set(source, await this.#painter.draw({ source, scheme: 'light' }, signal));
+  }
+
+  /** `code`: the HTML of the source, which readers get if there is no picture. */
+  html(source: string, code: string): string {
+    const drawing = this.#drawings.get(source) ?? { type: 'failed' };
+    if (drawing.type !== 'picture')
+      return `<p class="diagram-problem">${escapeHtml(problemSentence(drawing, this.#words))}</p>\n${code}`;
+    const { encodedSvg, width, height, background } = drawing;
+    const description = escapeHtml(descriptionOf(source, this.#words));
+    const look = `width="${width}" height="${height}" style="background: ${background}"`;
+    return `<p class="diagram"><img src="data:image/svg+xml,${encodedSvg}" alt="${description}" ${look}></p>\n`;
+  }
+}

@@ -1,0 +1,29 @@
+import type { Extension } from '@codemirror/state';
+import { maxOwnWords } from '../../../src/api/shell/shell.ts';
+import { spelling, type SpellingOffer } from '../../editor/spelling/spelling.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { command } from '../commands/commands.ts';
+
+/** Connects the spelling check to the settings and to the context menu of the system. */
+export function noteSpelling(app: AppState): Extension {
+  const ownWords = (): readonly string[] => app.settings.current?.ownWords ?? [];
+  return spelling({
+    isOn: () => app.settings.current?.checkSpelling === true,
+    ownWords,
+    addWord: (word) => app.settings.change({ ownWords: [...ownWords(), word].slice(-maxOwnWords) }),
+    showMenu: (offer) => void showMenu(app, offer),
+  });
+}
+
+async function showMenu(app: AppState, offer: SpellingOffer): Promise<void> {
+  const t = i18n.messages.spelling;
+  const add = (): void => void offer.addToDictionary().catch(() => app.toast.show(t.notAdded));
+  const items = [
+    ...offer.suggestions.map((label) => ({ label, run: () => offer.correct(label) })),
+    null,
+    { label: t.add, run: add },
+    command(app, 'comment'),
+  ];
+  items[(await app.shell.showEditMenu(items.map((item) => item?.label ?? null))) ?? -1]?.run();
+}

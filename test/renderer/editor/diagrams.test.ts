@@ -1,0 +1,120 @@
+import mermaid from 'mermaid';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { drawWith, type DiagramRequest, type Drawing } from '../../../renderer/editor/diagrams/drawing.ts';
+import { DiagramPainter } from '../../../renderer/editor/diagrams/painter.ts';
+import { en } from '../../../renderer/i18n/en/index.ts';
+import { NoteDiagrams } from '../../../renderer/screens/files/export/note-diagrams.ts';
+import { NotePage } from '../../../renderer/screens/files/export/note-page.ts';
+import { diagramSourcesIn } from '../../../src/notes/markdown/diagrams.ts';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+
+const light = (source: string): DiagramRequest => ({ source, scheme: 'light' });
+const fenced = (source: string): string => `\`\`\`mermaid\n${source}\n\`\`\`\n`;
+
+describe('a diagram', () => {
+  it.each([
+    [fenced('pie'), ['pie']],
+    ['~~~ Mermaid wide\npie\n~~~', ['pie']],
+    ['> - ```mermaid\n>   mindmap\n>     root\n>   ```', ['mindmap\n  root']],
+    ['```mermaid\npie', []],
+    [fenced(' '), []],
+    ['```mermaids\npie\n```', []],
+    [`\`\`\`\`\n${fenced('pie')}\`\`\`\``, []],
+  ])('is found in %j as %j', (text, sources) => {
+    expect(diagramSourcesIn(ParsedNote.of(text))).toEqual(sources);
+  });
+
+  it.each([
+    'flowchart LR\n  A[港口] --> B',
+    'sequenceDiagram\n  港口->>Bo: Hello',
+    'gantt\n  dateFormat YYYY-MM-DD\n  港口 :2026-05-01, 3d',
+    'pie\n  "港口": 3',
+    'mindmap\n  港口\n    Boats',
+    'stateDiagram-v2\n  [*] --> 港口',
+  ])('is drawn with colours that every browser knows: %j', async (source) => {
+    const drawing = await drawWith(mermaid, light(source));
+    const svg = drawing.type === 'picture' ? decodeURIComponent(drawing.encodedSvg) : '';
+    expect(svg).toContain('港口');
+    expect(svg).not.toMatch(/var\(|color\(from/);
+  });
+
+  it('with a light theme of its own gets a light background on a dark page', async () => {
+    const source = 'pie\n  "a": 1';
+    const themed = `---\nconfig:\n  theme: forest\n---\n${source}`;
+    expect(await drawWith(mermaid, { source, scheme: 'dark' })).toMatchObject({ background: 'transparent' });
+    expect(await drawWith(mermaid, { source: themed, scheme: 'dark' })).toMatchObject({ background: '#ffffff' });
+  });
+
+  const names = (letter: string): string => Array.from({ length: 30 }, (_, at) => `${letter}${at}`).join(' & ');
+  it.each([
+    ['a mistake', 'flowchart LR\n  A --> B\n  B -->', { type: 'mistake', line: 3 }],
+    ['no kind', 'A --> B', { type: 'unknown-kind' }],
+    ['900 arrows', `flowchart LR\n  ${names('a')} --> ${names('b')}`, { type: 'too-large' }],
+    ['too many lines', `pie${'\n"a": 1'.repeat(500)}`, { type: 'too-large' }],
+  ])('with %s names the problem', async (_what, source, problem) => {
+    expect(await drawWith(mermaid, light(source))).toMatchObject(problem);
+  });
+
+  it('is an image in an exported page, or its source with the problem', async () => {
+    const text = fenced('pie\n  "<b>": 1\n%% secret') + fenced('<script>');
+    const diagrams = new NoteDiagrams({ draw: (request) => drawWith(mermaid, request) }, en.diagrams);
+    const page = new NotePage([], () => 0, diagrams);
+    await diagrams.drawAllIn(text);
+    page.add({ note: 'n', title: 'Plan' }, text);
+    const html = page.html({ title: 'Plan', language: 'en', style: '' });
+    expect(html).toMatch(
+      /<img src="data:image\/svg\+xml,%3Csvg[^"<]*" alt="Diagram: pie\n {2}&quot;&lt;b&gt;&quot;: 1"/,
+    );
+    expect(html).toMatch(/Begin the diagram with its kind.*<code>&lt;script&gt;<\/code>/s);
+    expect(html).not.toMatch(/<svg|<script|<b>|secret/);
+  });
+});
+
+describe('the painter', () => {
+  afterEach(() => void vi.useRealTimers());
+
+  /** Answers at once, except for the source `endless`. */
+  class ScriptedWorker {
+    readonly sources: string[] = [];
+    isEnded = false;
+
+    draw({ source }: DiagramRequest): Promise<Drawing> {
+      this.sources.push(source);
+      return new Promise((resolve) => {
+        if (source !== 'endless') resolve({ type: 'unknown-kind' });
+      });
+    }
+
+    stop(): void {
+      this.isEnded = true;
+    }
+  }
+
+  function scriptedPainter(): { painter: DiagramPainter; workers: ScriptedWorker[] } {
+    vi.useFakeTimers();
+    const workers: ScriptedWorker[] = [];
+    const painter = new DiagramPainter(() => {
+      workers.push(new ScriptedWorker());
+      return workers.at(-1)!;
+    });
+    return { painter, workers };
+  }
+
+  it('ends a drawing that takes too long, never repeats it, and draws the next one', async () => {
+    const { painter, workers } = scriptedPainter();
+    const drawings = Promise.all(['endless', 'next', 'endless'].map((source) => painter.draw(light(source))));
+    await vi.advanceTimersByTimeAsync(15_000);
+    expect((await drawings).map((drawing) => drawing?.type)).toEqual(['too-large', 'unknown-kind', 'too-large']);
+    expect(workers).toMatchObject([
+      { sources: ['endless'], isEnded: true },
+      { sources: ['next'], isEnded: false },
+    ]);
+  });
+
+  it('starts no worker for a diagram that is huge, or that nobody waits for', async () => {
+    const { painter, workers } = scriptedPainter();
+    expect(await painter.draw(light('x'.repeat(20_001)))).toEqual({ type: 'too-large' });
+    expect(await painter.draw(light('pie'), AbortSignal.abort())).toBeNull();
+    expect(workers).toEqual([]);
+  });
+});
