@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 
 const sampleMs = 250;
-const keptMs = 30_000;
+const keptMs = 120_000;
 
 interface Laptop {
   readonly name: string;
@@ -20,7 +20,7 @@ interface Sample {
 export interface Starvation {
   /** The share of all processor time that was in use by any process. */
   readonly busy: number;
-  /** By laptop: the time that the member was ready to run, but waited for a processor. */
+  /** By laptop: the time that the member was ready to run, but waited for a processor. `test` is the stall of this process. */
   readonly waitedMs: Readonly<Record<string, number>>;
 }
 
@@ -29,6 +29,7 @@ export class StarvationMeter {
   readonly #laptops: readonly Laptop[];
   readonly #timer: NodeJS.Timeout;
   readonly #samples: Sample[] = [];
+  #stalledMs = 0;
 
   constructor(laptops: readonly Laptop[]) {
     this.#laptops = laptops;
@@ -40,7 +41,7 @@ export class StarvationMeter {
     clearInterval(this.#timer);
   }
 
-  /** The starvation from `fromMs` (by `performance.now()`) until now. Reaches back 30 s at most. */
+  /** The starvation from `fromMs` (by `performance.now()`) until now. Reaches back two minutes at most. */
   since(fromMs: number): Starvation {
     this.#sample();
     const before = this.#samples.filter(({ atMs }) => atMs <= fromMs).at(-1) ?? this.#samples[0];
@@ -66,6 +67,9 @@ export class StarvationMeter {
       waitedMs.set(name, waitedNs / 1e6);
     }
     const nowMs = performance.now();
+    // A late sample also reveals a pause of the whole machine, which the scheduler does not count.
+    this.#stalledMs += Math.max(0, nowMs - (this.#samples.at(-1)?.atMs ?? nowMs) - sampleMs);
+    waitedMs.set('test', this.#stalledMs);
     this.#samples.push({ atMs: nowMs, waitedMs, busyTicks, allTicks: busyTicks + idle + ioWait });
     while ((this.#samples[0]?.atMs ?? nowMs) < nowMs - keptMs) this.#samples.shift();
   }

@@ -110,14 +110,15 @@ export class Lan {
   }
 
   /**
-   * Extends a time limit on a busy machine. Slow starts of members so far extend it in proportion. The longest time
-   * that a member waited for a processor during the measurement is added.
+   * Extends a time limit on a busy machine. Slow starts of members so far extend it in proportion. All time in which a
+   * member or the test could not run is added, because each of them may have waited for the one before.
    *
    * @param measured the start of the measurement by `performance.now()`, or the CPU starvation during the measurement
    */
   allowedMs(limitMs: number, measured: number | Starvation): number {
     const { waitedMs } = typeof measured === 'number' ? this.#starvation.since(measured) : measured;
-    return limitMs * Math.max(1, this.#longestStartMs / usualStartMs) + Math.max(0, ...Object.values(waitedMs));
+    const lostMs = Object.values(waitedMs).reduce((sum, ms) => sum + ms, 0);
+    return limitMs * Math.max(1, this.#longestStartMs / usualStartMs) + lostMs;
   }
 
   async close(): Promise<void> {
