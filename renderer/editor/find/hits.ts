@@ -7,8 +7,8 @@ import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { isParsed, nodeAround } from '../marks/nodes.ts';
-import { wholeTree } from '../outline/sections.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { wholeTree } from '../syntax/whole-tree.ts';
 
 /** The range is that of the note, with the hidden marks between the letters. */
 export interface FindHit extends SourceRange {

@@ -9,7 +9,8 @@ import { movedFoldStart, revealFold } from '../marks/hidden-text.ts';
 import { lineMarksAt } from '../marks/line-marks.ts';
 import { contains } from '../marks/nodes.ts';
 import { sectionKeys } from './move-sections.ts';
-import { headingsOf, rangeAround, rangeBelow, wholeTree } from './sections.ts';
+import { wholeTree } from '../syntax/whole-tree.ts';
+import { headingsOf, rangeAround, rangeBelow } from './sections.ts';
 
 export const folding: Extension = [
   codeFolding(),

@@ -5,7 +5,8 @@ import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { foldAfter } from '../marks/folds.ts';
 import { contains } from '../marks/nodes.ts';
-import { headingsOf, wholeTree, type Heading } from './sections.ts';
+import { wholeTree } from '../syntax/whole-tree.ts';
+import { headingsOf, type Heading } from './sections.ts';
 
 /**
  * A section stays below its parent heading.

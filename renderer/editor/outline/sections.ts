@@ -1,6 +1,5 @@
 /** The headings of a note, and the text that belongs to a heading or to an item of a list. */
-import { ensureSyntaxTree, syntaxTree } from '@codemirror/language';
-import type { EditorState, Line, Text } from '@codemirror/state';
+import type { Line, Text } from '@codemirror/state';
 import type { SyntaxNode, Tree } from '@lezer/common';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { detailsBelow } from './details.ts';
@@ -10,11 +9,6 @@ export interface Heading {
   readonly node: SyntaxNode;
   readonly from: number;
   readonly to: number;
-}
-
-/** The editor parses only a little beyond the screen. The longest note takes about two seconds. */
-export function wholeTree(state: EditorState): Tree {
-  return ensureSyntaxTree(state, state.doc.length, 10_000) ?? syntaxTree(state);
 }
 
 /** Yields the headings that begin at `start` or later. Headings in quotes and lists do not divide the note. */

@@ -3,7 +3,8 @@
   import { EditorView } from '@codemirror/view';
   import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
   import { ShownText } from '../../../src/notes/markdown/shown-text.ts';
-  import { headingsOf, wholeTree } from '../../editor/outline/sections.ts';
+  import { headingsOf } from '../../editor/outline/sections.ts';
+  import { wholeTree } from '../../editor/syntax/whole-tree.ts';
   import { describePlace, positionOf, readingPlaceOf, type Place } from '../../editor/reading-place.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';

@@ -3,7 +3,8 @@ import { EditorState, Transaction, type TransactionSpec } from '@codemirror/stat
 import { describe, expect, it } from 'vitest';
 import { folding, toggleFold } from '../../../renderer/editor/outline/folding.ts';
 import { cursorInText } from '../../../renderer/editor/marks/cursor.ts';
-import { headingsOf, wholeTree } from '../../../renderer/editor/outline/sections.ts';
+import { headingsOf } from '../../../renderer/editor/outline/sections.ts';
+import { wholeTree } from '../../../renderer/editor/syntax/whole-tree.ts';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
 
 /** Folds at the cursor, which is written as `|`. */

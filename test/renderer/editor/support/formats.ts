@@ -14,7 +14,11 @@ const load = (file: string): Promise<unknown> => import(`${import.meta.dirname}/
 
 export const { formatsOf, textBar } = (await load('formats.ts')) as {
   formatsOf: (words: Words) => Format[];
-  textBar: (words: Words, formats: Format[], comment: object) => { buttons: Format[]; menu: { columns: { entries: Format[] }[] } };
+  textBar: (
+    words: Words,
+    formats: Format[],
+    comment: object,
+  ) => { buttons: Format[]; menu: { columns: { entries: Format[] }[] } };
 };
 export const { formatCompletion } = (await load('insert-menu.ts')) as {
   formatCompletion: (words: Words, formats: Format[]) => CompletionSource;
