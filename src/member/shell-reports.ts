@@ -23,8 +23,8 @@ const phasesForPerson: readonly Phase['type'][] = [
 ];
 
 /**
- * Sends the summary and logs the situation, now and after each of their changes, but at most once a second. A new phase or
- * cluster is sent at once, because the shell decides by them which members run.
+ * Sends the summary and logs the situation, now and after each of their changes, but at most once a second. A new phase,
+ * cluster or number of kept copies is sent at once, because the shell decides by them which members run.
  */
 export function reportChanges(member: Member, send: (summary: MemberSummary) => void): void {
   let last = { summary: '', situation: '' };
@@ -39,7 +39,7 @@ export function reportChanges(member: Member, send: (summary: MemberSummary) => 
   };
   const throttle = new Throttle(systemClock, intervalMs, report);
   const changed = (): void => {
-    const standing = `${member.lifecycle.phase().type} ${member.recordedCluster?.id ?? ''}`;
+    const standing = `${member.lifecycle.phase().type} ${member.recordedCluster?.id ?? ''} ${member.keptCopies.size}`;
     if (standing === lastStanding) throttle.ask();
     else report();
     lastStanding = standing;
