@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { attachmentMarkdown, attachmentsIn } from '../../src/api/attachments/attachments.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 import { png } from '../member/support/images.ts';
@@ -16,17 +16,34 @@ const patience = { timeout: patienceMs };
 const errors: string[] = [];
 const offer = Buffer.concat([Buffer.from('%PDF-1.7\n'), randomBytes(2_400_000)]);
 let ana: DesktopApp;
-let bo: DesktopApp;
 let member: ControlClient;
+const apps: DesktopApp[] = [];
 
-beforeAll(async () => {
-  [ana, bo] = await Promise.all([desktop.start('Ana', '--no-mdns'), desktop.start('Bo', '--no-mdns')]);
-  for (const app of [ana, bo]) app.page.on('pageerror', ({ message }) => errors.push(message));
+/** Starts an app with a new profile, for one test. */
+async function start(name: string): Promise<DesktopApp> {
+  const app = await desktop.start(`${name}-${apps.length}`, '--no-mdns');
+  app.page.on('pageerror', ({ message }) => errors.push(message));
+  apps.push(app);
+  return app;
+}
+
+beforeEach(async () => {
+  // Not at the end of a test, whose failure still needs them for screenshots.
+  await Promise.all(apps.map((app) => app.kill()));
+  ana = await start('Ana');
   await ana.resize(1280, 800);
   await ana.createCluster('Design studio', 'Ana');
   member = await ana.connectToMember();
+  onTestFinished(() => member.close());
 });
-afterAll(() => member.close());
+afterEach(() => expect(errors.splice(0)).toEqual([]));
+
+async function letBoJoin(): Promise<DesktopApp> {
+  const bo = await start('Bo');
+  await bo.requestJoinAt((await member.call('status', {})).self.addresses[0]!, 'Bo');
+  await ana.approve('Bo');
+  return bo;
+}
 
 async function file(name: string, content: Uint8Array | string): Promise<string> {
   await writeFile(desktop.file(name), content);
@@ -86,8 +103,7 @@ it('chosen, pasted and dropped images and files appear, and reach a laptop that 
     .waitFor();
   await untilShown(ana, 1360, 1360, 200);
 
-  await bo.requestJoinAt((await member.call('status', {})).self.addresses[0]!, 'Bo');
-  await ana.approve('Bo');
+  const bo = await letBoJoin();
   await bo.openNote('Offsite in Lisbon');
   await untilShown(bo, 1360, 1360, 200);
   await ana.get('picture-state').filter({ hasText: 'on both laptops' }).nth(2).waitFor();
@@ -103,32 +119,31 @@ it('chosen, pasted and dropped images and files appear, and reach a laptop that 
   await bo.screenshot('images-history');
 });
 
-it(
-  'the laptop that joined later saves the PDF with the same bytes, and shows a copy',
-  { tags: 'electron' },
-  async () => {
-    await bo.get('back-to-note').click();
-    const chip = bo.get('editor').getByTestId('file-chip').filter({ hasText: 'Offer' });
-    await bo.chooseInDialogs(desktop.file('saved.pdf'));
-    await chip.getByTestId('save-file').click();
-    await bo.page.getByText('Saved as saved.pdf').waitFor();
-    expect(offer.equals(await readFile(desktop.file('saved.pdf')))).toBe(true);
+it('a laptop that joins later saves a PDF with the same bytes, and shows a copy', { tags: 'electron' }, async () => {
+  await openNote('Offer', 'From the hotel:\n');
+  await dropFiles(ana, '.cm-line:last-child', [await file('Offer [v2] #final.pdf', offer)]);
+  const bo = await letBoJoin();
+  await bo.openNote('Offer');
+  const chip = bo.get('editor').getByTestId('file-chip').filter({ hasText: 'on both laptops' });
+  await bo.chooseInDialogs(desktop.file('saved.pdf'));
+  await chip.getByTestId('save-file').click();
+  await bo.page.getByText('Saved as saved.pdf').waitFor();
+  expect(offer.equals(await readFile(desktop.file('saved.pdf')))).toBe(true);
 
-    await bo.electron.evaluate(({ app, shell }, downloads) => {
-      app.setPath('downloads', downloads);
-      shell.showItemInFolder = (shown) => void Object.assign(globalThis, { shown });
-    }, desktop.file(''));
-    const untilCopy = (name: string) =>
-      expect.poll(() => bo.electron.evaluate('globalThis.shown'), patience).toBe(desktop.file(`Raftpad/${name}`));
-    await chip.getByTestId('show-file').click();
-    await untilCopy('Offer [v2] #final.pdf');
-    await file('Raftpad/Offer [v2] #final.pdf', 'signed by Bo');
-    await bo.get('editor').focus();
-    for (const key of ['ControlOrMeta+End', 'ArrowLeft', 'Shift+Alt+Enter']) await bo.page.keyboard.press(key);
-    await untilCopy('Offer [v2] #final (2).pdf');
-    expect(offer.equals(await readFile(desktop.file('Raftpad/Offer [v2] #final (2).pdf')))).toBe(true);
-  },
-);
+  await bo.electron.evaluate(({ app, shell }, downloads) => {
+    app.setPath('downloads', downloads);
+    shell.showItemInFolder = (shown) => void Object.assign(globalThis, { shown });
+  }, desktop.file(''));
+  const untilCopy = (name: string) =>
+    expect.poll(() => bo.electron.evaluate('globalThis.shown'), patience).toBe(desktop.file(`Raftpad/${name}`));
+  await chip.getByTestId('show-file').click();
+  await untilCopy('Offer [v2] #final.pdf');
+  await file('Raftpad/Offer [v2] #final.pdf', 'signed by Bo');
+  await bo.get('editor').focus();
+  for (const key of ['ControlOrMeta+End', 'ArrowLeft', 'Shift+Alt+Enter']) await bo.page.keyboard.press(key);
+  await untilCopy('Offer [v2] #final (2).pdf');
+  expect(offer.equals(await readFile(desktop.file('Raftpad/Offer [v2] #final (2).pdf')))).toBe(true);
+});
 
 /** Returns a grainy picture whose top left corner is black. */
 async function photo(type: string, width: number, height: number): Promise<Buffer> {
@@ -204,6 +219,8 @@ it('the keyboard edits the caption and deletes the image, and the cursor does no
   await ana.untilText('above\n\nbelow');
   await press('ControlOrMeta+z');
   await ana.get('picture').click();
+  await ana.get('enlarged-picture').press('Escape');
+  await ana.get('enlarged-picture').waitFor({ state: 'hidden' });
   await ana.screenshot('images-selected');
   await press('ControlOrMeta+x', 'ControlOrMeta+End', 'Enter', 'ControlOrMeta+v');
   await expect.poll(() => ana.text()).toContain(`below\n${attachmentMarkdown(name, 'plans')}`);
@@ -234,6 +251,7 @@ it('the text moves evenly while a person scrolls up through many images', async 
 });
 
 it('an image waits until a majority has it, and missing and damaged ones say so', async () => {
+  const bo = await letBoJoin();
   await ana.untilHere(2, 2);
   await bo.kill();
   const image = png(900, 200);
@@ -247,5 +265,4 @@ it('an image waits until a majority has it, and missing and damaged ones say so'
   expect(await state.textContent()).toContain('waiting');
   await bo.start();
   await state.filter({ hasText: 'on both laptops' }).waitFor();
-  expect(errors).toEqual([]);
 });
