@@ -2,6 +2,8 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { EventTopic } from '../../src/api/contract.ts';
+import { nodeFiles } from '../../src/storage/files/file-layer.ts';
+import { readLog } from '../../src/storage/log/log-reader.ts';
 import { addressOf, CallError, Laptops, type MemberProcess } from '../member/support/harness.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
@@ -68,6 +70,15 @@ export class Room {
     this.#byName.set(name, { process, events });
     const { member, fingerprint } = process.status.self;
     return [member, fingerprint, addressOf(process), process.dataDirectory];
+  }
+
+  /** May throw while the member writes its log. */
+  async hasStoredItsCommits(name: string): Promise<boolean> {
+    const { process } = this.#laptop(name);
+    const { cluster } = await process.call('status', {});
+    if (cluster === null) return true;
+    const { sequence } = await readLog(path.join(process.dataDirectory, 'log'), nodeFiles);
+    return sequence.hardState.commitIndex >= cluster.commitIndex;
   }
 
   kill(name: string): Promise<void> {

@@ -1,10 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { describe, expect, it, vi } from 'vitest';
 import { invitationLine, readInvitation } from '../../src/member/lifecycle/joining/join-by-invite.ts';
-import { limits } from '../../src/raft/limits.ts';
 import { Matching } from './conversation-matching.ts';
 import { readConversation, Room, type Json, type Step } from './conversation-steps.ts';
 
@@ -68,9 +66,8 @@ async function replay(step: Step, room: Room, matching: Matching): Promise<void>
       return step.identity.forEach((recorded, place) => matching.learn(recorded, identity[place]!));
     }
     case 'kill':
-      // A member writes its commit index a moment later, and reports no event for that. A restart before then shows an earlier state.
-      await delay(2 * limits.commitHintDelayMs);
-      await room.call(step.laptop, 'status', {});
+      // A member writes its commit index a moment later. A restart before then would show an earlier state than the recording.
+      await vi.waitFor(async () => expect(await room.hasStoredItsCommits(step.laptop)).toBe(true), patience);
       return await room.kill(step.laptop);
     case 'damage':
       return await room.damage(step.laptop);
