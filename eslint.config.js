@@ -82,6 +82,15 @@ export default defineConfig(
       'no-restricted-imports': ['error', { name: 'node:timers/promises', message: usePorts }],
     },
   },
+  {
+    files: ['test/**'],
+    rules: {
+      'no-restricted-properties': [
+        'error',
+        { object: 'vi', property: 'mock', message: 'Test files share their modules. See test/replace-built-in.ts.' },
+      ],
+    },
+  },
   { files: ['renderer/**'], languageOptions: { globals: globals.browser } },
   {
     files: ['test/**/*.ts'],

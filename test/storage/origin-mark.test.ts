@@ -2,15 +2,14 @@
  * Runs the code for Windows and macOS on Linux. The stream of Windows is an ordinary file here, which keeps the temporary name, and
  * the tool of macOS is replaced. So these tests show which files get which mark and when, but not how a system reacts to it.
  */
-import { execFile } from 'node:child_process';
+import childProcess from 'node:child_process';
 import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { replaceFile } from '../../electron/files/replace-file.ts';
 import { copyImages } from '../../src/member/files/shared/image-copies.ts';
-
-vi.mock('node:child_process', () => ({ execFile: vi.fn() }));
+import { replaceBuiltIn } from '../replace-built-in.ts';
 
 const name = `${'0'.repeat(64)}.exe`;
 const content = Buffer.from('a program');
@@ -33,7 +32,7 @@ function replaceTool(error: Error | null): string[][] {
     calls.push([path, ...words]);
     done(error);
   };
-  vi.mocked(execFile).mockImplementation(tool as unknown as typeof execFile);
+  replaceBuiltIn(childProcess, 'execFile', tool);
   return calls;
 }
 

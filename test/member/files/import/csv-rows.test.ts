@@ -1,19 +1,15 @@
-import { parse } from 'csv-parse';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { Parser } from 'csv-parse';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { csvRows } from '../../../../src/member/files/import/apps/csv-rows.ts';
 import { notionTable } from '../../../../src/member/files/import/apps/notion.ts';
-
-vi.mock('csv-parse', async (original) => {
-  const library = await original<{ parse: typeof parse }>();
-  return { ...library, parse: vi.fn(library.parse) };
-});
-beforeEach(() => void vi.mocked(parse).mockClear());
 
 it.each([
   ['uneven rows', '123456\n'.repeat(400_000)],
   ['empty rows in its middle', `${',\n'.repeat(400_000)}1,2`],
   ['one long cell', 'a'.repeat(1_000_001)],
 ])('a file with %s that cannot fit into a note is refused without parsing it', async (_kind, rows) => {
+  const parse = vi.spyOn(Parser.prototype, '_transform');
+  onTestFinished(() => parse.mockRestore());
   expect(await csvRows(`Number,Remark\n${rows}`)).toBe('too-long');
   expect(parse).not.toHaveBeenCalled();
 });

@@ -1,3 +1,4 @@
+import timers from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { TracedEvent } from '../../../../src/api/cluster/trace.ts';
 import { decodeTraceAnswer, encodeTraceAsk } from '../../../../src/member/monitoring/trace/trace-codec.ts';
@@ -7,9 +8,8 @@ import { TraceWatch } from '../../../../src/member/monitoring/trace/trace-watch.
 import { createCluster } from '../../../../src/raft/initial-state.ts';
 import { Raft } from '../../../../src/raft/raft.ts';
 import { asMemberId, lanTiming, type Effect, type Input, type Message } from '../../../../src/raft/types.ts';
+import { replaceBuiltIn } from '../../../replace-built-in.ts';
 
-const pauses = vi.hoisted((): number[] => []);
-vi.mock('node:timers/promises', () => ({ setTimeout: (ms: number) => Promise.resolve(void pauses.push(ms)) }));
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
 
@@ -84,6 +84,8 @@ it('a change of role follows all commands before it', () => {
 });
 
 it('one of 40 members sends only its newest roles from before, and then collects events for two seconds', async () => {
+  const pauses: number[] = [];
+  replaceBuiltIn(timers, 'setTimeout', (ms: number) => Promise.resolve(void pauses.push(ms)));
   const { recorder, configuration, trace, replicate } = follower(40);
   for (const term of range(1, 150)) {
     trace({ type: 'role', role: 'follower', term, leader });
