@@ -151,7 +151,8 @@ module.exports = {
       name: 'nothing-unresolved',
       severity: 'error',
       from: {},
-      to: { couldNotResolve: true, pathNot: '^(vite/client|virtual:(lab-cores|word-lists))$' },
+      // The resolver finds no exact export of a package if the import has a query.
+      to: { couldNotResolve: true, pathNot: '^(vite/client|virtual:(lab-cores|word-lists)|mermaid/.+[?]url)$' },
     },
   ],
   options: {

@@ -174,13 +174,13 @@ async function scan(path: string, file: OpenFile, doesDecompress: boolean, compr
 }
 
 /** Lets `readSnapshotData` read a file that is still being received. */
-export interface Arrival {
+export interface ArrivingBytes {
   /** Resolves when the file has this length. Rejects if the transfer ends early. */
   waitFor(bytes: number): Promise<void>;
   /** Called when the whole file was read and verified. */
   verified(snapshot: StoredSnapshot): void;
 }
-const completeFile: Arrival = { waitFor: () => Promise.resolve(), verified: () => undefined };
+const completeFile: ArrivingBytes = { waitFor: () => Promise.resolve(), verified: () => undefined };
 
 /**
  * Yields the uncompressed data of a snapshot in verified chunks. Each chunk is valid until the next one is requested.
@@ -216,7 +216,7 @@ async function* storedChunks(
   path: string,
   file: OpenFile,
   id: SnapshotId,
-  arrival: Arrival,
+  arrival: ArrivingBytes,
 ): AsyncGenerator<StoredChunk> {
   let at = 0;
   const damaged = (reason: string): Error => new SnapshotDamagedError(path, at, reason);
