@@ -31,6 +31,11 @@ export function selectionToolbar(forText: BarContents, forPicture: BarContents, 
     requestAnimationFrame(() => view.dom.querySelector<HTMLElement>('.cm-toolbar > button:enabled')?.focus());
     return true;
   };
+  /** A click selects a picture and enlarges it, which takes the focus. Its buttons are needed when the person comes back. */
+  const offerPictureBar = (view: EditorView): void =>
+    void setTimeout(() => {
+      if (view.hasFocus && isPictureSelected(view.state)) view.dispatch({ effects: show.of(buttonsFor(view.state)) });
+    });
   const update = (shown: Tooltip | null, transaction: Transaction): Tooltip | null => {
     const { changes, docChanged, effects, selection, state } = transaction;
     const effect = effects.find((each) => each.is(show));
@@ -51,7 +56,10 @@ export function selectionToolbar(forText: BarContents, forPicture: BarContents, 
       const isMarked = shown !== null && !isBar(shown) && from < to;
       return isMarked ? Decoration.set(linkTarget.range(from, to)) : Decoration.none;
     }),
-    EditorView.domEventHandlers({ blur: (_event, view) => hideWithoutFocus(view) }),
+    EditorView.domEventHandlers({
+      focus: (_event, view) => offerPictureBar(view),
+      blur: (_event, view) => hideWithoutFocus(view),
+    }),
     keymap.of([
       { key: editorKeys.link, run: askForAddress(addressLabel) },
       { key: editorKeys.toolbar, run: focusBar },
