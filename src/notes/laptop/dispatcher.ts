@@ -81,8 +81,8 @@ export class Dispatcher {
     const { self } = this.#parts;
     this.#index = index;
     this.checkSleep();
-    const isNews = this.#contact.isOutdated && member !== self && outcome.type === 'edited';
-    if (isNews && 'note' in command) this.#draftWaitingEdits(command.note);
+    const isNews = this.#contact.isBehind && member !== self && outcome.type === 'edited';
+    if (isNews && 'note' in command && !this.#mayRebase(command.note, events)) this.#draftWaitingEdits(command.note);
     for (const event of events) this.#committed.happened(event, index);
     if (command.type === 'raise-feature-level') return this.#refreshAll();
     if (!('note' in command)) return this.#advanceAll([]);
@@ -133,7 +133,7 @@ export class Dispatcher {
   launch(session: NoteSession): void {
     const open = this.#inUse.open.get(session.note);
     // The log would merge an edit with an old base letter by letter.
-    if (open?.session !== session || !this.#contact.hearsLeader || this.#contact.isOutdated) return;
+    if (open?.session !== session || this.#contact.isBehind) return;
     const command = session.takeForSending();
     if (command === null) return;
     open.proposal = command;
@@ -188,7 +188,7 @@ export class Dispatcher {
 
   #leaderHeard(): void {
     this.#draftLateChanges();
-    this.#contact.leaderHeard();
+    this.#contact.leaderHeard([...this.#inUse.open.values()].some(({ session }) => session.hasWaitingText));
     this.#neighbourhood.leave();
     this.#exchange.stop();
     const waiting = [...this.#inUse.open.values()].filter(({ session }) => session.isWaiting);
@@ -299,10 +299,17 @@ export class Dispatcher {
     }
   }
 
+  /** After a short break, such as an election, the waiting edits are rebased as usual, unless that could glue two words. */
+  #mayRebase(note: NoteId, events: Applied['events']): boolean {
+    const session = this.#inUse.open.get(note)?.session;
+    if (session === undefined || this.#contact.isOutdated) return false;
+    return !events.some((event) => event.type === 'note-edited' && event.note === note && session.isDisturbedBy(event));
+  }
+
   /** Returns true if a snapshot has edits over which the waiting ones must not, or cannot, be rebased. */
   #missesEdits({ note, base }: NoteSession): boolean {
     const missed = base === null ? null : this.#parts.notes.history(note, base.version);
-    return missed === null || (missed.length > 0 && this.#contact.isOutdated);
+    return missed === null || (missed.length > 0 && this.#contact.isBehind);
   }
 
   /** Keeps the waiting edits of a note from being rebased, letter by letter, over changes that their author could not see. */

@@ -20,6 +20,7 @@ export class LogContact {
   readonly #parts: LaptopParts;
   #contact: Contact;
   #isOutdated = true;
+  #hasTypedInBreak = false;
   #awakeAtMs: number;
 
   constructor(parts: LaptopParts) {
@@ -50,14 +51,20 @@ export class LogContact {
     return this.#isOutdated;
   }
 
+  /** Like `isOutdated`, but also during a short break, and after one in which this laptop's person has typed. */
+  get isBehind(): boolean {
+    return !this.hearsLeader || this.#hasTypedInBreak || this.#isOutdated;
+  }
+
   leaderLost(): void {
     this.#contact = { type: 'lost', sinceMs: this.#parts.host.now() };
   }
 
-  leaderHeard(): void {
+  leaderHeard(hasWaitingText: boolean): void {
+    this.#hasTypedInBreak = hasWaitingText;
     this.#isOutdated ||= this.isLongLost;
     this.#contact = { type: 'heard', askedAtMs: null };
-    if (this.#isOutdated) this.catchUp();
+    if (this.isBehind) this.catchUp();
   }
 
   /** Records that the laptop runs. Returns true if it has slept since the previous call. */
@@ -88,6 +95,7 @@ export class LogContact {
     if (this.#contact.type !== 'heard') return false;
     this.#contact = { type: 'caught-up' };
     this.#isOutdated = false;
+    this.#hasTypedInBreak = false;
     return true;
   }
 

@@ -153,6 +153,43 @@ describe('a word that is changed right after waking', () => {
   });
 });
 
+describe.each([1, 2, 3])('a word that is typed during a break of two seconds, at feature level %i,', (level) => {
+  function afterBreak(write: (ana: TestLaptop, bo: TestLaptop) => void) {
+    const { office, ana, bo } = officeIn(['ABCD'], level);
+    office.arrange('ACD');
+    office.wait(500);
+    write(ana, bo);
+    office.wait(1_500);
+    move(office, 'ABCD');
+    return { office, ana };
+  }
+
+  it('is not glued to the line above if the majority has deleted its line', () => {
+    const { ana } = afterBreak((ana, bo) => {
+      change(ana, 'Monday', '\nCatering 800', '');
+      change(bo, 'Catering ', '800', '950');
+    });
+    expect([...versions(ana, 'Monday'), ...versions(ana, 'Catering')]).toEqual(['Monday', 'Catering 950']);
+  });
+
+  it('is not glued to the word that the majority has typed at its place', () => {
+    const { ana } = afterBreak((ana, bo) => {
+      change(ana, 'Catering ', '800', '700');
+      change(bo, 'Catering ', '800', '950');
+    });
+    expect(versions(ana, 'Catering')).toEqual(['Catering 700', 'Catering 950']);
+  });
+
+  it('needs no draft if the majority has changed another word', () => {
+    const { office, ana } = afterBreak((ana, bo) => {
+      change(ana, '', 'Chen', 'Eva');
+      change(bo, 'on ', 'Monday', 'Friday');
+    });
+    expect(ana.text(note)).toBe('Eva writes the text on Friday\nCatering 800\n');
+    expect(office.log.map(({ command }) => command.type)).not.toContain('merge-note');
+  });
+});
+
 describe('a deletion', () => {
   const remove = (laptop: TestLaptop): void => laptop.change(note, (session, atMs) => session.delete(atMs));
 
