@@ -16,6 +16,8 @@ it('a merge finds the same markers, headings, fences and cells in a line as the 
       const text = source + otherSpellings;
       const expected = linesByGrammar(text);
       for (const { 0: line, index } of text.matchAll(/.+/g)) {
+        // One line does not show that it continues a comment. A merge takes `# Plan` there for a heading, which changes no text.
+        if (expected.get(index)?.isInComment === true) continue;
         const {
           bullet = '',
           box = '',
@@ -45,6 +47,7 @@ interface LineFacts {
   readonly fence?: boolean;
   readonly ruler?: boolean;
   readonly cells?: readonly string[];
+  readonly isInComment?: boolean;
 }
 
 /** By the start of the line. */
@@ -58,6 +61,9 @@ function linesByGrammar(text: string): Map<number, LineFacts> {
       const parent = node.parent ?? node;
       if (name === 'ListMark' || (name === 'HeaderMark' && parent.name.startsWith('ATX')))
         add({ bullet: note.textOf(node) });
+      if (name === 'Comment')
+        for (const { index } of note.textOf(node).matchAll(/\n/g))
+          lines.set(node.from + index + 1, { isInComment: true });
       if (name === 'TaskMarker') add({ box: note.textOf(node) });
       if (name.startsWith('ATX') && parent.name === 'Section') add({ heading: true });
       if (/^(?:Code|Formula)Mark$/.test(name) && note.textOf(parent).includes('\n')) add({ fence: true });
