@@ -19,6 +19,7 @@ import { doubtDisplacedLines } from './lines/doubts.ts';
 import { takeBackEarlyMerges } from './lines/early-merges.ts';
 import { pairMoves } from './lines/moves.ts';
 import { arrangeGaps, followMoves } from './lines/new-lines.ts';
+import { keepRejoinedLines } from './lines/rejoined-lines.ts';
 import { keepRestoredTextOnce } from './lines/restored-text.ts';
 import { withoutRepeatedQuotes } from './passages/quotes.ts';
 import { settlePassages, type Signer } from './passages/settle-passage.ts';
@@ -61,7 +62,8 @@ function applyRules(alignment: AlignedLines, sign: Signer): void {
   const moved = pairMoves(alignment, effort);
   const parents = parentsOnSides(alignment);
   alignColumns(alignment);
-  settlePassages(alignment, sign, effort);
+  const passages = settlePassages(alignment, sign, effort);
+  keepRejoinedLines(alignment, passages, effort);
   keepRestoredTextOnce(alignment, parents, effort);
   followDistantJoins(alignment, sign, effort);
   arrangeGaps(alignment);

@@ -4,7 +4,7 @@ import { nextStamp } from '../../../src/notes/stamps/clock.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
 import { keepVersion, versionsAt } from '../../../src/notes/text/second-version.ts';
-import { changesOf, committed, editBy, log, merge } from './apart.ts';
+import { boHeading, changesOf, committed, editBy, edited, log, merge } from './apart.ts';
 import { keystrokes, shown, typed, type Action } from './typing.ts';
 
 const writers = [log, 'Ana'];
@@ -129,6 +129,47 @@ describe.each(writers)('versions stand side by side, with edits in %s', (writer)
       `Top\n${pair(last!)}\nEnd`,
       `Top\n${first}\n${pair(last!)}\nEnd`,
     ]);
+  });
+});
+
+describe('after two laptops have merged the same changes', () => {
+  it.each([
+    ['joins the parts again', ['.{\n> }Hurry']],
+    ['joins them, and writes on', ['.{\n> }Hurry', '{We>All}']],
+    ['joins them, and shortens the second one', ['.{\n> }Hurry', 'Hurry{ up now>}']],
+    ['cuts the second part, and pastes it behind the first', ['\n{Hurry up now!>}', 'leave.{> Hurry up now!}']],
+  ])('a split loses no words if someone %s', (_name, changes) => {
+    const line = 'We pack the tent and leave. Hurry up now!';
+    const base = committed(`Trip\n${line}\nCall Eva`);
+    const moved = edited(base, 'Eva', [`{\n${line}>}`, `Eva{>\n${line}}`]);
+    const changed = edited(moved, 'Eva', ['the {>big }']);
+    const split = repeatEdit(base, changesOf(base, '.{ >\n}'), nextStamp(base.clock, 'Dee'), editBy('Dee'), true);
+    const here = edited(merge(split, moved, 'Ana').note, 'Ana', changes);
+    const there = merge(split, changed, 'Bo').note;
+
+    const { note, findings } = merge(here, there);
+    expect(shown(note)).toMatch(/big tent and leave\.\s+Hurry/);
+    expect(findings).not.toEqual([]);
+    expect(shown(merge(note, edited(here, 'Ana', ['{Trip>Tour}']), 'Chen').note)).toContain('Hurry');
+  });
+
+  it('versions do not nest if the first version of one laptop is a quote of the other', () => {
+    const base = committed('Top\nMeet at nine today');
+    const split = edited(base, 'Ana', ['nine{ >\n}']);
+    const ten = edited(base, 'Chen', ['{nine today>ten sharp}']);
+    const here = merge(ten, edited(base, 'Bo', ['{nine>eight}']), 'Bo').note;
+    const there = merge(ten, split, 'Chen').note;
+    const text = merge(here, there).note.text.toString();
+    expect(text).not.toContain('> >');
+    for (const time of ['nine', 'ten', 'eight']) expect(text).toContain(time);
+  });
+
+  it('versions do not nest if a quote has come to stand within a first version of several lines', () => {
+    const inner = `Meet at ten\n${boHeading}\n> Meet at eight\n`;
+    const base = committed(`${inner}\nBring tea\n${boHeading} (↑5)\n> Meet at noon. Bring rum\n`);
+    const note = merged(edited(base, 'Ana', ['{tea>milk}']), edited(base, 'Bo', ['{tea>beer}']));
+    expect(note.text.toString()).not.toContain('> >');
+    expect(note.text.toString()).toContain('> Meet at ten\n> Bring beer');
   });
 });
 

@@ -27,9 +27,12 @@ interface Context {
   readonly tableHeads: ReadonlySet<LinePlace>;
   /** The quotes to whose first or second version a place belongs. */
   readonly quotesAt: (place: LinePlace) => OldQuote[];
+  /** Returns true if the line of a side is part of a quote. Such a line never gets a second quote mark. */
+  readonly isQuoted: (place: LinePlace, side: Side) => boolean;
 }
 
-export function settlePassages(alignment: AlignedLines, sign: Signer, effort: Effort): void {
+/** Returns the passages. The host of each has its result afterwards. */
+export function settlePassages(alignment: AlignedLines, sign: Signer, effort: Effort): Passage[] {
   const { orders, stamp } = alignment;
   const quotes = sides.flatMap((side) =>
     quotesIn(orders[side], (place) => textOn(place, side)).map((quote) => ({ ...quote, side })),
@@ -37,11 +40,15 @@ export function settlePassages(alignment: AlignedLines, sign: Signer, effort: Ef
   const members = quotes.flatMap((quote) => [...quote.first, ...quote.second].map((place) => ({ place, quote })));
   const byPlace = groupBy(members, ({ place }) => place);
   const quotesAt = (place: LinePlace): OldQuote[] => byPlace.get(place)?.map(({ quote }) => quote) ?? [];
-  const context = { stamp, sign, effort, tableHeads: tableHeadsIn(orders[0]), quotesAt };
-  for (const passage of changedPassages(alignment, new Set(quotes.flatMap(({ all }) => all)), effort)) {
+  const quoted = forBoth((side) => new Set(quotes.flatMap((quote) => (quote.side === side ? quote.all : []))));
+  const isQuoted = (place: LinePlace, side: Side): boolean => quoted[side].has(place);
+  const context = { stamp, sign, effort, tableHeads: tableHeadsIn(orders[0]), quotesAt, isQuoted };
+  const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1]]), effort);
+  for (const passage of passages) {
     updateUnseenQuotes(passage, context);
     settle(passage, context);
   }
+  return passages;
 }
 
 /** Returns the ID from which a merge counts the lines that it adds for `line`. It does not depend on who merges. */
@@ -74,7 +81,8 @@ function settle(passage: Passage, context: Context): void {
   const isChoice = !isAgreed(merged) && merged.areTwoEntries !== true;
   if (isChoice) {
     const enclosing = versionAround(passage, otherTexts, context);
-    if (enclosing === null) result = withQuotes(result, otherTexts, quote);
+    const others = context.isQuoted(host, otherSide(first)) ? otherTexts.map(unquoted) : otherTexts;
+    if (enclosing === null) result = withQuotes(result, others, quote);
     else enclosing.quote.all.at(-1)?.appended.push(...quote(enclosing.texts, enclosing.quote.first.length));
   } else if (!isAgreed(merged)) result.push(...otherTexts.map(added));
 
@@ -139,7 +147,7 @@ function withQuotes(
 function versionAround(
   { host, places }: Passage,
   texts: readonly string[],
-  { quotesAt }: Context,
+  { quotesAt, isQuoted }: Context,
 ): { readonly quote: OldQuote; readonly texts: string[] } | null {
   const isStillQuoted = texts.every((text) => text.startsWith('>'));
   for (const quote of quotesAt(host)) {
@@ -147,7 +155,8 @@ function versionAround(
     if (isInSecond ? !isStillQuoted : quote.first.length === 1) continue;
     const version = (isInSecond ? quote.second : quote.first).flatMap((place) => {
       if (place === host) return texts;
-      return places.includes(place) ? [] : [textOn(place, quote.side)];
+      const isOtherQuote = !isInSecond && isQuoted(place, quote.side);
+      return places.includes(place) || isOtherQuote ? [] : [textOn(place, quote.side)];
     });
     return { quote, texts: isInSecond ? version.map(unquoted) : version };
   }
@@ -158,16 +167,23 @@ function versionAround(
  * Chen changed “We” to “All”, and did not know that the line has two versions, “at ten” and “at eight”. The quote gets this change
  * too, so that no choice drops it.
  */
-function updateUnseenQuotes(passage: Passage, { quotesAt, effort, stamp }: Context): void {
+function updateUnseenQuotes(passage: Passage, { quotesAt, isQuoted, effort, stamp }: Context): void {
   const { host, places, lines } = passage;
   for (const { first, second, side } of quotesAt(host)) {
     const [place] = second;
     const line = place === undefined ? null : newLine(place, side);
     if (place === undefined || line === null || [places, first, second].some(({ length }) => length > 1)) continue;
-    const versions = forBoth((each) => (each === side ? [{ ...line, text: unquoted(line.text) }] : lines[each]));
+    const versions = forBoth((each) => {
+      if (each === side) return [withoutQuoteMark(line)];
+      return isQuoted(host, each) ? lines[each].map(withoutQuoteMark) : lines[each];
+    });
     const text = quoteMark + mergePassage({ ...passage, lines: versions }, false, effort).versions[side];
     if (text !== line.text && !text.includes('\n')) place.result = [{ ...line, text, stamp }];
   }
+}
+
+function withoutQuoteMark(line: StampedLine): StampedLine {
+  return { ...line, text: unquoted(line.text) };
 }
 
 /** The committed version stays in place, or else the earlier one. */
