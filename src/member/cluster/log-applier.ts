@@ -49,7 +49,7 @@ export class LogApplier implements Replica {
         this.configured(entry.configuration);
         noteRecovery(this.#parts.notes, entry);
         absences.configured(entry);
-        admissions.committed(entry, this.#isReplaying);
+        admissions.committed(entry, !this.#isNews(entry.index));
         events.updateStatus();
       } else if (entry.kind === 'command' && disposition === 'apply') {
         this.#applyCommand(entry);
@@ -70,6 +70,14 @@ export class LogApplier implements Replica {
     this.#parts.images.configured(configuration);
   }
 
+  /**
+   * False for an entry that this laptop only reads again, after a start, or that is older than its admission. A laptop that returns
+   * with an empty log finds its own earlier commands there, and must not react to them a second time.
+   */
+  #isNews(index: number): boolean {
+    return !this.#isReplaying && index >= (this.#parts.identity.introduction?.configurationIndex ?? 0);
+  }
+
   #applyCommand(entry: CommandEntry): void {
     const { self, consensus, metrics } = this.#parts;
     if (!this.#isReplaying) metrics.commandApplied();
@@ -88,8 +96,9 @@ export class LogApplier implements Replica {
       else if (command.mark < index) divergence.reported(member, command.mark, command.digest);
       return { type: 'applied' };
     }
+    const isNews = this.#isNews(index);
     if (command.type === 'withhold-lines') {
-      if (!this.#isReplaying) this.#parts.withheld.announced(command, index);
+      if (isNews) this.#parts.withheld.announced(command);
       return { type: 'applied' };
     }
     divergence.commandApplied();
@@ -98,14 +107,14 @@ export class LogApplier implements Replica {
     const renamed = isRenamed ? notes.lastChangedBy(command.member) : [];
     const context = { index, member };
     const applied = notes.apply(command, context);
-    documents.applied(command, context, applied);
-    if (member === self && !this.#isReplaying) noteLinks.applied(command, applied);
+    documents.applied(command, context, isNews ? applied : { ...applied, findings: [] });
+    if (member === self && isNews) noteLinks.applied(command, applied);
     for (const note of renamed) noteListChanges.changed(note);
-    for (const event of applied.events) this.#report(event, member);
+    for (const event of applied.events) this.#report(event, member, isNews);
     return applied.outcome;
   }
 
-  #report(event: NotesEvent, by: MemberId): void {
+  #report(event: NotesEvent, by: MemberId, isNews: boolean): void {
     const { notes, presence, streams, network, admissions, invitations, noteListChanges, events } = this.#parts;
     if ('note' in event) noteListChanges.changed(event.note);
     else if (event.type !== 'register-changed') events.updateStatus();
@@ -119,7 +128,8 @@ export class LogApplier implements Replica {
         return noteListChanges.binChanged();
       case 'note-returned':
         noteListChanges.binChanged();
-        return this.#reportReturned(event);
+        if (isNews) this.#reportReturned(event);
+        return;
       case 'roster-changed':
         return streams.update();
       case 'cluster-named':
@@ -143,7 +153,7 @@ export class LogApplier implements Replica {
   /** Tells the two people concerned, once. */
   #reportReturned({ note, changedBy, deletedBy }: Extract<NotesEvent, { type: 'note-returned' }>): void {
     const { self, notes, directory, events } = this.#parts;
-    if (this.#isReplaying || (self !== changedBy && self !== deletedBy)) return;
+    if (self !== changedBy && self !== deletedBy) return;
     events.notice({
       type: 'note-returned',
       note,

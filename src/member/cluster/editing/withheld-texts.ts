@@ -4,11 +4,9 @@ import type { NoteId } from '../../../notes/types.ts';
 import type { FoundTextStore } from '../../../storage/found-text-store.ts';
 import { messageOf } from '../../errors.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
-import type { ClusterIdentity } from '../membership/peers/member-directory.ts';
 import { foundIdOf, type RejectedTexts } from './rejected-texts.ts';
 
 export interface WithheldTextsOptions {
-  readonly identity: Pick<ClusterIdentity, 'introduction'>;
   readonly notes: Pick<NotesState, 'document' | 'isDeleted'>;
   readonly texts: Pick<FoundTextStore, 'size' | 'has' | 'remove'>;
   readonly rejectedTexts: Pick<RejectedTexts, 'keep'>;
@@ -28,13 +26,12 @@ export class WithheldTexts {
     this.#options = options;
   }
 
-  /** The log has applied the message at `index`. */
-  announced({ note, title, names, text }: WithheldLines, index: number): void {
-    const { identity, notes, texts, rejectedTexts, events } = this.#options;
+  /** The log has applied the message. */
+  announced({ note, title, names, text }: WithheldLines): void {
+    const { notes, texts, rejectedTexts, events } = this.#options;
     const id = foundIdOf(note, text);
-    const isBeforeJoining = index < (identity.introduction?.configurationIndex ?? 0);
     const wasAdded = notes.document(id) !== null || notes.isDeleted(id);
-    if (isBeforeJoining || wasAdded || this.#told.has(id)) return;
+    if (wasAdded || this.#told.has(id)) return;
     this.#told.add(id);
     for (const oldest of [...this.#told].slice(0, -mostOffers)) this.#told.delete(oldest);
     const isOffered = text !== '' && texts.size < mostOffers;

@@ -193,7 +193,7 @@ export class Admissions {
     newcomers.update();
   }
 
-  /** @param isReplay the entry was committed before this start, and is only read again */
+  /** @param isReplay the entry was committed before this start, or before this laptop's admission */
   committed(entry: ConfigurationEntry, isReplay: boolean): void {
     this.#options.trusted.committed(entry.configuration, entry.index);
     for (const change of entry.changes) {
@@ -231,7 +231,7 @@ export class Admissions {
     const { network, trusted, directory } = this.#options;
     trusted.admitted(member, index);
     if (!isReplay) this.#readmissions.admitted(member);
-    this.former.admitted(member, index, isReplay);
+    this.former.admitted(member, isReplay);
     if (!isReplay && requestedBy === network.self) this.former.settle(member);
     this.approvals.admissionCommitted(member, requestedBy);
     if (member === network.self) directory.introduceSelf();

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../support/harness.ts';
-import { notesOf, writeNote } from '../../support/notes.ts';
+import { notesOf, patiently, writeNote } from '../../support/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -47,4 +47,39 @@ it('a removed guest cannot return with any invite for a room that it has used', 
   }
   for (const { link } of invites)
     await expect(bo.call('joinByInvite', { link })).rejects.toMatchObject({ code: 'invite-used' });
+});
+
+it('a laptop that returns gets the whole log again, and repeats neither its notices nor its updates of links', async () => {
+  let [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+  const [changed, deleted] = [
+    await writeNote(ana, 'Plan', 'Monday at the harbour to plan the trip'),
+    await writeNote(ana, 'Old', 'Monday'),
+  ];
+  await writeNote(ana, 'Index', 'See [[Plan]].');
+  await ana.call('notes.rename', { note: changed, title: 'Trip', ...patiently });
+  await notesOf(bo);
+
+  await bo.end('SIGTERM');
+  await ana.call('notes.edit', { note: changed, splices: [{ from: 21, to: 21, insert: ' near the crane' }] });
+  await ana.call('notes.delete', { note: deleted, ...patiently });
+  await ana.end('SIGKILL');
+  bo = await laptops.restart(bo);
+  await bo.until('it writes alone', ({ cluster }) => (cluster?.lostMajority ?? null) !== null);
+  for (const note of [changed, deleted])
+    await bo.call('notes.edit', { note, splices: [{ from: 0, to: 6, insert: 'Friday' }] });
+  ana = await laptops.restart(ana);
+  const told = (): string[] => ana.notices.map(({ type }) => type).sort();
+  await expect.poll(told, { timeout: patiently.timeoutMs }).toEqual(['check-merge', 'note-returned']);
+
+  await everyoneVotes([ana, bo]);
+  await ana.call('leave', patiently);
+  ana.notices.length = 0;
+  await ana.call('joinByInvite', { link: (await bo.call('createInvite', patiently)).link });
+  await everyoneVotes([ana, bo]);
+  await writeNote(ana, 'Back', 'again');
+  const { entries } = await ana.call('log', { limit: 200 });
+  expect({ told: told(), updates: entries.filter(({ what }) => what.type === 'update-links').length }).toEqual({
+    told: [],
+    updates: 1,
+  });
 });

@@ -8,12 +8,11 @@ import { ApiError } from '../../../errors.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { ClusterEvents } from '../../../shared/cluster-events.ts';
 import { fingerprint } from '../../../shared/names.ts';
-import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory.ts';
+import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { MajorityRecovery } from './majority-recovery.ts';
 import { encodeFacts } from './recovery-facts.ts';
 
 export interface FormerMembersOptions {
-  readonly identity: Pick<ClusterIdentity, 'introduction'>;
   readonly network: Pick<Network, 'self'>;
   readonly notes: Pick<NotesState, 'register'>;
   readonly consensus: Pick<Consensus, 'status' | 'run'>;
@@ -72,12 +71,12 @@ export class FormerMembers {
     );
   }
 
-  /** An admission is committed at `index`. */
-  admitted(member: MemberId, index: number, isReplay: boolean): void {
-    const { identity, network, directory, events } = this.#options;
+  /** An admission is committed. */
+  admitted(member: MemberId, isReplay: boolean): void {
+    const { network, directory, events } = this.#options;
     if (!this.#isListed(member)) return;
     this.#returned.add(member);
-    const isNews = !isReplay && member !== network.self && index >= (identity.introduction?.configurationIndex ?? 0);
+    const isNews = !isReplay && member !== network.self;
     if (isNews) events.notice({ type: 'came-back', member, memberName: directory.nameOf(member) });
   }
 
