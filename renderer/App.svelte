@@ -4,6 +4,7 @@
   import Copy from './screens/group/copies/Copy.svelte';
   import BackgroundQuestion from './screens/frame/closing/BackgroundQuestion.svelte';
   import Closing from './screens/frame/closing/Closing.svelte';
+  import ImportQuestion from './screens/frame/closing/ImportQuestion.svelte';
   import UnkeptDialog from './screens/frame/closing/UnkeptDialog.svelte';
   import ConditionBanner from './screens/frame/ConditionBanner.svelte';
   import { followGroups } from './screens/frame/groups/follow-groups.svelte.ts';
@@ -167,6 +168,8 @@
     {/key}
   {:else if app.closing.step.type === 'background'}
     <BackgroundQuestion />
+  {:else if app.closing.step.type === 'importing'}
+    <ImportQuestion />
   {:else if app.closing.step.type === 'unkept'}
     <UnkeptDialog texts={app.closing.step.texts} isSwitch={app.closing.step.isSwitch} />
   {/if}

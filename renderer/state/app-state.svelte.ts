@@ -195,6 +195,14 @@ export class AppState {
     return this.notices.shown.flatMap(({ notice }) => (notice.type === 'edit-lost' ? notice : []));
   }
 
+  get isImporting(): boolean {
+    return this.files.runningImports > 0;
+  }
+
+  copiesFinished(): Promise<void> {
+    return this.groups.copiesFinished();
+  }
+
   async hostedGuests(): Promise<readonly HostedGuests[]> {
     return [{ folder: null, invites: hostedInvites(this.member.status) }, ...(await this.groups.guestsElsewhere())];
   }

@@ -10,6 +10,8 @@ export type ClosingStep =
   | { readonly type: 'open' }
   /** Some text exists only in this window, and the person decides about it. */
   | { readonly type: 'unkept'; readonly texts: UnkeptTexts; readonly isSwitch: boolean }
+  /** A switch would lose the report of an import, and the person decides. */
+  | { readonly type: 'importing' }
   /** The person decides about the guests of one group, who may be gone by the next start. `later`: the further groups. */
   | { readonly type: 'guests'; readonly hosted: HostedGuests; readonly later: readonly HostedGuests[] }
   /** The person decides, once, if the member continues without a window. */
@@ -25,6 +27,9 @@ export interface ClosingWindow {
   readonly isUndecided: boolean;
   /** Texts that the member has given back, and that exist only in a message of this page. */
   readonly returnedTexts: UnkeptTexts;
+  readonly isImporting: boolean;
+  /** Resolves when no note is on its way to another group. This page does the copying. */
+  copiesFinished(): Promise<void>;
   /** Returns for each group the invites of this laptop whose guests can be removed now. */
   hostedGuests(): Promise<readonly HostedGuests[]>;
   /** The last work before the window closes. */
@@ -64,6 +69,7 @@ export class ClosingState {
     const wanted = { folder, arrival };
     this.#switch = wanted;
     sendTitle();
+    await this.#window.copiesFinished();
     const untilMs = performance.now() + switchLimitMs;
     // The editor may report one more letter between the end of a wait and the next line.
     do await this.#openNotes.settled(untilMs - performance.now());
@@ -71,6 +77,7 @@ export class ClosingState {
     if (this.#switch !== wanted) return;
     const texts = [...this.#openNotes.unsettled(), ...this.#window.returnedTexts];
     if (texts.length > 0) this.#step = { type: 'unkept', texts, isSwitch: true };
+    else if (this.#window.isImporting) this.#step = { type: 'importing' };
     else await this.proceed();
   }
 

@@ -45,10 +45,19 @@ export class NoticesState {
   dismiss(id: number): void {
     this.#shown = this.#shown.filter((each) => each.id !== id);
   }
+
+  /** The notes and laptops that these notices name are gone with the cluster, and must not show in the next one. */
+  dismissThoseOfCluster(): void {
+    for (const { id, notice } of this.#shown) if (aboutCluster.has(notice.type)) this.dismiss(id);
+  }
 }
 
 const shownAtMost = 5;
 const shownForMs = 10_000;
+const aboutCluster: ReadonlySet<WindowNotice['type']> = new Set([
+  ...(['note-returned', 'note-rescued', 'two-versions', 'check-merge', 'lines-withheld'] as const),
+  ...(['came-back', 'join-decided', 'notes-differ', 'notes-disputed'] as const),
+]);
 
 /** True if a notice disappears by itself. Notices that ask for an action stay until they are dismissed. */
 function passes(notice: WindowNotice): boolean {

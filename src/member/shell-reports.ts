@@ -1,4 +1,5 @@
 /** Informs the app's main process, which shows notifications, writes the log file and saves reports. */
+import { wasLeftBehind } from '../api/cluster/left-behind.ts';
 import type { MemberStatus, Phase } from '../api/contract.ts';
 import type { MemberSummary } from '../api/shell/member-summary.ts';
 import { systemClock } from '../system/clock.ts';
@@ -72,7 +73,7 @@ function summaryOf({ recordedCluster, lifecycle, keptCopies }: Member, status: M
       laptopName: self.name,
     },
     hasNotes: phase.type === 'member',
-    needsPerson: phasesForPerson.includes(phase.type) || foundTexts > 0,
+    needsPerson: phasesForPerson.includes(phase.type) || wasLeftBehind(status) || foundTexts > 0,
     joinRequests: joinRequests.map(({ member, name }) => ({ member, name })),
     waitingAtIndex: cluster !== null && waitingEdits > 0 ? cluster.commitIndex : null,
     otherVersions: (cluster?.members ?? [])

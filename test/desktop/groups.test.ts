@@ -2,9 +2,11 @@ import { cp, readdir, readFile, readlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Notification } from 'electron';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import type { Notice } from '../../src/api/contract.ts';
 import type { GroupFolder } from '../../src/api/shell/groups.ts';
 import { markAsCopy } from '../member/support/copied-directory.ts';
 import { addressOf, askAt, ControlClient, everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
+import { writeFolder } from '../member/support/folders.ts';
 import { addImage, png } from '../member/support/images.ts';
 import { appendText, notesOf, writeNote } from '../member/support/notes.ts';
 import { expectedOf, fixturePath } from '../releases/support/fixtures.ts';
@@ -31,11 +33,28 @@ async function hostOf(clusterName: string, title: string, text: string, mdns = f
   return host;
 }
 
-async function openInvite(app: DesktopApp, host: MemberProcess): Promise<void> {
+async function openLink(app: DesktopApp, link: string): Promise<void> {
   await app.electron.evaluate(
-    ({ app: electron }, link) => void electron.emit('second-instance', {}, ['raftpad', link], '/'),
-    (await host.call('createInvite', {})).link,
+    ({ app: electron }, opened) => void electron.emit('second-instance', {}, ['raftpad', opened], '/'),
+    link,
   );
+}
+
+async function openInvite(app: DesktopApp, host: MemberProcess): Promise<void> {
+  await openLink(app, (await host.call('createInvite', {})).link);
+}
+
+/** Gives the window notices, as if they came from its member. The window must then make any call. */
+async function tellAtNextCall(app: DesktopApp, notices: readonly Notice[]): Promise<void> {
+  await app.page.evaluate(`{
+    const post = MessagePort.prototype.postMessage;
+    MessagePort.prototype.postMessage = function (...message) {
+      MessagePort.prototype.postMessage = post;
+      post.apply(this, message);
+      for (const params of ${JSON.stringify(notices)})
+        setTimeout(() => this.dispatchEvent(new MessageEvent('message', { data: { method: 'notice', params } })));
+    };
+  }`);
 }
 
 const untilShown = (app: DesktopApp, group: string): Promise<void> =>
@@ -212,6 +231,73 @@ describe('a laptop in two groups', () => {
   });
 });
 
+describe('a hidden group that went on without this laptop', () => {
+  it('gets a dot, and takes the laptop back with an invite that is opened before the two have met', async () => {
+    const { app, team } = await studentOfTwo();
+    await app.kill();
+    await team.until('the majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null, patienceMs);
+    await team.call('recover', { clusterName: 'Team' });
+    await writeNote(team, 'Later', 'Written without Mira');
+    const { link } = await team.call('createInvite', {});
+    await app.start();
+    await app.page.locator('[data-testid=groups][data-needs-person=true]').waitFor();
+    await openLink(app, link);
+    await app.get('invitation').filter({ hasText: 'invites it back' }).waitFor();
+    await app.get('cancel-button').click();
+
+    await Promise.all([app.kill(), team.end('SIGKILL')]);
+    await app.start();
+    await openLink(app, link);
+    await app.page.getByRole('dialog').filter({ hasText: 'Team' }).waitFor();
+    await desktop.members.restart(team);
+    await app.get('invitation').filter({ hasText: 'invites it back' }).waitFor();
+    await app.get('confirm-button').click();
+    await app.get('note-item').filter({ hasText: 'Later' }).waitFor();
+  });
+});
+
+describe('a switch', () => {
+  it('asks during an import, waits for a copy, and keeps the name of the first screen', async () => {
+    const [app, team] = await Promise.all([desktop.start('Mira', '--no-mdns'), hostOf('Team', 'Design', 'Our plan')]);
+    await app.get('create-laptop-name').fill('Mira’s Air');
+    await app.get('just-write').click();
+    await app.page.locator('[data-testid=editor]:focus').waitFor();
+    await app.page.keyboard.type('Dear diary');
+    await app.get('nav-settings').click();
+    await expect.poll(() => app.get('laptop-name').inputValue(), patiently).toBe('Mira’s Air');
+    expect(await app.get('check-network').count()).toBe(0);
+
+    await app.chooseInDialogs(await writeFolder(desktop.file('Vault'), { 'Map.md': 'North' }));
+    await app.get('import-folder').click();
+    await app.get('import-preview').waitFor();
+    const startImport = await app.holdCall('notes.import');
+    await app.get('confirm-button').click();
+    await openInvite(app, team);
+    await app.get('confirm-button').click();
+    await app.get('import-question').waitFor();
+    await checkScreen(app, 'groups-import');
+    await startImport();
+    await app.get('confirm-button').click();
+    await untilShown(app, 'Team');
+    await team.until(
+      'the name arrives',
+      ({ cluster }) => cluster?.members.some(({ name }) => name === 'Mira’s Air') === true,
+    );
+
+    await app.untilText('Our plan');
+    const continueCopy = await app.holdCall('notes.read');
+    await app.get('menu-button').click();
+    await app.get('copy-to').click();
+    await app.get('confirm-button').click();
+    await app.get('cancel-button').click();
+    await app.get('group-menu').click();
+    await app.get('group-item').filter({ hasText: 'Private' }).click();
+    await continueCopy();
+    await untilShown(app, 'Private');
+    for (const text of ['Our plan', 'North']) await app.get('note-item').filter({ hasText: text }).waitFor();
+  });
+});
+
 describe('a folder that is used again', () => {
   it('shows nothing of its former group, and lists the kept notes at once', async () => {
     const [app, team, lecture] = await Promise.all([
@@ -221,9 +307,18 @@ describe('a folder that is used again', () => {
     ]);
     await acceptInvite(app, lecture);
     await app.untilText('Words of the class');
+    const merged = { type: 'check-merge', note: 'a'.repeat(32), title: 'Week 1', at: 0 } as const;
+    await tellAtNextCall(app, [merged, merged, merged, merged, merged]);
+    await app.type('!');
+    await app.get('notice').nth(4).waitFor();
+    await app.resize(1200, 600);
+    expect((await app.get('notice').first().boundingBox())!.y).toBeGreaterThanOrEqual(0);
+    await app.get('notice-close').last().click();
+
     const client = await app.connectToMember();
     await lecture.call('remove', { members: [(await client.call('status', {})).self.member] });
     await app.get('put-away').click();
+    expect(await app.get('notice').count()).toBe(0);
     await acceptInvite(app, team);
     await app.untilText('Our plan');
 

@@ -127,7 +127,7 @@ export const filesEn = {
     mirrorCurrent: 'Up to date',
     mirrorFailing:
       'The folder is missing, full or read-only. The mirror continues as soon as it can. If you emptied the folder, stop mirroring and choose it again.',
-    mirrorTaken: 'That folder contains the mirror of another laptop. Choose an empty folder.',
+    mirrorTaken: 'That folder contains the mirror of another laptop or group. Choose an empty folder.',
     mirrorChanged: (files: number): string =>
       `Up to date, except for ${count(files, 'file', 'files')} that someone changed`,
     mirrorChangedHint: 'Raftpad leaves these files alone. Move or delete a file to get the current note again.',

@@ -27,7 +27,7 @@ export const groupEn = {
     leave: 'Leave the group',
     leaveTitle: (cluster: string): string => `Leave ${cluster}?`,
     leaveText:
-      'This laptop no longer takes part. Its notes stay in a folder of the data directory, and the others go on without it.',
+      'This laptop no longer takes part. It keeps a copy of the notes to read and export, and the others go on without it.',
     leaveLeader: 'This laptop leads now: another one takes over first.',
     leaveWaiting: 'Your latest changes still wait for a majority. The others may not get them.',
     leaveLast: 'This is the last member: the group ends with it. Its notes stay in a folder of the data directory.',

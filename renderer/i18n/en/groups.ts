@@ -18,6 +18,10 @@ export const groupsEn = {
   notEncrypted: 'They are not encrypted: whoever can open your files can read them.',
   firstPrivate: 'Your private notes',
   writeFirst: 'Write a note',
+  privateName: 'Your name in comments',
+  privateBin: 'You can restore a note, with its history.',
+  clearPrivateBin: 'Its notes are deleted for good.',
+  pinPrivate: 'Pin',
   copied: {
     title: 'Your private notes came from another laptop',
     text: 'Restore them with their history and files, and go on writing here. The other laptop keeps its own.',
@@ -29,6 +33,11 @@ export const groupsEn = {
     text: 'Only this window has this text. Copy it before you switch.',
     stay: 'Stay here',
     proceed: 'Switch without it',
+  },
+  importing: {
+    title: 'Switch during the import?',
+    text: 'The import goes on, but you will not see its report, which lists what was left out.',
+    proceed: 'Switch',
   },
   guestsIn: (group: string): string => `These guests are in ${group}.`,
 

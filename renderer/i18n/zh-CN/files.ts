@@ -118,7 +118,7 @@ export const filesZhCN: typeof filesEn = {
     mirrorChecking: '正在更新文件夹…',
     mirrorCurrent: '已是最新',
     mirrorFailing: '文件夹不存在、已满或只读。恢复后镜像会自动继续。如果你清空了这个文件夹，请停止镜像后重新选择它。',
-    mirrorTaken: '那个文件夹里是另一台电脑的镜像。请选择一个空文件夹。',
+    mirrorTaken: '那个文件夹里是另一台电脑或另一个小组的镜像。请选择一个空文件夹。',
     mirrorChanged: (files) => `除 ${number(files)} 个被人修改过的文件外，均已是最新`,
     mirrorChangedHint: 'Raftpad 不会改动这些文件。移走或删除文件后，会重新写入最新的笔记。',
   },

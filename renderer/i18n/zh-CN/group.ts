@@ -21,7 +21,7 @@ export const groupZhCN: typeof groupEn = {
     },
     leave: '退出小组',
     leaveTitle: (cluster) => `退出${cluster}？`,
-    leaveText: '这台电脑不再参与。笔记会留在数据目录的一个文件夹里，其他成员照常继续。',
+    leaveText: '这台电脑不再参与。它会保留一份笔记副本供阅读和导出，其他成员照常继续。',
     leaveLeader: '这台电脑现在是领导者：会先由另一台接任。',
     leaveWaiting: '你最近的修改还在等待法定多数，其他成员可能收不到它们。',
     leaveLast: '这是最后一个成员，小组会随之结束。笔记会留在数据目录的一个文件夹里。',

@@ -18,6 +18,10 @@ export const groupsZhCN: typeof groupsEn = {
   notEncrypted: '它们没有加密：能打开你的文件的人都能阅读。',
   firstPrivate: '你的私人笔记',
   writeFirst: '写一篇笔记',
+  privateName: '你在评论中的名字',
+  privateBin: '你可以恢复笔记及其历史。',
+  clearPrivateBin: '里面的笔记会被永久删除。',
+  pinPrivate: '置顶',
   copied: {
     title: '你的私人笔记来自另一台电脑',
     text: '恢复笔记及其历史和文件，然后在这里继续写。另一台电脑上的笔记不受影响。',
@@ -29,6 +33,11 @@ export const groupsZhCN: typeof groupsEn = {
     text: '这些文字只在这个窗口里。请在切换前复制下来。',
     stay: '留在这里',
     proceed: '放弃并切换',
+  },
+  importing: {
+    title: '在导入期间切换？',
+    text: '导入会继续，但你将看不到它的报告，报告里列出了未导入的内容。',
+    proceed: '切换',
   },
   guestsIn: (group) => `这些访客在${group}里。`,
 

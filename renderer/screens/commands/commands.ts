@@ -141,16 +141,22 @@ export interface ShownCommand {
 }
 
 export function command(app: AppState, id: AppCommandId, note = app.edited?.note): ShownCommand {
-  const { icon, isOn, run } = actions[id];
-  const { name, nameWhenOn = name } = appCommands[id];
+  const { icon, run } = actions[id];
   const [key] = keysOf(id);
   return {
     id,
     icon,
-    label: (isOn?.(app, note) === true ? nameWhenOn : name)[i18n.language],
+    label: labelOf(app, id, note),
     shortcut: key === undefined ? null : shortcutName(key),
     run: () => void app.toasting(() => run(app, note)),
   };
+}
+
+function labelOf(app: AppState, id: AppCommandId, note: string | undefined): string {
+  const { name, nameWhenOn = name } = appCommands[id];
+  if (actions[id].isOn?.(app, note) === true) return nameWhenOn[i18n.language];
+  // "Pin for everyone" would sound as if it shared a private note.
+  return id === 'pin' && app.groups.isPrivate ? i18n.messages.groups.pinPrivate : name[i18n.language];
 }
 
 /** The keys of a command on this system. */

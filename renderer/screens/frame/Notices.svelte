@@ -65,11 +65,19 @@
   .notices {
     position: absolute;
     z-index: 30;
-    right: 12px;
-    bottom: 12px;
-    width: 340px;
+    right: 0;
+    bottom: 0;
+    width: 364px;
+    max-height: 100%;
+    /* Leaves room for the shadows. */
+    padding: 12px;
+    overflow-y: auto;
     display: grid;
     gap: 8px;
+  }
+  /* The empty region stays for screen readers, and must not take clicks. */
+  .notices:not(:has(.notice)) {
+    padding: 0;
   }
   .notice {
     display: flex;

@@ -31,7 +31,7 @@
   <div class="sheet">
     <div>
       <h1 class="title">{t.window.bin.title}</h1>
-      <p class="lead">{t.window.bin.lead}</p>
+      <p class="lead">{app.groups.isPrivate ? t.groups.privateBin : t.window.bin.lead}</p>
       {#if notes === null && app.bin.failure !== null}
         <p class="error" role="alert">{t.failures[app.bin.failure]}</p>
         <button type="button" class="button" onclick={() => void app.bin.load()}>{t.app.tryAgain}</button>
@@ -87,7 +87,7 @@
     onconfirm={() => void empty()}
     onclose={() => (isAsked = false)}
   >
-    <p>{t.window.bin.clearText}</p>
+    <p>{app.groups.isPrivate ? t.groups.clearPrivateBin : t.window.bin.clearText}</p>
   </ConfirmDialog>
 {/if}
 

@@ -28,7 +28,7 @@
   <div class="pane">
     <form onsubmit={save}>
       <Face {name} color={app.member.colorOf(self.member)} initials={app.member.initialsOf(self.member)} size={34} />
-      <label for="own-name">{t.settings.laptopName}</label>
+      <label for="own-name">{app.groups.isPrivate ? t.groups.privateName : t.settings.laptopName}</label>
       <input
         id="own-name"
         class="input"
@@ -48,11 +48,13 @@
       <span class="hint" role="status">{saved ? t.settings.saved : ''}</span>
     </form>
     {#if saving.failure !== null}<p class="error" role="alert">{t.failures[saving.failure]}</p>{/if}
-    <button type="button" class="way" data-testid="check-network" onclick={() => app.show('network')}>
-      <Icon name="network" />
-      {t.network.open}
-      <Icon name="turn" size={16} />
-    </button>
+    {#if !app.groups.isPrivate}
+      <button type="button" class="way" data-testid="check-network" onclick={() => app.show('network')}>
+        <Icon name="network" />
+        {t.network.open}
+        <Icon name="turn" size={16} />
+      </button>
+    {/if}
   </div>
 </section>
 

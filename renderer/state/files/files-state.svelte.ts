@@ -9,6 +9,8 @@ export type FileTask =
 
 /** The import, export or print that the person has started. `RunningTask.svelte` carries it out. */
 export class FilesState {
+  /** An import goes on when the person starts the next task. */
+  runningImports = 0;
   #task = $state.raw<FileTask | null>(null);
   readonly #shell: Shell;
 

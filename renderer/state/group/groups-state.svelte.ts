@@ -37,6 +37,7 @@ export class GroupsState {
   arrival = $state.raw<Arrival | null>(null);
   transfer = $state.raw<NoteTransfer | null>(null);
   readonly #shell: Shell;
+  #copying: Promise<unknown> = Promise.resolve();
   #list = $state.raw<GroupList>({ shown: firstFolder, lines: [], free: null });
 
   constructor(shell: Shell) {
@@ -93,6 +94,16 @@ export class GroupsState {
       return response.result as Results[M];
     };
     return { call };
+  }
+
+  /** Lets a switch wait for a copy, which would stop halfway with this page. */
+  holdSwitchFor(copy: Promise<void>): Promise<void> {
+    this.#copying = Promise.allSettled([this.#copying, copy]);
+    return copy;
+  }
+
+  async copiesFinished(): Promise<void> {
+    await this.#copying;
   }
 
   async guestsElsewhere(): Promise<readonly HostedGuests[]> {

@@ -1,9 +1,10 @@
 import type { InvitationLine } from '../../../src/api/contract.ts';
-import type { Shell } from '../../../src/api/shell/shell.ts';
+import { wasLeftBehind } from '../../../src/api/cluster/left-behind.ts';
+import type { GroupFolder } from '../../../src/api/shell/groups.ts';
+import type { Arrival, Shell } from '../../../src/api/shell/shell.ts';
 import { practiceAddress } from '../../lab/practice/practice-state.svelte.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
-import type { ClosingState } from '../closing-state.svelte.ts';
 import type { GroupsState } from './groups-state.svelte.ts';
 
 /** An invite that a person opened, for them to decide on. The link is a secret, and gone when that is done. */
@@ -15,8 +16,11 @@ interface InvitationsWindow {
   readonly connection: MemberConnection;
   readonly shell: Shell;
   readonly groups: Pick<GroupsState, 'others'>;
-  readonly closing: Pick<ClosingState, 'switchTo'>;
+  readonly closing: { switchTo(folder: GroupFolder, arrival: Arrival): Promise<void> };
 }
+
+/** An app that a link has started meets the other laptops of its group within this time. */
+const meetingMs = 30_000;
 
 /** Invites that come to this laptop: pasted on the first screen, or opened by the system. None is used by itself. */
 export class InvitationsState {
@@ -24,6 +28,8 @@ export class InvitationsState {
   readonly #openMoment: (link: string) => void;
   /** One that came while the member was away. */
   #waiting: string | null = null;
+  /** One to the shown group, which may turn out to have gone on without this laptop. */
+  #unneeded: { readonly link: string; readonly laptopName: string } | null = null;
   #opened = $state.raw<Opened | null>(null);
 
   /** `openMoment` gets the links of the practice lab, which the system delivers in the same way. */
@@ -34,6 +40,9 @@ export class InvitationsState {
     shell.onInviteLink(() => void this.#take());
     // One that the app was started with waits for the member to be there.
     connection.onConnected(() => void this.#take());
+    connection.on('status', (status) => {
+      if (wasLeftBehind(status)) void this.#offerUnneeded();
+    });
   }
 
   get opened(): Opened | null {
@@ -43,11 +52,34 @@ export class InvitationsState {
   /** Shows what an invite says, or its group if that is another one of this laptop. Rejects if it cannot be read. */
   async open(link: string, laptopName: string): Promise<void> {
     this.#opened = null;
-    const { connection, groups, closing } = this.#window;
-    const says = await connection.call('readInvite', { link });
+    const { groups, closing } = this.#window;
+    const says = await this.#read(link, laptopName);
     const joined = groups.others.find(({ clusterId }) => clusterId === says.clusterId);
     if (joined === undefined) this.#opened = { type: 'invitation', link, says, laptopName };
-    else await closing.switchTo(joined.folder);
+    else await closing.switchTo(joined.folder, { type: 'invite', link, laptopName });
+  }
+
+  /** The window has switched to the group of an invite. It asks only if this laptop needs the invite to get back in. */
+  async arriveWith(link: string, laptopName: string): Promise<void> {
+    const says = await this.#read(link, laptopName);
+    if (!isUnneeded(says)) this.#opened = { type: 'invitation', link, says, laptopName };
+  }
+
+  async #read(link: string, laptopName: string): Promise<InvitationLine> {
+    const says = await this.#window.connection.call('readInvite', { link });
+    const unneeded = isUnneeded(says) ? { link, laptopName } : null;
+    this.#unneeded = unneeded;
+    setTimeout(() => {
+      if (this.#unneeded === unneeded) this.#unneeded = null;
+    }, meetingMs);
+    return says;
+  }
+
+  async #offerUnneeded(): Promise<void> {
+    const invite = this.#unneeded;
+    this.#unneeded = null;
+    // If the member has stopped meanwhile, the person can open the link again.
+    if (invite !== null) await this.arriveWith(invite.link, invite.laptopName).catch(() => undefined);
   }
 
   async #take(): Promise<void> {
@@ -66,6 +98,8 @@ export class InvitationsState {
     this.#opened = null;
   }
 }
+
+const isUnneeded = ({ standing, rejoins }: InvitationLine): boolean => standing === 'same' && rejoins !== true;
 
 /** True for an invite, false for an address. */
 export function looksLikeInvite(text: string): boolean {

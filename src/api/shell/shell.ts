@@ -59,12 +59,14 @@ const attachedFile = (z: Zod) =>
 /** The first thing that the window does in the group that it has switched to. */
 const arrival = (z: Zod) =>
   z.union([
-    /** `write`: opens an empty note. `start`: shows the first screen. `kept`: shows the newest kept copy. */
-    z.strictObject({ type: z.enum(['write', 'start', 'kept']) }),
+    /** `start`: shows the first screen. `kept`: shows the newest kept copy. */
+    z.strictObject({ type: z.enum(['start', 'kept']) }),
+    /** Opens an empty note. `laptopName`: the name on the first screen. */
+    z.strictObject({ type: z.enum(['write']), laptopName: z.string().max(200) }),
     /** Opens a note, and selects a range of it. */
     z.strictObject({ type: z.enum(['note']), note: z.string().max(32), place: z.array(z.number()).max(2) }),
-    /** Uses an invite that the person has confirmed. */
-    z.strictObject({ type: z.enum(['join']), link: z.string().max(20_000), laptopName: z.string().max(200) }),
+    /** `join`: uses an invite that the person has confirmed. `invite`: reads an invite to this very group. */
+    z.strictObject({ type: z.enum(['join', 'invite']), link: z.string().max(20_000), laptopName: z.string().max(200) }),
   ]);
 
 export interface ShellCall {

@@ -19,7 +19,9 @@ export async function groups(options: BenchOptions): Promise<Report> {
   try {
     const one = await appWith(small, 'One', ['Alone']);
     const several = await appWith(large, 'Several', threeGroups);
-    await several.page.evaluate(`raftpad.showGroup({ folder: 'member-private', arrival: { type: 'write' } })`);
+    await several.page.evaluate(
+      `raftpad.showGroup({ folder: 'member-private', arrival: { type: 'write', laptopName: '' } })`,
+    );
     await several.get('nav-people').filter({ hasText: 'Private' }).waitFor();
     await several.type('Dear diary');
     await switchTo(several, 'member');

@@ -31,12 +31,14 @@
     const earlier = report?.imported ?? [];
     step = 'progress';
     isWorking = false;
+    app.files.runningImports += 1;
     await importing.run(async () => {
       const next = await app.connection.call('notes.import', params);
       const skipped = Math.max(0, next.skipped - earlier.length);
       // The texts of the earlier notes were read again, so the new report has their files and remarks.
       report = { ...next, imported: [...earlier, ...next.imported].sort(), skipped };
     });
+    app.files.runningImports -= 1;
     finish();
   }
 

@@ -64,7 +64,7 @@
   }
 
   async function confirm(): Promise<void> {
-    if (target === undefined || (await work.run(() => carryOut(transfer, target)))) close();
+    if (target === undefined || (await work.run(() => groups.holdSwitchFor(carryOut(transfer, target))))) close();
   }
 </script>
 

@@ -24,6 +24,11 @@ export function followGroups(app: AppState): void {
     if (pageCluster !== undefined) untrack(() => startAfresh(app));
     pageCluster = id;
   });
+
+  $effect(() => {
+    const hasLeft = app.member.status !== null && app.member.status.cluster === null;
+    if (hasLeft) app.notices.dismissThoseOfCluster();
+  });
 }
 
 function startAfresh(app: AppState): void {
@@ -42,7 +47,10 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
       const title = i18n.messages.notes.untitled;
       const note = await app.notes.create(title);
       app.notes.unnamed.set(note, title);
-      return app.openNote(note);
+      app.openNote(note);
+      // Later invites suggest this name.
+      if (arrival.laptopName !== '') await app.connection.call('setName', { name: arrival.laptopName });
+      return;
     }
     case 'start':
       if (phase.type === 'removed' && phase.copy !== null) app.copies.putAway(phase.copy);
@@ -55,6 +63,8 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
     }
     case 'join':
       return await join(app, arrival.link, arrival.laptopName);
+    case 'invite':
+      return await app.invitations.arriveWith(arrival.link, arrival.laptopName);
     default:
       return arrival satisfies never;
   }

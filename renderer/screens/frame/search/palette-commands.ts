@@ -1,15 +1,18 @@
 import fuzzysort from 'fuzzysort';
-import { appCommandIds, appCommands } from '../../../../src/api/shell/app-commands.ts';
+import { appCommandIds, appCommands, type AppCommandId } from '../../../../src/api/shell/app-commands.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { applies, command, type ShownCommand } from '../../commands/commands.ts';
 import { beginsWords, isName } from './command-words.ts';
+
+const aboutOtherLaptops: readonly AppCommandId[] = ['people', 'laptops', 'network'];
 
 /** Returns the commands for a query: those that it names, then a new note with this title, then similar ones. */
 export function commandsFor(app: AppState, query: string): readonly ShownCommand[] {
   const title = query.trim();
   const all = appCommandIds
     .filter((id) => appCommands[id].inPalette !== false && applies(app, id))
+    .filter((id) => !(app.groups.isPrivate && aboutOtherLaptops.includes(id)))
     .map((id) => command(app, id));
   if (title === '') return all;
   const keywords = ({ id }: ShownCommand): string => `${appCommands[id].name.en} ${appCommands[id].keywords ?? ''}`;

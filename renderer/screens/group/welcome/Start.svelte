@@ -59,7 +59,7 @@
       type="button"
       class="row-button"
       data-testid="just-write"
-      onclick={() => void app.closing.switchTo(privateFolder, { type: 'write' })}
+      onclick={() => void app.closing.switchTo(privateFolder, { type: 'write', laptopName })}
     >
       <Icon name="pen" />
       <span>{i18n.messages.groups.justWrite} <span class="hint">{i18n.messages.groups.justWriteHint}</span></span>
