@@ -93,7 +93,8 @@ class Screening {
     const keptOut = [...this.#lines.values()].filter(
       ({ id, text }) => restored.has(id) && restored.get(id)?.text !== text,
     );
-    const text = [...(isRetitled ? [draft.title] : []), ...keptOut].map((part) => part.text).join('\n');
+    const overwritten = [...restored].flatMap(([id, line]) => this.#overwrittenText(id, line) ?? []);
+    const text = [...(isRetitled ? [draft.title] : []), ...keptOut, ...overwritten].map((part) => part.text).join('\n');
     return {
       version: {
         ...draft,
@@ -170,6 +171,17 @@ class Screening {
       if (!this.#lines.has(id) && !recorded.has(id) && hasSeen(this.#draft.clock, line.stamp)) restored.set(id, line);
     }
     return restored;
+  }
+
+  /** Returns the last text of a member that a removed laptop has replaced, unless it is restored or still in the line. */
+  #overwrittenText(id: LineId, restored: StampedLine | undefined): StampedLine | undefined {
+    const texts = this.#texts.get(id) ?? [];
+    const replacedAt = texts.map((line) => this.#replaced.has(line)).lastIndexOf(true);
+    const before = texts.slice(0, replacedAt + 1);
+    const last = before.filter(({ edit }) => edit !== null && !this.#suspicion.isRemoved(edit.editor)).at(-1);
+    if (last === undefined || hasSeen(this.#committed.clock, last.stamp)) return undefined;
+    const isKept = [restored, this.#lines.get(id)].some((line) => line?.text.includes(last.text) === true);
+    return isKept ? undefined : last;
   }
 
   /** Returns the last text of a member before a removed laptop touched the line, or else the committed line. */

@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { withoutRemoved } from '../../../src/notes/drafts/without-removed.ts';
+import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { committed, edited, log, merge } from '../merging/apart.ts';
+
+const base = committed('Trip\nBring the tent\nMeet on Monday');
+
+/** Returns the text for the log, and the found text. */
+function withoutEva(draft: StampedNote, inLog = base): string[] {
+  const suspicion = { isRemoved: (editor: string) => editor === 'Eva', isEarlier: () => false };
+  const { version, text } = withoutRemoved(draft, inLog, suspicion, () => ({ writer: 'cleaner', step: 1 }))!;
+  return [version.text.toString(), text];
+}
+
+it.each([
+  ['deletes the line', '{\nBring a tent and rope>}', 'Bring a tent and rope'],
+  ['overwrites them', '{and rope>for me}', 'Bring a tent for me\nBring a tent and rope'],
+  ['only writes on', 'rope{> for me}', 'Bring a tent and rope for me'],
+])('the words of a member in the line of a removed laptop are found if that laptop then %s', (_name, change, found) => {
+  const withRope = edited(edited(base, 'Eva', ['{the>a}']), 'Dee', ['tent{> and rope}']);
+  expect(withoutEva(edited(withRope, 'Eva', [change]))).toEqual([base.text.toString(), found]);
+});
+
+it('the overwritten words of a member are found if the committed line must take their place', () => {
+  const draft = edited(edited(base, 'Dee', ['tent{> and rope}']), 'Eva', ['{rope>money}']);
+  const inLog = edited(base, 'Ana', ['{Bring>Buy}'], log);
+  expect(withoutEva(merge(inLog, draft).note, inLog)).toEqual([
+    inLog.text.toString(),
+    'Buy the tent and money\nBring the tent and rope',
+  ]);
+});
