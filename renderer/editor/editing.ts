@@ -18,6 +18,7 @@ import { keymap } from '@codemirror/view';
 import type { Command, KeyBinding } from '@codemirror/view';
 import { wholeMarksOnClipboard } from './marks/clipboard.ts';
 import { cursorInText, edgeKeys } from './marks/cursor.ts';
+import { keepDetails } from './marks/details-tags.ts';
 import { drops } from './marks/drops.ts';
 import { pairFences } from './marks/fences.ts';
 import { keepHiddenText } from './marks/hidden-text.ts';
@@ -77,6 +78,7 @@ export const editing: Extension = [
   keepKinds,
   separateText,
   pairFences,
+  keepDetails,
   keepMarks,
   drops,
   typedSigns,
