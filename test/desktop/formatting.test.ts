@@ -128,6 +128,15 @@ it('only the active card has a field, which grows, and people edit and delete th
   await expect.poll(() => app.text(), patience).toContain(`{==nine==}${reply} and`);
 });
 
+it('the first click on a passage opens its thread in a narrow window, and the keys stay in the text', async () => {
+  await app.resize(900, 600);
+  await openNote('Narrow', `Top\n\nWe meet at {==nine==}${commentOf('Bo', 'dddddd', 'Too early')}.\n\nEnd`);
+  await app.get('passage').click();
+  await app.get('comment-sheet').getByText('Too early').waitFor();
+  await app.page.keyboard.type('x');
+  await expect.poll(() => app.text(), patience).toMatch(/\{==\w+x\w+==\}/);
+});
+
 it.each([1280, 900])('the first comment of a colleague moves no text in a window of %i pixels', async (width) => {
   await app.resize(width, 600);
   const note = await openNote(`Steady ${width}`, 'We meet at nine.\n\nI type here');

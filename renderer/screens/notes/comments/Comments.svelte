@@ -52,7 +52,7 @@
     sizes.observe(view.dom);
     // An editor may be updated while Svelte renders.
     const stopWatching = watchCards(view, (update) => queueMicrotask(() => void refresh(update)));
-    const stopClicks = on(view.contentDOM, 'click', openClickedPassage);
+    const stopClicks = on(window, 'mouseup', openClickedPassage);
     void refresh();
     return () => {
       stopWatching();
@@ -63,9 +63,12 @@
     };
   });
 
-  /** Waits for the click, because text that moves under a pressed button gets selected. */
-  function openClickedPassage({ target }: Event): void {
-    const isPassage = target instanceof Element && target.closest('.cm-passage') !== null;
+  /**
+   * Waits for the release, because text that moves under a pressed button gets selected. The browser sends no `click`, because the press
+   * has replaced the element of the passage.
+   */
+  function openClickedPassage({ target, button }: MouseEvent): void {
+    const isPassage = button === 0 && target instanceof Element && target.closest('.cm-passage') !== null;
     if (isPassage && view.state.selection.main.empty) turnTo(view.state.field(activeField), false);
   }
 
