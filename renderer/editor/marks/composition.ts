@@ -31,6 +31,7 @@ export function beginComposition(view: EditorView): void {
  *
  *     '|a|⏎|-|⏎|b‸|' Compose:"|" → '|a|⏎|-|⏎|b\|‸|'
  *     '**a‸**' Compose:"好 " → '**a好** ‸'
+ *     '[^a‸]: b⏎⏎    c' Compose:"好" → '[^a好‸]: b⏎⏎    c'
  *     '‸' Mod-b Compose:"" → '‸'
  */
 export function endComposition(view: EditorView, text: string): void {

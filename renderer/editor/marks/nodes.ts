@@ -39,8 +39,11 @@ export function without(range: SourceRange, holes: readonly SourceRange[]): Sour
   return from < range.to ? [...parts, { from, to: range.to }] : parts;
 }
 
+/** The unfinished word of an input method is no key. `composition.ts` applies the rules before and after it. */
 export const isTextKey = (transaction: Transaction): boolean =>
-  transaction.docChanged && ['input', 'delete', 'move'].some((event) => transaction.isUserEvent(event));
+  transaction.docChanged &&
+  !transaction.isUserEvent('input.type.compose') &&
+  ['input', 'delete', 'move'].some((event) => transaction.isUserEvent(event));
 
 /** True if a key only adds a letter to a word of plain text. Most keys do, and they can change no mark and no kind of a line. */
 export function continuesWord({ startState: state, changes, newDoc }: Transaction): boolean {
