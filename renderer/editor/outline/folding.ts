@@ -114,11 +114,13 @@ function requestedFolds(transaction: Transaction): SourceRange[] {
   );
   if (selection === undefined || docChanged || transaction.annotation(Transaction.remote) === true) return revealed;
   const { main } = selection;
-  const hidesAnEnd = (range: SourceRange): boolean => main.to > range.from && !contains(main, range);
-  return [...revealed, ...foldsTouching(state, main).filter(hidesAnEnd)];
+  return [...revealed, ...foldsTouching(state, main).filter((range) => hidesEndOf(range, main))];
 }
 
-/** A section takes the blank lines at its new place. */
+const hidesEndOf = (range: SourceRange, selection: SourceRange): boolean =>
+  selection.to > range.from && selection.from <= range.to && !contains(selection, range);
+
+/** A section takes the blank lines at its new place. It stays open if the selection would end in it. */
 function movedFold(transaction: Transaction, range: SourceRange): SourceRange | null {
   const { startState: state, newDoc: doc } = transaction;
   const from = movedFoldStart(transaction, range);
@@ -127,7 +129,8 @@ function movedFold(transaction: Transaction, range: SourceRange): SourceRange | 
   const isSection = !foldsItem(state, range);
   while (isSection && last.number < doc.lines && doc.line(last.number + 1).length === 0)
     last = doc.line(last.number + 1);
-  return { from, to: last.to };
+  const moved = { from, to: last.to };
+  return hidesEndOf(moved, transaction.newSelection.main) ? null : moved;
 }
 
 const foldsItem = (state: EditorState, { from }: SourceRange): boolean => lineMarksAt(state, from).marker !== '';

@@ -4,7 +4,7 @@ import type { Command, KeyBinding } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { foldAfter } from '../marks/folds.ts';
-import { contains } from '../marks/nodes.ts';
+import { clamp } from '../marks/nodes.ts';
 import { wholeTree } from '../syntax/whole-tree.ts';
 import { headingsOf, type Heading } from './sections.ts';
 
@@ -12,6 +12,7 @@ import { headingsOf, type Heading } from './sections.ts';
  * A section stays below its parent heading.
  *
  *     '# a‸⏎b⏎⏎# c⏎d' Fold Alt-ArrowDown → '# c⏎d⏎⏎# a‸⏎b'
+ *     '# a‸⏎b⏎# c⏎d' Fold Shift-ArrowRight Alt-ArrowDown → '# c⏎d⏎# a‸⏎b'
  *     '# a⏎## b‸⏎c' Fold Alt-ArrowUp → '# a⏎## b‸⏎c'
  */
 const moveSection =
@@ -20,7 +21,9 @@ const moveSection =
     const { state } = view;
     const { main } = state.selection;
     const line = state.doc.lineAt(main.from);
-    if (foldAfter(state, line) === null || !contains(line, main)) return false;
+    const fold = foldAfter(state, line);
+    // A selection across the `…` ends at the start of the next line.
+    if (fold === null || main.to > fold.to + 1) return false;
     const all = [...headingsOf(wholeTree(state))];
     const heading = all.find(({ from, to }) => from <= line.to && line.from <= to);
     if (heading === undefined) return false;
@@ -46,7 +49,7 @@ const moveSection =
           ],
     );
     const distance = (direction === 1 ? changes.mapPos(other.to, -1) + gap.length : other.from) - own.from;
-    const selection = { anchor: main.anchor + distance, head: main.head + distance };
+    const selection = { anchor: clamp(main.anchor, line) + distance, head: clamp(main.head, line) + distance };
     view.dispatch({ changes, selection, userEvent: 'move.line', scrollIntoView: true });
     return true;
   };
