@@ -26,9 +26,13 @@ export const insertBlock =
     const { state } = view;
     const { doc, selection } = state;
     const head = frameAt(state, selection.main.head)?.last.to ?? outsideOfPairs(state, selection.main.head);
-    const marks = lineMarksAt(state, head);
-    const { line, textFrom } = marks;
+    const own = lineMarksAt(state, head);
+    const { line, textFrom } = own;
     const at = pairsAround(state, head)[0]?.to ?? Math.max(head, textFrom);
+    // A blank line ends an empty item, and the indented block below it would be code. So the block takes the place of the item.
+    const isEmptyItem = own.marker !== '' && doc.sliceString(textFrom, line.to).trim() === '';
+    const marks = isEmptyItem ? { ...own, marker: '', heading: '' } : own;
+    const from = isEmptyItem ? line.from + own.outer.length : at;
     const indentation = continuationOf(marks);
     const indented = (lines: string): string => lines.replaceAll('\n', `\n${indentation}`);
     const gap = (sameLine: string, neighbour: number): string => {
@@ -37,8 +41,8 @@ export const insertBlock =
     };
     const before = gap(marks.marker + marks.heading + doc.sliceString(textFrom, at), line.number - 1);
     view.dispatch({
-      changes: { from: at, insert: before + indented(text) + gap(doc.sliceString(at, line.to), line.number + 1) },
-      selection: { anchor: at + before.length + indented(text.slice(0, cursor)).length },
+      changes: { from, to: at, insert: before + indented(text) + gap(doc.sliceString(at, line.to), line.number + 1) },
+      selection: { anchor: from + before.length + indented(text.slice(0, cursor)).length },
       userEvent: 'input.complete',
       scrollIntoView: true,
     });

@@ -186,7 +186,7 @@ function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): Tra
  *
  *     '‸a **b** $c$‸' Mod-e → '`‸a` **`b`** $c$‸'
  */
-function plainParts(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
+export function plainParts(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
   const hasText = ({ kind, close }: Pair): boolean =>
     (kind === 'style' || kind === 'wrapper') && !close.includes('](attachments/');
   return without(

@@ -7,7 +7,7 @@ import { editOf, type KeyEdit } from '../marks/key-edit.ts';
 import { lineMarksAt } from '../marks/line-marks.ts';
 import { contains, isInCode, nodeAround } from '../marks/nodes.ts';
 import { addressOf, pairsAt, textOf } from '../marks/pairs.ts';
-import { apart, trimmed } from './styles.ts';
+import { apart, plainParts, trimmed } from './styles.ts';
 
 /** The rules of `marks/` leave this event alone, and the menu of suggestions takes it for typing. */
 const typedEvent = 'input.type.signs';
@@ -18,16 +18,18 @@ interface WrappingSign {
   readonly most: number;
   /** The sign also begins ordinary text, such as `$5`. */
   readonly isAlsoText?: boolean;
+  /** The text between the signs is code or a formula, and would show the marks of other pairs. */
+  readonly isSource?: boolean;
 }
 
 const wrappingSigns = new Map<string, WrappingSign>([
   ['*', { close: '*', most: 3 }],
   ['_', { close: '_', most: 3 }],
-  ['`', { close: '`', most: 1 }],
+  ['`', { close: '`', most: 1, isSource: true }],
   ['~', { close: '~', most: 2, isAlsoText: true }],
   ['=', { close: '=', most: 2, isAlsoText: true }],
   ['%', { close: '%', most: 2, isAlsoText: true }],
-  ['$', { close: '$', most: 2, isAlsoText: true }],
+  ['$', { close: '$', most: 2, isAlsoText: true, isSource: true }],
   ['[', { close: ']', most: 2, isAlsoText: true }],
   ['【', { close: '】', most: 2, isAlsoText: true }],
 ]);
@@ -65,6 +67,7 @@ const filter = EditorState.transactionFilter.of((transaction) => {
  *     'a ‸b‸' "[[" → 'a [[‸b‸]]'
  *     'a ‸b‸' "【【" → 'a [[‸b‸]]'
  *     '- ‸a⏎- b‸' "~~" → '- ~~‸a~~⏎- ~~b‸~~'
+ *     '‸a ![b](x.png) c‸' "`" → '`‸a` ![b](x.png) `c‸`'
  *     '$a‸+‸b$' "*" → '$a*‸b$'
  */
 function wrapping(state: EditorState, edit: KeyEdit): TransactionSpec | null {
@@ -76,7 +79,10 @@ function wrapping(state: EditorState, edit: KeyEdit): TransactionSpec | null {
   const { from, to } = edit;
   const texts = inlineTexts(state, edit).flatMap((part) => {
     const pairs = pairsAt(state, part);
-    return nestedParts(withWholeUnits(part, pairs), pairs).map((text) => trimmed(state.doc, text.from, text.to));
+    const whole = withWholeUnits(part, pairs);
+    const others = pairs.filter(({ open }) => !open.startsWith(edit.text));
+    const parts = sign.isSource === true ? plainParts(whole, others) : nestedParts(whole, pairs);
+    return parts.map((text) => trimmed(state.doc, text.from, text.to));
   });
   const marks = apart(texts).flatMap((text) => [
     { from: text.from, insert: edit.text },

@@ -10,6 +10,7 @@ import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, logException, ViewPlugin } from '@codemirror/view';
 import type { BlockWrapper, DecorationSet, ViewUpdate } from '@codemirror/view';
 import type { SyntaxNodeRef, Tree } from '@lezer/common';
+import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { decorate } from './decorations.ts';
 import { Nesting } from './nesting.ts';
 import { Preview, repeatPreview, type BlockLook } from './preview.ts';
@@ -102,7 +103,12 @@ export function previewOf(
 ): ReturnType<Preview['finish']> {
   // Marks appear only for editing.
   const ranges = view.state.readOnly ? [] : view.state.selection.ranges;
-  const preview = new Preview(view, isFormatted ? ranges.filter(({ empty }) => empty) : ranges);
+  // A drawn formula would hide the selection in its source, which the next key replaces.
+  const isInDrawing = (at: number): boolean => hiddenTextAt(view.state, at).some(({ kind }) => kind === 'drawing');
+  const preview = new Preview(
+    view,
+    isFormatted ? ranges.filter(({ empty, from }) => empty || isInDrawing(from)) : ranges,
+  );
   const nesting = new Nesting(preview);
   for (const { from, to } of view.visibleRanges) {
     const enter = (node: SyntaxNodeRef): boolean | undefined => {

@@ -61,6 +61,8 @@ describe('A format', () => {
     ['tag', 'a ‸trip‸', '', 'a #trip‸'],
     ['plainText', '- [ ] a‸', '', 'a‸'],
     ['details', '‸a‸', '', '<details>\n<summary>Details</summary>\n\n‸a‸\n\n</details>'],
+    ['codeBlock', '- a\n- ‸', 'b', '- a\n\n```\nb‸\n```'],
+    ['table', '1. a\n   - [ ] ‸', 'b', '1. a\n   \n   | b‸ |  |\n   | --- | --- |\n   |  |  |'],
     ['diagram', '‸a‸', '', 'a\n\n```mermaid\nflowchart LR\n  Idea --> Plan --> Done‸\n```'],
   ])('%s in %j, and typing %j, give %j', (name, before, typed, after) => {
     expect(formatted(Keyboard.at(before), name).press(`"${typed}"`).text).toBe(after);

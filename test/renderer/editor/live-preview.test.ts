@@ -8,10 +8,10 @@ const stateOf = (doc: string, cursor = 0): EditorState =>
   EditorState.create({ doc, selection: { anchor: cursor }, extensions: noteLanguage() });
 
 /** Returns the text without its hidden parts. Formulas and boxes are hidden too. Fails if CodeMirror would refuse a decoration. */
-function shownText(state: EditorState): string {
+function shownText(state: EditorState, isFormatted = false): string {
   let shown = '';
   let end = 0;
-  decorationsOf(state).between(0, state.doc.length, (from, to, { point }) => {
+  decorationsOf(state, undefined, isFormatted).between(0, state.doc.length, (from, to, { point }) => {
     if (!point) return;
     const line = state.doc.lineAt(from);
     if (from === to) expect(from).toBe(line.from);
@@ -32,6 +32,14 @@ it.each([
   ['a formula', '\n$a\nb$ $a\\\nb$', '\n$a\nb$ $a\nb$'],
 ])('keeps the line breaks of %s over two lines', (_what, text, expected) => {
   expect(shownText(stateOf(text))).toBe(expected);
+});
+
+it.each([
+  ['bold text hides its marks', 'a **b**', 'a b'],
+  ['a formula shows its source', 'a $1b$', 'a $1b$'],
+])('after a button has formatted the selection, %s', (_what, text, expected) => {
+  const { state } = stateOf(text).update({ selection: { anchor: 4, head: 5 } });
+  expect(shownText(state, true)).toBe(expected);
 });
 
 const pieces = fc.constantFrom(

@@ -9,18 +9,23 @@ import { markdownToHtml } from '../../../../renderer/screens/files/export/note-m
 // The tests are checked without the types of a browser, which this module needs. So the compiler must not follow the import.
 const livePreview: string = '../../../../renderer/editor/preview/live-preview.ts';
 const { previewOf } = (await import(livePreview)) as {
-  previewOf: (view: object, known?: object) => { decorations: DecorationSet };
+  previewOf: (view: object, known?: object, isFormatted?: boolean) => { decorations: DecorationSet };
 };
 
 const language = noteLanguage();
 
 /** Returns the decorations of the whole text. `known`: the blocks that earlier calls have decorated. */
-export function decorationsOf(start: EditorState, known?: WeakMap<object, unknown>): DecorationSet {
+export function decorationsOf(
+  start: EditorState,
+  known?: WeakMap<object, unknown>,
+  isFormatted = false,
+): DecorationSet {
   ensureSyntaxTree(start, start.doc.length, 60_000);
   // A state keeps the tree that it was created with.
   const { state } = start.update({});
   const all = { from: 0, to: state.doc.length };
-  return previewOf({ state, dispatch: () => undefined, visibleRanges: [all], viewport: all }, known).decorations;
+  return previewOf({ state, dispatch: () => undefined, visibleRanges: [all], viewport: all }, known, isFormatted)
+    .decorations;
 }
 
 /** Returns the text in an editor without a cursor. A formula is its TeX. Boxes and pictures have no text. */
