@@ -15,7 +15,11 @@ import { setUpDesktop } from './support/set-up.ts';
 const view = `document.querySelector('[data-testid=editor]').cmTile.root.view`;
 
 class EditorInWindow implements EditorUnderTest {
-  readonly keys = [...commonKeys, 'ArrowUp', 'ArrowDown', 'Shift-ArrowUp', 'Shift-ArrowDown', 'Mod-b'];
+  readonly keys = [
+    ...commonKeys,
+    ...['ArrowUp', 'ArrowDown', 'Shift-ArrowUp', 'Shift-ArrowDown', 'PageUp', 'PageDown'],
+    ...['Word-ArrowLeft', 'Word-ArrowRight', 'Mod-b'],
+  ];
   readonly #app: DesktopApp;
   readonly #member: ControlClient;
   readonly #devTools: CDPSession;

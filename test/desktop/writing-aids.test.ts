@@ -2,6 +2,7 @@ import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { attachmentLimits } from '../../src/api/attachments/attachments.ts';
 import { icon } from '../member/support/folders.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 import { checkScreen } from './support/appearance.ts';
@@ -171,6 +172,19 @@ describe('a slow drop or paste', () => {
     await progress().waitFor({ state: 'detached' });
     await app.page.keyboard.type(' at nine.');
     expect(await shortText()).toBe('Monday\nRecording:\n[Talk.mp4]()\n## Decisions\nWe leave at nine.');
+  });
+
+  it('leaves no selection for the next key if its file is refused', async () => {
+    await open('Film', 'Keep this');
+    await app.page.keyboard.press('Shift+Home');
+    await app.page.evaluate(`(() => {
+      const clipboardData = new DataTransfer();
+      clipboardData.items.add(new File([new ArrayBuffer(${attachmentLimits.fileBytes + 1})], 'Film.mp4'));
+      document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    })()`);
+    await app.page.getByText('Film.mp4').waitFor();
+    await app.page.keyboard.type('!');
+    await app.untilText('Keep this!');
   });
 
   it('comes before the text that is typed behind it', async () => {

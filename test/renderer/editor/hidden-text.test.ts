@@ -2,15 +2,17 @@
 import { isolateHistory } from '@codemirror/commands';
 import { foldedRanges } from '@codemirror/language';
 import { Transaction } from '@codemirror/state';
-import type { Command } from '@codemirror/view';
+import { keymap, type Command } from '@codemirror/view';
 import { expect, it } from 'vitest';
 import { linkTo } from '../../../renderer/editor/commands/link-commands.ts';
+import { threadAt } from '../../../renderer/editor/comments/threads.ts';
 import { toggleAllFolds } from '../../../renderer/editor/outline/folding.ts';
+import { insertText } from '../../../renderer/editor/paste/insertion.ts';
 import { runTableCommand } from '../../../renderer/editor/tables/table-commands.ts';
 import { formattingEn } from '../../../renderer/i18n/en/formatting.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { fixedSeed } from '../../seeded-random.ts';
-import { begin, say } from './support/commenting.ts';
+import { begin, resolve, say } from './support/commenting.ts';
 import { formatsOf, resetPictureSize } from './support/formats.ts';
 import { Keyboard, stopTheClock } from './support/keyboard.ts';
 import { commonKeys, editAtRandom, type EditorUnderTest, type Sight } from './support/random-editing.ts';
@@ -32,8 +34,8 @@ const run =
   ({ view }: Keyboard): unknown =>
     command(view);
 
-/** The others open a dialog or a menu. */
-const formats = formatsOf(formattingEn).filter(({ id }) => !['image', 'file', 'link', 'noteLink', 'tag'].includes(id));
+/** The others open a dialog or a field first. `link` and `drop` below are their second halves. */
+const formats = formatsOf(formattingEn).filter(({ id }) => !['image', 'file', 'link'].includes(id));
 
 /** The commands without a key. */
 const commands: Readonly<Record<string, (keyboard: Keyboard) => unknown>> = {
@@ -46,6 +48,11 @@ const commands: Readonly<Record<string, (keyboard: Keyboard) => unknown>> = {
     const key = begin(keyboard, () => 0.5);
     if (key !== null) say(keyboard, key, 'Why?');
   },
+  resolve(keyboard) {
+    const thread = threadAt(keyboard.state, keyboard.state.selection.main.head);
+    if (thread !== undefined) resolve(keyboard, thread.key);
+  },
+  drop: ({ view }) => insertText(view, '\n![plan](plan.png)\n', 'input.drop'),
   dragToTop: (keyboard) => keyboard.drag(keyboard.state.doc.line(1).to),
 };
 
@@ -54,8 +61,9 @@ class EditorWithoutWindow implements EditorUnderTest {
     ...commonKeys,
     ...commonKeys,
     ...commonKeys,
-    ...['"*"', '"[["', '"[] "', '"%%"'],
-    ...['Mod-b', 'Mod-i', 'Mod-Alt-2', 'Mod-Shift-7', 'Mod-Shift-8', 'Mod-Shift-9'],
+    ...['"*"', '"[["', '"[] "', '"%%"', '"`"', '"$"', '"=="', '"~~"'],
+    ...['Mod-b', 'Mod-i', 'Mod-u', 'Mod-e', 'Mod-Shift-x', 'Mod-Alt-2', 'Mod-Shift-7', 'Mod-Shift-8', 'Mod-Shift-9'],
+    ...['Mod-a', 'Mod-Home', 'Mod-End', 'Escape'],
     ...Object.keys(commands),
   ];
   #keyboard = new Keyboard('');
@@ -103,4 +111,11 @@ it('hidden text changes only if it is chosen, an input method equals typing, and
   const first = fixedSeed(1);
   for (let seed = first; seed < first + Number(process.env['RAFTPAD_NOTES'] ?? 80); seed += 1)
     expect.soft(await editAtRandom(new EditorWithoutWindow(), seed, 15)).toBe(null);
+});
+
+it('the random person presses each key of the editor, except those that need the layout of a window', () => {
+  const bound = new Keyboard('').state.facet(keymap).flatMap((keys) => keys.flatMap(({ key }) => key ?? []));
+  const pressed = [...new EditorWithoutWindow().keys.map((key) => key.replace('Word-', 'Mod-')), 'Mod-z'];
+  const needLayout = ['ArrowDown', 'ArrowUp', 'Mod-ArrowLeft', 'Mod-ArrowRight', 'PageDown', 'PageUp'];
+  expect([...new Set(bound)].filter((key) => !pressed.includes(key)).sort()).toEqual(needLayout);
 });

@@ -180,6 +180,7 @@ function noteWithHiddenText(notes: NotesToEdit): string {
     () => `[Offer 20.pdf](${file('pdf')}) tea`,
     () => `tea ![](${file('png')}) 20`,
     () => '```mermaid\ngraph TD\n  a --> b20\n```',
+    () => '<details>\n<summary>tea 20</summary>\n\no map\n\n</details>',
     () => '1. tea 20\n   - o map\n2. budget',
   ];
   const section = (heading: string): string => `${heading}\n\n${notes.note()}\n\n${notes.pick(extras)()}`;
@@ -259,8 +260,9 @@ function faultOfHiddenText(action: string, before: Sight, after: Sight): string 
   if (earlier.some(({ text }) => shown.includes(text))) return null;
   const gone = earlier.filter(({ text }) => !after.text.includes(text));
   if (action.startsWith('Replace')) {
-    // A link goes with the last of its text.
-    const [lost] = gone.filter(({ text }) => !(action.endsWith('""') && text.startsWith('https')));
+    // A link goes with the last of its text: if the replacement is empty, or one word replaces two.
+    const removesWords = /""$|^Replace \w+ \w+ by "\w+"$/.test(action);
+    const [lost] = gone.filter(({ text }) => !(removesWords && text.startsWith('https')));
     if (lost !== undefined) return `Replace has changed ${lost.text}`;
   }
   const { from, to } = before.selection;
@@ -272,7 +274,7 @@ function faultOfHiddenText(action: string, before: Sight, after: Sight): string 
   const remnants = (text: string, whole: readonly HiddenPiece[]): number =>
     whole
       .reduce((rest, piece) => rest.replace(piece.text, ''), text)
-      .split(/attachments\/|\/20a|2020|\{>>Bo|tea 20<<\}/).length;
+      .split(/attachments\/|\/20a|20202020|\{>>Bo|tea 20<<\}/).length;
   return remnants(after.text, later) > remnants(before.text, earlier) ? 'a part of a hidden text has changed' : null;
 }
 
