@@ -52,7 +52,9 @@ export class CopiesState {
 
   #takeStatus({ phase, keptCopies }: MemberStatus): void {
     if (phase.type === this.#phase && keptCopies === this.#count) return;
-    if (phase.type === 'member' && this.#phase !== 'member') this.#chosen = null;
+    // The first event of a page may come long after its start, when a person already reads a copy.
+    const hasEntered = phase.type === 'member' && this.#phase !== null && this.#phase !== 'member';
+    if (hasEntered) this.#chosen = null;
     this.#phase = phase.type;
     this.#count = keptCopies;
     void this.#list.load();
