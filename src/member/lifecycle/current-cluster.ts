@@ -1,6 +1,7 @@
 import type { Network } from '../../network/network.ts';
 import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
+import { memberFormatOf } from '../../storage/identity/member-file.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { FoundTextStore } from '../../storage/found-text-store.ts';
 import type { LaptopClock } from '../../system/clock.ts';
@@ -65,12 +66,14 @@ export class CurrentCluster {
   readonly #savedAges: ClusterFile<SavedAges>;
   #cluster: Cluster | null = null;
   #memberThrottle: Throttle | null = null;
+  #formatRaised: Promise<void> | null = null;
 
   constructor(parts: MemberParts, policies: ClusterPolicies) {
     this.#parts = parts;
     this.#policies = policies;
     this.#savedNewcomers = new ClusterFile(parts.directory, newcomersFile);
     this.#savedAges = new ClusterFile(parts.directory, inviteAgesFile);
+    parts.events.statusChanged.listen(() => this.#raiseFormat());
   }
 
   get cluster(): Cluster | null {
@@ -157,6 +160,19 @@ export class CurrentCluster {
     await this.#cluster?.parts.shutdown.begin();
     await this.#cluster?.stop();
     await this.#savedNewcomers.written();
+    this.#raiseFormat();
+    await this.#formatRaised;
+  }
+
+  /** Lets `member.json`, which every release reads first, tell that the cluster has outgrown earlier releases. */
+  #raiseFormat(): void {
+    if (this.#cluster === null) return;
+    const { record } = this.#parts;
+    const formatVersion = memberFormatOf(this.#cluster.parts.notes.featureLevel);
+    if (formatVersion <= record.file.formatVersion) return;
+    this.#formatRaised ??= record.save({ formatVersion }).catch((error: unknown) => {
+      console.error(`raftpad: the format of member.json could not be raised: ${messageOf(error)}`);
+    });
   }
 
   /** Replaces wrong notes. The only snapshot on this disk contains those of the majority. */

@@ -27,7 +27,7 @@ export async function readMemberFile(path: string, files: FileLayer = nodeFiles)
     throw new MemberFileDamagedError(path, 'the file is not JSON', error);
   }
   const version = z.object({ formatVersion: z.int() }).safeParse(json).data?.formatVersion ?? 0;
-  if (version > formatVersion) throw new NewerFormatError(path, version, formatVersion);
+  if (version > newestFormat) throw new NewerFormatError(path, version, newestFormat);
   const parsed = storedMemberFile.safeParse(json);
   if (!parsed.success) throw new MemberFileDamagedError(path, z.prettifyError(parsed.error), parsed.error);
   const { checksum, ...member } = parsed.data;
@@ -62,7 +62,7 @@ export async function startSession(
   correct: (file: MemberFile) => MemberFile = (file) => file,
 ): Promise<MemberFile> {
   const before: MemberFile = (await readMemberFile(path, files)) ?? {
-    formatVersion,
+    formatVersion: 1,
     name: nameIfNew,
     session: 0,
     cluster: null,
@@ -74,7 +74,10 @@ export async function startSession(
   return started;
 }
 
-const formatVersion = 1;
+/** Returns the format that keeps out each release which does not know this feature level. */
+export const memberFormatOf = (featureLevel: number): MemberFile['formatVersion'] => (featureLevel < 3 ? 1 : 2);
+
+const newestFormat = 2;
 /** The numbers of a session's commands stay below `numberLimit`. */
 const maxSession = numberLimit / commandsPerSession - 1;
 
@@ -133,7 +136,7 @@ const keptCopy = z.strictObject({
   appliedIndex: z.int().min(0).optional(),
 });
 const memberFile = z.strictObject({
-  formatVersion: z.literal(formatVersion),
+  formatVersion: z.literal([1, newestFormat]),
   name,
   session: z.int().min(0).max(maxSession),
   cluster: z

@@ -1,0 +1,55 @@
+/** A person starts release 38f6b2b on a folder that the present version has used. */
+import { readdir, readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { Laptops } from '../../member/support/harness.ts';
+import { notesOf, writeNote } from '../../member/support/notes.ts';
+import { buildTimeoutMs, memberOfRelease, UpdatingGroup } from './updating-group.ts';
+
+const laptops = new Laptops();
+let release: string;
+
+beforeAll(async () => void (release = await memberOfRelease('38f6b2b')), buildTimeoutMs);
+afterAll(() => laptops.close());
+
+it('the release asks for an update on a later feature level, and changes no file', async () => {
+  const group = new UpdatingGroup<'Ana'>(laptops, release);
+  await group.create(['Ana']);
+  await writeNote(group.on('Ana'), 'Plan', 'Tent');
+  await group.stop('Ana');
+  await group.start('Ana', 'present');
+  await group.expectLevel('Ana', supportedFeatureLevel, []);
+  await group.stop('Ana');
+
+  const { dataDirectory } = group.on('Ana');
+  const before = await filesIn(dataDirectory);
+  await expect(group.start('Ana', 'released')).rejects.toThrow('Update Raftpad');
+  expect(await filesIn(dataDirectory)).toEqual(before);
+
+  await group.start('Ana', 'present');
+  expect(await notesOf(group.on('Ana'))).toEqual([['Plan', 'Tent']]);
+});
+
+it('the release opens a group that another laptop has held at its level', async () => {
+  const group = new UpdatingGroup<'Ana' | 'Bo'>(laptops, release);
+  await group.create(['Ana', 'Bo']);
+  await group.stop('Ana');
+  await group.start('Ana', 'present');
+  await group.expectLevel('Ana', 2, ['Bo']);
+  await writeNote(group.on('Ana'), 'Plan', 'Tent');
+  await group.stop('Ana');
+
+  await group.start('Ana', 'released');
+  await expect.poll(() => notesOf(group.on('Ana'))).toEqual([['Plan', 'Tent']]);
+});
+
+/** Returns the contents in Base64, by path. */
+async function filesIn(folder: string): Promise<Record<string, string>> {
+  const files: Record<string, string> = {};
+  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
+    const file = path.join(entry.parentPath, entry.name);
+    if (entry.isFile()) files[file] = await readFile(file, 'base64');
+  }
+  return files;
+}
