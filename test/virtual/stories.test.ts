@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { oneSeed } from '../seeded-random.ts';
+import { fixedSeed } from '../seeded-random.ts';
 import { failuresIn, returnsOf, stories } from './stories/all-returns.ts';
 import { calmOrder, orders } from './stories/orders.ts';
 import { playStory } from './stories/play-story.ts';
 
-const seed = oneSeed();
+const seed = fixedSeed(1);
 const otherOrders = orders.filter((order) => order !== calmOrder);
 
-// `stories/main.ts` plays every story in every order, which takes some minutes.
+// `stories/main.ts` plays every story in every order and with other seeds, which takes some minutes.
 describe(`each story ends right or marked, with the lines of a calm return (seed ${seed})`, () => {
   for (const [position, story] of stories.entries()) {
     const order = otherOrders.at((position + seed) % otherOrders.length)!;

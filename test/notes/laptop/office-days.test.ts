@@ -7,7 +7,7 @@ const usualSeeds = Array.from({ length: 300 }, (_, i) => i + 1);
 /** A merge meets lines in two orders while a keystroke is on its way to the log. */
 const seeds = [...usualSeeds, 1_309];
 
-it('laptops in changing rooms lose no word, agree in the end, and come to rest', { timeout: 120_000 }, () => {
+it('laptops in changing rooms lose no word, agree in the end, and come to rest', () => {
   const days = seeds.map((seed) => {
     try {
       return runDay(seed);
