@@ -97,7 +97,8 @@ describe('A new comment', () => {
       expect(editorText(keys.state.doc.toString())).toBe(editorText(source));
       for (const [key, words] of written) {
         const card = cardsOf(keys.state).find((each) => each.key === key);
-        expect(card?.comments.at(-1)).toMatchObject({ text: words, signature: { name: words } });
+        // Equal comments count once, so the last one written need not be the last one shown.
+        expect(card?.comments.map(({ text, signature }) => [text, signature?.name])).toContainEqual([words, words]);
       }
       for (let [card] = cardsOf(keys.state); card !== undefined; [card] = cardsOf(keys.state)) resolve(keys, card.key);
       expect(withoutCriticMarks(keys.state.doc.toString())).toBe(withoutCriticMarks(source));

@@ -13,6 +13,7 @@ const wordItem = (level: number, sign: string, text: string): string =>
 
 describe('text', () => {
   it.each([
+    ['a link that looks like a callout', '<a href="https://example.org/">!note</a>', '[\\!note](https://example.org/)'],
     ['tags', '<h2><b>Camp</b></h2><p>Bring <b>warm </b><i>clothes</i>.</p>', '## Camp\n\nBring **warm** *clothes*.'],
     [
       'the styles of Google Docs',

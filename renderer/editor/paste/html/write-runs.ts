@@ -112,7 +112,8 @@ function endOf(wrapper: string, pieces: readonly Piece[], start: number): number
 
 function wrap(wrapper: string, inner: string): string {
   const [open, close] = delimiters.get(wrapper) ?? (inner === wrapper ? ['', ''] : ['[', `](${wrapper})`]);
-  return open + inner + close;
+  // `[!` would begin a callout.
+  return open + (open === '[' ? inner.replace(/^!(?!\[)/, '\\!') : inner) + close;
 }
 
 function writePiece({ type, text, address = '' }: Piece): string {
