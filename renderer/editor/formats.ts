@@ -105,8 +105,10 @@ export function formatsOf(words: FormatWords): Format[] {
 /** A new block never replaces selected text. */
 const behindSelection =
   (insert: Command): Command =>
-  (view) =>
-    dropSelection(view) || insert(view);
+  (view) => {
+    dropSelection(view);
+    return insert(view);
+  };
 
 /** The formats with a button of their own. The menu of the bar has the others. */
 const withButton = [

@@ -21,7 +21,7 @@ const invite = (by: Laptop, room = false) =>
 
 function join(laptop: Laptop, link: string): Promise<string> {
   const joined = laptop.call('joinByInvite', { link }).then(() => 'joined');
-  return office.time.finish(joined.catch((error: { code: string }) => error.code));
+  return office.time.finish(joined.catch((error: unknown) => (error as { code: string }).code));
 }
 
 async function restart(laptops: readonly Laptop[], offMs: number): Promise<void> {

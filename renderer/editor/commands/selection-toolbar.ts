@@ -18,7 +18,7 @@ export function selectionToolbar(forText: BarContents, forPicture: BarContents, 
   // CodeMirror keeps the elements of a tooltip as long as its function is the same.
   const textBar = (view: EditorView): TooltipView => formatBar(view, emptyBar(view), forText);
   const pictureBar = (view: EditorView): TooltipView => formatBar(view, emptyBar(view), forPicture);
-  const isBar = ({ create }: Tooltip): boolean => create === textBar || create === pictureBar;
+  const isBar = (shown: Tooltip): boolean => shown.create === textBar || shown.create === pictureBar;
 
   const buttonsFor = (state: EditorState): Tooltip | null => {
     const { empty, from } = state.selection.main;

@@ -126,7 +126,7 @@ export type RepairStep =
   | { readonly type: 'no-majority'; readonly by: string }
   /** This laptop was a guest or is barred, so a person must approve its rejoin. `code`: as in the phase `asking`. */
   | { readonly type: 'approval'; readonly by: string; readonly code: string | null }
-  /** That request has ended. Use an invite, or `cancelRejoin`. */
+  /** The request for an approval has ended. Use an invite, or `cancelRejoin`. */
   | { readonly type: 'refused'; readonly by: string }
   | { readonly type: 'unanswered'; readonly reason: RequestFailure }
   /** This laptop is a learner now, and receives all data. `MemberStatus.cluster` shows the progress. */

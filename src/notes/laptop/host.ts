@@ -75,7 +75,7 @@ export interface WithheldLines {
   readonly text: string;
 }
 
-/** So many characters fit into one log entry. */
+/** The number of characters that fit into one log entry. */
 export const longestWithheld = 100_000;
 
 export interface FoundText {

@@ -9,7 +9,7 @@ import { cpuSeconds, memoryMb, pidOf, sleep, time } from '../usage.ts';
 import { crowd } from './crowd.ts';
 
 const threeGroups = ['Team', 'Class', 'Club'];
-/** As in the benchmark `idle`. A shorter measurement also settles for less time. */
+/** The same as in the benchmark `idle`. A shorter measurement also settles for less time. */
 const settlingSeconds = 100;
 
 /** Compares an app with three groups and private notes with an app with one group. Each group has one more laptop. */

@@ -7,6 +7,8 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import LaptopList from './LaptopList.svelte';
 
+  type Former = { readonly member: string; readonly name: string };
+
   let { recovery }: { recovery: RecoveryLine } = $props();
   const app = useApp();
   const words = $derived(i18n.messages.access.former);
@@ -18,9 +20,9 @@
     }),
   );
   const barring = new Action();
-  let asked = $state.raw<readonly { readonly member: string; readonly name: string }[] | null>(null);
+  let asked = $state.raw<readonly Former[] | null>(null);
 
-  function ask(about: NonNullable<typeof asked>): void {
+  function ask(about: readonly Former[]): void {
     barring.clear();
     asked = about;
   }
@@ -33,7 +35,7 @@
 <div class="former">
   {#if laptops.length > 0}
     <LaptopList label={i18n.messages.recovery.former} {laptops} testId="former-member">
-      {#snippet action(laptop)}
+      {#snippet action(laptop: Former)}
         {#if mayBar}
           <button
             type="button"

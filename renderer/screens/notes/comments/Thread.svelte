@@ -152,7 +152,7 @@
           text={edit.text}
           label={t.edit}
           action={t.save}
-          oninput={(text) => view.dispatch(editDraft(card, { edit: { comment, text } }))}
+          oninput={(text: string) => view.dispatch(editDraft(card, { edit: { comment, text } }))}
           onsend={() => save(edit)}
           oncancel={endEdit}
           onescape={() => (edit.text === comment.text ? endEdit() : view.focus())}
@@ -167,7 +167,7 @@
       text={card.draft}
       label={isNew ? t.write : t.reply}
       action={isNew ? t.send : card.draft === '' && card.status === 'open' ? null : t.reply}
-      oninput={(draft) => view.dispatch(editDraft(card, { draft }))}
+      oninput={(draft: string) => view.dispatch(editDraft(card, { draft }))}
       onsend={send}
       oncancel={discard}
       onescape={leave}

@@ -102,7 +102,7 @@ export class Keyboard {
     return EditorSelection.cursor(this.lineBlockAt(head)[isForward ? 'to' : 'from']);
   }
 
-  /** As in a window, a heading and its folded text are one block. */
+  /** A heading and its folded text are one block, as in a window. */
   readonly lineBlockAt = (position: number): { from: number; to: number } =>
     withFolds(this.state, this.state.doc.lineAt(position));
 
