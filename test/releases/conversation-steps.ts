@@ -2,9 +2,8 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { EventTopic } from '../../src/api/contract.ts';
-import { nodeFiles } from '../../src/storage/files/file-layer.ts';
-import { readLog } from '../../src/storage/log/log-reader.ts';
 import { addressOf, CallError, Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { untilCommitsAreStored } from '../member/support/stored-commits.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
@@ -72,17 +71,11 @@ export class Room {
     return [member, fingerprint, addressOf(process), process.dataDirectory];
   }
 
-  /** May throw while the member writes its log. */
-  async hasStoredItsCommits(name: string): Promise<boolean> {
+  /** A restart afterwards shows all commits so far, in the recording and in each replay. */
+  async kill(name: string): Promise<void> {
     const { process } = this.#laptop(name);
-    const { cluster } = await process.call('status', {});
-    if (cluster === null) return true;
-    const { sequence } = await readLog(path.join(process.dataDirectory, 'log'), nodeFiles);
-    return sequence.hardState.commitIndex >= cluster.commitIndex;
-  }
-
-  kill(name: string): Promise<void> {
-    return this.#laptop(name).process.end('SIGKILL');
+    await untilCommitsAreStored(process);
+    await process.end('SIGKILL');
   }
 
   async damage(name: string): Promise<void> {

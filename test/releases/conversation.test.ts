@@ -66,8 +66,6 @@ async function replay(step: Step, room: Room, matching: Matching): Promise<void>
       return step.identity.forEach((recorded, place) => matching.learn(recorded, identity[place]!));
     }
     case 'kill':
-      // A member writes its commit index a moment later. A restart before then would show an earlier state than the recording.
-      await vi.waitFor(async () => expect(await room.hasStoredItsCommits(step.laptop)).toBe(true), patience);
       return await room.kill(step.laptop);
     case 'damage':
       return await room.damage(step.laptop);

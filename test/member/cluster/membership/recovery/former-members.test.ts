@@ -1,12 +1,14 @@
 import { afterEach, expect, it } from 'vitest';
 import { everyoneVotes, idOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
 import { notesHere, notesOf, writeNote } from '../../../support/notes.ts';
+import { untilCommitsAreStored } from '../../../support/stored-commits.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
 
 /** Ends the others, lets Ana go on alone, and starts the others again. */
 async function goOnWithout(ana: MemberProcess, others: readonly MemberProcess[]): Promise<MemberProcess[]> {
+  await Promise.all(others.map(untilCommitsAreStored));
   await Promise.all(others.map((other) => other.end('SIGKILL')));
   const { cluster } = await ana.until(
     'the majority is lost',

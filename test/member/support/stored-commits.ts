@@ -1,0 +1,25 @@
+import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
+import { readLog } from '../../../src/storage/log/log-reader.ts';
+import type { MemberProcess } from './harness.ts';
+
+/**
+ * Waits until a kill would not set the member's commit index back. A member writes that index a moment after a commit, and
+ * reports no event for it.
+ */
+export async function untilCommitsAreStored(member: MemberProcess): Promise<void> {
+  const { cluster } = await member.now();
+  if (cluster === null) return;
+  const untilMs = performance.now() + 45_000;
+  while ((await storedCommitIndex(member)) < cluster.commitIndex) {
+    if (performance.now() > untilMs) throw new Error(`${member.options.name} has not stored its commit index.`);
+    await delay(25);
+  }
+}
+
+/** Returns 0 if a write of the member has disturbed the reading. */
+async function storedCommitIndex({ dataDirectory }: MemberProcess): Promise<number> {
+  const log = await readLog(path.join(dataDirectory, 'log'), nodeFiles).catch(() => null);
+  return log?.sequence.hardState.commitIndex ?? 0;
+}
