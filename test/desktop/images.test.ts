@@ -252,6 +252,8 @@ it('the text moves evenly while a person scrolls up through many images', async 
 
 it('an image waits until a majority has it, and missing and damaged ones say so', async () => {
   const bo = await letBoJoin();
+  const voters = async () => (await member.call('status', {})).cluster?.members.filter(({ vote }) => vote).length;
+  await expect.poll(voters, patience).toBe(2);
   await ana.untilHere(2, 2);
   await bo.kill();
   const image = png(900, 200);
