@@ -17,6 +17,8 @@ export interface LevelRules {
   readonly hasStamps: boolean;
   /** The log vouches for the steps that it commits (`Stamp.logged`), so a note may have any number of writers. */
   readonly vouches: boolean;
+  /** An edit that touches text which another edit has deleted goes back to its author, who may have made it a draft by now. */
+  readonly returnsEditsOfDeletedText: boolean;
   /** An imported note remembers that its time is older than its place in the log (`NoteSummary.dated`). */
   readonly keepsDates: boolean;
   /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
@@ -33,6 +35,7 @@ const level1: LevelRules = {
   snapshotFormat: 1,
   hasStamps: false,
   vouches: false,
+  returnsEditsOfDeletedText: false,
   keepsDates: false,
   separatesDeletions: false,
   noteRevisionBytes: 256 * 1024,
@@ -45,6 +48,7 @@ const level2: LevelRules = {
   snapshotFormat: 2,
   hasStamps: true,
   vouches: false,
+  returnsEditsOfDeletedText: false,
   keepsDates: true,
   separatesDeletions: true,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
@@ -54,7 +58,7 @@ const level2: LevelRules = {
   revisionPlaces: 30_000,
 };
 
-const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true };
+const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true, returnsEditsOfDeletedText: true };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */
 export function rulesOf(featureLevel: number): LevelRules {

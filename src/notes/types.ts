@@ -196,7 +196,7 @@ export type NoEffectReason =
   | 'observer' // the sender may not change invites or the records of the cluster
   | 'bad-change' // wrong length, not a change set
   | 'bad-base' // an unknown version, or one before the last edit of this editor
-  | 'base-too-old' // older than the kept history, or too much work to rebase
+  | 'base-too-old' // older than the kept history, too much work to rebase, or at text that is deleted by now
   | 'duplicate-edit' // this (editor, sequence) or this draft was already processed: not an error
   | 'edit-out-of-order'
   | 'false-clock' // a draft claims steps of the log that do not exist

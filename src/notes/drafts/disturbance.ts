@@ -1,5 +1,8 @@
 import type { ChangeSet, Text } from '@codemirror/state';
+import { deletedRanges, touchesAny } from '../text/deleted-ranges.ts';
 import type { Edit } from '../text/rebase.ts';
+
+export type Disturbance = (other: ChangeSet, edits: Edit, text: Text) => boolean;
 
 /** The search for the ends of a word stops here, for languages without spaces. */
 const longestWord = 30;
@@ -22,6 +25,15 @@ export function disturbs(merge: ChangeSet, edits: Edit, text: Text): boolean {
       isDisturbed = !(edits.continues && from === to && places[i]?.isBehindWord === true && places[i]?.from === to);
   });
   return isDisturbed;
+}
+
+/**
+ * Returns true if `accepted` deletes a line break with the text at which the waiting `edits` apply. If Ana deletes `⏎Tent` and Bo
+ * deletes `Tent⏎`, a rebase would take both breaks, and glue the lines around them.
+ */
+export function takesLineOf(accepted: ChangeSet, edits: Edit, text: Text): boolean {
+  const withBreaks = deletedRanges(accepted).filter(({ from, to }) => text.lineAt(from).to < to);
+  return touchesAny(edits.changes, withBreaks);
 }
 
 function wordLength(text: string, word: RegExp): number {

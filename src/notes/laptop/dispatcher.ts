@@ -1,5 +1,7 @@
+import { disturbs, takesLineOf, type Disturbance } from '../drafts/disturbance.ts';
 import type { DraftMessage } from '../drafts/messages.ts';
 import type { Standing } from '../drafts/neighbours.ts';
+import { rulesOf } from '../feature-levels.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import { stalledMs } from '../session/waiting-commands.ts';
@@ -81,7 +83,7 @@ export class Dispatcher {
     const { self } = this.#parts;
     this.#index = index;
     this.checkSleep();
-    const isNews = this.#contact.isBehind && member !== self && outcome.type === 'edited';
+    const isNews = member !== self && outcome.type === 'edited';
     if (isNews && 'note' in command && !this.#mayRebase(command.note, events)) this.#draftWaitingEdits(command.note);
     for (const event of events) this.#committed.happened(event, index);
     if (command.type === 'raise-feature-level') return this.#refreshAll();
@@ -188,7 +190,7 @@ export class Dispatcher {
 
   #leaderHeard(): void {
     this.#draftLateChanges();
-    this.#contact.leaderHeard([...this.#inUse.open.values()].some(({ session }) => session.hasWaitingText));
+    this.#contact.leaderHeard();
     this.#neighbourhood.leave();
     this.#exchange.stop();
     const waiting = [...this.#inUse.open.values()].filter(({ session }) => session.isWaiting);
@@ -299,11 +301,16 @@ export class Dispatcher {
     }
   }
 
-  /** After a short break, such as an election, the waiting edits are rebased as usual, unless that could glue two words. */
+  /** Waiting edits are rebased over the edits of others, unless their base is old, or the result could glue two words. */
   #mayRebase(note: NoteId, events: Applied['events']): boolean {
     const session = this.#inUse.open.get(note)?.session;
     if (session === undefined || this.#contact.isOutdated) return false;
-    return !events.some((event) => event.type === 'note-edited' && event.note === note && session.isDisturbedBy(event));
+    const edits = events.filter((event) => event.type === 'note-edited').filter((edit) => edit.note === note);
+    const meets = (kind: Disturbance): boolean => edits.some((edit) => session.isDisturbedBy(edit, kind));
+    // After a short break, such as an election, the person has not seen what the others did to a word.
+    if (this.#contact.isBehind) return !meets(disturbs);
+    // Below this level, the edit in flight would be glued all the same.
+    return !(rulesOf(this.#parts.notes.featureLevel).returnsEditsOfDeletedText && meets(takesLineOf));
   }
 
   /** Returns true if a snapshot has edits over which the waiting ones must not, or cannot, be rebased. */

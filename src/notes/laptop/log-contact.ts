@@ -20,7 +20,7 @@ export class LogContact {
   readonly #parts: LaptopParts;
   #contact: Contact;
   #isOutdated = true;
-  #hasTypedInBreak = false;
+  #isReturning = true;
   #awakeAtMs: number;
 
   constructor(parts: LaptopParts) {
@@ -51,20 +51,20 @@ export class LogContact {
     return this.#isOutdated;
   }
 
-  /** Like `isOutdated`, but also during a short break, and after one in which this laptop's person has typed. */
+  /** Like `isOutdated`, but also from a short break until the laptop has caught up. */
   get isBehind(): boolean {
-    return !this.hearsLeader || this.#hasTypedInBreak || this.#isOutdated;
+    return this.#isReturning || this.#isOutdated;
   }
 
   leaderLost(): void {
+    this.#isReturning = true;
     this.#contact = { type: 'lost', sinceMs: this.#parts.host.now() };
   }
 
-  leaderHeard(hasWaitingText: boolean): void {
-    this.#hasTypedInBreak = hasWaitingText;
+  leaderHeard(): void {
     this.#isOutdated ||= this.isLongLost;
     this.#contact = { type: 'heard', askedAtMs: null };
-    if (this.isBehind) this.catchUp();
+    this.catchUp();
   }
 
   /** Records that the laptop runs. Returns true if it has slept since the previous call. */
@@ -95,7 +95,7 @@ export class LogContact {
     if (this.#contact.type !== 'heard') return false;
     this.#contact = { type: 'caught-up' };
     this.#isOutdated = false;
-    this.#hasTypedInBreak = false;
+    this.#isReturning = false;
     return true;
   }
 

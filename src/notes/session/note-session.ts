@@ -10,7 +10,7 @@ import { mapSelection, type TextSelection } from '../text/selections.ts';
 import { changesFromSplices, type Splice } from '../text/splices.ts';
 import type { VersionAuthor } from '../text/second-version.ts';
 import { diffText } from '../text/text-diff.ts';
-import { disturbs } from '../drafts/disturbance.ts';
+import type { Disturbance } from '../drafts/disturbance.ts';
 import type { VersionId } from '../drafts/messages.ts';
 import type { OwnWriter } from '../drafts/own-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
@@ -342,8 +342,8 @@ export class NoteSession {
     return this.#waiting.settled(command);
   }
 
-  /** Returns true if the next accepted edit touches a word of the waiting edits. Ask before `applied`. */
-  isDisturbedBy(edit: AcceptedEdit): boolean {
+  /** Returns true if the next accepted edit disturbs the waiting edits in the given way. Ask before `applied`. */
+  isDisturbedBy(edit: AcceptedEdit, disturbs: Disturbance): boolean {
     const waiting = this.#waiting.asOneEdit();
     if (waiting === null || edit.version !== this.#waiting.version + 1) return false;
     const changes = parseChanges(edit.changes, this.#confirmed.length);

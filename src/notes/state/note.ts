@@ -227,7 +227,7 @@ export class Note {
     const editor = context.member;
     const last = this.#lastOf(editor, sequence);
     if (typeof last === 'string') return refused(last);
-    const changes = rebaseEdit(command, last.version, this.#history, this.#text);
+    const changes = rebaseEdit(command, last.version, this.#history, this.#text, rules);
     if (typeof changes === 'string') {
       // The rejection is final: if a late copy could succeed, it would collide with the next edit of the sender. The
       // next edit needs a newer base. Otherwise, one member could make all others repeat the same work.

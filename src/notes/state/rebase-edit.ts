@@ -1,9 +1,11 @@
 import type { ChangeSet, Text } from '@codemirror/state';
+import type { LevelRules } from '../feature-levels.ts';
 import { isTooMuchWork } from '../recent-edits/note-history.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
 import { changedPlaces, insertedLength, parseChanges } from '../text/change-json.ts';
 import { rebaseOver } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
+import { deletedRanges, touchesAny } from '../text/deleted-ranges.ts';
 import { keepsPairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
 import type { Command, NoEffectReason } from '../types.ts';
@@ -14,6 +16,7 @@ export function rebaseEdit(
   ownVersion: number,
   history: NoteHistory,
   text: Text,
+  rules: LevelRules,
 ): ChangeSet | NoEffectReason {
   if (!Number.isSafeInteger(base) || base < ownVersion || base > history.version) return 'bad-base';
   const since = history.since(base);
@@ -31,6 +34,9 @@ export function rebaseEdit(
     // The edit can grow with each step, because an insertion splits a deletion of the surrounding text.
     work += changedPlaces(rebased.changes);
     if (work > limits.rebaseWork) return 'base-too-old';
+    // Ana's `D` is held up in a broken connection, while Bo deletes its line. A rebase would glue it to a word of another line.
+    if (rules.returnsEditsOfDeletedText && touchesAny(rebased.changes, deletedRanges(accepted.changes)))
+      return 'base-too-old';
     rebased = rebaseOver(rebased, accepted);
   }
   if (rebased.changes.newLength > limits.noteLength) return 'too-large';

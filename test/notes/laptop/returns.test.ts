@@ -190,6 +190,39 @@ describe.each([1, 2, 3])('a word that is typed during a break of two seconds, at
   });
 });
 
+describe('an edit that is on its way while another one takes its line', () => {
+  function afterBoth(anas: [old: string, insert: string], bos: [old: string, insert: string]): string {
+    const office = new Office({ laptops: 3, text: 'Tent\nRope\nGas' });
+    move(office, 'ABC');
+    const [ana, bo] = office.laptops as [TestLaptop, TestLaptop];
+    change(ana, '', ...anas);
+    change(bo, '', ...bos);
+    office.wait(8_000);
+    return ana.text(note)!;
+  }
+
+  it('keeps its own line', () => {
+    expect(afterBoth(['\nRope', ''], ['pe', 'd'])).toBe('Tent\nRod\nGas');
+  });
+
+  it('joins no lines if it deletes the same line with its other break', () => {
+    expect(afterBoth(['\nRope', ''], ['Rope\n', ''])).toBe('Tent\nGas');
+  });
+});
+
+it('a word that is typed after a short break, but before the news of the others, is not glued', () => {
+  const { office, ana, bo } = officeIn(['ABCD']);
+  office.arrange('ACD');
+  office.wait(500);
+  change(ana, 'Catering ', '800', '700');
+  office.wait(1_000);
+  office.arrange('ABCD');
+  office.tick(100);
+  change(bo, 'Catering ', '800', '950');
+  office.wait(8_000);
+  expect(versions(ana, 'Catering')).toEqual(['Catering 700', 'Catering 950']);
+});
+
 describe('a deletion', () => {
   const remove = (laptop: TestLaptop): void => laptop.change(note, (session, atMs) => session.delete(atMs));
 

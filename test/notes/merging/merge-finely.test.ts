@@ -83,6 +83,15 @@ it.each([log, 'Chen'])('a pasted line stays if its cut reached %s and was made a
   expect(mergedText(arrived, bo)).toBe('- tea\n- milk');
 });
 
+it('a split that arrived and was made again loses no word, although its copies keep the ID in different halves', () => {
+  const [base, edit] = [committed('Tent Rope'), editBy('Bo')];
+  const longer = edited(base, 'Ana', ['Rope{>s}'], log);
+  const arrived = applyStep(longer, changesOf(longer, 'Tent{ >\n}'), nextStamp(longer.clock, log), edit);
+  const ana = edited(arrived, 'Ana', ['Ropes{> and gas}'], log);
+  const bo = repeatEdit(base, changesOf(base, 'Tent{ >\n}'), nextStamp(base.clock, 'Bo'), edit, true);
+  expect(mergedText({ ...ana, earlier: [] }, bo)).toBe('Tent\nRopes and gas');
+});
+
 it.each([
   ['another word', 'at {nine>ten}', 'Top\nSee [[Trip]] at ten'],
   ['the link itself', 'Plan{>|this}', 'Top\nSee [[Plan|this]] at nine'],

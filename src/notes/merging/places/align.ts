@@ -103,7 +103,8 @@ function earlierBase(id: LineId, lines: Lines, histories: LineHistories): Base {
 
 /**
  * Bo's “l” in `Bring the mil` got no answer, so he made it again and typed on to `Bring the milk`. The edit has arrived if it
- * created the line, or if the other side names it. Then `Bring the mil` is the base, and the word ends once and whole.
+ * created the line, or if the other side has a trace of it. Then `Bring the mil` is the base, and the word ends once and whole.
+ * The trace may be in another line: the two copies of a split can leave the old ID to different halves.
  */
 function unansweredEdit(
   lines: Lines,
@@ -114,7 +115,7 @@ function unansweredEdit(
     const [own, other] = [lines[side], lines[otherSide(side)]];
     const line = own === null ? undefined : histories.unansweredText(own, side, base);
     if (line === undefined || other === null) continue;
-    const hasArrived = base === undefined || histories.namesEditOf(line, other, otherSide(side));
+    const hasArrived = base === undefined || (line.edit !== null && histories.hasTraceOf(line.edit, otherSide(side)));
     // Exactly this text from another edit is another person's entry.
     if (hasArrived || other.text !== line.text) return { side, line, hasArrived };
   }

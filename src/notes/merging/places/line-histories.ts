@@ -4,16 +4,18 @@
  */
 import { hasSeen, isLogWriter, newestStamp, sameStamp, type Stamp, type Writer } from '../../stamps/clock.ts';
 import type { EarlierLine } from '../../stamps/earlier-lines.ts';
-import { sameEdit, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import { sameEdit, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { isRepeated } from '../../stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
 import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
 import { groupBy } from './group-by.ts';
-import { isPasted } from './origins.ts';
+import { isCreatedBy, isPasted } from './origins.ts';
 
 export class LineHistories {
   readonly #notes: Both<StampedNote>;
   readonly #earlier: Both<ReadonlyMap<LineId, readonly EarlierLine[]>>;
+  /** The results of `hasTraceOf`, which reads a whole note. */
+  readonly #traces = new Map<string, boolean>();
 
   constructor(notes: Both<StampedNote>) {
     this.#notes = notes;
@@ -67,9 +69,15 @@ export class LineHistories {
     return [...texts, line].find((text) => isRepeated(repeated, text) && isFirstChange(text));
   }
 
-  /** Returns true if the line of `side`, or one of its earlier texts, names the edit that wrote `text`. */
-  namesEditOf(text: StampedLine, line: StampedLine, side: Side): boolean {
-    return [line, ...this.textsOf(line.id, side)].some(({ edit }) => sameEdit(edit, text.edit));
+  /** Returns true if any line of `side`, or any earlier text, was written or created by an edit. */
+  hasTraceOf(edit: EditName, side: Side): boolean {
+    const key = `${side} ${edit.editor} ${edit.sequence} ${edit.atMs}`;
+    const known = this.#traces.get(key);
+    if (known !== undefined) return known;
+    const lines = [...linesOf(this.#notes[side]), ...this.#notes[side].earlier];
+    const hasTrace = lines.some((line) => sameEdit(line.edit, edit) || isCreatedBy(line.id, edit));
+    this.#traces.set(key, hasTrace);
+    return hasTrace;
   }
 
   /**

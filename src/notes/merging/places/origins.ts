@@ -1,5 +1,5 @@
 /** The ID of a line shows which edit created it, also in a committed note, which keeps no earlier texts. */
-import { firstIdOf, type StampedLine } from '../../stamps/lines.ts';
+import { firstIdOf, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { limits } from '../../types.ts';
 
 /**
@@ -7,7 +7,10 @@ import { limits } from '../../types.ts';
  * is created by its first key, and last changed by another one.
  */
 export function isPasted({ id, edit }: StampedLine): boolean {
-  if (edit === null) return false;
+  return edit !== null && isCreatedBy(id, edit);
+}
+
+export function isCreatedBy(id: LineId, edit: EditName): boolean {
   const position = id - firstIdOf(edit);
   return position >= 0 && position <= limits.noteLength;
 }

@@ -1,0 +1,25 @@
+// The state machine uses this file, so its results change only with a feature level.
+import type { ChangeSet } from '@codemirror/state';
+
+interface DeletedRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Returns the deleted and replaced parts of the text before the changes, in order. */
+export function deletedRanges(changes: ChangeSet): DeletedRange[] {
+  const deleted: DeletedRange[] = [];
+  changes.desc.iterChangedRanges((from, to) => void (from < to && deleted.push({ from, to })));
+  return deleted;
+}
+
+/** Returns true if `changes` has a place in or directly beside one of the ordered ranges. */
+export function touchesAny(changes: ChangeSet, ranges: readonly DeletedRange[]): boolean {
+  let next = 0;
+  let touches = false;
+  changes.desc.iterChangedRanges((from, to) => {
+    while ((ranges[next]?.to ?? Infinity) < from) next += 1;
+    touches ||= (ranges[next]?.from ?? Infinity) <= to;
+  });
+  return touches;
+}
