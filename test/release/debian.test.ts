@@ -166,8 +166,8 @@ const allowedFiles: readonly RegExp[] = [
   /^\/var\/(?:log|cache|lib\/(?:dpkg|apt|rpm))\//,
 ];
 
-/** The PID and the command of each process. */
+/** The PID and the command of each process of the app. Another test file runs its apps as root at the same time. */
 function processes(): string[] {
-  const rows = execFileSync('ps', ['-e', '-ww', '-o', 'pid=,args='], { encoding: 'utf8' }).split('\n');
+  const rows = execFileSync('ps', ['-N', '-u', 'root', '-ww', '-o', 'pid=,args='], { encoding: 'utf8' }).split('\n');
   return rows.map((row) => row.trim()).filter((row) => row.includes('raftpad'));
 }
