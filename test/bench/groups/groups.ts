@@ -111,13 +111,15 @@ async function switchTo(app: DesktopApp, folder: GroupFolder): Promise<number> {
   return tookMs;
 }
 
-/** Locators would wait up to half a second before they look again. */
+/** Locators would wait up to half a second before they look again, and the page's policy forbids `waitForFunction`. */
 async function typeLetter({ page }: DesktopApp): Promise<void> {
   const editor = `document.querySelector('[data-testid=editor]')`;
-  await page.waitForFunction(editor);
+  const until = (condition: string): Promise<void> =>
+    page.evaluate(`(async () => { while (!(${condition})) await new Promise((next) => setTimeout(next, 5)); })()`);
+  await until(editor);
   const length = await page.evaluate<number>(`${editor}.focus(), ${editor}.textContent.length`);
   await page.keyboard.type('y');
-  await page.waitForFunction(`${editor}.textContent.length > ${length}`);
+  await until(`${editor}.textContent.length > ${length}`);
 }
 
 async function closeWindow(app: DesktopApp): Promise<void> {
