@@ -1,5 +1,4 @@
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
-import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { icon, iconAddress, markdownIn, writeFolder } from '../member/support/folders.ts';
@@ -8,6 +7,7 @@ import { writeNote } from '../member/support/notes.ts';
 import { step, story } from '../story.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
+import { countingServer } from './support/counting-server.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const offsite = String.raw`---
@@ -149,14 +149,7 @@ describe('notes as files', () => {
 
   it('run no code and load nothing, even if hostile HTML reaches the shell', async () => {
     await writeFile(desktop.file('private.png'), icon);
-    let connections = 0;
-    const server = createServer((socket) => {
-      connections += 1;
-      socket.destroy();
-    });
-    onTestFinished(() => void server.close());
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    const remote = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+    const { remote, connections } = await countingServer();
     const html = `<title>safe</title><script>document.title = 'attacked'; document.write('x'.link('https://attacked.example'))</script>
       <style>@import url(${remote})</style>
       <img src="${remote}"><img src="attachments/../identity.key"><img src="file://${desktop.file('private.png')}">`;
@@ -171,7 +164,7 @@ describe('notes as files', () => {
       browser.destroy();
       return shown;
     }, desktop.file('hostile.html'));
-    expect({ title, connections }).toEqual({ title: 'safe', connections: 0 });
+    expect({ title, connections: connections() }).toEqual({ title: 'safe', connections: 0 });
     expect(await readFile(desktop.file('hostile.html'), 'utf8')).not.toContain('base64');
     const pdf = await readFile(desktop.file('hostile.pdf'), 'latin1');
     expect(pdf).not.toContain('attacked');

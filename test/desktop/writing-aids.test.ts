@@ -1,5 +1,4 @@
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
-import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { attachmentLimits } from '../../src/api/attachments/attachments.ts';
@@ -8,6 +7,7 @@ import type { ControlClient } from '../member/support/harness.ts';
 import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { dropFiles } from './support/drop-files.ts';
+import { countingServer } from './support/counting-server.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const desktop = setUpDesktop();
@@ -55,14 +55,7 @@ describe('a diagram', () => {
   });
 
   it('is in the web page and in the PDF, and requests nothing', { tags: 'electron' }, async () => {
-    let connections = 0;
-    const server = createServer((socket) => {
-      connections += 1;
-      socket.destroy();
-    });
-    onTestFinished(() => void server.close());
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-    const remote = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+    const { remote, connections } = await countingServer();
     const loose = '%%{init: {"securityLevel": "loose"}}%%';
     const links = `  P@{ img: "${remote}a.png" } --> Q["<img src='${remote}b.png'>"]\n  click A "${remote}"`;
     await open('Export', `${fenced(`${loose}\n${route}\n${links}`)}\nEnd`);
@@ -87,7 +80,7 @@ describe('a diagram', () => {
     expect(shownWidth).toBeGreaterThan(0);
     // An image that is blocked becomes an icon of pixels.
     expect(await readFile(desktop.file('diagram.pdf'), 'latin1')).not.toContain('/Subtype /Image');
-    expect(connections).toBe(0);
+    expect(connections()).toBe(0);
   });
 
   it('that is huge gets a message, and stays editable', async () => {
