@@ -309,7 +309,7 @@ export class Dispatcher {
     const meets = (kind: Disturbance): boolean => edits.some((edit) => session.isDisturbedBy(edit, kind));
     // After a short break, such as an election, the person has not seen what the others did to a word.
     if (this.#contact.isBehind) return !meets(disturbs);
-    // Below this level, the edit in flight would be glued all the same.
+    // Below feature level 3, a draft would not help: the log still glues the edit in flight to another line.
     return !(rulesOf(this.#parts.notes.featureLevel).returnsEditsOfDeletedText && meets(takesLineOf));
   }
 

@@ -69,7 +69,7 @@ export class LineHistories {
     return [...texts, line].find((text) => isRepeated(repeated, text) && isFirstChange(text));
   }
 
-  /** Returns true if any line of `side`, or any earlier text, was written or created by an edit. */
+  /** Returns true if any line of `side`, or any earlier text, was written or created by `edit`. */
   hasTraceOf(edit: EditName, side: Side): boolean {
     const key = `${side} ${edit.editor} ${edit.sequence} ${edit.atMs}`;
     const known = this.#traces.get(key);
