@@ -1,0 +1,30 @@
+/** The rules for nested tags. A name is written without `#`, and a key is the result of `tagKey`. */
+import { tagAt, tagKey } from '../../text/tags-and-links.ts';
+
+export const templateTag = 'template';
+
+/** Returns true for the tag itself and for its children: `trip/spain` is within `trip`, but `trips` is not. */
+export function isWithin(name: string, parent: string): boolean {
+  return `${tagKey(name)}/`.startsWith(`${tagKey(parent)}/`);
+}
+
+/** Returns true for the tags of a note that is offered as a template. Its tasks are not open tasks. */
+export function isTemplate(tags: readonly string[]): boolean {
+  return tags.some((tag) => isWithin(tag, templateTag));
+}
+
+/** Returns true if `#name` is one whole tag in a text, and has no empty level. `2024` and `a b` are not. */
+export function isWritableTag(name: string): boolean {
+  return tagAt(`#${name}`, 0) === `#${name}` && !name.includes('//');
+}
+
+/** Returns the levels of `name` below `parent`, with their slash: `/Spain` for `Trip/Spain` and `trip`. */
+export function levelsBelow(name: string, parent: string): string {
+  const levels = name.split('/').slice(parent.split('/').length);
+  return levels.map((level) => `/${level}`).join('');
+}
+
+/** Returns the name of a tag after `from` was renamed: `trip/spain` becomes `travel/spain`. Other tags stay. */
+export function renamedTag(name: string, from: string, to: string): string {
+  return isWithin(name, from) ? to + levelsBelow(name, from) : name;
+}
