@@ -1,0 +1,159 @@
+/** The record of a run that `raftpad check` found. The command writes it, and the lab replays it without any program. */
+import * as z from 'zod/mini';
+import { damageTitles, figure2Rules, type DamageKind, type Figure2Rule } from './rules.ts';
+
+export const checkStages = ['elections', 'replication', 'persistence'] as const;
+export type CheckStage = (typeof checkStages)[number];
+
+export const runLimits = {
+  servers: 5,
+  steps: 400,
+  entries: 1_000,
+  messagesPerStep: 100,
+  commandLength: 100,
+  printsLength: 2_000,
+  textLength: 1_000,
+  /** The largest term or index. */
+  number: 1_000_000_000,
+  bytes: 8_000_000,
+} as const;
+
+const between = (min: number, max: number) => z.int().check(z.gte(min), z.lte(max));
+const text = (maxLength: number) => z.string().check(z.maxLength(maxLength));
+const list = <Item extends z.ZodMiniType>(item: Item, maxLength: number) => z.array(item).check(z.maxLength(maxLength));
+
+const whole = between(0, runLimits.number);
+const server = between(0, runLimits.servers - 1);
+/** Null in a no-op. */
+const command = z.nullable(text(runLimits.commandLength));
+const entry = z.object({ term: whole, command });
+const entries = list(entry, runLimits.entries);
+/** One item for each server. Null if the program reported none. */
+const indexes = list(z.nullable(whole), runLimits.servers);
+
+const state = z.object({
+  role: z.enum(['follower', 'candidate', 'leader']),
+  currentTerm: whole,
+  votedFor: z.nullable(server),
+  log: entries,
+  /** A faulty program can report an index beyond its log. */
+  commitIndex: whole,
+  nextIndex: z.optional(indexes),
+  matchIndex: z.optional(indexes),
+});
+
+const voteArgs = z.object({ term: whole, candidateId: whole, lastLogIndex: whole, lastLogTerm: whole });
+const appendArgs = z.object({
+  term: whole,
+  leaderId: whole,
+  prevLogIndex: whole,
+  prevLogTerm: whole,
+  entries,
+  leaderCommit: whole,
+});
+const address = { id: whole, to: server };
+
+/** A reply carries the `args` of its request. */
+const message = z.discriminatedUnion('kind', [
+  z.object({ ...address, kind: z.literal('RequestVote'), args: voteArgs }),
+  z.object({ ...address, kind: z.literal('AppendEntries'), args: appendArgs }),
+  z.object({
+    ...address,
+    kind: z.literal('RequestVoteReply'),
+    args: voteArgs,
+    reply: z.object({ term: whole, voteGranted: z.boolean() }),
+  }),
+  z.object({
+    ...address,
+    kind: z.literal('AppendEntriesReply'),
+    args: appendArgs,
+    reply: z.object({ term: whole, success: z.boolean() }),
+  }),
+]);
+
+const event = z.discriminatedUnion('type', [
+  /** Among the steps, a start is a crash with an immediate restart. */
+  z.object({ type: z.enum(['start', 'electionTimeout', 'heartbeatTimeout']) }),
+  z.object({ type: z.literal('command'), command: text(runLimits.commandLength) }),
+  /** An earlier step has sent this message. A message can arrive late, twice, or never. */
+  z.object({ type: z.literal('message'), id: whole }),
+]);
+
+const step = z.object({
+  me: server,
+  event,
+  /** The state after the event. Null if the program gave no valid answer, which ends the run. */
+  state: z.nullable(state),
+  sent: list(message, runLimits.messagesPerStep),
+  applied: list(z.object({ index: whole, command }), runLimits.entries),
+  resetsTimer: z.boolean(),
+  /** The program's stderr. */
+  prints: text(runLimits.printsLength),
+});
+
+const finding = {
+  /** Counts `steps` from 1. At 0, the servers have only started. */
+  step: whole,
+  /** One English sentence with the names, terms and indexes of this run. */
+  text: text(runLimits.textLength),
+};
+
+const fields = z.object({
+  format: z.literal('raftpad-run'),
+  version: z.literal(1),
+  stage: z.enum(checkStages),
+  seed: between(0, Number.MAX_SAFE_INTEGER),
+  servers: between(1, runLimits.servers),
+  /** The first start of each server, in order. */
+  starts: list(step, runLimits.servers),
+  steps: list(step, runLimits.steps),
+  /** After this many steps, no message between these servers is lost. The others are cut off. */
+  calm: z.nullable(z.object({ afterStep: whole, servers: list(server, runLimits.servers) })),
+  /** A very long run is cut. Later findings then name the last step that is left. */
+  omittedSteps: whole,
+  /** The first broken rule of figure 2. */
+  breach: z.nullable(z.object({ rule: z.enum(Object.keys(figure2Rules) as Figure2Rule[]), ...finding })),
+  damage: z.nullable(z.object({ kind: z.enum(Object.keys(damageTitles) as DamageKind[]), ...finding })),
+});
+
+export type CheckedRun = z.infer<typeof fields>;
+export type CheckedStep = z.infer<typeof step>;
+export type CheckedState = z.infer<typeof state>;
+export type CheckedEntry = z.infer<typeof entry>;
+export type CheckedMessage = z.infer<typeof message>;
+
+/** Returns null unless the value is a run within the limits, whose servers, messages and steps all exist. */
+export function parseCheckedRun(value: unknown): CheckedRun | null {
+  const { data: run } = fields.safeParse(value);
+  if (run === undefined) return null;
+  const positions = [run.breach?.step, run.damage?.step, run.calm?.afterStep];
+  const namesItsSteps = positions.every((position = 0) => position <= run.steps.length);
+  return namesItsSteps && startsEachServer(run) && namesItsServers(run) && deliversSentMessages(run) ? run : null;
+}
+
+function startsEachServer({ servers, starts, steps }: CheckedRun): boolean {
+  const endsAtLastAnswer = [...starts, ...steps].slice(0, -1).every((each) => each.state !== null);
+  const isComplete = starts.length === servers || starts.at(-1)?.state === null;
+  return endsAtLastAnswer && isComplete && starts.every((each, id) => each.me === id && each.event.type === 'start');
+}
+
+function namesItsServers({ servers, starts, steps, calm }: CheckedRun): boolean {
+  const named = [...starts, ...steps].flatMap((each) => [
+    each.me,
+    each.state?.votedFor ?? 0,
+    ...each.sent.map(({ to }) => to),
+  ]);
+  return [...named, ...(calm?.servers ?? [])].every((id) => id < servers);
+}
+
+function deliversSentMessages({ starts, steps }: CheckedRun): boolean {
+  const receivers = new Map<number, number>();
+  for (const each of [...starts, ...steps]) {
+    if (each.event.type === 'message' && receivers.get(each.event.id) !== each.me) return false;
+    for (const { id, to } of each.sent) {
+      if (receivers.has(id) || to === each.me) return false;
+      receivers.set(id, to);
+    }
+  }
+  return true;
+}
