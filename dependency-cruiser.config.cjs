@@ -29,6 +29,7 @@ const layers = {
     ['clients', 'hardware'],
     ['shared'],
   ],
+  'src/command': [['notes', 'group'], ['members'], ['shared']],
   'src/member': [['server', 'files'], ['lifecycle'], ['cluster'], ['disk'], ['raft'], ['monitoring'], ['shared']],
   'src/member/cluster': [['images'], ['catalog'], ['editing', 'divergence'], ['drafts'], ['membership']],
   'src/member/files': [['import', 'export', 'mirror'], ['shared']],
@@ -126,7 +127,7 @@ module.exports = {
       name: 'build-stands-apart',
       severity: 'error',
       from: { path: '^build/' },
-      to: { path: '^(src|electron|renderer|test)/', pathNot: '^src/simulation/(mutations/|lab/bugs\\.ts$)' },
+      to: { path: '^(src|electron|renderer|test)/', pathNot: '^src/(command/|simulation/(mutations/|lab/bugs\\.ts$))' },
     },
     {
       name: 'only-electron-imports-electron',

@@ -1,6 +1,6 @@
 import { buildIfNeeded } from '../build/build.ts';
 
-/** Builds `out/member.cjs` for the tests that start real members. */
+/** Builds the member and the command `raftpad` for the tests that start real members. */
 export async function setup(): Promise<void> {
-  await buildIfNeeded(['member']);
+  await buildIfNeeded(['member', 'command']);
 }

@@ -19,7 +19,8 @@ export const bundleConfigs: Readonly<Record<Bundle, () => InlineConfig>> = {
   member: () => nodeBundle('member', path.join(projectDirectory, 'src', 'member', 'main.ts')),
   renderer: rendererConfig,
   lab: labPageConfig,
-  command: () => nodeBundle('command', path.join(projectDirectory, 'build', 'command.ts')),
+  // Each subcommand loads only its own files. They stay directly in `out/`, where `project.ts` expects to be.
+  command: () => nodeBundle('command', path.join(projectDirectory, 'build', 'command.ts'), 'command-[name].cjs'),
 };
 
 function rendererConfig(): InlineConfig {
@@ -80,7 +81,9 @@ const shared: InlineConfig = {
   },
 };
 
-function nodeBundle(name: string, entry: string): InlineConfig {
+/** @param chunkFileNames the names of the files for late imports. Without them, the bundle is one file. */
+function nodeBundle(name: string, entry: string, chunkFileNames?: string): InlineConfig {
+  const chunks = chunkFileNames === undefined ? { codeSplitting: false } : { chunkFileNames };
   return {
     ...shared,
     root: projectDirectory,
@@ -96,7 +99,7 @@ function nodeBundle(name: string, entry: string): InlineConfig {
       minify: false,
       rolldownOptions: {
         external: ['electron', ...builtinModules, /^node:/],
-        output: { format: 'cjs', entryFileNames: `${name}.cjs`, codeSplitting: false, comments: false },
+        output: { format: 'cjs', entryFileNames: `${name}.cjs`, comments: false, ...chunks },
       },
     },
   };

@@ -3,7 +3,7 @@ import { createConnection } from 'node:net';
 import { createInterface } from 'node:readline';
 import { once } from 'node:events';
 import type { MemberLine, Phase, Results, RpcResponse } from '../../api/contract.ts';
-import { controlSocketPath } from './control-socket.ts';
+import { controlSocketPath } from '../../system/control-socket-path.ts';
 
 /** Prints only the link to standard output, so that scripts can use it. Throws errors whose message is for people. */
 export async function printInvite(dataDirectory: string): Promise<void> {

@@ -1,8 +1,7 @@
-import { createHash } from 'node:crypto';
 import { chmod, unlink } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
-import { join, resolve } from 'node:path';
 import type { EventTopic, RpcNotification, RpcResponse } from '../../api/contract.ts';
+import { controlSocketPath } from '../../system/control-socket-path.ts';
 import { absolutePath } from './chosen-files.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { answer, failure, notification, type Client, type Handlers } from './rpc.ts';
@@ -18,12 +17,6 @@ const limits = {
   /** A client that leaves more unread gets no frequent events. */
   behindBytes: 1024 * 1024,
 } as const;
-
-/** Returns `DIR/control.sock`, or on Windows the name of a pipe that depends on the folder. */
-export function controlSocketPath(dataDirectory: string): string {
-  if (process.platform !== 'win32') return join(dataDirectory, 'control.sock');
-  return `\\\\.\\pipe\\raftpad-${createHash('sha256').update(resolve(dataDirectory)).digest('hex').slice(0, 32)}`;
-}
 
 export class ControlSocketError extends Error {
   override readonly name = 'ControlSocketError';

@@ -13,7 +13,7 @@ import { answerRequest } from '../../../electron/window/app-files.ts';
 import { answerCall, type ShellHandlers } from '../../../electron/ipc.ts';
 import { SettingsStore } from '../../../electron/settings.ts';
 import { memberPortMessage, shellMethods } from '../../../src/api/shell/shell.ts';
-import { controlSocketPath } from '../../../src/member/server/control-socket.ts';
+import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
 import { MemberProcess } from '../../member/support/harness.ts';
 
 /** Counts as secure, like the scheme of the app. No request reaches the network. */

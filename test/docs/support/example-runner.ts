@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { expect } from 'vitest';
 import type { Method, Params, Results } from '../../../src/api/contract.ts';
 import { eventTopics } from '../../../src/api/events.ts';
-import { controlSocketPath } from '../../../src/member/server/control-socket.ts';
+import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
 import { ControlClient, type MemberProcess } from '../../member/support/harness.ts';
 import { callExamples, type EventExample } from './api-page.ts';
 import { differences, differencesFromClosest, parseShown } from './shown-value.ts';

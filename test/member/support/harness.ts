@@ -17,7 +17,7 @@ import type {
   RpcNotification,
   RpcResponse,
 } from '../../../src/api/contract.ts';
-import { controlSocketPath } from '../../../src/member/server/control-socket.ts';
+import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
 
 /** The program of a member: from this checkout, or from the environment variable. */
 const memberBundle = process.env['RAFTPAD_MEMBER'] ?? join(import.meta.dirname, '../../../out/member.cjs');

@@ -1,0 +1,86 @@
+import path from 'node:path';
+import type { MemberStatus } from '../../api/contract.ts';
+import { CommandFailure } from '../shared/failure.ts';
+import type { OptionTable, OptionValues } from '../shared/subcommand.ts';
+import { directoryFromEnvironment, usualDataDirectories } from './data-directories.ts';
+import { RunningMember } from './running-member.ts';
+
+/** The options of each subcommand that talks to a member. */
+export const memberOptions = {
+  group: { value: 'NAME', help: 'use the running member of this group, by its name or ID' },
+  'data-dir': { value: 'DIR', help: 'use the member that runs in this folder (default: RAFTPAD_DATA_DIR)' },
+} as const satisfies OptionTable;
+
+export type MemberChoice = OptionValues<typeof memberOptions>;
+
+export interface FoundMember {
+  readonly member: RunningMember;
+  /** The status at the time of the search. */
+  readonly status: MemberStatus;
+}
+
+/**
+ * Connects to the one running member that fits the options.
+ *
+ * @throws CommandFailure if there is none, or if there are several
+ */
+export async function findMember({ group, 'data-dir': folder }: MemberChoice): Promise<FoundMember> {
+  const named = folder !== undefined ? path.resolve(folder) : group === undefined ? directoryFromEnvironment() : null;
+  const running = await runningIn(named === null ? usualDataDirectories() : [named]);
+  if (running.length === 0) throw noMemberFailure(named);
+
+  const [first, ...others] = group === undefined ? running : running.filter(({ status }) => isInGroup(status, group));
+  if (first === undefined)
+    throw withCandidates('unavailable', `No running member is in the group “${group ?? ''}”. These run:`, running);
+  if (others.length === 0) return first;
+  const advice = group === undefined ? '--group NAME or --data-dir DIR' : '--data-dir DIR';
+  throw withCandidates('ambiguous', `Several members run. Choose one with ${advice}:`, [first, ...others]);
+}
+
+async function runningIn(folders: readonly string[]): Promise<FoundMember[]> {
+  const connected = await Promise.all(folders.map((folder) => RunningMember.connect(folder)));
+  const members = connected.filter((member) => member !== null);
+  const found = await Promise.all(members.map(async (member) => ({ member, status: await member.status() })));
+  // Symbolic links can give one folder two names.
+  return [...new Map(found.map((each) => [each.status.self.dataDirectory, each])).values()];
+}
+
+/** A member that was removed, or repairs its files, still has the name of its group. */
+export function groupNameOf({ cluster, phase }: MemberStatus): string | null {
+  return cluster?.name ?? ('clusterName' in phase ? phase.clusterName : null);
+}
+
+function isInGroup(status: MemberStatus, group: string): boolean {
+  const name = groupNameOf(status);
+  return status.cluster?.id === group || (name !== null && isSameName(name, group));
+}
+
+/** Ignores case, spaces at the ends, and the composition of letters with accents. */
+export function isSameName(a: string, b: string): boolean {
+  const plain = (name: string): string => name.trim().normalize().toLowerCase();
+  return plain(a) === plain(b);
+}
+
+function noMemberFailure(folder: string | null): CommandFailure {
+  const message =
+    folder === null
+      ? 'No member of this account runs. Open the app, start “raftpad member”, or name a folder with --data-dir. A service needs sudo.'
+      : `No member of this account runs in ${folder}. Start one with “raftpad member”, or name its folder with --data-dir.`;
+  return new CommandFailure('unavailable', message);
+}
+
+function withCandidates(
+  reason: 'unavailable' | 'ambiguous',
+  text: string,
+  found: readonly FoundMember[],
+): CommandFailure {
+  const candidates = found.map(({ member, status }) => ({
+    group: groupNameOf(status),
+    name: status.self.name,
+    dataDirectory: member.dataDirectory,
+  }));
+  const lines = candidates.map(
+    ({ group, name, dataDirectory }) => `  ${group === null ? 'no group' : `“${group}”`}: ${name}, in ${dataDirectory}`,
+  );
+  return new CommandFailure(reason, [text, ...lines].join('\n'), { candidates });
+}

@@ -1,0 +1,118 @@
+import { once } from 'node:events';
+import { createConnection, type Socket } from 'node:net';
+import { createInterface } from 'node:readline';
+import type {
+  ErrorCode,
+  MemberStatus,
+  Method,
+  Params,
+  Results,
+  RpcNotification,
+  RpcResponse,
+} from '../../api/contract.ts';
+import { controlSocketPath } from '../../system/control-socket-path.ts';
+import { CommandFailure, type ExitReason } from '../shared/failure.ts';
+
+/** A member that hangs must not make a check for monitoring hang too. */
+const firstAnswerMs = 10_000;
+
+const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] = [
+  ['usage', ['invalid-request', 'unknown-method', 'not-an-invite', 'invite-cut-off', 'invite-damaged', 'bad-address']],
+  ['notFound', ['unknown-note', 'unknown-version', 'unknown-member', 'unknown-copy', 'file-unreadable']],
+  ['unavailable', ['not-a-member', 'damaged', 'diverged']],
+  ['cannotWrite', ['disk-full', 'storage-failed', 'file-unwritable']],
+  ['tryAgain', ['no-majority', 'busy', 'unreachable', 'too-many-waiting', 'stale-document']],
+  ['unconfirmed', ['timeout']],
+  ['refused', ['refused', 'already-a-member', 'too-large', 'invite-expired', 'invite-used', 'invite-revoked']],
+];
+
+interface OpenCall {
+  resolve(result: unknown): void;
+  reject(failure: CommandFailure): void;
+}
+
+/** A connection to the control socket of a member. It keeps the process alive only during a call. */
+export class RunningMember {
+  readonly dataDirectory: string;
+  readonly #socket: Socket;
+  readonly #calls = new Map<RpcResponse['id'], OpenCall>();
+  #lastId = 0;
+  #onStatus: ((status: MemberStatus) => void) | null = null;
+
+  /** Returns null if no member that this account may use runs in the folder. */
+  static async connect(dataDirectory: string): Promise<RunningMember | null> {
+    const socket = createConnection(controlSocketPath(dataDirectory));
+    try {
+      await once(socket, 'connect');
+    } catch {
+      return null;
+    }
+    return new RunningMember(dataDirectory, socket);
+  }
+
+  private constructor(dataDirectory: string, socket: Socket) {
+    this.dataDirectory = dataDirectory;
+    this.#socket = socket.unref();
+    const lines = createInterface({ input: socket });
+    lines.on('line', (line) => this.#receive(JSON.parse(line) as RpcResponse | RpcNotification));
+    for (const emitter of [lines, socket]) emitter.on('error', () => undefined); // the event `close` follows
+    socket.on('close', () => {
+      this.#failAll(
+        new CommandFailure('unconfirmed', 'The member ended before it answered. It may have done the work.'),
+      );
+    });
+  }
+
+  /** Throws CommandFailure, also if the member hangs. */
+  async status(): Promise<MemberStatus> {
+    const message = `The member in ${this.dataDirectory} does not answer.`;
+    const timer = setTimeout(() => this.#failAll(new CommandFailure('unavailable', message)), firstAnswerMs);
+    try {
+      return await this.call('status', {});
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /** Throws CommandFailure. Its details have the `code` of the API. */
+  call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]> {
+    return this.request(method, params) as Promise<Results[M]>;
+  }
+
+  /** Like `call`, for a method and parameters that only the member checks. */
+  request(method: string, params: unknown): Promise<unknown> {
+    if (!this.#socket.writable) return Promise.reject(new CommandFailure('unavailable', 'The member has ended.'));
+    const id = ++this.#lastId;
+    this.#socket.ref().write(`${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`);
+    return new Promise((resolve, reject) => this.#calls.set(id, { resolve, reject }));
+  }
+
+  /** Passes on each new status. Replaces an earlier listener. */
+  async watchStatus(listener: (status: MemberStatus) => void): Promise<void> {
+    this.#onStatus = listener;
+    await this.call('subscribe', { topics: ['status'] });
+  }
+
+  #receive(message: RpcResponse | RpcNotification): void {
+    if ('method' in message) {
+      if (message.method === 'status') this.#onStatus?.(message.params as MemberStatus);
+      return;
+    }
+    const call = this.#calls.get(message.id);
+    this.#calls.delete(message.id);
+    if (this.#calls.size === 0) this.#socket.unref();
+    if ('result' in message) return call?.resolve(message.result);
+    const { code } = message.error.data;
+    const reason = errorsByReason.find(([, codes]) => codes.includes(code))?.[0] ?? 'failed';
+    const failure = new CommandFailure(reason, message.error.message, { code });
+    // An error without an ID is about the whole connection.
+    if (message.id === null) this.#failAll(failure);
+    else call?.reject(failure);
+  }
+
+  #failAll(failure: CommandFailure): void {
+    for (const call of this.#calls.values()) call.reject(failure);
+    this.#calls.clear();
+    this.#socket.destroy();
+  }
+}

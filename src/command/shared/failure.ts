@@ -1,0 +1,37 @@
+/** The exit statuses of the subcommands. Those from 64 on follow `sysexits.h`. */
+export const exitStatus = {
+  done: 0,
+  failed: 1,
+  /** `status --check` has found a problem. */
+  unhealthy: 2,
+  usage: 64,
+  /** The note, the laptop or the file does not exist. */
+  notFound: 66,
+  /** A name fits several notes, laptops or running members. */
+  ambiguous: 67,
+  /** No member runs, or it has no notes now. */
+  unavailable: 69,
+  cannotWrite: 73,
+  /** Nothing was changed, and the same command may work later. */
+  tryAgain: 75,
+  /** The change may still be committed, so a repetition could make it twice. */
+  unconfirmed: 76,
+  /** The member or the person said no. */
+  refused: 77,
+} as const;
+
+export type ExitReason = keyof typeof exitStatus;
+
+/** An expected failure. The command prints only its message, which tells the person how to continue. */
+export class CommandFailure extends Error {
+  override readonly name = 'CommandFailure';
+  readonly reason: ExitReason;
+  /** Further fields of the error in the output of `--json`. */
+  readonly details: Readonly<Record<string, unknown>>;
+
+  constructor(reason: ExitReason, message: string, details: Readonly<Record<string, unknown>> = {}) {
+    super(message);
+    this.reason = reason;
+    this.details = details;
+  }
+}

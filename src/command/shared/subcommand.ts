@@ -1,0 +1,123 @@
+import { parseArgs } from 'node:util';
+import { CommandFailure, exitStatus, type ExitReason } from './failure.ts';
+import { Terminal } from './terminal.ts';
+
+/** An option with `value`, such as `NAME`, takes a text. The others are switches. */
+export type OptionTable = Readonly<Record<string, { readonly value?: string; readonly help: string }>>;
+
+export type OptionValues<Options extends OptionTable> = {
+  readonly [Name in keyof Options]: Options[Name] extends { readonly value: string } ? string | undefined : boolean;
+};
+
+export interface Invocation<Options extends OptionTable> {
+  /** The arguments that are no options, with all those after `--`. */
+  readonly operands: readonly string[];
+  readonly options: OptionValues<Options>;
+  readonly terminal: Terminal;
+}
+
+export interface SubcommandDeclaration<Options extends OptionTable> {
+  /** Also decides how many are allowed: `NOTE` is required, `[NOTE]` is optional, and `TEXT…` takes the rest. */
+  readonly operands: string;
+  readonly description: string;
+  readonly examples: readonly string[];
+  /** Every subcommand also has `--json` and `--help`. */
+  readonly options: Options;
+  /** Throws CommandFailure. */
+  run(invocation: Invocation<Options>): Promise<ExitReason>;
+}
+
+/** Runs with the arguments after its name, and returns the exit status. */
+export type Subcommand = (name: string, args: readonly string[]) => Promise<number>;
+
+const commonOptions = {
+  json: { help: 'print the result, or the error, as JSON' },
+  help: { help: 'print this help' },
+} as const satisfies OptionTable;
+
+/** Adds all that subcommands share: the parsing of arguments, `--help`, `--json`, and the report of a failure. */
+export function subcommand<const Options extends OptionTable>(declaration: SubcommandDeclaration<Options>): Subcommand {
+  return async (name, args) => {
+    for (const stream of [process.stdout, process.stderr]) stream.on('error', handleOutputError);
+    const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
+    const terminal = new Terminal(ownArgs.includes('--json'));
+    if (ownArgs.includes('--help') || ownArgs.includes('-h')) {
+      terminal.text(helpOf(name, declaration));
+      return exitStatus.done;
+    }
+    try {
+      return exitStatus[await declaration.run({ ...parse(name, declaration, args), terminal })];
+    } catch (error) {
+      if (!(error instanceof CommandFailure)) throw error;
+      const { reason, message, details } = error;
+      if (terminal.isJson) terminal.json({ error: { status: exitStatus[reason], message, ...details } });
+      terminal.remark(`raftpad: ${message}`);
+      return exitStatus[reason];
+    } finally {
+      terminal.endProgress();
+    }
+  };
+}
+
+/** A reader such as `head` closes the pipe when it has enough. Windows reports that as `EOF`. */
+function handleOutputError(error: NodeJS.ErrnoException): void {
+  if (error.code === 'EPIPE' || error.code === 'EOF') return;
+  console.error(`raftpad: The output could not be written: ${error.message}`);
+  process.exit(exitStatus.cannotWrite);
+}
+
+function parse<Options extends OptionTable>(
+  name: string,
+  declaration: SubcommandDeclaration<Options>,
+  args: readonly string[],
+): Omit<Invocation<Options>, 'terminal'> {
+  const mistake = (what: string): CommandFailure =>
+    new CommandFailure('usage', `${what}\n${usageOf(name, declaration)}\n“raftpad ${name} --help” explains it.`);
+  const table: OptionTable = { ...declaration.options, ...commonOptions };
+  const types = Object.entries(table).map(
+    ([option, { value }]) =>
+      [
+        option,
+        value === undefined ? ({ type: 'boolean', default: false } as const) : ({ type: 'string' } as const),
+      ] as const,
+  );
+  let parsed;
+  try {
+    parsed = parseArgs({ args: [...args], options: Object.fromEntries(types), allowPositionals: true });
+  } catch (error) {
+    throw mistake(error instanceof Error ? error.message : String(error));
+  }
+  const { positionals: operands, values } = parsed;
+  const expected = declaration.operands.split(' ').filter((word) => word !== '' && word !== '--');
+  const missing = expected.filter((word) => !word.startsWith('['))[operands.length];
+  if (missing !== undefined) throw mistake(`${missing.replace('…', '')} is missing.`);
+  if (operands.length > expected.length && !declaration.operands.includes('…'))
+    throw mistake(
+      `“${operands[expected.length] ?? ''}” is one argument too many. Put quotes around a text with spaces.`,
+    );
+  return { operands, options: values as OptionValues<Options> };
+}
+
+function usageOf(name: string, { operands }: { readonly operands: string }): string {
+  return `Usage: raftpad ${name} [OPTIONS] ${operands}`.trimEnd();
+}
+
+function helpOf<Options extends OptionTable>(name: string, declaration: SubcommandDeclaration<Options>): string {
+  const table: OptionTable = { ...declaration.options, ...commonOptions };
+  const options = Object.entries(table).map(([option, { value = '', help }]) => ({
+    left: `--${option} ${value}`,
+    help,
+  }));
+  const width = Math.max(...options.map(({ left }) => left.length));
+  return [
+    usageOf(name, declaration),
+    '',
+    declaration.description,
+    '',
+    ...options.map(({ left, help }) => `  ${left.padEnd(width)}  ${help}`),
+    '',
+    declaration.examples.length === 1 ? 'Example:' : 'Examples:',
+    ...declaration.examples.map((example) => `  ${example}`),
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,89 @@
+import { CommandFailure } from './failure.ts';
+
+/** Terminals obey these characters instead of showing them. Tabs and line breaks are harmless. */
+const controlCharacters = /(?![\t\n])\p{Cc}/gu;
+const clearLine = '\r\x1b[K';
+
+/** The standard streams of a subcommand. Results go to standard output, and everything else to standard error. */
+export class Terminal {
+  readonly isJson: boolean;
+  #showsProgress = false;
+
+  constructor(isJson: boolean) {
+    this.isJson = isJson;
+  }
+
+  /** Prints `value` with `--json`, and otherwise the lines. */
+  result(value: unknown, lines: readonly string[]): void {
+    if (this.isJson) this.json(value);
+    else this.#write(process.stdout, lines.map((line) => `${harmless(line)}\n`).join(''));
+  }
+
+  /** Prints one line. `JSON.stringify` escapes only the control characters below U+0020. */
+  json(value: unknown): void {
+    const escaped = JSON.stringify(value).replace(controlCharacters, (each) => `\\u${hexOf(each, 4)}`);
+    this.#write(process.stdout, `${escaped}\n`);
+  }
+
+  /** Prints a text. A file or a pipe gets it unchanged. */
+  text(text: string): void {
+    if (!process.stdout.isTTY) return this.#write(process.stdout, text);
+    this.#write(process.stdout, harmless(text === '' || text.endsWith('\n') ? text : `${text}\n`));
+  }
+
+  remark(text: string): void {
+    this.#write(process.stderr, `${harmless(text)}\n`);
+  }
+
+  /** Shows a line until the next output replaces it. Does nothing unless a terminal shows standard error. */
+  progress(line: string): void {
+    if (!process.stderr.isTTY) return;
+    // A wrapped line could not be replaced.
+    const width = process.stderr.columns > 0 ? process.stderr.columns - 1 : undefined;
+    process.stderr.write(clearLine + harmless(oneLine(line)).slice(0, width));
+    this.#showsProgress = true;
+  }
+
+  endProgress(): void {
+    if (this.#showsProgress) process.stderr.write(clearLine);
+    this.#showsProgress = false;
+  }
+
+  /**
+   * Asks before a step that loses something, unless `--yes` has answered.
+   *
+   * @throws CommandFailure unless the answer is yes
+   */
+  async confirm(consequence: string, isConfirmed: boolean): Promise<void> {
+    if (isConfirmed) return;
+    if (!process.stdin.isTTY || !process.stderr.isTTY)
+      throw new CommandFailure('refused', `${consequence}\nNothing was changed. Add --yes to do this.`);
+    this.remark(consequence);
+    process.stderr.write('Go on? [y/N] ');
+    const { createInterface } = await import('node:readline');
+    for await (const answer of createInterface({ input: process.stdin })) {
+      if (/^y(es)?$/i.test(answer.trim())) return void process.stdin.destroy();
+      break;
+    }
+    process.stdin.destroy();
+    throw new CommandFailure('refused', 'Nothing was changed.');
+  }
+
+  #write(stream: NodeJS.WriteStream, text: string): void {
+    this.endProgress();
+    stream.write(text);
+  }
+}
+
+/** Makes control characters visible, for example as `\x1b`. */
+function harmless(text: string): string {
+  return text.replace(controlCharacters, (each) => `\\x${hexOf(each, 2)}`);
+}
+
+const hexOf = (character: string, digits: number): string => character.charCodeAt(0).toString(16).padStart(digits, '0');
+
+/** Fits a person's text into one column of a line. */
+export const oneLine = (text: string): string => text.replace(/[\t\n]+/g, ' ');
+
+/** Returns, for example, `1 note` or `2 notes`. */
+export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
