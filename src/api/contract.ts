@@ -16,6 +16,7 @@ export * from './cluster/cluster-status.ts';
 export type * from './notes/notes.ts';
 export type * from './notes/history.ts';
 export type * from './notes/presence.ts';
+export type * from './notes/tags.ts';
 export * from './cluster/log.ts';
 export type * from './cluster/trace.ts';
 export type * from './cluster/metrics.ts';

@@ -5,6 +5,7 @@ import type { MemberStatus, NearbyStatus } from './cluster/member-status.ts';
 import type { PeerTestLine } from './cluster/network.ts';
 import type { Change, DocumentState, NoteLine } from './notes/notes.ts';
 import type { PersonLine } from './notes/presence.ts';
+import type { TagProgress } from './notes/tags.ts';
 import type { TraceBatch } from './cluster/trace.ts';
 import { typed, type TypesOf } from './shared/typed.ts';
 
@@ -58,6 +59,8 @@ const events = {
   images: typed<ImageChanges>(),
   /** Call `files.list` again when the notes are `replaced`. */
   files: typed<FileChanges>(),
+  /** The progress of a change of tags that this client has asked for. */
+  retagging: typed<TagProgress>(),
   /** The newest log entries, after entries were appended, committed or truncated. */
   log: typed<{ readonly entries: readonly LogLine[] }>(),
   notice: typed<Notice>(),

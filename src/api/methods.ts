@@ -11,6 +11,7 @@ import { networkMethods, type NetworkResults } from './cluster/network.ts';
 import { noteMethods, type NoteResults } from './notes/notes.ts';
 import { presenceMethods, type PresenceResults } from './notes/presence.ts';
 import { registerMethods, type RegisterResults } from './notes/registers.ts';
+import { tagMethods, type TagResults } from './notes/tags.ts';
 
 /** The methods of the API, with the schemas of their parameters. Each area declares its methods and results in one file. */
 export const methods = {
@@ -26,6 +27,7 @@ export const methods = {
   ...noteMethods,
   ...presenceMethods,
   ...registerMethods,
+  ...tagMethods,
 } as const;
 
 export type Results = BackupResults &
@@ -39,7 +41,8 @@ export type Results = BackupResults &
   NetworkResults &
   NoteResults &
   PresenceResults &
-  RegisterResults;
+  RegisterResults &
+  TagResults;
 
 export type Method = keyof typeof methods;
 

@@ -9,6 +9,7 @@ import { setVotes } from './lifecycle/vote-choice.ts';
 import type { Member } from './member.ts';
 import { committedIndex, noEffectError } from './raft/proposals.ts';
 import type { Client, Handlers } from './server/rpc.ts';
+import { tagHandlers } from './tag-handlers.ts';
 
 const defaultTimeoutMs = 10_000;
 const logLinesInEvents = 50;
@@ -222,8 +223,7 @@ export function handlersFor(member: Member): Handlers {
     },
     'notes.backlinks': async ({ note }) => ({ links: await soundParts().noteLinks.backlinks(note) }),
     'links.targets': ({ title }) => ({ targets: soundParts().noteLinks.targets(title) }),
-    'tags.list': async () => ({ tags: await soundParts().noteIndex.tags() }),
-    'tags.notes': async ({ tag }) => ({ notes: await soundParts().noteIndex.tagged(tag) }),
+    ...tagHandlers(soundParts),
     'notes.insertedSince': ({ note, version }) => soundParts().presence.insertedSince(note, version),
     'presence.show': ({ selection }, client) => {
       const { notes, presence } = soundParts();

@@ -147,7 +147,12 @@ async function writeNotes(examples: ExampleRunner, ana: MemberProcess): Promise<
 async function useTagsAndBin(examples: ExampleRunner, ana: MemberProcess, trip: string): Promise<void> {
   const note = await writeNote(ana, 'Plan', 'See [[Trip]]');
   await examples.run(ana, 'tags.list');
+  await examples.run(ana, 'tags.tree');
   await examples.run(ana, 'tags.notes');
+  await examples.run(ana, 'tags.add', { notes: [trip] });
+  await examples.run(ana, 'tags.rename');
+  const { change } = await examples.run(ana, 'tags.remove');
+  await examples.run(ana, 'tags.undo', { change });
   await examples.run(ana, 'notes.backlinks', { note: trip });
   await examples.run(ana, 'links.targets');
 
@@ -238,6 +243,7 @@ async function writeTogether(
   await examples.run(bo, 'presence.show');
 
   await watcher.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Boats. ' }], committed: true });
+  await watcher.call('tags.add', { tag: 'boats', notes: [note] });
   await notesOf(bo);
   await examples.run(bo, 'notes.insertedSince', { note, version: confirmedVersion });
 }

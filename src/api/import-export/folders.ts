@@ -7,10 +7,18 @@ const untitled = z.string().max(40).optional();
 
 export const folderMethods = {
   /**
-   * Creates a folder in `path` with a Markdown file for each note, and their attachments. `note`: exports only this note. `copy`:
-   * exports a kept copy (`copies.list`) instead of the current notes.
+   * Creates a folder in `path` with a Markdown file for each note, and their attachments. `note`, `notes`: exports only
+   * these. `copy`: exports a kept copy (`copies.list`) instead of the current notes.
    */
-  'notes.export': z.object({ path, untitled, note: noteId.optional(), copy: copyId.optional() }).strict(),
+  'notes.export': z
+    .object({
+      path,
+      untitled,
+      note: noteId.optional(),
+      notes: z.array(noteId).min(1).max(100_000).optional(),
+      copy: copyId.optional(),
+    })
+    .strict(),
   /** Tells what `notes.import` would read in `path`. Changes nothing, and needs no majority. */
   'notes.previewImport': z.object({ path }).strict(),
   /**

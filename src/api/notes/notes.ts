@@ -26,10 +26,6 @@ export const noteMethods = {
   'notes.backlinks': z.object({ note: noteId }).strict(),
   /** Returns the note that a `[[link]]` opens: for `title`, or without it for all present and former titles. */
   'links.targets': z.object({ title: z.string().max(600).optional() }).strict(),
-  /** Returns up to 1,000 tags, the most used first. */
-  'tags.list': none,
-  /** Returns the notes with a tag, last changed first. `tag` has no `#`. */
-  'tags.notes': z.object({ tag: z.string().max(400) }).strict(),
   /** Returns the committed text. `local`: with the draft and the waiting edits of this laptop. */
   'notes.read': z.object({ note: noteId, linearizable, local: z.boolean().optional(), ...wait }).strict(),
   /**
@@ -84,8 +80,6 @@ export interface NoteResults {
   'notes.backlinks': { links: readonly Backlink[] };
   /** `title`: in lower case and normalised. */
   'links.targets': { targets: readonly { title: string; note: string }[] };
-  'tags.list': { tags: readonly TagCount[] };
-  'tags.notes': { notes: readonly string[] };
   'notes.read': { note: string; title: string; version: number; text: string };
   'notes.edit': { index: number | null };
   'notes.open': DocumentState;
@@ -179,13 +173,6 @@ export interface SearchHit {
 }
 
 export type MatchRange = readonly [from: number, to: number];
-
-export interface TagCount {
-  /** In lower case, without `#`. */
-  readonly tag: string;
-  /** The number of notes with the tag. */
-  readonly notes: number;
-}
 
 /** A note that links to another one. */
 export interface Backlink {

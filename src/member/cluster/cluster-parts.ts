@@ -36,6 +36,7 @@ import { MajorityRecovery } from './membership/recovery/majority-recovery.ts';
 import { NoteIndex } from './catalog/note-index.ts';
 import { NoteLinks } from './catalog/note-links.ts';
 import { NoteSearch } from './catalog/note-search.ts';
+import { TagEditor } from './catalog/tag-editor.ts';
 import { ClusterEvents } from '../shared/cluster-events.ts';
 import { Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
@@ -177,6 +178,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     versions: new NoteVersions({ ...shared, documents, mends }),
     noteIndex,
     noteLinks: new NoteLinks({ clock, notes, documents, noteIndex, consensus }),
+    tagEditor: new TagEditor({ clock, random, notes, documents, noteIndex }),
     search: new NoteSearch({ clock, notes, documents, noteList }),
     disk,
     diskQuorum: new DiskQuorum({ self, disk, consensus, connected }),

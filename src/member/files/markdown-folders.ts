@@ -25,7 +25,7 @@ export class MarkdownFolders {
 
   export(
     parent: string,
-    { untitled = '', copy, note: only }: Omit<Params<'notes.export'>, 'path'>,
+    { untitled = '', copy, note: only, notes: several }: Omit<Params<'notes.export'>, 'path'>,
   ): Promise<Results['notes.export']> {
     return this.#options.work.run('exporting', async () => {
       const { directory, lifecycle } = this.#options;
@@ -33,14 +33,15 @@ export class MarkdownFolders {
       await requireOutside(directory.path, temporaryIn(parent));
       // Unlike a backup, an export contains drafts and waiting edits, because the person sees them.
       const list = copy === undefined && lifecycle.readOnly === null ? lifecycle.requireNotes().parts.noteList : shown;
+      const chosen = only === undefined ? several && new Set(several) : new Set([only]);
       const notes = (list?.lines() ?? state.notes())
-        .filter(({ note }) => only === undefined || note === only)
+        .filter(({ note }) => chosen?.has(note) ?? true)
         .map(({ note, title, changedAtMs }) => ({
           title,
           changedAtMs,
           text: () => list?.textOf(note) ?? state.note(note)?.text ?? '',
         }));
-      const name = only === undefined ? cluster.name : notes[0]?.title;
+      const name = chosen?.size === 1 ? notes[0]?.title : cluster.name;
       if (name === undefined) throw noEffectError('unknown-note');
       const progress = this.#options.work.progress('exporting');
       try {

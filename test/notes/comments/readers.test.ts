@@ -24,7 +24,7 @@ const textOf = (text: string): Text => Text.of(text.split('\n'));
 it('previews, tags, links and the names of headings leave comments out', () => {
   expect(plainPreview(previewOf(textOf(source)))).toBe('会议纪要安排 #trip at nine');
   expect(previewOf(textOf(`{==a==}${by('Ana', 'long '.repeat(200))}`))).toBe('a');
-  expect(tagsAndLinksOf(source)).toEqual({ tags: ['trip'], links: [] });
+  expect(tagsAndLinksOf(source)).toEqual({ tags: ['trip'], tagNames: ['trip'], links: [] });
   expect(placesOf(ParsedNote.of(source)).map(({ name }) => name)).toEqual(['会议纪要安排']);
 });
 

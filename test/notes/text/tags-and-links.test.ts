@@ -27,7 +27,7 @@ it.each([
   'https://example.org/#no https://example.org/中国#历史 [a](#no) [b](中国#历史) <a style="color: #fff">',
   'tags: no',
 ])('%j has no tags and no links', (text) => {
-  expect(tagsAndLinksOf(text)).toEqual({ tags: [], links: [] });
+  expect(tagsAndLinksOf(text)).toEqual({ tags: [], tagNames: [], links: [] });
 });
 
 it('a nested tag counts for its parents', () => {
@@ -41,6 +41,7 @@ it('a nested tag counts for its parents', () => {
 
 it('a link has a title, and may have a heading and a label', () => {
   expect(tagsAndLinksOf('# [[Plan]]\n[[计划#预算|钱]] | [[C# basics\\|C#]] [[#Top]]')).toEqual({
+    tagNames: [],
     tags: [],
     links: [
       { from: 2, to: 10, title: 'Plan', heading: null, label: null },

@@ -1,5 +1,6 @@
 import type { Text } from '@codemirror/state';
-import type { Backlink, MatchRange, TagCount } from '../../../api/notes/notes.ts';
+import type { Backlink, MatchRange } from '../../../api/notes/notes.ts';
+import type { TagBranch, TagCount, TagResults } from '../../../api/notes/tags.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import { tagsAndLinksInSteps } from '../../../notes/markdown/note-contents.ts';
 import { tagKey, titleKey, withParentTags } from '../../../notes/text/tags-and-links.ts';
@@ -9,9 +10,16 @@ import { runInSlices } from '../../shared/time-slices.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
 interface IndexEntry {
-  readonly tags: readonly string[];
+  /** The spelling of each tag by its key. Includes the parents of nested tags. */
+  readonly tags: ReadonlyMap<string, string>;
   /** The first link to each title key. */
   readonly links: ReadonlyMap<string, MatchRange>;
+}
+
+interface CountedTag extends TagBranch {
+  name: string;
+  notes: number;
+  readonly children: TagBranch[];
 }
 
 type NoteVisitor = (note: SearchableNote, entry: IndexEntry) => void;
@@ -33,21 +41,37 @@ export class NoteIndex {
 
   /** Returns the most used tags first. */
   async tags(): Promise<TagCount[]> {
-    const counts = new Map<string, number>();
-    await this.#visit((_note, { tags }) => {
-      for (const tag of tags) counts.set(tag, (counts.get(tag) ?? 0) + 1);
-    });
-    return Array.from(counts, ([tag, notes]) => ({ tag, notes }))
+    const { branches } = await this.#countTags();
+    return Array.from(branches.values(), ({ tag, notes }) => ({ tag, notes }))
       .sort((a, b) => b.notes - a.notes || (a.tag < b.tag ? -1 : 1))
       .slice(0, maximumTags);
   }
 
-  async tagged(tag: string): Promise<NoteId[]> {
-    const key = tagKey(tag);
-    const found: NoteId[] = [];
-    await this.#visit(({ note }, { tags }) => {
-      if (tags.includes(key)) found.push(note);
-    });
+  async tree(): Promise<TagResults['tags.tree']> {
+    const { branches, untagged } = await this.#countTags();
+    const tags: TagBranch[] = [];
+    for (const branch of branches.values()) {
+      const parent = branch.tag.slice(0, Math.max(0, branch.tag.lastIndexOf('/')));
+      (branches.get(parent)?.children ?? tags).push(branch);
+    }
+    return { tags, untagged };
+  }
+
+  /** `tag` null: returns the notes without any tag. */
+  async tagged(tag: string | null): Promise<NoteId[]> {
+    const key = tag === null ? null : tagKey(tag);
+    return (await this.withTags((tags) => (key === null ? tags.size === 0 : tags.has(key)))).map(({ note }) => note);
+  }
+
+  /** Returns the notes whose tags pass a test. `notes`: the local texts, unless given. */
+  async withTags(
+    passes: (tags: IndexEntry['tags']) => boolean,
+    notes?: readonly SearchableNote[],
+  ): Promise<SearchableNote[]> {
+    const found: SearchableNote[] = [];
+    await this.#visit((note, { tags }) => {
+      if (passes(tags)) found.push(note);
+    }, notes);
     return found;
   }
 
@@ -60,6 +84,22 @@ export class NoteIndex {
       if (first !== null) found.push({ note, title, place: first });
     }, notes);
     return found;
+  }
+
+  async #countTags(): Promise<{ readonly branches: Map<string, CountedTag>; readonly untagged: number }> {
+    const branches = new Map<string, CountedTag>();
+    let untagged = 0;
+    await this.#visit((_note, { tags }) => {
+      if (tags.size === 0) untagged += 1;
+      for (const [tag, name] of tags) {
+        const branch = branches.get(tag) ?? { tag, name, notes: 0, children: [] };
+        branches.set(tag, branch);
+        branch.notes += 1;
+        // The shown spelling must not depend on the note that was changed last.
+        if (name < branch.name) branch.name = name;
+      }
+    });
+    return { branches, untagged };
   }
 
   async #visit(visit: NoteVisitor, notes: readonly SearchableNote[] = localTexts(this.#options)): Promise<void> {
@@ -77,8 +117,9 @@ export class NoteIndex {
 }
 
 function* entryOf(text: Text): Generator<void, IndexEntry> {
-  const { tags, links } = yield* tagsAndLinksInSteps(text.toString());
+  const { tagNames, links } = yield* tagsAndLinksInSteps(text.toString());
   const places = links.map(({ title, from, to }) => [titleKey(title), [from, to]] as const);
+  const tags = new Map(withParentTags(tagNames).map((name) => [tagKey(name), name]));
   // A part of a string would keep the whole string in memory.
-  return structuredClone({ tags: withParentTags(tags), links: new Map(places.reverse()) });
+  return structuredClone({ tags, links: new Map(places.reverse()) });
 }

@@ -1,7 +1,7 @@
 /** Raftpad has no folders, so an import can turn them into nested tags. */
-import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
-import { tagsAndLinksOf } from '../../../notes/markdown/note-contents.ts';
-import { tagAt, tagKey } from '../../../notes/text/tags-and-links.ts';
+import { tagParagraph } from '../../../notes/markdown/tags/tag-edits.ts';
+import { finished } from '../../../notes/state/state-digest.ts';
+import { tagAt } from '../../../notes/text/tags-and-links.ts';
 
 const maxTagLength = 99;
 
@@ -24,12 +24,8 @@ export function tagNameOf(path: string): string {
   return tag === '' || tagAt(`#${tag}`, 0) !== null ? tag : `_${tag}`;
 }
 
-/** Adds the tag in a last paragraph. If the text ends within code or a formula, the tag comes first. */
 export function withFolderTag(text: string, tag: string): string {
   if (tag === '') return text;
-  const gap = text === '' || text.endsWith('\n\n') ? '' : text.endsWith('\n') ? '\n' : '\n\n';
-  const tagged = `${text}${gap}#${tag}\n`;
-  if (!/```|~~~|\$\$|%%|<[!a-z]/i.test(text) || tagsAndLinksOf(tagged).tags.includes(tagKey(tag))) return tagged;
-  const head = frontMatterOf(text)?.source ?? '';
-  return head === '' ? `#${tag}\n\n${text}` : `${head}\n#${tag}\n${text.slice(head.length)}`;
+  const { from, insert } = finished(tagParagraph(text, tag));
+  return text.slice(0, from) + insert + text.slice(from);
 }

@@ -19,7 +19,7 @@ export function isWritableTag(name: string): boolean {
 }
 
 /** Returns the levels of `name` below `parent`, with their slash: `/Spain` for `Trip/Spain` and `trip`. */
-export function levelsBelow(name: string, parent: string): string {
+function levelsBelow(name: string, parent: string): string {
   const levels = name.split('/').slice(parent.split('/').length);
   return levels.map((level) => `/${level}`).join('');
 }

@@ -1,0 +1,65 @@
+import { z } from 'zod';
+import { none, noteId } from '../shared/parameters.ts';
+
+/** Without `#`. Case does not matter. */
+const tag = z.string().max(400);
+const notes = z.array(noteId).max(100_000);
+
+/**
+ * A change of tags is an ordinary edit of each note, so it needs no majority. It resolves when all edits are on this disk. Its
+ * client receives `retagging` events.
+ */
+export const tagMethods = {
+  /** Returns up to 1,000 tags, the most used first. */
+  'tags.list': none,
+  /** Returns all tags with their children. */
+  'tags.tree': none,
+  /** Returns the notes with a tag, last changed first. Null: the notes without any tag. */
+  'tags.notes': z.object({ tag: tag.nullable() }).strict(),
+  'tags.add': z.object({ tag, notes }).strict(),
+  /** Renames a tag and its children in all notes. If `to` exists, the two are merged. */
+  'tags.rename': z.object({ tag, to: tag }).strict(),
+  /** Removes a tag and its children from all notes. */
+  'tags.remove': z.object({ tag }).strict(),
+  /** Takes back one of the last ten changes of tags since this member started. Keeps what people have typed since. */
+  'tags.undo': z.object({ change: z.string().max(64) }).strict(),
+} as const;
+
+export interface TagResults {
+  'tags.list': { tags: readonly TagCount[] };
+  /** `untagged`: the number of notes without any tag. */
+  'tags.tree': { tags: readonly TagBranch[]; untagged: number };
+  'tags.notes': { notes: readonly string[] };
+  'tags.add': TagChange;
+  'tags.rename': TagChange;
+  'tags.remove': TagChange;
+  'tags.undo': TagChange;
+}
+
+export interface TagCount {
+  /** In lower case, without `#`. */
+  readonly tag: string;
+  /** The number of notes with the tag or with one of its children. */
+  readonly notes: number;
+}
+
+export interface TagBranch extends TagCount {
+  /** The tag as a note spells it. */
+  readonly name: string;
+  readonly children: readonly TagBranch[];
+}
+
+export interface TagChange {
+  /** The parameter for `tags.undo`. */
+  readonly change: string;
+  /** The number of changed notes. */
+  readonly changed: number;
+  /** The notes that could not be changed: they are full or not up to date here, or someone has just edited the tag. */
+  readonly skipped: readonly string[];
+}
+
+/** Counts notes. */
+export interface TagProgress {
+  readonly done: number;
+  readonly total: number;
+}

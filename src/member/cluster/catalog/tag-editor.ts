@@ -1,0 +1,138 @@
+import { ChangeSet, Text } from '@codemirror/state';
+import type { TagChange, TagProgress } from '../../../api/notes/tags.ts';
+import { tagChanges, type TagEdit } from '../../../notes/markdown/tags/tag-edits.ts';
+import { isWritableTag } from '../../../notes/markdown/tags/tag-names.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { lateSplices } from '../../../notes/text/late-changes.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { nextTurn, type LaptopClock } from '../../../system/clock.ts';
+import type { Randomness } from '../../../system/randomness.ts';
+import { ApiError } from '../../errors.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import type { Documents } from '../editing/documents.ts';
+import { sliceMs } from './local-texts.ts';
+import type { NoteIndex } from './note-index.ts';
+
+export interface TagEditorOptions {
+  readonly clock: LaptopClock;
+  readonly random: Randomness;
+  readonly notes: Pick<NotesState, 'document'>;
+  readonly documents: Pick<Documents, 'local' | 'use' | 'revise'>;
+  readonly noteIndex: Pick<NoteIndex, 'tagged'>;
+}
+
+/** A change of one note. People may have typed since the note had the text `base`. */
+interface PlannedEdit {
+  readonly note: NoteId;
+  readonly base: Text;
+  /** Null: the note cannot take the change. */
+  readonly changes: ChangeSet | null;
+}
+
+type EditOutcome =
+  | { readonly type: 'edited'; readonly undo: PlannedEdit }
+  | { readonly type: 'skipped'; readonly note: NoteId }
+  | { readonly type: 'unchanged' };
+
+type ProgressListener = (progress: TagProgress) => void;
+
+/** The edits of so many notes share one write to the disk. */
+const notesPerWrite = 16;
+/** Each write waits this long for a majority, so that keystrokes never queue behind hundreds of notes. */
+const commitWaitMs = 500;
+const undoableChanges = 10;
+
+/** Adds, renames and removes a tag in many notes. The edits are ordinary ones, so they merge with typing and with drafts. */
+export class TagEditor {
+  readonly #options: TagEditorOptions;
+  readonly #queue = new SerialQueue();
+  /** The oldest change comes first. */
+  readonly #undoable = new Map<string, readonly PlannedEdit[]>();
+
+  constructor(options: TagEditorOptions) {
+    this.#options = options;
+  }
+
+  /** `notes` null: all notes with the tag. */
+  edit(edit: TagEdit, notes: readonly NoteId[] | null, onProgress: ProgressListener): Promise<TagChange> {
+    if (edit.type !== 'remove') requireWritable(edit.type === 'add' ? edit.tag : edit.to);
+    return this.#queue.run(async () => {
+      // The oldest note comes first, so that the edited notes keep their order in the list.
+      const chosen = [...new Set(notes ?? (await this.#options.noteIndex.tagged(edit.tag)))].reverse();
+      return this.#editAll(chosen, (note) => this.#plan(note, edit), onProgress);
+    });
+  }
+
+  undo(change: string, onProgress: ProgressListener): Promise<TagChange> {
+    return this.#queue.run(() => {
+      const edits = this.#undoable.get(change);
+      if (edits === undefined)
+        throw new ApiError('refused', 'This change cannot be undone any more. The history of each note has its text.');
+      this.#undoable.delete(change);
+      return this.#editAll(edits, (edit) => edit, onProgress);
+    });
+  }
+
+  async #editAll<Item>(
+    items: readonly Item[],
+    plan: (item: Item) => PlannedEdit | Promise<PlannedEdit>,
+    onProgress: ProgressListener,
+  ): Promise<TagChange> {
+    const turns = new SerialQueue();
+    // Heartbeats wait for one note at most.
+    const editInOwnTurn = async (item: Item): Promise<EditOutcome> =>
+      this.#apply(await turns.run(() => nextTurn(this.#options.clock).then(() => plan(item))));
+    const undo: PlannedEdit[] = [];
+    const skipped: NoteId[] = [];
+    for (let done = 0; done < items.length; done += notesPerWrite) {
+      onProgress({ done, total: items.length });
+      const batch = items.slice(done, done + notesPerWrite);
+      for (const outcome of await Promise.all(batch.map(editInOwnTurn))) {
+        if (outcome.type === 'edited') undo.push(outcome.undo);
+        else if (outcome.type === 'skipped') skipped.push(outcome.note);
+      }
+    }
+    return { change: this.#remember(undo), changed: undo.length, skipped };
+  }
+
+  async #plan(note: NoteId, edit: TagEdit): Promise<PlannedEdit> {
+    const { clock, documents, notes } = this.#options;
+    const base = (documents.local(note) ?? notes.document(note))?.text ?? Text.empty;
+    return { note, base, changes: await runInSlices(clock, tagChanges(base, edit), sliceMs, {}) };
+  }
+
+  /** Reads and changes the note in one turn, so that no keystroke comes between. */
+  async #apply({ note, base, changes }: PlannedEdit): Promise<EditOutcome> {
+    const { documents } = this.#options;
+    try {
+      const before = documents.use(note).text;
+      if (changes?.empty === true) return { type: 'unchanged' };
+      const splices = changes === null ? [] : lateSplices(changes, base, before);
+      if (splices.length === 0) return { type: 'skipped', note };
+      const applied = ChangeSet.of(splices, before.length);
+      await documents.revise(note, splices, commitWaitMs);
+      return { type: 'edited', undo: { note, base: applied.apply(before), changes: applied.invert(before) } };
+    } catch (error) {
+      // A note that is deleted, full or not up to date must not hold up the others.
+      const codes = ['unknown-note', 'too-large', 'no-majority', 'too-many-waiting', 'refused'];
+      if (error instanceof ApiError && codes.includes(error.code)) return { type: 'skipped', note };
+      throw error;
+    }
+  }
+
+  #remember(undo: readonly PlannedEdit[]): string {
+    const change = this.#options.random.bytes(8).toString('hex');
+    this.#undoable.set(change, undo);
+    for (const oldest of [...this.#undoable.keys()].slice(0, -undoableChanges)) this.#undoable.delete(oldest);
+    return change;
+  }
+}
+
+function requireWritable(name: string): void {
+  if (isWritableTag(name)) return;
+  throw new ApiError(
+    'invalid-request',
+    'A tag has up to 100 letters, digits, emoji, “_”, “-” and “/”, and is no number. Write it without “#”. Nothing was changed.',
+  );
+}

@@ -1,0 +1,113 @@
+/** Adds, renames and removes a tag in the text of one note. Each edit touches as little as it can, so that it merges with typing. */
+import { ChangeSet, Text } from '@codemirror/state';
+import { criticMarksIn } from '../../text/critic-marks.ts';
+import type { Splice } from '../../text/splices.ts';
+import { tagAt, tagKey } from '../../text/tags-and-links.ts';
+import { frontMatterOf } from '../grammar/front-matter.ts';
+import { isWithin, renamedTag } from './tag-names.ts';
+import { removalRanges, staysAsWord, type PlacedTag } from './tag-removal.ts';
+import { writtenTags, type WrittenTag } from './written-tags.ts';
+
+/** `rename` and `remove` include the children of `tag`. A rename to a tag that exists merges the two. */
+export type TagEdit =
+  | { readonly type: 'add'; readonly tag: string }
+  | { readonly type: 'remove'; readonly tag: string }
+  | { readonly type: 'rename'; readonly tag: string; readonly to: string };
+
+type NamedTag = PlacedTag & Pick<WrittenTag, 'name'>;
+
+/** Returns the names of a note's tags after an edit. */
+export function tagsAfter(names: readonly string[], edit: TagEdit): string[] {
+  switch (edit.type) {
+    case 'add':
+      return [...names, edit.tag];
+    case 'remove':
+      return names.filter((name) => !isWithin(name, edit.tag));
+    case 'rename':
+      return names.map((name) => renamedTag(name, edit.tag, edit.to));
+  }
+}
+
+/** Returns null if the result would not have exactly the wanted tags, for example because a name would be too long. */
+export function* tagChanges(text: Text, edit: TagEdit): Generator<void, ChangeSet | null> {
+  const source = text.toString();
+  const tags = yield* writtenTags(source);
+  const changes = ChangeSet.of(yield* splicesFor(source, tags, edit), text.length);
+  const namesOf = (written: readonly WrittenTag[]): string[] => written.map(({ name }) => name);
+  const wanted = new Set(tagsAfter(namesOf(tags), edit).map(tagKey));
+  const found = new Set(namesOf(yield* writtenTags(changes.apply(text).toString())).map(tagKey));
+  return found.size === wanted.size && [...found].every((key) => wanted.has(key)) ? changes : null;
+}
+
+/** Adds the tag in a last paragraph. If the text ends within code or a formula, the tag comes first. */
+export function* tagParagraph(text: string, tag: string): Generator<void, Splice> {
+  const gap = text === '' || text.endsWith('\n\n') ? '' : text.endsWith('\n') ? '\n' : '\n\n';
+  const last = insertion(text.length, `${gap}#${tag}\n`);
+  if (!/```|~~~|\$\$|%%|<[!a-z]/i.test(text)) return last;
+  if ((yield* writtenTags(text + last.insert)).some(({ name }) => tagKey(name) === tagKey(tag))) return last;
+  const head = frontMatterOf(text)?.source ?? '';
+  return head === '' ? insertion(0, `#${tag}\n\n`) : insertion(head.length, `\n#${tag}\n`);
+}
+
+const insertion = (position: number, insert: string): Splice => ({ from: position, to: position, insert });
+
+function* splicesFor(text: string, tags: readonly WrittenTag[], edit: TagEdit): Generator<void, Splice[]> {
+  const placed = tags.flatMap(({ range, ...tag }) => (range === null ? [] : { ...tag, ...range }));
+  switch (edit.type) {
+    case 'add':
+      if (tags.some(({ name }) => tagKey(name) === tagKey(edit.tag))) return [];
+      return [joinLastTags(text, placed, edit.tag) ?? (yield* tagParagraph(text, edit.tag))];
+    case 'remove':
+      return removals(
+        text,
+        placed.filter(({ name }) => isWithin(name, edit.tag)),
+      );
+    case 'rename':
+      return renames(text, placed, edit.tag, edit.to);
+  }
+}
+
+/** A note that ends with a line of tags gets the next one in that line. */
+function joinLastTags(text: string, tags: readonly NamedTag[], tag: string): Splice | null {
+  const last = tags.at(-1);
+  if (last === undefined || last.isProperty || text.slice(last.to).trim() !== '') return null;
+  const words = text.slice(text.lastIndexOf('\n', last.from) + 1, last.to).split(' ');
+  return words.every((word) => tagAt(word, 0) === word) ? insertion(last.to, ` #${tag}`) : null;
+}
+
+function removals(text: string, tags: readonly PlacedTag[]): Splice[] {
+  return removalRanges(text, tags).map(({ from, to }) => ({ from, to, insert: '' }));
+}
+
+/** A merge writes no tag twice into one list: `#trip #travel` becomes `#travel`. */
+function renames(text: string, tags: readonly NamedTag[], from: string, to: string): Splice[] {
+  const lines = Text.of(text.split('\n'));
+  const entryOf = (tag: NamedTag, name: string): string =>
+    `${tag.isProperty ? 0 : lines.lineAt(tag.from).number} ${tagKey(name)}`;
+  const staying = new Set(tags.filter(({ name }) => !isWithin(name, from)).map((tag) => entryOf(tag, tag.name)));
+  const isTwice = (tag: NamedTag): boolean =>
+    staying.has(entryOf(tag, renamedTag(tag.name, from, to))) && !staysAsWord(text, tag);
+  const affected = tags.filter(({ name }) => isWithin(name, from));
+  const renamed = affected.filter((tag) => !isTwice(tag));
+  return [
+    ...renamed.flatMap((tag) => replaceLevels(text, tag, from.split('/').length, to)),
+    ...removals(text, affected.filter(isTwice)),
+  ];
+}
+
+/** Replaces the first levels of a name. The marks of a comment within them stay. */
+function replaceLevels(text: string, tag: PlacedTag, levels: number, name: string): Splice[] {
+  const source = text.slice(tag.from, tag.to);
+  const marks = criticMarksIn(source);
+  // Blanks keep the positions, and hide the slashes in a comment.
+  const bare = marks.reduce((rest, mark) => rest.replace(mark.source, '\n'.repeat(mark.source.length)), source);
+  const old = bare.split('/').slice(0, levels).join('/');
+  if (old === name) return [];
+  const splices = Array.from(old.matchAll(/.+/g), ({ 0: piece, index }, count) => {
+    const from = tag.from + index;
+    return { from, to: from + piece.length, insert: count === 0 ? name : '' };
+  });
+  // In `#旅行#计划`, the second tag counts only because it follows a Chinese character.
+  const needsSpace = !tag.isProperty && text[tag.to] === '#' && !/\p{sc=Han}$/u.test(name + bare.slice(old.length));
+  return needsSpace && tagAt(text, tag.to) !== null ? [...splices, insertion(tag.to, ' ')] : splices;
+}

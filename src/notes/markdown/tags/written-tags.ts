@@ -1,0 +1,61 @@
+/** Finds the places at which a note has its tags. Code, formulas and addresses have none. */
+import { isScalar, isSeq, type Scalar } from 'yaml';
+import { withoutCriticMarks } from '../../text/critic-marks.ts';
+import { isTagName, tagKey } from '../../text/tags-and-links.ts';
+import { frontMatterOf } from '../grammar/front-matter.ts';
+import { parserSkipping } from '../grammar/note-parser.ts';
+import { isTag, ParsedNote, type SourceRange } from '../parsed-note.ts';
+
+export interface WrittenTag {
+  /** In its own spelling, without `#`. */
+  readonly name: string;
+  readonly isProperty: boolean;
+  /** The name in the source, without `#`. The marks of a comment may stand within. Null: YAML has escaped or folded the name. */
+  readonly range: SourceRange | null;
+}
+
+/** Most paragraphs have no tag, and need no parsing. */
+export const mayHaveTags = (text: string): boolean => text.includes('#') && /#[^\s#]/.test(text);
+const parser = parserSkipping((text) => !mayHaveTags(text));
+
+/** Returns the tags in the order of the text. Yields after each block. */
+export function* writtenTags(text: string): Generator<void, WrittenTag[]> {
+  const inText = mayHaveTags(text) ? textTags(yield* ParsedNote.inSteps(text, parser)) : [];
+  return [...propertyTags(text), ...inText];
+}
+
+export function textTags(note: ParsedNote): WrittenTag[] {
+  const tags: WrittenTag[] = [];
+  note.tree.iterate({
+    enter(node) {
+      if (node.name !== 'NoteTag' || !isTag(node.node)) return;
+      const range = { from: node.from + 1, to: node.to };
+      tags.push({ name: withoutCriticMarks(note.textOf(range)), isProperty: false, range });
+    },
+  });
+  return tags;
+}
+
+/** Reads `tags: a, b` and every kind of YAML list in the front matter. Spaces within a tag become hyphens. */
+export function propertyTags(text: string): WrittenTag[] {
+  const { source = '', properties } = frontMatterOf(text) ?? {};
+  const { value } = properties?.items.find(({ key }) => isScalar(key) && /^tags?$/i.test(String(key.value))) ?? {};
+  return (isSeq(value) ? value.items : [value]).flatMap((item) => (isScalar(item) ? tagsInScalar(item, source) : []));
+}
+
+function tagsInScalar(scalar: Scalar, source: string): WrittenTag[] {
+  const [start = 0, valueEnd = 0] = scalar.range ?? [];
+  // YAML takes `#travel` for a comment.
+  const names = String(scalar.value) || (/^.*/.exec(source.slice(start))?.[0] ?? '');
+  const end = Math.max(valueEnd, start + names.length);
+  const tags: WrittenTag[] = [];
+  let position = start;
+  for (const written of names.split(/[,，#]/).map((each) => each.trim())) {
+    const from = source.indexOf(written, position);
+    const range = from === -1 || from + written.length > end ? null : { from, to: from + written.length };
+    position = range?.to ?? position;
+    const name = written.replace(/\s+/g, '-');
+    if (isTagName(tagKey(name))) tags.push({ name, isProperty: true, range });
+  }
+  return tags;
+}

@@ -1,0 +1,88 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { Laptops, type MemberProcess } from '../../support/harness.ts';
+import { appendText, notesOf, patiently, readText, writeNote } from '../../support/notes.ts';
+import { Writer } from '../../support/writer.ts';
+
+const laptops = new Laptops();
+let eva: MemberProcess;
+beforeAll(async () => {
+  [eva] = (await laptops.cluster('Eva')) as [MemberProcess];
+});
+afterAll(() => laptops.close());
+
+const textsOf = (notes: readonly string[]): Promise<string[]> => Promise.all(notes.map((note) => readText(eva, note)));
+
+it('the tree counts a note once for each parent, and keeps the spelling', async () => {
+  await writeNote(eva, 'Both', '#Work/Plans #work/bills');
+  await writeNote(eva, 'One', '---\ntags: [work]\n---');
+  const bare = await writeNote(eva, 'Bare', '`#work`');
+  const { tags, untagged } = await eva.call('tags.tree', {});
+  expect(tags.find(({ tag }) => tag === 'work')).toEqual({
+    tag: 'work',
+    name: 'work',
+    notes: 2,
+    children: [
+      { tag: 'work/plans', name: 'Work/Plans', notes: 1, children: [] },
+      { tag: 'work/bills', name: 'work/bills', notes: 1, children: [] },
+    ],
+  });
+  const { notes } = await eva.call('tags.notes', { tag: null });
+  expect([notes.includes(bare), notes.length]).toEqual([true, untagged]);
+});
+
+it('undo takes back a merge only where it happened, and keeps later typing', async () => {
+  const notes = [await writeNote(eva, 'A', 'Rope #old/gear'), await writeNote(eva, 'B', 'Map #new')];
+  const { change, changed } = await eva.call('tags.rename', { tag: 'OLD', to: 'new' });
+  expect([changed, await textsOf(notes)]).toEqual([1, ['Rope #new/gear', 'Map #new']]);
+  await eva.call('notes.edit', { note: notes[0]!, splices: [{ from: 0, to: 0, insert: 'Long ' }] });
+  await eva.call('tags.undo', { change });
+  expect(await textsOf(notes)).toEqual(['Long Rope #old/gear', 'Map #new']);
+  await expect(eva.call('tags.undo', { change })).rejects.toMatchObject({ code: 'refused' });
+});
+
+it('a removal comes back with undo, and a deleted note holds up no other', async () => {
+  const [kept, deleted] = [await writeNote(eva, 'C', 'Tea\n\n#drink\n'), await writeNote(eva, 'D', '#drink')];
+  const { change } = await eva.call('tags.remove', { tag: 'drink' });
+  await appendText(eva, kept, 'and cake');
+  await eva.call('notes.delete', { note: deleted });
+  expect(await eva.call('tags.undo', { change })).toMatchObject({ changed: 1, skipped: [deleted] });
+  expect(await readText(eva, kept)).toBe('Tea\nand cake\n#drink\n');
+});
+
+it('a name that is no tag changes nothing', async () => {
+  const note = await writeNote(eva, 'E', '#year');
+  for (const to of ['2024', 'two words', '#year', ''])
+    await expect(eva.call('tags.rename', { tag: 'year', to })).rejects.toMatchObject({ code: 'invalid-request' });
+  expect(await readText(eva, note)).toBe('#year');
+});
+
+it('a rename in 500 notes loses no word of a colleague who types, nor of one who is away', async () => {
+  const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, MemberProcess, MemberProcess];
+  const notes: string[] = [];
+  while (notes.length < 500)
+    notes.push(...(await Promise.all(Array.from({ length: 50 }, () => writeNote(ana, 'Day', 'Tents #trip/gear')))));
+  const [typed, shared, other] = [notes[250]!, notes[100]!, await writeNote(ana, 'Other', 'Maps')];
+  await chen.call('notes.list', { linearizable: true, ...patiently });
+  await chen.call('unplug', {});
+  await chen.call('notes.edit', { note: other, splices: [{ from: 4, to: 4, insert: ' #trip' }] });
+  await chen.call('notes.edit', { note: shared, splices: [{ from: 0, to: 0, insert: 'Three ' }] });
+  await chen.end('SIGKILL');
+
+  const writer = new Writer(bo.client, typed, 'bo');
+  await writer.more(3);
+  expect(await ana.call('tags.rename', { tag: 'trip', to: 'travel' })).toMatchObject({ changed: 500, skipped: [] });
+  await writer.more(3);
+  await writer.stop();
+  await laptops.restart(chen);
+
+  const words = [...writer.acknowledged].reverse().join('\n');
+  await expect
+    .poll(async () => (await notesOf(bo)).filter(([, text]) => text !== 'Tents #travel/gear'), { timeout: 60_000 })
+    .toEqual([
+      ['Day', 'Three Tents #travel/gear'],
+      ['Day', `${words}\nTents #travel/gear`],
+      ['Other', 'Maps #trip'],
+    ]);
+  expect(await bo.call('tags.notes', { tag: 'trip' })).toEqual({ notes: [other] });
+  expect((await bo.call('tags.notes', { tag: 'travel' })).notes).toHaveLength(500);
+});

@@ -1,0 +1,102 @@
+import { ChangeSet, Text } from '@codemirror/state';
+import { expect, it } from 'vitest';
+import { tagChanges, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
+import { isTemplate, isWritableTag } from '../../../src/notes/markdown/tags/tag-names.ts';
+import { finished } from '../../../src/notes/state/state-digest.ts';
+import { lateSplices } from '../../../src/notes/text/late-changes.ts';
+
+const textOf = (source: string): Text => Text.of(source.split('\n'));
+
+function edited(source: string, edit: TagEdit): string | undefined {
+  return finished(tagChanges(textOf(source), edit))
+    ?.apply(textOf(source))
+    .toString();
+}
+
+const withProperties = (yaml: string): string => `---\n${yaml}\n---\nText`;
+const comment = '{>>Ana · 2026-03-14T09:30:00Z · k3f9x2: a/b #trip<<}';
+
+it.each([
+  ['#trip and #Trip/Spain, not #trips or #old/trip', '#travel and #travel/Spain, not #trips or #old/trip'],
+  ['`#trip` https://a.org/#trip [a](#trip) [[A#trip]] $x #trip$\n```\n#trip\n```\n\n    #trip', null],
+  ['| a |\n| - |\n| **#trip** |', '| a |\n| - |\n| **#travel** |'],
+  [`#{==trip==}${comment}/spain`, `#{==travel==}${comment}/spain`],
+  ['#trip #travel #food', '#travel #food'],
+  ['- [ ] Pack #trip\n- [ ] Book #travel', '- [ ] Pack #travel\n- [ ] Book #travel'],
+])('a rename turns %j into %j', (before, after) => {
+  expect(edited(before, { type: 'rename', tag: 'trip', to: 'travel' })).toBe(after ?? before);
+});
+
+it.each([
+  ['title: trip\ntags: [food, "Trip/New York"]', 'title: trip\ntags: [food, "travel/New York"]'],
+  ['tags:\n  - trips\n  - trip # old', 'tags:\n  - trips\n  - travel # old'],
+  ['tag: roadtrip, trip', 'tag: roadtrip, travel'],
+  ['tags: #food #trip', 'tags: #food #travel'],
+  ['tags: [trip, travel]', 'tags: [travel]'],
+])('a rename turns the properties %j into %j', (before, after) => {
+  expect(edited(withProperties(before), { type: 'rename', tag: 'trip', to: 'travel' })).toBe(withProperties(after));
+});
+
+it('a rename changes the case, moves a tag below itself, and keeps the tag behind a Chinese one', () => {
+  expect(edited('#trip/spain', { type: 'rename', tag: 'trip', to: 'Trip' })).toBe('#Trip/spain');
+  expect(edited('#a #a/b', { type: 'rename', tag: 'a', to: 'a/b' })).toBe('#a/b #a/b/b');
+  expect(edited('#旅行#计划', { type: 'rename', tag: '旅行', to: 'trip' })).toBe('#trip #计划');
+});
+
+it('a note is left alone if its tags would not be the wanted ones', () => {
+  expect(edited('#a/child', { type: 'rename', tag: 'a', to: 'b'.repeat(99) })).toBeUndefined();
+  expect(edited(withProperties('tags: "\\x61"'), { type: 'rename', tag: 'a', to: 'b' })).toBeUndefined();
+});
+
+it.each([
+  ['Text\n\n#trip\n', 'Text\n'],
+  ['Text\n\n#trip', 'Text'],
+  ['#trip\n\nText', 'Text'],
+  ['One\n\n#trip #trip/spain\n\nTwo', 'One\n\nTwo'],
+  ['One\n- #trip\nTwo', 'One\nTwo'],
+  ['#food #trip #sun #trip/spain', '#food #sun'],
+  ['- [ ] #trip Pack\n- [ ] Book #trip\n- [ ] #trip', '- [ ] Pack\n- [ ] Book\n- [ ] '],
+  ['**#trip**\nText', 'Text'],
+  ['Our #trip begins. A long #trip. 下次#trip 带上', 'Our trip begins. A long trip. 下次trip 带上'],
+  [`{==#trip==}${comment}`, `{==trip==}${comment}`],
+  ['`#trip` #trips', '`#trip` #trips'],
+])('a removal turns %j into %j', (before, after) => {
+  expect(edited(before, { type: 'remove', tag: 'trip' })).toBe(after);
+});
+
+it.each([
+  ['tags: [trip, food, "trip/a", \'#trip/b\']', 'tags: [food]'],
+  ['tags: [trip]', 'tags: []'],
+  ['tags:\n  - trip\n  - food\n  - "trip/a"\nday: 1', 'tags:\n  - food\nday: 1'],
+  ['tags: "trip, food, trip/a"', 'tags: "food"'],
+  ['tags: #trip #food', 'tags: #food'],
+  ['tags: trip', 'tags:'],
+])('a removal turns the properties %j into %j', (before, after) => {
+  expect(edited(withProperties(before), { type: 'remove', tag: 'trip' })).toBe(withProperties(after));
+});
+
+it.each([
+  ['', '#trip\n'],
+  ['Text #food', 'Text #food\n\n#trip\n'],
+  ['Text\n\n#food #sun\n', 'Text\n\n#food #sun #trip\n'],
+  ['```\ncode', '#trip\n\n```\ncode'],
+  ['Our #Trip', 'Our #Trip'],
+])('adding a tag turns %j into %j', (before, after) => {
+  expect(edited(before, { type: 'add', tag: 'trip' })).toBe(after);
+});
+
+it.each([
+  ['First\nGo #new and more', 'First\nGo #old and more'],
+  ['Go #news', 'Go #news'],
+  ['Go #n-ew', 'Go #n-ew'],
+  ['Go', 'Go'],
+])('a late change of a tag turns %j into %j', (present, after) => {
+  const earlier = textOf('Go #new');
+  const splices = lateSplices(ChangeSet.of({ from: 4, to: 7, insert: 'old' }, 7), earlier, textOf(present));
+  expect(ChangeSet.of(splices, present.length).apply(textOf(present)).toString()).toBe(after);
+});
+
+it('names the templates, and the names that a text can hold', () => {
+  expect([['Template'], ['a', 'template/minutes'], ['templates']].map(isTemplate)).toEqual([true, true, false]);
+  expect(['a/b', '旅行', '2024', 'a b', 'a/', 'a//b', '#a', ''].filter(isWritableTag)).toEqual(['a/b', '旅行']);
+});
