@@ -215,9 +215,9 @@ export function handlersFor(member: Member): Handlers {
       if (client.openNotes.delete(note)) closeNote(note);
       return {};
     },
-    search: async ({ text, limit = defaultHits }, client) => {
+    search: async ({ text, limit = defaultHits, operators = false, all = false }, client) => {
       const cluster = lifecycle.requireNotes();
-      const hits = await cluster.parts.search.find(client, text, limit);
+      const hits = await cluster.parts.search.find(client, { text, limit: all ? Infinity : limit, operators });
       cluster.requireSound(); // the notes may have turned out to be wrong during the search
       return { hits };
     },

@@ -65,9 +65,17 @@ export const noteMethods = {
    * Searches the titles and texts of all notes, with drafts and waiting edits. Ignores case, accents, character width
    * and Unicode composition. All words must occur. A new search cancels the previous one of the same client.
    *
-   * An empty text finds nothing, but makes the next search faster.
+   * An empty text finds nothing, but makes the next search faster. `operators`: reads `tag:name`, `is:task` and `-word`. `all`:
+   * returns every hit. Such a search cancels only other searches for all hits, and only these cancel it.
    */
-  search: z.object({ text: z.string().max(200), limit: z.number().int().min(1).max(100).optional() }).strict(),
+  search: z
+    .object({
+      text: z.string().max(200),
+      limit: z.number().int().min(1).max(100).optional(),
+      operators: z.boolean().optional(),
+      all: z.boolean().optional(),
+    })
+    .strict(),
 } as const;
 
 export interface NoteResults {

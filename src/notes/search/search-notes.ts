@@ -1,6 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { NoteId } from '../types.ts';
 import { fold } from './fold.ts';
+import type { SearchQuery } from './query.ts';
 import type { SearchCache } from './search-cache.ts';
 import type { TextMatch } from './searched-text.ts';
 import { sieveParts } from './word-sieve.ts';
@@ -22,21 +23,19 @@ const beginningLength = 200;
 const titlesPerStep = 64;
 
 /**
- * Returns up to `limit` notes that contain all words in their title or shown text. Notes with all words in the title come first,
- * then those with the others at the beginning of the text, then the rest. Within each group the order of `notes` remains.
+ * Returns up to `limit` notes that contain all words, and none of the excluded ones. Notes with all words in the title come first,
+ * then those with the others at the beginning of the shown text, then further down, and last those that have them only in their
+ * Markdown, for example in an address. Within each group the order of `notes` remains.
  *
- * Yields after short steps. Reads no more texts than necessary. Without words, only folds the texts for the next search.
+ * Yields after short steps. Reads no more texts than necessary.
  */
 export function* searchNotes(
   notes: readonly SearchableNote[],
-  words: readonly string[],
+  { words, excludedWords }: Pick<SearchQuery, 'words' | 'excludedWords'>,
   limit: number,
-  { sieves, texts }: SearchCache,
+  cache: SearchCache,
 ): Generator<void, readonly FoundNote[]> {
-  if (words.length === 0) {
-    for (const { note, text } of notes) yield* sieves.get(note, text);
-    return [];
-  }
+  const { sieves, texts } = cache;
   const titled: { readonly note: SearchableNote; readonly rank: number }[] = [];
   const others: { readonly note: SearchableNote; readonly missing: readonly string[] }[] = [];
   for (const note of notes) {
@@ -46,32 +45,63 @@ export function* searchNotes(
     else others.push({ note, missing });
     if ((titled.length + others.length) % titlesPerStep === 0) yield;
   }
-  const found = titled.sort((a, b) => a.rank - b.rank).map(({ note }): FoundNote => ({ ...note, match: null }));
+  const found: FoundNote[] = [];
+  for (const { note } of titled.sort((a, b) => a.rank - b.rank)) {
+    if (found.length >= limit) break;
+    if (!(yield* showsAny(note, excludedWords, cache))) found.push({ ...note, match: null });
+  }
 
   const first: typeof others = [];
   const later: typeof others = [];
   for (const each of others) {
-    if (found.length + first.length >= limit) break;
+    if (found.length + first.length >= limit) {
+      later.push(each);
+      continue;
+    }
     const beginning = fold(each.note.text.sliceString(0, beginningLength));
     (each.missing.every((word) => beginning.includes(word)) ? first : later).push(each);
     yield;
   }
   const allParts = sieveParts(words);
+  const inSource: FoundNote[] = [];
   for (const [rank, { note, missing }] of [...first, ...later].entries()) {
     if (found.length >= limit) break;
     // A sieve would let the first notes pass anyway.
     const sieve = rank < first.length ? null : yield* sieves.get(note.note, note.text);
     yield;
     if (sieve?.mayContain(missing.length === words.length ? allParts : sieveParts(missing)) === false) continue;
-    const match = yield* (yield* texts.get(note.note, note.text)).find(missing);
-    if (match !== null) found.push({ ...note, match });
+    if (yield* showsAny(note, excludedWords, cache)) continue;
+    const text = yield* texts.get(note.note, note.text);
+    const shown = text.find(missing);
+    const match = shown ?? (found.length + inSource.length < limit ? yield* text.findInSource(missing) : null);
+    if (match !== null) (shown === null ? inSource : found).push({ ...note, match });
   }
-  return found.slice(0, limit);
+  return [...found, ...inSource].slice(0, limit);
+}
+
+/** Folds all texts, which makes the next search faster. */
+export function* prepareSearch(notes: readonly SearchableNote[], { sieves }: SearchCache): Generator<void, []> {
+  for (const { note, text } of notes) yield* sieves.get(note, text);
+  return [];
+}
+
+function* showsAny(
+  { note, title, text }: SearchableNote,
+  words: readonly string[],
+  { sieves, texts }: SearchCache,
+): Generator<void, boolean> {
+  for (const word of words) {
+    yield;
+    if (fold(title).includes(word)) return true;
+    const mayShow = (yield* sieves.get(note, text)).mayContain(sieveParts([word]));
+    if (mayShow && (yield* texts.get(note, text)).find([word]) !== null) return true;
+  }
+  return false;
 }
 
 /** The whole title comes before a title that begins with the words, and that before a title that contains them. */
 function titleRank(title: string, words: readonly string[]): number {
   const phrase = words.join(' ');
-  if (title === phrase) return 0;
+  if (title === phrase && phrase !== '') return 0;
   return title.startsWith(phrase) ? 1 : 2;
 }

@@ -3,7 +3,7 @@ import { parserSkipping } from '../markdown/grammar/note-parser.ts';
 import { criticMarksOf } from '../markdown/note-comments.ts';
 import { ParsedNote } from '../markdown/parsed-note.ts';
 import { ShownText } from '../markdown/shown-text.ts';
-import { readComment, type CriticMark } from '../text/critic-marks.ts';
+import { readComment, signaturePattern, type CriticMark } from '../text/critic-marks.ts';
 import type { TextRange } from './fold.ts';
 import { FoldedText } from './folded-text.ts';
 import { excerptAround, wordPlace } from './words.ts';
@@ -15,8 +15,10 @@ export interface TextMatch {
   readonly context: string;
 }
 
-/** With such punctuation, a person may look for Markdown or for the address of a link. */
-const sourcePunctuation = /[[\]*`|=~<>]|\w[./:]+\w/;
+/** The names of attachments and the signatures of comments contain almost any short number. */
+const generatedText = new RegExp(String.raw`[\da-f]{64}|${signaturePattern}`, 'gi');
+/** With a hash or such punctuation, a person may look for that text too. */
+const technicalWord = /[\da-f]{8}|[[\]*`|=~<>]|\w[./:]+\w/;
 
 /** Each hidden mark contains one of these characters, or is the marker of a list or a rule. Many texts have none. */
 const markCharacter = /[!#-&*<->[-`{-~]/;
@@ -55,23 +57,28 @@ export class SearchedText {
     return this.#source.length;
   }
 
-  /** Returns null if a word is missing. */
-  *find(words: readonly string[]): Generator<void, TextMatch | null> {
-    const shown = matchIn(this.#folded, words);
-    if (this.#shown === null) return shown;
-    if (shown !== null) {
-      const { text } = this.#folded;
-      const comment = this.#comments[text.lineAt(shown.place[0]).number - 1 - (text.lines - this.#comments.length)];
-      const { from, to } = comment ? { from: comment.to, to: comment.to } : this.#shown.sourceOf(...shown.place);
-      return { ...shown, place: [from, to] };
-    }
-    const wantsSource = words.some((word) => sourcePunctuation.test(word));
-    return wantsSource ? matchIn(yield* FoldedText.of(this.#source), words) : null;
+  /** Searches the shown text. Returns null if a word is missing. */
+  find(words: readonly string[]): TextMatch | null {
+    const match = matchIn(this.#folded, words);
+    if (this.#shown === null || match === null) return match;
+    const { text } = this.#folded;
+    const comment = this.#comments[text.lineAt(match.place[0]).number - 1 - (text.lines - this.#comments.length)];
+    const { from, to } = comment ? { from: comment.to, to: comment.to } : this.#shown.sourceOf(...match.place);
+    return { ...match, place: [from, to] };
+  }
+
+  /** Searches the Markdown with its marks and addresses, after `find` has found nothing. */
+  *findInSource(words: readonly string[]): Generator<void, TextMatch | null> {
+    if (this.#shown === null) return null;
+    const source = yield* FoldedText.of(this.#source);
+    if (words.some((word) => technicalWord.test(word))) return matchIn(source, words);
+    const written = source.folded.replace(generatedText, (generated) => '\0'.repeat(generated.length));
+    return matchIn(source, words, written);
   }
 }
 
-function matchIn(text: FoldedText, words: readonly string[]): TextMatch | null {
-  const found = wordPlace(text.folded, words);
+function matchIn(text: FoldedText, words: readonly string[], folded = text.folded): TextMatch | null {
+  const found = wordPlace(folded, words);
   const place = found === null ? null : text.unfold(found);
   return place === null ? null : { place, context: excerptAround(text.text, place) };
 }

@@ -40,7 +40,7 @@ it('the search finds words across marks, and the words of comments without their
   };
   const find = (word: string) =>
     new WordSieve(source.toLowerCase()).mayContain(sieveParts([word]))
-      ? result(result(SearchedText.of(textOf(source))).find([word]))
+      ? result(SearchedText.of(textOf(source))).find([word])
       : null;
   expect(find('会议纪要安排')?.context).toBe('会议纪要安排');
   const end = source.indexOf(question) + question.length;

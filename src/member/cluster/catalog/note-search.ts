@@ -1,15 +1,26 @@
 import type { SearchHit } from '../../../api/contract.ts';
+import { isEmptyQuery, plainQuery, queryWithOperators, type SearchQuery } from '../../../notes/search/query.ts';
 import { SearchCache } from '../../../notes/search/search-cache.ts';
-import { searchNotes, type FoundNote } from '../../../notes/search/search-notes.ts';
-import { searchWords, wordRanges } from '../../../notes/search/words.ts';
+import { prepareSearch, searchNotes, type SearchableNote } from '../../../notes/search/search-notes.ts';
+import { wordRanges } from '../../../notes/search/words.ts';
 import type { LaptopClock, Timer } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
+import type { NoteIndex } from './note-index.ts';
 import type { NoteList } from './note-list.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
 export interface NoteSearchOptions extends TextSources {
   readonly clock: LaptopClock;
   readonly noteList: Pick<NoteList, 'line'>;
+  readonly noteIndex: Pick<NoteIndex, 'withTags'>;
+}
+
+/** See the method `search` of the API. */
+export interface SearchRequest {
+  readonly text: string;
+  /** `Infinity` asks for all hits. */
+  readonly limit: number;
+  readonly operators: boolean;
 }
 
 /** Enough for 5,000 notes of 10,000 characters. Uses up to 64 MB, or twice as much if no text is in Latin letters. */
@@ -21,8 +32,8 @@ const idleMs = 5 * 60_000;
 export class NoteSearch {
   readonly #options: NoteSearchOptions;
   readonly #texts = new SearchCache(keptCharacters);
-  /** The running search of each client. */
-  readonly #current = new WeakMap<object, object>();
+  /** The running searches of each client. A list of all hits stays open while the person searches for something else. */
+  readonly #current = { best: new WeakMap<object, SearchQuery>(), all: new WeakMap<object, SearchQuery>() };
   #idle: Timer | undefined;
 
   constructor(options: NoteSearchOptions) {
@@ -35,26 +46,39 @@ export class NoteSearch {
   }
 
   /** Returns null if `client` began another search in the meantime. */
-  async find(client: object, query: string, limit: number): Promise<readonly SearchHit[] | null> {
+  async find(client: object, { text, limit, operators }: SearchRequest): Promise<readonly SearchHit[] | null> {
     this.#idle?.cancel();
     this.#idle = this.#options.clock.after(idleMs, () => this.#texts.clear()).unref();
     const notes = localTexts(this.#options);
     this.#texts.retain(notes);
-    const words = searchWords(query);
-    const steps = searchNotes(notes, words, limit, this.#texts);
-    this.#current.set(client, steps);
-    const found = await runInSlices(this.#options.clock, steps, sliceMs, {
-      until: () => this.#current.get(client) !== steps,
-    });
-    return found === null ? null : this.#hits(found, words);
+    const query = operators ? queryWithOperators(text) : plainQuery(text);
+    const current = limit === Infinity ? this.#current.all : this.#current.best;
+    current.set(client, query);
+    const steps: Generator<void, SearchHit[]> = isEmptyQuery(query)
+      ? prepareSearch(notes, this.#texts)
+      : this.#hits(await this.#candidates(notes, query), query, limit);
+    return runInSlices(this.#options.clock, steps, sliceMs, { until: () => current.get(client) !== query });
   }
 
-  #hits(found: readonly FoundNote[], words: readonly string[]): SearchHit[] {
-    return found.flatMap(({ note, match: inText }) => {
+  /** Returns the notes with the wanted tags and tasks. */
+  async #candidates(all: readonly SearchableNote[], query: SearchQuery): Promise<readonly SearchableNote[]> {
+    const { noteIndex } = this.#options;
+    const { tags: wanted, excludedTags } = query;
+    const fits = (tags: ReadonlyMap<string, string>): boolean =>
+      wanted.every((tag) => tags.has(tag)) && !excludedTags.some((tag) => tags.has(tag));
+    return wanted.length + excludedTags.length === 0 ? all : await noteIndex.withTags(fits, all);
+  }
+
+  *#hits(notes: readonly SearchableNote[], query: SearchQuery, limit: number): Generator<void, SearchHit[]> {
+    const { words } = query;
+    const hits: SearchHit[] = [];
+    for (const { note, match: inText } of yield* searchNotes(notes, query, limit, this.#texts)) {
       const line = this.#options.noteList.line(note);
-      if (line === null) return []; // deleted in the meantime
+      if (line === null) continue; // deleted in the meantime
       const match = inText === null ? null : { ...inText, contextMatches: wordRanges(inText.context, words) };
-      return { line, titleMatches: wordRanges(line.title, words), match };
-    });
+      hits.push({ line, titleMatches: wordRanges(line.title, words), match });
+      yield;
+    }
+    return hits;
   }
 }

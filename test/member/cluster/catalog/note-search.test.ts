@@ -3,7 +3,8 @@ import { afterEach, expect, it } from 'vitest';
 import type { NoteLine } from '../../../../src/api/contract.ts';
 import { NoteSearch } from '../../../../src/member/cluster/catalog/note-search.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
-import { Laptops } from '../../support/harness.ts';
+import { Laptops, type MemberProcess } from '../../support/harness.ts';
+import { writeNote } from '../../support/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -16,13 +17,17 @@ it('a new search cancels the previous one of the same client, but not those of o
     notes: { texts: () => notes },
     documents: { local: () => null, arrivingNotes: () => [] },
     noteList: { line: (note) => ({ note, title: '' }) as NoteLine },
+    noteIndex: { withTags: () => Promise.resolve([]) },
   });
   const [ana, bo] = [{}, {}];
-  const [first, others, second] = await Promise.all([
-    search.find(ana, 'umbrella', 20),
-    search.find(bo, 'umbrella', 20),
-    search.find(ana, 'tents', 20),
+  const find = (client: object, text: string, limit = 20) => search.find(client, { text, limit, operators: false });
+  const [first, others, all, second] = await Promise.all([
+    find(ana, 'umbrella'),
+    find(bo, 'umbrella'),
+    find(ana, 'umbrella', Infinity),
+    find(ana, 'tents'),
   ]);
+  expect(all).toEqual([]);
   expect(first).toBeNull();
   expect(others).toEqual([]);
   expect(second).toHaveLength(20);
@@ -52,4 +57,20 @@ it('finds committed and waiting text, and its place in the local text', async ()
   });
   await ana.call('notes.delete', { note, timeoutMs: 1 });
   expect(await ana.call('search', { text: '雨伞' })).toEqual({ hits: [] });
+});
+
+it('reads operators only on request, and can return all hits', async () => {
+  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+  await writeNote(ana, 'Open', '- [ ] Boat #trip/spain');
+  await writeNote(ana, 'Done', '- [x] Boat #trip');
+  await writeNote(ana, 'Form', '- [ ] Boat #template');
+  await writeNote(ana, 'Manual', 'Type tag:trip');
+  const titles = async (text: string, more: object = { operators: true }): Promise<string[] | undefined> =>
+    (await ana.call('search', { text, ...more })).hits?.map(({ line }) => line.title);
+
+  expect(await titles('tag:trip')).toEqual(['Done', 'Open']);
+  expect(await titles('"tag:trip"')).toEqual(['Manual']);
+  expect(await titles('tag:trip', {})).toEqual(['Manual']);
+  expect(await titles(' ')).toEqual([]);
+  expect(await titles('boat', { limit: 1, all: true })).toHaveLength(3);
 });

@@ -1,0 +1,53 @@
+import { tagKey } from '../text/tags-and-links.ts';
+import { searchWords } from './words.ts';
+
+/** A note must meet all conditions. Words are folded, and tags are keys. */
+export interface SearchQuery {
+  readonly words: readonly string[];
+  readonly excludedWords: readonly string[];
+  readonly tags: readonly string[];
+  readonly excludedTags: readonly string[];
+  /** Null: tasks do not matter. */
+  readonly hasOpenTask: boolean | null;
+}
+
+/** A Chinese keyboard types other quotation marks, and a wide colon. */
+const quote = '"“”„「」';
+const phrase = `[${quote}][^${quote}]*[${quote}]?`;
+const term = new RegExp(String.raw`(?:-|tag[:：])*${phrase}|\S+`, 'giu');
+const tagOperator = /^(-?)tag[:：](.*)$/isu;
+const taskOperator = /^(-?)is[:：]task$/iu;
+/** `--force`, `->` and the bullet of `- milk` are text. */
+const exclusion = new RegExp(String.raw`^-(?=[\p{L}\p{N}\p{Extended_Pictographic}#@${quote}])`, 'u');
+
+export function plainQuery(text: string): SearchQuery {
+  return { words: searchWords(text), excludedWords: [], tags: [], excludedTags: [], hasOpenTask: null };
+}
+
+/** Reads `tag:trip`, `is:task` and `-word`. A hyphen also excludes a phrase, a tag or tasks. In quotation marks, all are text. */
+export function queryWithOperators(text: string): SearchQuery {
+  const excludedWords: string[] = [];
+  const tags: string[] = [];
+  const excludedTags: string[] = [];
+  let hasOpenTask: boolean | null = null;
+  const words: string[] = [];
+  for (const [written] of text.matchAll(term)) {
+    const tag = tagOperator.exec(written);
+    const task = taskOperator.exec(written);
+    if (tag !== null) (tag[1] === '' ? tags : excludedTags).push(...tagIn(tag[2] ?? ''));
+    else if (task !== null) hasOpenTask = task[1] === '';
+    else if (exclusion.test(written)) excludedWords.push(...searchWords(written.slice(1)));
+    else words.push(written);
+  }
+  return { words: searchWords(words.join(' ')), excludedWords, tags, excludedTags, hasOpenTask };
+}
+
+export function isEmptyQuery({ words, excludedWords, tags, excludedTags, hasOpenTask }: SearchQuery): boolean {
+  return words.length + excludedWords.length + tags.length + excludedTags.length === 0 && hasOpenTask === null;
+}
+
+/** A person who has only typed `tag:` so far means no tag yet. */
+function tagIn(written: string): string[] {
+  const name = written.replace(new RegExp(`[#${quote}]|/$`, 'g'), '').trim();
+  return name === '' ? [] : [tagKey(name).replace(/\s+/g, '-')];
+}
