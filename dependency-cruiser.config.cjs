@@ -112,7 +112,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot: [
-          '^src/(api/|simulation/lab/|notes/markdown/|notes/text/(rebase|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads)\\.ts$)',
+          '^src/(api/|simulation/lab/|notes/markdown/|notes/text/(rebase|names|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads)\\.ts$)',
           `^src/${smallCluster}`,
         ],
       },

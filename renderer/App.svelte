@@ -150,6 +150,16 @@
       {#key app.files.task}<RunningTask task={app.files.task} />{/key}
     {/await}
   {/if}
+  {#if app.tags.question !== null}
+    {@const question = app.tags.question}
+    {#await import('./screens/frame/organizing/TagDialog.svelte') then { default: TagDialog }}
+      <TagDialog {question} />
+    {/await}
+  {:else if app.isChoosingTemplate}
+    {#await import('./screens/frame/organizing/TemplateDialog.svelte') then { default: TemplateDialog }}
+      <TemplateDialog />
+    {/await}
+  {/if}
   {#if app.groups.transfer !== null}
     {@const transfer = app.groups.transfer}
     {#await import('./screens/frame/groups/TransferDialog.svelte') then { default: TransferDialog }}

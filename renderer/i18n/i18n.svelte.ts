@@ -48,6 +48,12 @@ class I18n {
     }),
   );
   readonly #number = $derived(new Intl.NumberFormat(this.#language));
+  readonly #collator = $derived(new Intl.Collator(this.#language, { numeric: true }));
+
+  /** Sorts names as people do: `Week 9` comes before `Week 10`. */
+  get collator(): Intl.Collator {
+    return this.#collator;
+  }
 
   get language(): Language {
     return this.#language;

@@ -10,7 +10,11 @@ import { ImagesState } from './files/images-state.ts';
 import { PracticeState } from '../lab/practice/practice-state.svelte.ts';
 import LabThread from '../lab/practice/worker.ts?worker';
 import { OpenNotes } from './sync/open-notes.ts';
-import { TagFilter } from './notes/tag-filter.svelte.ts';
+import { ListFilter } from './notes/list-filter.svelte.ts';
+import { changeEach } from './organizing/note-actions.ts';
+import { ShownList } from './organizing/shown-list.svelte.ts';
+import { TagsState } from './organizing/tags-state.svelte.ts';
+import { textUnderTag } from './organizing/templates.ts';
 import { PresenceState } from './notes/presence-state.svelte.ts';
 import { BinState } from './notes/bin-state.svelte.ts';
 import { ClosingState, type ClosingWindow } from './closing-state.svelte.ts';
@@ -53,6 +57,7 @@ export class AppState {
   readonly groups: GroupsState;
   readonly member: MemberState;
   readonly notes: NoteListState;
+  readonly list: ShownList;
   readonly openNotes: OpenNotes;
   readonly search: SearchState;
   readonly presence: PresenceState;
@@ -64,10 +69,12 @@ export class AppState {
   readonly files: FilesState;
   readonly openedFiles: OpenedFilesState;
   readonly practice = new PracticeState(LabThread);
-  readonly tagFilter = new TagFilter(this.connection);
+  readonly listFilter = new ListFilter(this.connection);
   readonly toast = new ToastState();
+  readonly tags = new TagsState(this.connection, this.listFilter, this.toast);
   readonly trail = new NoteTrail((note) => this.notes.find(note) !== null);
   help = $state<HelpPage | null>(null);
+  isChoosingTemplate = $state(false);
   readonly shell: Shell;
   /** The screens above the notes. The last one is shown. */
   #screens = $state.raw<readonly Screen[]>([]);
@@ -81,6 +88,7 @@ export class AppState {
     this.groups = new GroupsState(shell);
     this.member = new MemberState(this.connection, shell);
     this.notes = new NoteListState(this.connection);
+    this.list = new ShownList(this.notes, this.listFilter);
     this.bin = new BinState(this.connection);
     this.search = new SearchState(this.connection, this.notes);
     this.notices = new NoticesState(this.connection);
@@ -165,7 +173,7 @@ export class AppState {
 
   #select(note: string): void {
     this.#onArrival = null;
-    if (this.tagFilter.active?.query.answer?.notes.includes(note) === false) this.tagFilter.set(null);
+    this.listFilter.makeRoomFor(note);
     this.notes.select(note);
     this.show('notes');
   }
@@ -213,21 +221,27 @@ export class AppState {
     await removeEmptyNotes(this, () => false);
   }
 
-  /** Creates a note without a title, and opens it. */
+  /** Creates a note without a title, and opens it. A note that begins under a tag gets the tag. */
   async newNote(): Promise<void> {
     this.show('notes');
-    this.tagFilter.set(null);
+    if (this.listFilter.active?.scope.type === 'search') this.listFilter.set(null);
     this.markPlace();
-    await this.notes.createFresh(i18n.messages.notes.untitled);
+    await this.notes.createFresh(i18n.messages.notes.untitled, textUnderTag(this.listFilter.tag));
+    await this.listFilter.active?.query.load();
   }
 
-  /** Deletes a note, and offers to undo that. */
-  async deleteNote(note: string, title: string): Promise<void> {
-    const { window: words, notes } = i18n.messages;
-    await this.toasting(async () => {
-      await this.notes.delete(note);
-      const undo = { label: words.undo, run: (): void => void this.restoreNote(note) };
-      this.toast.show(words.deleted(title === '' ? notes.untitled : title), undo);
+  /** Deletes notes, and offers to undo that. */
+  async deleteNotes(notes: readonly string[]): Promise<void> {
+    const t = i18n.messages;
+    const title = this.notes.find(notes[0] ?? '')?.title || t.notes.untitled;
+    // The last note comes back first, so that they keep their order.
+    const deleted = await changeEach([...notes].reverse(), (note) => this.notes.delete(note));
+    const restoreAll = (): Promise<unknown> =>
+      changeEach(deleted, (note) => this.connection.call('bin.restore', { note }));
+    const [only] = notes.length === 1 ? notes : [];
+    this.toast.show(only === undefined ? t.list.deleted(deleted.length) : t.window.deleted(title), {
+      label: t.window.undo,
+      run: () => void (only === undefined ? this.toasting(restoreAll) : this.restoreNote(only)),
     });
   }
 

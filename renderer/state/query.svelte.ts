@@ -1,13 +1,13 @@
 import { failureCode } from '../client/failure.ts';
 import type { FailureCode } from '../client/rpc.ts';
 
-/** A question to the member, which each `load` asks again. A failure keeps the last answer. */
+/** A question to the member, which each `load` asks again. A failure or a cancelled question (null) keeps the last answer. */
 export class Query<Answer> {
-  readonly #ask: () => Promise<Answer>;
+  readonly #ask: () => Promise<Answer | null>;
   #answer = $state.raw<Answer | null>(null);
   #failure = $state.raw<FailureCode | null>(null);
 
-  constructor(ask: () => Promise<Answer>) {
+  constructor(ask: () => Promise<Answer | null>) {
     this.#ask = ask;
   }
 
@@ -22,7 +22,7 @@ export class Query<Answer> {
 
   async load(): Promise<void> {
     try {
-      this.#answer = await this.#ask();
+      this.#answer = (await this.#ask()) ?? this.#answer;
       this.#failure = null;
     } catch (error) {
       this.#failure = failureCode(error);

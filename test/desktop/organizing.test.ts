@@ -53,22 +53,24 @@ describe('two people who organize their notes', () => {
     await press('Escape');
   });
 
-  it('filter by a tag from the text or from the menu, and see newly tagged notes', async () => {
+  it('filter by a tag from the text or from the tree, and see newly tagged notes', async () => {
     await ana.openNote('Offsite');
     await ana.chooseInMenu('pin-note');
     await ana.page.locator('.cm-tag').click();
     await list(ana).toEqual(['Pinned', 'Offsite', 'today', 'Packing']);
-    await ana.get('tag-menu').press('Enter');
-    await expect.poll(() => ana.get('tag-item').allTextContents()).toEqual(['travel2', '旅行1']);
+    await expect
+      .poll(() => ana.get('tag-item').allTextContents())
+      .toEqual(['All notes4', 'Without a tag1', 'travel2', '旅行1']);
     await checkScreen(ana, 'tags');
-    await press('ArrowUp', 'Enter');
+    await ana.get('tag-item').first().press('End');
+    await ana.page.locator('[data-tag=旅行]:focus').press('Enter');
     await list(ana).toEqual(['today', '读书笔记']);
 
     await bo.openNote('Packing');
     await bo.chooseInMenu('add-tag');
     await bo.page.getByRole('option', { name: '#旅行' }).click();
     await list(ana).toEqual(['today', 'Packing', '读书笔记']);
-    await ana.get('tag-filter').press('Enter');
+    await ana.get('list-filter').press('Enter');
   });
 
   it('complete links, follow them in both directions, and keep them after a rename', async () => {

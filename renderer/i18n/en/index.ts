@@ -13,6 +13,7 @@ import { navigationEn } from './navigation.ts';
 import { networkEn } from './network.ts';
 import { notesEn } from './notes.ts';
 import { observersEn } from './observers.ts';
+import { organizingEn } from './organizing.ts';
 import { settingsEn } from './settings.ts';
 import { stageEn } from './stage.ts';
 import { welcomeEn } from './welcome.ts';
@@ -22,6 +23,7 @@ export const en = {
   ...frameEn,
   ...notesEn,
   ...navigationEn,
+  ...organizingEn,
   ...welcomeEn,
   ...groupEn,
   ...filesEn,

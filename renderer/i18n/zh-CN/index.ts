@@ -14,6 +14,7 @@ import { navigationZhCN } from './navigation.ts';
 import { networkZhCN } from './network.ts';
 import { notesZhCN } from './notes.ts';
 import { observersZhCN } from './observers.ts';
+import { organizingZhCN } from './organizing.ts';
 import { settingsZhCN } from './settings.ts';
 import { stageZhCN } from './stage.ts';
 import { welcomeZhCN } from './welcome.ts';
@@ -23,6 +24,7 @@ export const zhCN: Messages = {
   ...frameZhCN,
   ...notesZhCN,
   ...navigationZhCN,
+  ...organizingZhCN,
   ...welcomeZhCN,
   ...groupZhCN,
   ...filesZhCN,

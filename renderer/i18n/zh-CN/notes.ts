@@ -154,9 +154,7 @@ export const notesZhCN: typeof notesEn = {
   organizing: {
     pinned: '置顶',
     unknownDay: '更早',
-    filter: '按标签筛选',
     showAll: '显示全部笔记',
-    noTags: '还没有标签。在笔记中输入标签即可，例如 #旅行。',
     noneTagged: (tag) => `没有笔记带有这个标签。在笔记中输入 #${tag} 即可添加。`,
     backlinks: (count) => `${count} 篇笔记链接到这里`,
     missingNote: (title) => `没有名为“${title}”的笔记`,

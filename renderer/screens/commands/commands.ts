@@ -20,21 +20,27 @@ import type { AppState } from '../../state/app-state.svelte.ts';
 import { isFreeEscape } from '../../ui/input/free-escape.ts';
 import type { IconName } from '../../ui/icons.ts';
 import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';
+import { changeEach, duplicateNote } from '../../state/organizing/note-actions.ts';
 import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
 
-/** `note`: the note that a menu belongs to, or else the edited one. */
+/** `notes`: the notes that a menu belongs to, or else the edited one. */
 interface CommandAction {
   readonly icon: IconName;
-  readonly isOn?: (app: AppState, note: string | undefined) => boolean;
-  readonly run: (app: AppState, note: string | undefined) => unknown;
+  readonly isOn?: (app: AppState, notes: readonly string[]) => boolean;
+  readonly run: (app: AppState, notes: readonly string[]) => unknown;
 }
 
 const isDark = new MediaQuery('(prefers-color-scheme: dark)');
-const isPinned = ({ notes }: AppState, note = ''): boolean => notes.find(note)?.pinned === true;
+const arePinned = (app: AppState, notes: readonly string[]): boolean =>
+  notes.length > 0 && notes.every((note) => app.notes.find(note)?.pinned === true);
 const onNote =
   (run: (note: string, app: AppState) => unknown): CommandAction['run'] =>
-  (app, note) =>
+  (app, [note]) =>
     note === undefined || run(note, app);
+const onNotes =
+  (run: (notes: readonly string[], app: AppState) => unknown): CommandAction['run'] =>
+  (app, notes) =>
+    notes.length === 0 || run(notes, app);
 const inText =
   (run: (view: EditorView) => unknown): CommandAction['run'] =>
   ({ edited }) =>
@@ -42,6 +48,7 @@ const inText =
 
 const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   'new-note': { icon: 'plus', run: (app) => app.newNote() },
+  'from-template': { icon: 'notes', run: (app) => (app.isChoosingTemplate = true) },
   search: { icon: 'search', run: (app) => app.search.open() },
   back: { icon: 'back', run: (app) => app.go('back') },
   forward: { icon: 'forward', run: (app) => app.go('forward') },
@@ -96,7 +103,23 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   rename: { icon: 'pen', run: onNote((note, app) => app.editTitle(note)) },
   image: { icon: 'image', run: inText(chooseImages) },
   file: { icon: 'attachment', run: inText(chooseFiles) },
-  pin: { icon: 'pin', isOn: isPinned, run: onNote((note, app) => app.notes.pin(note, !isPinned(app, note))) },
+  pin: {
+    icon: 'pin',
+    isOn: arePinned,
+    run(app, notes) {
+      const pinned = !arePinned(app, notes);
+      return changeEach(notes, (note) => app.notes.pin(note, pinned));
+    },
+  },
+  duplicate: {
+    icon: 'copy',
+    run: onNote(async (note, app) => {
+      app.markPlace();
+      const copy = await duplicateNote(app, note);
+      await app.listFilter.active?.query.load();
+      app.editTitle(copy);
+    }),
+  },
   tag: { icon: 'tag', run: inText(beginTag) },
   authors: { icon: 'follow', isOn: () => authorsSwitch.isOn, run: () => (authorsSwitch.isOn = !authorsSwitch.isOn) },
   copy: {
@@ -107,11 +130,11 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
       app.toast.show(i18n.messages.app.copied);
     }),
   },
-  'copy-to': { icon: 'copy', run: onNote((note, { groups }) => (groups.transfer = { type: 'copy', notes: [note] })) },
-  'move-to': { icon: 'folder', run: onNote((note, { groups }) => (groups.transfer = { type: 'move', notes: [note] })) },
-  export: { icon: 'export', run: onNote((note, { files }) => files.export(note)) },
-  print: { icon: 'print', run: onNote((note, { files }) => files.task?.type === 'print' || files.print(note)) },
-  delete: { icon: 'trash', run: onNote((note, app) => app.deleteNote(note, app.notes.find(note)?.title ?? '')) },
+  'copy-to': { icon: 'copy', run: onNotes((notes, { groups }) => (groups.transfer = { type: 'copy', notes })) },
+  'move-to': { icon: 'folder', run: onNotes((notes, { groups }) => (groups.transfer = { type: 'move', notes })) },
+  export: { icon: 'export', run: onNotes((notes, { files }) => files.export(notes)) },
+  print: { icon: 'print', run: onNotes((notes, { files }) => files.task?.type === 'print' || files.print(notes)) },
+  delete: { icon: 'trash', run: onNotes((notes, app) => app.deleteNotes(notes)) },
   'export-all': { icon: 'export', run: (app) => app.files.export(null) },
   import: { icon: 'import', run: (app) => app.files.import('folder') },
   'import-archive': { icon: 'import', run: (app) => app.files.import('archive') },
@@ -140,23 +163,26 @@ export interface ShownCommand {
   readonly run: () => void;
 }
 
-export function command(app: AppState, id: AppCommandId, note = app.edited?.note): ShownCommand {
+export function command(app: AppState, id: AppCommandId, notes: readonly string[] = editedNotes(app)): ShownCommand {
   const { icon, run } = actions[id];
   const [key] = keysOf(id);
   return {
     id,
     icon,
-    label: labelOf(app, id, note),
+    label: labelOf(app, id, notes),
     shortcut: key === undefined ? null : shortcutName(key),
-    run: () => void app.toasting(() => run(app, note)),
+    run: () => void app.toasting(() => run(app, notes)),
   };
 }
 
-function labelOf(app: AppState, id: AppCommandId, note: string | undefined): string {
-  const { name, nameWhenOn = name } = appCommands[id];
-  if (actions[id].isOn?.(app, note) === true) return nameWhenOn[i18n.language];
+const editedNotes = ({ edited }: AppState): string[] => (edited === null ? [] : [edited.note]);
+
+function labelOf(app: AppState, id: AppCommandId, notes: readonly string[]): string {
+  const { name, nameWhenOn = name, nameForSeveral = name } = appCommands[id];
+  if (actions[id].isOn?.(app, notes) === true) return nameWhenOn[i18n.language];
   // "Pin for everyone" would sound as if it shared a private note.
-  return id === 'pin' && app.groups.isPrivate ? i18n.messages.groups.pinPrivate : name[i18n.language];
+  if (id === 'pin' && app.groups.isPrivate) return i18n.messages.groups.pinPrivate;
+  return (notes.length > 1 ? nameForSeveral : name)[i18n.language];
 }
 
 /** The keys of a command on this system. */

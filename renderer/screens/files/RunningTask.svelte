@@ -14,12 +14,12 @@
   const onclose = (): void => app.files.end(task);
 
   onMount(() => {
-    if (task.type === 'print') void printNotes(app, task.note).then(onclose);
+    if (task.type === 'print') void printNotes(app, task.notes).then(onclose);
   });
 </script>
 
 {#if task.type === 'import'}
   <FolderImport source={task.source} kind={task.kind} {onclose} />
 {:else if task.type === 'export'}
-  <ExportDialog note={task.note} {onclose} />
+  <ExportDialog notes={task.notes} {onclose} />
 {/if}

@@ -2,10 +2,10 @@ import type { ChosenFile, Shell } from '../../../src/api/shell/shell.ts';
 
 export type ImportKind = 'folder' | 'archive';
 
-/** `note` null: all notes. */
+/** `notes` null: all notes. */
 export type FileTask =
   | { readonly type: 'import'; readonly source: ChosenFile; readonly kind: ImportKind }
-  | { readonly type: 'export' | 'print'; readonly note: string | null };
+  | { readonly type: 'export' | 'print'; readonly notes: readonly string[] | null };
 
 /** The import, export or print that the person has started. `RunningTask.svelte` carries it out. */
 export class FilesState {
@@ -28,12 +28,12 @@ export class FilesState {
     if (source !== null) this.#task = { type: 'import', source, kind };
   }
 
-  export(note: string | null): void {
-    this.#task = { type: 'export', note };
+  export(notes: readonly string[] | null): void {
+    this.#task = { type: 'export', notes };
   }
 
-  print(note: string | null): void {
-    this.#task = { type: 'print', note };
+  print(notes: readonly string[] | null): void {
+    this.#task = { type: 'print', notes };
   }
 
   /** A task may finish after the person has started the next one. */

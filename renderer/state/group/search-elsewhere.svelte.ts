@@ -43,7 +43,9 @@ export class SearchElsewhere {
 
   async #ask(folder: GroupFolder, text: string): Promise<GroupHits> {
     try {
-      const { hits } = await this.#groups.memberOf(folder).call('search', { text, limit: hitsOfGroup });
+      const { hits } = await this.#groups
+        .memberOf(folder)
+        .call('search', { text, limit: hitsOfGroup, operators: true });
       return { folder, hits: hits ?? [], failure: null };
     } catch (error) {
       return { folder, hits: [], failure: failureCode(error) };

@@ -20,7 +20,7 @@ const settleLimitMs = 1_000;
  */
 export async function removeEmptyNotes(sources: EmptyNoteSources, isOpen: (note: string) => boolean): Promise<void> {
   const { connection, member, notes, openNotes, presence } = sources;
-  for (const [note, givenTitle] of [...notes.unnamed]) {
+  for (const [note, given] of [...notes.unnamed]) {
     if (isOpen(note)) continue;
     try {
       await openNotes.settled(settleLimitMs);
@@ -28,8 +28,8 @@ export async function removeEmptyNotes(sources: EmptyNoteSources, isOpen: (note:
       // Meanwhile, the person may have returned or named the note.
       if (isOpen(note) || !notes.unnamed.delete(note)) continue;
       const line = notes.find(note);
-      const isEmpty =
-        title === givenTitle && text.trim() === '' && !openNotes.unsettled().some((each) => each.note === note);
+      const isUnwritten = title === given.title && ['', given.text.trim()].includes(text.trim());
+      const isEmpty = isUnwritten && !openNotes.unsettled().some((each) => each.note === note);
       const isOwn = line?.changedByMember === member.self && !line.pinned && presence.peopleIn(note).length === 0;
       if (isEmpty && isOwn) await notes.delete(note);
     } catch {

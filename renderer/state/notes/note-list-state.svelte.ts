@@ -15,9 +15,9 @@ export class NoteListState {
   #fresh = $state<string | null>(null);
   /** The creation of a note without a title. */
   readonly creating = new Action();
-  /** The notes that this window created and has not renamed, with the title that they were given. */
+  /** The notes that this window created and has not renamed, with the title and text that they were given. */
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- no screen shows it
-  readonly unnamed = new Map<string, string>();
+  readonly unnamed = new Map<string, { readonly title: string; readonly text: string }>();
   #unkept = $state.raw<readonly string[]>([]);
   /** Drawing a list of new rows four times a second would take as long as the import that brings them. */
   #heldBack: ListChange[] = [];
@@ -91,19 +91,25 @@ export class NoteListState {
     }
   }
 
-  /** Creates a note with this title and text, opens it and answers its id. */
-  async create(title: string, text = ''): Promise<string> {
+  /** Creates a note with this title and text, and answers its id. */
+  async add(title: string, text: string): Promise<string> {
     const { note } = await this.#connection.call('notes.create', { title, timeoutMs: writeTimeoutMs });
     if (text !== '') await this.#connection.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: text }] });
+    return note;
+  }
+
+  /** Like `add`, and opens the note. */
+  async create(title: string, text = ''): Promise<string> {
+    const note = await this.add(title, text);
     this.select(note);
     return note;
   }
 
   /** Creates a note for which the person still has to type a title. */
-  async createFresh(title: string): Promise<void> {
+  async createFresh(title: string, text: string): Promise<void> {
     await this.creating.run(async () => {
-      this.#fresh = await this.create(title);
-      this.unnamed.set(this.#fresh, title);
+      this.#fresh = await this.create(title, text);
+      this.unnamed.set(this.#fresh, { title, text });
     });
   }
 

@@ -16,8 +16,8 @@ export function updateNoteList(lines: readonly NoteLine[], { notes, deleted }: L
 }
 
 export interface NoteGroup {
-  /** The start of the day in local time, in milliseconds since 1970. */
-  readonly day: number | 'pinned' | 'unknown';
+  /** The start of the day in local time, in milliseconds since 1970. Lists in another order have one heading. */
+  readonly day: number | 'pinned' | 'unknown' | 'titles' | 'hits';
   readonly rows: { readonly line: NoteLine; readonly atMs: number }[];
 }
 
@@ -43,4 +43,14 @@ export function groupNotes(lines: readonly NoteLine[], nowMs: number, count: num
     else groups.push({ day, rows: [row] });
   }
   return groups;
+}
+
+/** Groups the first `count` notes of a list that has its own order. Pinned notes come first, except among the hits of a search. */
+export function groupSortedNotes(lines: readonly NoteLine[], kind: 'titles' | 'hits', count: number): NoteGroup[] {
+  const isFirst = ({ pinned }: NoteLine): boolean => pinned && kind === 'titles';
+  const pinned = lines.filter(isFirst).slice(0, count);
+  const others = lines.filter((line) => !isFirst(line)).slice(0, count - pinned.length);
+  const groupOf = (day: NoteGroup['day'], members: readonly NoteLine[]): NoteGroup[] =>
+    members.length === 0 ? [] : [{ day, rows: members.map((line) => ({ line, atMs: line.changedAtMs })) }];
+  return [...groupOf('pinned', pinned), ...groupOf(kind, others)];
 }

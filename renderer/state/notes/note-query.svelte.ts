@@ -3,16 +3,19 @@ import type { MemberConnection } from '../../client/rpc.ts';
 import { isBulk } from './note-list.ts';
 import { Query } from '../query.svelte.ts';
 
-/** The member reads every changed note again for an answer. */
-const intervalMs = 1_000;
+/** The member reads every changed note again for an answer, so a question waits for a pause in typing. */
+const pauseMs = 1_000;
+const longestWaitMs = 5_000;
 
 /** A question about all notes, whose answer stays up to date until `stop`. */
 export class NoteQuery<Answer> extends Query<Answer> {
   readonly #listeners: readonly (() => void)[];
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The time of the first change that the answer lacks. */
+  #outdatedAtMs: number | null = null;
 
   /** @param ignored a note whose changes do not affect the answer */
-  constructor(connection: MemberConnection, ask: () => Promise<Answer>, ignored?: string) {
+  constructor(connection: MemberConnection, ask: () => Promise<Answer | null>, ignored?: string) {
     super(ask);
     const matters = (event: Events['notes']): boolean =>
       event.type === 'replaced' || event.deleted.length > 0 || event.notes.some(({ note }) => note !== ignored);
@@ -21,7 +24,7 @@ export class NoteQuery<Answer> extends Query<Answer> {
       connection.on('notes', (event) => {
         // The question waits until an import has ended.
         if (isBulk(event)) this.#cancel();
-        if (matters(event)) this.#timer ??= setTimeout(() => void this.load(), intervalMs);
+        if (matters(event)) this.#loadSoon();
       }),
     ];
     void this.load();
@@ -37,8 +40,15 @@ export class NoteQuery<Answer> extends Query<Answer> {
     for (const remove of this.#listeners) remove();
   }
 
+  #loadSoon(): void {
+    const nowMs = performance.now();
+    this.#outdatedAtMs ??= nowMs;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.load(), Math.min(pauseMs, this.#outdatedAtMs + longestWaitMs - nowMs));
+  }
+
   #cancel(): void {
     clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.#outdatedAtMs = null;
   }
 }

@@ -17,6 +17,8 @@ const recentNotes = 6;
 const similarTitles = { limit: 3, threshold: 0.3 };
 /** Almost every title contains two given letters. */
 const shortestSimilar = 3;
+/** A similar title could be one that the query excludes. */
+const mayHaveOperator = /(?:^|\s)(?:-|(?:tag|is)[:：])/i;
 
 /** The palette with notes and commands. Open it with `open`. */
 export class SearchState {
@@ -64,7 +66,7 @@ export class SearchState {
 
   async #find(query: string): Promise<void> {
     // The member uses an empty query to prepare for the next ones.
-    const searching = this.#member.call('search', { text: query });
+    const searching = this.#member.call('search', { text: query, operators: true });
     if (query.trim() === '') {
       const recent = (this.#notes.notes ?? []).slice(0, recentNotes);
       this.#answer = { query, hits: recent.map((line) => titleHit(line, [])), failure: null };
@@ -81,8 +83,8 @@ export class SearchState {
 
   #take(answer: SearchAnswer): void {
     const others = (this.#notes.notes ?? []).filter(({ note }) => !answer.hits.some(({ line }) => line.note === note));
-    const isShort = answer.query.trim().length < shortestSimilar;
-    const similar = isShort ? [] : fuzzysort.go(answer.query, others, { key: ({ title }) => title, ...similarTitles });
+    const isExact = answer.query.trim().length < shortestSimilar || mayHaveOperator.test(answer.query);
+    const similar = isExact ? [] : fuzzysort.go(answer.query, others, { key: ({ title }) => title, ...similarTitles });
     const hits = similar.map(({ obj, indexes }) =>
       titleHit(
         obj,

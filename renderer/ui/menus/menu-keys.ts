@@ -1,6 +1,22 @@
+import { isShortcut } from '../input/shortcuts.ts';
+
+/** The point of a context menu, in pixels of the window, and the element that the menu belongs to. */
+export interface MenuPlace {
+  readonly owner: HTMLElement;
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Returns null unless the key opens the context menu of its element. */
+export function menuPlaceOf(event: KeyboardEvent & { currentTarget: HTMLElement }): MenuPlace | null {
+  if (event.key !== 'ContextMenu' && !isShortcut(event, 'Shift-F10')) return null;
+  const { left, bottom } = event.currentTarget.getBoundingClientRect();
+  return { owner: event.currentTarget, x: left + 24, y: bottom - 8 };
+}
+
 /** The items of a menu in their order. */
 export function menuItems(menu: Element): HTMLElement[] {
-  return [...menu.querySelectorAll<HTMLElement>('[role=menuitem]')];
+  return [...menu.querySelectorAll<HTMLElement>('[role^=menuitem]')];
 }
 
 /** Moves the focus between the items with the arrow keys. */

@@ -10,6 +10,8 @@ export interface AppCommand {
   readonly name: CommandName;
   /** The name of a switch while the switch is on. */
   readonly nameWhenOn?: CommandName;
+  /** The name for several selected notes. */
+  readonly nameForSeveral?: CommandName;
   /** Other words with which people look for the command, in all languages. */
   readonly keywords?: string;
   /** In the notation of CodeMirror: `Mod` is Ctrl, or Cmd on macOS. Menus and tooltips show the first one. */
@@ -25,6 +27,12 @@ export interface AppCommand {
 
 const declared = {
   'new-note': { name: { en: 'New note', 'zh-CN': '新笔记' }, keys: ['Mod-n'], needs: 'group', menu: 'file' },
+  'from-template': {
+    name: { en: 'New from a template…', 'zh-CN': '从模板新建…' },
+    keywords: 'note minutes 笔记 会议纪要',
+    needs: 'group',
+    menu: 'file',
+  },
   search: { name: { en: 'Search notes', 'zh-CN': '搜索笔记' }, keys: ['Mod-k'], menu: 'view', inPalette: false },
   people: {
     name: { en: 'People and invites', 'zh-CN': '成员和邀请' },
@@ -141,6 +149,7 @@ const declared = {
     keywords: 'authors blame colours margin 作者 颜色',
     needs: 'edited-note',
   },
+  duplicate: { name: { en: 'Duplicate', 'zh-CN': '创建副本' }, keywords: 'copy note 复制 笔记', needs: 'edited-note' },
   copy: { name: { en: 'Copy as Markdown', 'zh-CN': '复制为 Markdown' }, needs: 'edited-note' },
   'copy-to': {
     name: { en: 'Copy to…', 'zh-CN': '复制到…' },
@@ -154,10 +163,16 @@ const declared = {
   },
   export: {
     name: { en: 'Export this note…', 'zh-CN': '导出这篇笔记…' },
+    nameForSeveral: { en: 'Export these notes…', 'zh-CN': '导出这些笔记…' },
     keywords: 'save Markdown HTML PDF 另存',
     needs: 'edited-note',
   },
-  print: { name: { en: 'Print this note…', 'zh-CN': '打印这篇笔记…' }, keys: ['Mod-p'], needs: 'edited-note' },
+  print: {
+    name: { en: 'Print this note…', 'zh-CN': '打印这篇笔记…' },
+    nameForSeveral: { en: 'Print these notes…', 'zh-CN': '打印这些笔记…' },
+    keys: ['Mod-p'],
+    needs: 'edited-note',
+  },
   // A person who searches for this word must not change the note for everyone. The same holds for pins and tags.
   delete: { name: { en: 'Delete', 'zh-CN': '删除' }, needs: 'edited-note', inPalette: false },
   'export-all': {

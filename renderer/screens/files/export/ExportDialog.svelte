@@ -7,17 +7,21 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { exportNotes, exportTitle, type ExportFormat } from './exporting.ts';
 
-  /** `note` null: all notes. */
-  let { note, onclose }: { note: string | null; onclose: () => void } = $props();
+  /** `notes` null: all notes. */
+  let { notes, onclose }: { notes: readonly string[] | null; onclose: () => void } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.files);
   const exporting = new Action();
   const closed = new AbortController();
   let format = $state<ExportFormat>('markdown');
   let hasComments = $state(false);
+  const title = $derived.by(() => {
+    if (notes === null) return t.exportAllTitle;
+    return notes.length > 1 ? i18n.messages.list.exportTitle(notes.length) : t.exportNoteTitle(exportTitle(app, notes));
+  });
 
   async function save(): Promise<void> {
-    const outcome = await exportNotes(app, note, { format, hasComments }, closed.signal);
+    const outcome = await exportNotes(app, notes, { format, hasComments }, closed.signal);
     if (outcome === null) return;
     app.toast.show(outcome);
     onclose();
@@ -25,7 +29,7 @@
 </script>
 
 <ConfirmDialog
-  title={note === null ? t.exportAllTitle : t.exportNoteTitle(exportTitle(app, note))}
+  {title}
   confirmLabel={t.export}
   action={exporting}
   danger={false}

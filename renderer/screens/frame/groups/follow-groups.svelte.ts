@@ -46,7 +46,7 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
     case 'write': {
       const title = i18n.messages.notes.untitled;
       const note = await app.notes.create(title);
-      app.notes.unnamed.set(note, title);
+      app.notes.unnamed.set(note, { title, text: '' });
       app.openNote(note);
       // Later invites suggest this name.
       if (arrival.laptopName !== '') await app.connection.call('setName', { name: arrival.laptopName });

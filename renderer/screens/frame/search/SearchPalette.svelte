@@ -5,17 +5,19 @@
   import { SearchElsewhere } from '../../../state/group/search-elsewhere.svelte.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Icon from '../../../ui/Icon.svelte';
+  import { isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { commandOfKey } from '../../commands/commands.ts';
   import { isName } from './command-words.ts';
   import { commandsFor } from './palette-commands.ts';
   import { plainPreview } from '../../notes/plain-preview.ts';
-  import { highlighted, type TextPart } from './highlighted.ts';
+  import MarkedText from './MarkedText.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);
   const id = $props.id();
+  const allHitsKey = 'Mod-Enter';
   let input: HTMLInputElement;
   let list: HTMLElement;
 
@@ -57,6 +59,7 @@
     if (event.isComposing) return;
     if (event.key === 'ArrowDown') void select((selected + 1) % count);
     else if (event.key === 'ArrowUp') void select((selected + count - 1) % count);
+    else if (isShortcut(event, allHitsKey)) showAllHits();
     else if (event.key === 'Enter') void runSoon(() => selected);
     else if (event.key === 'Escape') app.search.close();
     else if (commandOfKey(event) === 'new-note' && app.member.cluster !== null)
@@ -64,6 +67,14 @@
     else return;
     event.preventDefault();
     event.stopPropagation();
+  }
+
+  function showAllHits(): void {
+    const text = input.value.trim();
+    if (text === '' || app.member.cluster === null) return;
+    app.search.close();
+    app.listFilter.set({ type: 'search', text });
+    app.show('notes');
   }
 
   async function select(index: number): Promise<void> {
@@ -100,13 +111,8 @@
   }
 </script>
 
-{#snippet parts(texts: readonly TextPart[])}
-  {#each texts as { text, isMatch }, index (index)}{#if isMatch}<mark>{text}</mark>{:else}{text}{/if}{/each}
-{/snippet}
-
 {#snippet noteOption({ line, titleMatches, match }: SearchHit, index: number)}
-  {@const context =
-    match === null ? highlighted(plainPreview(line.preview), []) : highlighted(match.context, match.contextMatches)}
+  {@const context = match?.context ?? plainPreview(line.preview)}
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
   <div
     class="option"
@@ -118,13 +124,11 @@
     onclick={() => void run(index)}
   >
     <Icon name="note" />
-    <b
-      >{#if line.title === ''}{t.notes.untitled}{:else}{@render parts(highlighted(line.title, titleMatches))}{/if}</b
-    >
+    <b><MarkedText text={line.title || t.notes.untitled} matches={titleMatches} /></b>
     {#if line.changedAtMs > 0}<time
         >{i18n.isJustNow(line.changedAtMs) ? t.window.now : i18n.shortTime(line.changedAtMs)}</time
       >{/if}
-    {#if context.length > 0}<span>{@render parts(context)}</span>{/if}
+    {#if context !== ''}<span><MarkedText text={context} matches={match?.contextMatches ?? []} /></span>{/if}
   </div>
 {/snippet}
 
@@ -239,6 +243,13 @@
   <footer>
     <span><kbd>↑ ↓</kbd>{t.search.choose}</span>
     <span><kbd>Enter</kbd>{t.search.open}</span>
+    {#if isQuery && answer.hits.length > 0}
+      <button type="button" class="link" data-testid="all-hits" onclick={showAllHits}
+        ><kbd>{shortcutName(allHitsKey)}</kbd>{t.list.allHits}</button
+      >
+    {:else}
+      <span class="operators">{t.list.operators}</span>
+    {/if}
     <span class="visually-hidden" role="status"
       >{isQuery ? t.search.found(answer.hits.length + hitsElsewhere.length) : ''}</span
     >
@@ -342,20 +353,21 @@
   .option[aria-selected='true'] > :global(svg) {
     color: var(--accent);
   }
-  mark {
-    margin: 0 -1px;
-    padding: 0 1px;
-    border-radius: 3px;
-    background: color-mix(in srgb, var(--gold) 34%, transparent);
-    color: var(--ink);
-  }
   footer {
     display: flex;
-    gap: 16px;
-    padding: 9px 18px;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 16px;
+    min-height: 38px;
+    padding: 2px 18px;
     border-top: 1px solid var(--hair);
     color: var(--ink-3);
     font-size: 11.5px;
+  }
+  footer > :is(.link, .operators) {
+    margin-inline-start: auto;
+    white-space: pre;
+    text-decoration: none;
   }
   footer kbd {
     margin-inline-end: 5px;

@@ -1,58 +1,71 @@
-<!-- The pinned notes, and then the others by day. The arrow keys open the note above or below. -->
+<!-- The notes under their headings. The list is one Tab stop: the arrow keys open the note above or below, and Shift or Ctrl select. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { isShortcut } from '../../../ui/input/shortcuts.ts';
-  import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { groupNotes, type NoteGroup } from '../../../state/notes/note-list.ts';
-  import { seenComments } from '../../../state/notes/seen-comments.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import { plainPreview } from '../../notes/plain-preview.ts';
-  import TagBar from '../../notes/organizing/TagBar.svelte';
-  import PeopleDots from '../../notes/presence/PeopleDots.svelte';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import type { NoteGroup } from '../../../state/notes/note-list.ts';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import { rowAfterKey } from '../../../ui/input/list-keys.ts';
+  import { isMac, isShortcut } from '../../../ui/input/shortcuts.ts';
+  import { menuPlaceOf, type MenuPlace } from '../../../ui/menus/menu-keys.ts';
+  import { command } from '../../commands/commands.ts';
+  import { dragNotes } from './dragged-notes.ts';
+  import ListBar from './ListBar.svelte';
   import NoteMenu from './NoteMenu.svelte';
+  import NoteRow from './NoteRow.svelte';
+  import SelectionBar from './SelectionBar.svelte';
 
   const app = useApp();
+  const { list: shown } = app;
   const t = $derived(i18n.messages);
-  const filter = $derived(app.tagFilter.active);
+  const filter = $derived(app.listFilter.active);
   const source = $derived(filter?.query ?? app.notes);
-  const notes = $derived.by(() => {
-    if (filter === null) return app.notes.notes;
-    if (filter.query.answer === null) return null;
-    const tagged = new Set(filter.query.answer.notes);
-    return app.notes.notes?.filter(({ note }) => tagged.has(note)) ?? null;
-  });
+  const notes = $derived(shown.lines);
   const failure = $derived(app.notes.creating.failure);
+  const isChoosing = $derived(shown.chosenNotes.length > 0);
   let list = $state.raw<HTMLElement | null>(null);
 
   /** Fills the highest screens. More rows follow on scrolling, so that thousands of notes do not delay the start. */
   const firstRows = 100;
   let rowCount = $state(firstRows);
-  const groups = $derived(groupNotes(notes ?? [], Date.now(), rowCount));
+  const groups = $derived(shown.groups(rowCount));
 
-  let menu = $state.raw<{ note: string; owner: HTMLElement; x: number; y: number } | null>(null);
+  let menu = $state.raw<(MenuPlace & { notes: readonly string[] }) | null>(null);
+  let focused = $state<string | null>(null);
+  const tabStop = $derived.by(() => {
+    const drawn = groups.flatMap(({ rows }) => rows.map(({ line }) => line.note));
+    return [focused, app.notes.selected].find((note) => note !== null && drawn.includes(note)) ?? drawn[0];
+  });
 
-  /** Changes when the person opens a note, or moves it by editing or pinning it. The edits of others never scroll the list. */
+  /** Changes when the person opens a note, or moves it by pinning or sorting. The edits of others never scroll the list. */
   const openRow = $derived.by((): string | null => {
     const line = notes?.find(({ note }) => note === app.notes.selected);
-    return line === undefined ? null : `${line.note} ${line.pinned} ${filter?.tag ?? ''}`;
+    return line === undefined ? null : JSON.stringify([line.note, line.pinned, shown.order, filter?.scope]);
   });
   const isNewest = $derived(notes?.[0]?.note === app.notes.selected && notes[0].changedByMember === app.member.self);
 
   $effect(() => {
-    if (openRow !== null) void untrack(showOpenNote);
+    void filter;
+    untrack(() => {
+      shown.chosen.set([]);
+      list?.scrollTo({ top: 0 });
+    });
   });
   $effect(() => {
-    if (isNewest) void untrack(showOpenNote);
+    if (openRow !== null) void untrack(() => reveal(app.notes.selected));
+  });
+  $effect(() => {
+    if (isNewest) void untrack(() => reveal(app.notes.selected));
   });
 
-  async function showOpenNote(): Promise<void> {
-    const rows = groupNotes(notes ?? [], Date.now(), Infinity).flatMap((group) => group.rows);
-    const index = rows.findIndex(({ line }) => line.note === app.notes.selected);
+  /** Draws the row of a note, and scrolls to it. */
+  async function reveal(note: string | null): Promise<HTMLElement | undefined> {
+    const index = shown.listed().indexOf(note ?? '');
     if (index >= rowCount) rowCount = index + firstRows;
     await tick();
-    list?.querySelectorAll('[data-note]')[index]?.scrollIntoView({ block: 'nearest' });
+    const row = list?.querySelectorAll<HTMLElement>('[data-note]')[index];
+    row?.scrollIntoView({ block: 'nearest' });
+    return row;
   }
 
   function scrolled(): void {
@@ -63,33 +76,68 @@
   }
 
   function headingOf(day: NoteGroup['day']): string {
-    if (day === 'pinned') return t.organizing.pinned;
-    return day === 'unknown' ? t.organizing.unknownDay : i18n.day(day);
+    if (typeof day === 'number') return i18n.day(day);
+    if (day === 'hits') return t.search.found(notes?.length ?? 0);
+    return { pinned: t.organizing.pinned, unknown: t.organizing.unknownDay, titles: t.list.byTitle }[day];
   }
 
-  function timeOf(atMs: number, day: NoteGroup['day']): string {
+  function timeOf(atMs: number, day: NoteGroup['day']): string | null {
+    if (atMs === 0) return null;
     if (i18n.isJustNow(atMs)) return t.window.now;
-    return day === 'pinned' ? i18n.shortTime(atMs) : i18n.timeOfDay(atMs);
+    return typeof day === 'number' ? i18n.timeOfDay(atMs) : i18n.shortTime(atMs);
+  }
+
+  function emptyText(): string {
+    if (filter === null) return t.notes.empty;
+    if (filter.scope.type === 'search') return t.search.none(filter.scope.text);
+    return filter.scope.tag === null ? t.tags.allTagged : t.organizing.noneTagged(filter.scope.tag);
+  }
+
+  /** A menu or a drag that begins on a selected note applies to the whole selection. */
+  const meant = (note: string): readonly string[] => (shown.chosen.has(note) ? shown.chosenNotes : [note]);
+  const hasModifier = (event: MouseEvent | KeyboardEvent): boolean => (isMac ? event.metaKey : event.ctrlKey);
+
+  function click(event: MouseEvent, note: string): void {
+    if (event.shiftKey) return shown.chosen.extendTo(note, app.notes.selected, shown.listed());
+    if (hasModifier(event)) return shown.chosen.toggle(note, app.notes.selected);
+    shown.chosen.set([]);
+    const place = filter?.query.answer?.get(note)?.match?.place;
+    // By keyboard, the next input belongs to the text.
+    if (place !== undefined || event.detail === 0) app.openNote(note, place);
+    else app.showNote(note);
   }
 
   function keydown(event: KeyboardEvent & { currentTarget: HTMLElement }, note: string): void {
-    if (event.key === 'ContextMenu' || isShortcut(event, 'Shift-F10')) {
-      event.preventDefault();
-      const { left, bottom } = event.currentTarget.getBoundingClientRect();
-      menu = { note, owner: event.currentTarget, x: left + 24, y: bottom - 8 };
-    }
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step === undefined || list === null) return;
+    const place = menuPlaceOf(event);
+    const listed = shown.listed();
+    const next = rowAfterKey(event, listed, note);
+    if (place !== null) menu = { ...place, notes: meant(note) };
+    else if (isShortcut(event, 'Mod-a')) shown.chosen.set(listed);
+    else if (event.key === ' ' && (isChoosing || hasModifier(event))) shown.chosen.toggle(note, null);
+    else if (event.key === 'Escape' && isChoosing) shown.chosen.set([]);
+    else if (next !== undefined) void moveTo(next, note, event);
+    else return;
     event.preventDefault();
-    const items = [...list.querySelectorAll<HTMLElement>('[data-note]')];
-    const next = items[items.findIndex((item) => item === document.activeElement) + step];
-    next?.focus();
-    if (next?.dataset['note'] !== undefined) app.showNote(next.dataset['note']);
+  }
+
+  /** With Ctrl, only the focus moves. */
+  async function moveTo(note: string, from: string, event: KeyboardEvent): Promise<void> {
+    if (event.shiftKey) shown.chosen.extendTo(note, from, shown.listed());
+    else if (!hasModifier(event)) {
+      shown.chosen.set([]);
+      app.showNote(note);
+    }
+    (await reveal(note))?.focus();
+  }
+
+  /** A button would take the key coming up for a click. */
+  function keyup(event: KeyboardEvent): void {
+    if (event.key === ' ' && (isChoosing || hasModifier(event))) event.preventDefault();
   }
 </script>
 
 <section aria-label={t.notes.list} bind:this={list} onscroll={scrolled}>
-  {#if filter !== null || groups.length > 0}<TagBar />{/if}
+  {#if filter !== null || groups.length > 0}<ListBar />{/if}
   {#if failure !== null}<p class="message error" role="alert">{t.failures[failure]}</p>{/if}
   {#if notes === null && source.failure !== null}
     <div class="message" role="alert">
@@ -103,53 +151,48 @@
       <h2>{headingOf(day)}</h2>
       <ul>
         {#each rows as { line, atMs } (line.note)}
-          {@const people = app.presence.peopleIn(line.note)}
-          {@const isOpen = line.note === app.notes.selected && app.screen === 'notes'}
+          {@const { note } = line}
           <li>
-            <button
-              type="button"
-              aria-current={isOpen ? 'page' : undefined}
-              data-testid="note-item"
-              data-note={line.note}
-              class:has-menu={menu?.note === line.note}
-              onkeydown={(event) => keydown(event, line.note)}
+            <NoteRow
+              {line}
+              time={timeOf(atMs, day)}
+              hit={filter?.query.answer?.get(note) ?? null}
+              hasMenu={menu?.notes[0] === note}
+              tabindex={note === tabStop ? 0 : -1}
+              aria-pressed={isChoosing ? shown.chosen.has(note) : undefined}
+              draggable="true"
+              ondragstart={(event) => dragNotes(event, meant(note))}
+              onfocus={() => (focused = note)}
+              onblur={() => (focused = isChoosing ? note : null)}
+              onkeydown={(event) => keydown(event, note)}
+              onkeyup={keyup}
               oncontextmenu={(event) => {
                 event.preventDefault();
-                menu = { note: line.note, owner: event.currentTarget, x: event.clientX, y: event.clientY };
+                menu = { notes: meant(note), owner: event.currentTarget, x: event.clientX, y: event.clientY };
               }}
-              onclick={({ detail }) => {
-                app.showNote(line.note);
-                // By keyboard, the next input belongs to the text.
-                if (detail === 0) app.openNotes.reveal(line.note);
-              }}
-            >
-              <strong dir="auto">{line.title === '' ? t.notes.untitled : line.title}</strong>
-              {#if !isOpen && seenComments.hasUnseen(line)}
-                <b role="img" aria-label={t.comments.unseen} title={t.comments.unseen} data-testid="unseen-comments"
-                  ><Icon name="comment" /></b
-                >
-              {:else if people.length > 0}
-                <PeopleDots {people} />
-              {:else if atMs > 0}
-                <time>{timeOf(atMs, day)}</time>
-              {/if}
-              <span>{plainPreview(line.preview) || t.notes.noText}</span>
-            </button>
+              onclick={(event) => click(event, note)}
+            />
           </li>
         {/each}
       </ul>
     {:else}
-      <p class="message hint" data-testid="notes-empty">
-        {filter === null ? t.notes.empty : t.organizing.noneTagged(filter.tag)}
-      </p>
+      <div class="message">
+        <p class="hint" data-testid="notes-empty">{emptyText()}</p>
+        {#if filter === null}
+          {@const { label, run } = command(app, 'from-template')}
+          <button type="button" class="link" data-testid="from-template" onclick={run}>{label}</button>
+        {/if}
+      </div>
     {/each}
   {/if}
 </section>
 
+{#if isChoosing}<SelectionBar onclose={async () => (await reveal(tabStop ?? null))?.focus()} />{/if}
 {#if menu !== null}{#key menu}<NoteMenu {...menu} onclose={() => (menu = null)} />{/key}{/if}
 
 <style>
   section {
+    flex: 1 1 0;
     overflow-y: auto;
     scroll-padding-block: 36px 8px;
     padding: 2px 8px 16px;
@@ -172,57 +215,5 @@
     justify-items: start;
     padding: 12px 8px;
     overflow-wrap: anywhere;
-  }
-  ul button {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
-    column-gap: 8px;
-    width: 100%;
-    padding: 7px 8px 8px;
-    border: 0;
-    border-radius: var(--radius-small);
-    background: none;
-    text-align: start;
-    /* The browser skips the layout of notes outside the visible part, so thousands of notes stay fast. */
-    content-visibility: auto;
-    contain-intrinsic-size: auto 54px;
-  }
-  ul button:is(:hover, .has-menu) {
-    --ink-3: var(--ink-2);
-    background: var(--hover);
-  }
-  ul button[aria-current] {
-    background: var(--raised);
-    box-shadow:
-      0 0 0 1px var(--hair),
-      0 1px 2px rgb(0 0 0 / 4%);
-  }
-  ul button:focus-visible {
-    outline-offset: -2px;
-  }
-  strong,
-  span {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-  }
-  strong {
-    font-weight: 600;
-  }
-  b {
-    color: var(--accent);
-  }
-  b :global(svg) {
-    fill: currentcolor;
-  }
-  time {
-    color: var(--ink-3);
-    font-size: 11.5px;
-    line-height: 20px;
-  }
-  span {
-    grid-column: 1 / -1;
-    color: var(--ink-3);
-    font-size: 12.5px;
   }
 </style>

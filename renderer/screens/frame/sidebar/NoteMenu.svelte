@@ -1,23 +1,36 @@
-<!-- The context menu of a note in the list. The note need not be open. -->
+<!-- The context menu of one note in the list, or of all selected ones. They need not be open. -->
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
   import ContextMenu from '../../../ui/menus/ContextMenu.svelte';
+  import type { MenuPlace } from '../../../ui/menus/menu-keys.ts';
   import CommandItem from '../../commands/CommandItem.svelte';
 
-  let { note, ...place }: { note: string; x: number; y: number; owner: HTMLElement; onclose: () => void } = $props();
+  let { notes, ...place }: MenuPlace & { notes: readonly string[]; onclose: () => void } = $props();
   const app = useApp();
+  const t = $derived(i18n.messages);
+  const isOne = $derived(notes.length === 1);
+  const label = $derived(
+    isOne ? app.notes.find(notes[0] ?? '')?.title || t.notes.untitled : t.list.selected(notes.length),
+  );
 </script>
 
-<ContextMenu label={app.notes.find(note)?.title || i18n.messages.notes.untitled} {...place}>
-  <CommandItem id="rename" {note} />
-  <CommandItem id="pin" {note} />
+<ContextMenu {label} {...place}>
+  {#if isOne}<CommandItem id="rename" {notes} />{/if}
+  <CommandItem id="pin" {notes} />
+  <button type="button" role="menuitem" onclick={() => (app.tags.question = { type: 'add', notes })}
+    ><Icon name="tag" />{t.tags.add}</button
+  >
+  {#if isOne}
+    <CommandItem id="duplicate" {notes} />
+    <hr />
+    <CommandItem id="copy" {notes} />
+  {/if}
+  <CommandItem id="export" {notes} />
+  <CommandItem id="print" {notes} />
   <hr />
-  <CommandItem id="copy" {note} />
-  <CommandItem id="export" {note} />
-  <CommandItem id="print" {note} />
-  <hr />
-  <CommandItem id="copy-to" {note} />
-  <CommandItem id="move-to" {note} />
-  <CommandItem id="delete" class="danger" {note} />
+  <CommandItem id="copy-to" {notes} />
+  <CommandItem id="move-to" {notes} />
+  <CommandItem id="delete" class="danger" {notes} />
 </ContextMenu>

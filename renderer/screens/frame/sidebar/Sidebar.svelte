@@ -10,6 +10,7 @@
   import GroupMenu from '../../shared/GroupMenu.svelte';
   import GroupState from './GroupState.svelte';
   import NoteList from './NoteList.svelte';
+  import TagTree from './TagTree.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
@@ -51,6 +52,7 @@
       disabled={app.notes.creating.busy}
     />
   </div>
+  <TagTree />
   <NoteList />
   <footer>
     <GroupState {cluster} />
@@ -65,8 +67,9 @@
 <style>
   nav {
     --surface: var(--paper-2);
-    display: grid;
-    grid-template: auto auto minmax(0, 1fr) auto / minmax(0, 1fr);
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
     min-height: 0;
     background: var(--paper-2);
   }

@@ -17,7 +17,7 @@ export function linkTargets(app: AppState, note: string): LinkTargets {
         () => [],
       ),
     openLink: (link) => void app.toasting(() => openLink(app, note, link)),
-    openTag: (tag) => app.tagFilter.set(tag),
+    openTag: (tag) => app.tags.show(tag),
   };
 }
 

@@ -18,7 +18,7 @@ async function isRemoved(differences: Partial<typeof untouched>): Promise<boolea
     connection: { call: async () => ({ title, text }) },
     member: { self: 'ana' },
     notes: {
-      unnamed: new Map([['new', 'Untitled']]),
+      unnamed: new Map([['new', { title: 'Untitled', text: '\n\n#trip' }]]),
       find: () => ({ changedByMember: by, pinned }),
       delete: async (note: string) => void deleted.push(note),
     },
@@ -30,7 +30,7 @@ async function isRemoved(differences: Partial<typeof untouched>): Promise<boolea
 }
 
 describe('a new note', () => {
-  it.each([{}, { text: ' \n' }])('is removed with %j', async (differences) => {
+  it.each([{}, { text: ' \n' }, { text: '\n\n#trip' }])('is removed with %j', async (differences) => {
     expect(await isRemoved(differences)).toBe(true);
   });
 
@@ -38,6 +38,7 @@ describe('a new note', () => {
     { isOpen: true },
     { title: 'Plan' },
     { text: 'a' },
+    { text: 'a\n\n#trip' },
     { isUnsaved: true },
     { pinned: true },
     { by: 'bo' },

@@ -1,0 +1,58 @@
+import type { organizingEn } from '../en/organizing.ts';
+
+export const organizingZhCN: typeof organizingEn = {
+  tags: {
+    tree: '标签',
+    all: '全部笔记',
+    untagged: '无标签',
+    allTagged: '每篇笔记都有标签。',
+    name: '标签',
+    invalid: '标签由文字、数字、表情符号、“-”和“_”组成，各层之间用“/”分隔，且不能是纯数字。',
+    nestingHint: '用斜杠可以把一个标签放进另一个标签：旅行/西班牙。',
+    add: '添加标签…',
+    addTitle: (chosen) => (chosen === 1 ? '添加标签' : `为 ${chosen} 篇笔记添加标签`),
+    addAction: '添加',
+    added: (tag, changed) => `已为 ${changed} 篇笔记添加 #${tag}`,
+    rename: '重命名或合并…',
+    renameTitle: (tag) => `重命名 #${tag}`,
+    renameHint: (tagged) => `将修改 ${tagged} 篇笔记，包括其下的子标签。要合并两个标签，请输入另一个标签的名称。`,
+    renameAction: '重命名',
+    mergeHint: (tag, tagged) => `#${tag} 已存在，${tagged} 篇笔记将并入其中。`,
+    mergeAction: '合并',
+    renamed: (tag, changed) => `已在 ${changed} 篇笔记中改为 #${tag}`,
+    remove: '从所有笔记中移除',
+    removed: (tag, changed) => `已从 ${changed} 篇笔记中移除 #${tag}`,
+    progress: (done, total) => `正在修改标签：${done} / ${total} 篇笔记`,
+    unchanged: '没有笔记需要修改',
+    skipped: (changed, skipped) => `已修改 ${changed} 篇笔记，另有 ${skipped} 篇请手动修改。`,
+    undo: '撤销对标签的修改',
+    undone: (changed) => `已在 ${changed} 篇笔记中撤销`,
+    tooLate: '已无法撤销。每篇笔记的历史中保留着之前的文字。',
+  },
+
+  list: {
+    menu: '模板和排序',
+    sortBy: { changed: '按修改时间排序', title: '按标题排序' },
+    byTitle: '按标题',
+    selected: (chosen) => `已选择 ${chosen} 篇笔记`,
+    selectionMenu: '对所选笔记的操作',
+    deselect: '取消选择',
+    deleted: (deleted) => `已删除 ${deleted} 篇笔记`,
+    exportTitle: (chosen) => `导出 ${chosen} 篇笔记`,
+    copySuffix: '（副本）',
+    allHits: '在列表中显示全部结果',
+    operators: 'tag:标签  -词语  is:task',
+  },
+
+  templates: {
+    title: '从模板新建',
+    template: '模板',
+    create: '新建',
+    hint: '带有 #template 标签的笔记都会列在这里。{{date}}、{{time}} 和 {{title}} 会被自动填写。',
+    offer: '还没有模板。这个模板会加入你的笔记，之后可以随意修改。',
+    minutes: {
+      title: '会议纪要',
+      text: '**时间：** {{date}} {{time}}\n**出席：** \n\n## 议程\n\n1. \n\n## 决定\n\n- \n\n## 任务\n\n- [ ] \n\n#template #会议纪要\n',
+    },
+  },
+};

@@ -1,0 +1,116 @@
+<!-- Begins a note from a template. A group without templates is offered one for minutes. -->
+<script lang="ts">
+  import { onDestroy } from 'svelte';
+  import { templateTag } from '../../../../src/notes/markdown/tags/tag-names.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
+  import { TitleOrder } from '../../../state/notes/title-order.ts';
+  import { textFromTemplate, titleFromTemplate } from '../../../state/organizing/templates.ts';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import Choices from '../../../ui/Choices.svelte';
+  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import { plainPreview } from '../../notes/plain-preview.ts';
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const id = $props.id();
+  const creating = new Action();
+  const tagged = new NoteQuery(app.connection, () => app.connection.call('tags.notes', { tag: templateTag }));
+  onDestroy(() => tagged.stop());
+  /** Stands for the template that the group does not have yet. */
+  const offered = 'minutes';
+  let chosen = $state<string | null>(null);
+  /** Null: the person has kept the suggested title. */
+  let typed = $state<string | null>(null);
+  let form = $state.raw<HTMLElement | null>(null);
+
+  const templates = $derived(
+    new TitleOrder(i18n.collator).sorted(
+      app.notes.notes?.filter(({ note }) => tagged.answer?.notes.includes(note)) ?? [],
+    ),
+  );
+  const choices = $derived(
+    templates.length === 0
+      ? [{ value: offered, name: t.templates.minutes.title, description: t.templates.offer }]
+      : templates.map(({ note, title, preview }) => ({
+          value: note,
+          name: title || t.notes.untitled,
+          description: plainPreview(preview),
+        })),
+  );
+  const current = $derived(choices.find(({ value }) => value === chosen) ?? choices[0]);
+  const title = $derived(typed ?? titleFromTemplate(current?.name ?? '', { now: new Date(), language: i18n.language }));
+
+  $effect(() => form?.querySelector<HTMLElement>(':checked')?.focus());
+
+  async function create(template: string): Promise<void> {
+    const values = { title: title.trim() || t.notes.untitled, now: new Date(), language: i18n.language };
+    const text = textFromTemplate(await textOf(template), values, app.listFilter.tag);
+    app.markPlace();
+    const note = await app.notes.create(values.title, text);
+    await app.listFilter.active?.query.load();
+    app.isChoosingTemplate = false;
+    app.openNote(note);
+  }
+
+  /** The offered template becomes a note, so that the group can change it. */
+  async function textOf(template: string): Promise<string> {
+    if (template !== offered) return (await app.connection.call('notes.read', { note: template, local: true })).text;
+    const { title, text } = t.templates.minutes;
+    await app.notes.add(title, text);
+    return text;
+  }
+</script>
+
+<ConfirmDialog
+  title={t.templates.title}
+  confirmLabel={t.templates.create}
+  action={creating}
+  danger={false}
+  disabled={tagged.answer === null}
+  onconfirm={() => void creating.run(() => create(current?.value ?? offered))}
+  onclose={() => (app.isChoosingTemplate = false)}
+>
+  {#if tagged.answer !== null}
+    <div class="templates" bind:this={form}>
+      <Choices
+        label={t.templates.template}
+        {choices}
+        current={current?.value ?? offered}
+        columns={1}
+        testId="template"
+        onchoose={(note: string) => (chosen = note)}
+      />
+    </div>
+    <div class="field">
+      <label for={id}>{t.notes.title}</label>
+      <input
+        {id}
+        class="input"
+        dir="auto"
+        maxlength="200"
+        autocomplete="off"
+        data-testid="title-from-template"
+        bind:value={() => title, (value) => (typed = value)}
+      />
+    </div>
+    <p class="hint">{t.templates.hint}</p>
+  {:else if tagged.failure !== null}
+    <p class="error" role="alert">{t.failures[tagged.failure]}</p>
+  {:else}
+    <Spinner label={t.app.loadingShort} />
+  {/if}
+</ConfirmDialog>
+
+<style>
+  .templates {
+    max-height: max(160px, 100vh - 400px);
+    margin: 0 -6px;
+    padding: 6px;
+    overflow-y: auto;
+    color: var(--ink);
+    overflow-wrap: anywhere;
+  }
+</style>

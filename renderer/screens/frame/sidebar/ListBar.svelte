@@ -1,0 +1,79 @@
+<!-- The menu of the list, and the tag or the search that limits the list. -->
+<script lang="ts">
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import Menu from '../../../ui/menus/Menu.svelte';
+  import CommandItem from '../../commands/CommandItem.svelte';
+
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const scope = $derived(app.listFilter.active?.scope);
+  let bar: HTMLDivElement;
+
+  function clear(): void {
+    app.listFilter.set(null);
+    bar.querySelector<HTMLElement>('[aria-haspopup]')?.focus();
+  }
+</script>
+
+<div class:filtering={scope !== undefined} bind:this={bar}>
+  {#if scope !== undefined}
+    <button type="button" class="button scope" title={t.organizing.showAll} data-testid="list-filter" onclick={clear}>
+      {#if scope.type === 'search'}
+        <Icon name="search" size={14} /><span class="one-line" dir="auto">{scope.text}</span>
+      {:else}
+        <span class="one-line" dir="auto">{scope.tag === null ? t.tags.untagged : `#${scope.tag}`}</span>
+      {/if}
+      <Icon name="close" size={14} />
+    </button>
+  {/if}
+  <Menu label={t.list.menu} testId="list-menu">
+    <CommandItem id="from-template" data-testid="from-template" />
+    {#if app.tags.canUndo}
+      <button type="button" role="menuitem" data-testid="undo-tags" onclick={() => void app.tags.undo()}
+        ><Icon name="again" />{t.tags.undo}</button
+      >
+    {/if}
+    {#if scope?.type !== 'search'}
+      <hr />
+      {#each ['changed', 'title'] as const as order (order)}
+        <button
+          type="button"
+          role="menuitemradio"
+          aria-checked={order === app.list.order}
+          data-testid="sort-by-{order}"
+          onclick={() => (app.list.order = order)}><Icon name="check" />{t.list.sortBy[order]}</button
+        >
+      {/each}
+    {/if}
+  </Menu>
+</div>
+
+<style>
+  /* Without a filter, the button shares its line with the first heading. */
+  div {
+    display: flex;
+    float: right;
+    justify-content: space-between;
+    gap: 6px;
+    padding: 0 4px;
+  }
+  .filtering {
+    position: sticky;
+    z-index: 1;
+    top: -2px;
+    float: none;
+    padding-top: 4px;
+    background: var(--paper-2);
+  }
+  .scope {
+    min-width: 0;
+    background: var(--accent-soft);
+    box-shadow: none;
+    color: var(--accent);
+  }
+  [aria-checked='false'] > :global(svg) {
+    visibility: hidden;
+  }
+</style>

@@ -1,0 +1,115 @@
+<!-- One note in the list. A hit of a search shows its place instead of the first words. -->
+<script lang="ts">
+  import type { HTMLButtonAttributes } from 'svelte/elements';
+  import type { NoteLine, SearchHit } from '../../../../src/api/contract.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { seenComments } from '../../../state/notes/seen-comments.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import { plainPreview } from '../../notes/plain-preview.ts';
+  import PeopleDots from '../../notes/presence/PeopleDots.svelte';
+  import MarkedText from '../search/MarkedText.svelte';
+
+  interface Props extends HTMLButtonAttributes {
+    line: NoteLine;
+    /** Null: the time is not known. */
+    time: string | null;
+    hit: SearchHit | null;
+    hasMenu: boolean;
+  }
+  let { line, time, hit, hasMenu, ...attributes }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const people = $derived(app.presence.peopleIn(line.note));
+  const isOpen = $derived(line.note === app.notes.selected && app.screen === 'notes');
+</script>
+
+<button
+  type="button"
+  aria-current={isOpen ? 'page' : undefined}
+  data-testid="note-item"
+  data-note={line.note}
+  class:has-menu={hasMenu}
+  {...attributes}
+>
+  <strong dir="auto"
+    ><MarkedText
+      text={line.title || t.notes.untitled}
+      matches={hit?.line.title === line.title ? hit.titleMatches : []}
+    /></strong
+  >
+  {#if !isOpen && seenComments.hasUnseen(line)}
+    <b role="img" aria-label={t.comments.unseen} title={t.comments.unseen} data-testid="unseen-comments"
+      ><Icon name="comment" /></b
+    >
+  {:else if people.length > 0}
+    <PeopleDots {people} />
+  {:else if time !== null}
+    <time>{time}</time>
+  {/if}
+  {#if hit?.match}
+    <span><MarkedText text={hit.match.context} matches={hit.match.contextMatches} /></span>
+  {:else}
+    <span>{plainPreview(line.preview) || t.notes.noText}</span>
+  {/if}
+</button>
+
+<style>
+  button {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    column-gap: 8px;
+    width: 100%;
+    padding: 7px 8px 8px;
+    border: 0;
+    border-radius: var(--radius-small);
+    background: none;
+    text-align: start;
+    /* The browser skips the layout of notes outside the visible part, so thousands of notes stay fast. */
+    content-visibility: auto;
+    contain-intrinsic-size: auto 54px;
+  }
+  button:is(:hover, .has-menu) {
+    --ink-3: var(--ink-2);
+    background: var(--hover);
+  }
+  button[aria-current] {
+    background: var(--raised);
+    box-shadow:
+      0 0 0 1px var(--hair),
+      0 1px 2px rgb(0 0 0 / 4%);
+  }
+  button[aria-pressed='true'] {
+    --ink-3: var(--ink-2);
+    background: var(--accent-soft);
+    box-shadow: inset 0 0 0 1px var(--paper-2);
+  }
+  button:focus-visible {
+    outline-offset: -2px;
+  }
+  strong,
+  span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  strong {
+    font-weight: 600;
+  }
+  b {
+    color: var(--accent);
+  }
+  b :global(svg) {
+    fill: currentcolor;
+  }
+  time {
+    color: var(--ink-3);
+    font-size: 11.5px;
+    line-height: 20px;
+  }
+  span {
+    grid-column: 1 / -1;
+    color: var(--ink-3);
+    font-size: 12.5px;
+  }
+</style>

@@ -1,0 +1,267 @@
+<!-- The tags as folders, below "All notes". The tree is one Tab stop, and a group without tags has none. -->
+<script lang="ts">
+  import { tick } from 'svelte';
+  import type { TagBranch } from '../../../../src/api/contract.ts';
+  import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { tagRows } from '../../../state/organizing/tag-rows.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import { rowAfterKey } from '../../../ui/input/list-keys.ts';
+  import ContextMenu from '../../../ui/menus/ContextMenu.svelte';
+  import { menuPlaceOf, type MenuPlace } from '../../../ui/menus/menu-keys.ts';
+  import { carriesNotes, droppedNotes } from './dragged-notes.ts';
+
+  interface TreeRow {
+    /** The key of the tag, or `allNotes` or `untagged`. */
+    readonly id: string;
+    readonly label: string;
+    readonly level: number;
+    readonly notes: number;
+    readonly branch: TagBranch | null;
+    /** Undefined: the row has no children. */
+    readonly isUnfolded: boolean | undefined;
+  }
+
+  /** No tag has a space. */
+  const [allNotes, untagged] = ['all notes', 'no tag'];
+  const rowsPerPage = 100;
+  /** The member reads all notes for the tree, so the open note comes first. */
+  const longestStartMs = 500;
+
+  const app = useApp();
+  const { tags } = app;
+  const t = $derived(i18n.messages);
+  let tree = $state.raw<HTMLElement | null>(null);
+  let rowCount = $state(rowsPerPage);
+  let focused = $state<string | null>(null);
+  let dropTarget = $state<string | null>(null);
+  let menu = $state.raw<{ place: MenuPlace; branch: TagBranch } | null>(null);
+
+  const noteCount = $derived(app.notes.notes?.length ?? 0);
+  const children = $derived.by((): TreeRow[] => {
+    if (tags.tree === null || !tags.isUnfolded(null)) return [];
+    const tagged = tagRows(tags.tree.tags, (tag) => tags.isUnfolded(tag), i18n.collator).map(
+      ({ branch, label, depth }) => {
+        const isUnfolded = branch.children.length === 0 ? undefined : tags.isUnfolded(branch.tag);
+        return { id: branch.tag, label, level: depth + 2, notes: branch.notes, branch, isUnfolded };
+      },
+    );
+    const notes = tags.tree.untagged;
+    return [{ id: untagged, label: t.tags.untagged, level: 2, notes, branch: null, isUnfolded: undefined }, ...tagged];
+  });
+  const rows = $derived<readonly TreeRow[]>([
+    { id: allNotes, label: t.tags.all, level: 1, notes: noteCount, branch: null, isUnfolded: tags.isUnfolded(null) },
+    ...children,
+  ]);
+  const drawn = $derived(rows.slice(0, rowCount));
+  const shownId = $derived.by(() => {
+    const scope = app.listFilter.active?.scope;
+    if (scope?.type !== 'tag') return scope === undefined ? allNotes : null;
+    return scope.tag === null ? untagged : tagKey(scope.tag);
+  });
+  const tabStop = $derived([focused, shownId].find((id) => drawn.some((row) => row.id === id)) ?? allNotes);
+  const shownIndex = $derived(rows.findIndex(({ id }) => id === shownId));
+  const isShownListed = $derived(shownIndex > 0);
+
+  $effect(() => {
+    const timer = setTimeout(() => tags.watch(), app.edited?.view ? 0 : longestStartMs);
+    return () => clearTimeout(timer);
+  });
+  $effect(() => {
+    const id = shownId;
+    if (isShownListed && id !== null) void tick().then(() => reveal(id));
+  });
+  // A tag unfolds while notes are held over it.
+  $effect(() => {
+    const tag = dropTarget;
+    if (tag === null) return undefined;
+    const timer = setTimeout(() => tags.setUnfolded(tag, true), 700);
+    return () => clearTimeout(timer);
+  });
+
+  async function reveal(id: string): Promise<HTMLElement | undefined> {
+    const index = rows.findIndex((row) => row.id === id);
+    if (index >= rowCount) rowCount = index + rowsPerPage;
+    await tick();
+    const row = tree?.querySelectorAll<HTMLElement>('[role=treeitem]')[index];
+    row?.scrollIntoView({ block: 'nearest' });
+    return row;
+  }
+
+  function scrolled({ currentTarget: { scrollHeight, scrollTop, clientHeight } }: { currentTarget: Element }): void {
+    if (scrollHeight - scrollTop < 3 * clientHeight && rowCount < rows.length) rowCount += rowsPerPage;
+  }
+
+  function show({ id, branch }: TreeRow): void {
+    app.listFilter.set(id === allNotes ? null : { type: 'tag', tag: branch?.name ?? null });
+  }
+
+  function setUnfolded({ branch }: TreeRow, isUnfolded: boolean): void {
+    tags.setUnfolded(branch?.tag ?? null, isUnfolded);
+  }
+
+  function click({ target }: MouseEvent, row: TreeRow): void {
+    const isOnArrow = target instanceof Element && target.closest('.arrow') !== null;
+    if (isOnArrow && row.isUnfolded !== undefined) setUnfolded(row, !row.isUnfolded);
+    else show(row);
+  }
+
+  function keydown(event: KeyboardEvent & { currentTarget: HTMLElement }, row: TreeRow): void {
+    const { key } = event;
+    const place = menuPlaceOf(event);
+    const next = rowAfterKey(event, rows, row) ?? relativeOf(row, event);
+    if (event.altKey) return;
+    if (place !== null && row.branch !== null) menu = { place, branch: row.branch };
+    else if (key === 'F2' && row.branch !== null) tags.question = { type: 'rename', branch: row.branch };
+    else if (key === 'Enter' || key === ' ') show(row);
+    else if (key === 'ArrowRight' && row.isUnfolded === false) setUnfolded(row, true);
+    else if (key === 'ArrowLeft' && row.isUnfolded === true) setUnfolded(row, false);
+    else if (next !== undefined) void reveal(next.id).then((element) => element?.focus());
+    else return;
+    event.preventDefault();
+  }
+
+  /** Returns the first child, the parent, or the next tag that begins with the typed letter. */
+  function relativeOf(row: TreeRow, { key, ctrlKey, metaKey }: KeyboardEvent): TreeRow | undefined {
+    const index = rows.indexOf(row);
+    const [above, below] = [rows.slice(0, index), rows.slice(index + 1)];
+    if (key === 'ArrowRight') return row.isUnfolded === true ? below[0] : undefined;
+    if (key === 'ArrowLeft') return above.filter(({ level }) => level < row.level).at(-1);
+    if (key.length !== 1 || ctrlKey || metaKey) return undefined;
+    return [...below, ...above].find(({ label }) => tagKey(label).startsWith(tagKey(key)));
+  }
+
+  function dragOver(event: DragEvent, { branch }: TreeRow): void {
+    if (branch === null || !carriesNotes(event)) return;
+    event.preventDefault();
+    dropTarget = branch.tag;
+  }
+
+  function drop(event: DragEvent, { branch }: TreeRow): void {
+    dropTarget = null;
+    if (branch === null || !carriesNotes(event)) return;
+    event.preventDefault();
+    void tags.add(branch.name, droppedNotes(event));
+  }
+</script>
+
+{#if tags.tree !== null && tags.tree.tags.length > 0}
+  <div class="tree" role="tree" aria-label={t.tags.tree} data-testid="tag-tree" bind:this={tree} onscroll={scrolled}>
+    {#each drawn as row (row.id)}
+      <div
+        role="treeitem"
+        aria-level={row.level}
+        aria-expanded={row.isUnfolded}
+        aria-selected={row.id === shownId}
+        tabindex={row.id === tabStop ? 0 : -1}
+        title={row.branch === null ? undefined : `#${row.branch.name}`}
+        class:is-target={row.id === (dropTarget ?? menu?.branch.tag)}
+        style:--indent={Math.min(6, Math.max(0, row.level - 2))}
+        data-testid="tag-item"
+        data-tag={row.branch?.tag}
+        onclick={(event) => click(event, row)}
+        ondblclick={() => row.isUnfolded === undefined || setUnfolded(row, !row.isUnfolded)}
+        onkeydown={(event) => keydown(event, row)}
+        onfocus={() => (focused = row.id)}
+        oncontextmenu={(event) => {
+          event.preventDefault();
+          const place = { owner: event.currentTarget, x: event.clientX, y: event.clientY };
+          menu = row.branch && { place, branch: row.branch };
+        }}
+        ondragover={(event) => dragOver(event, row)}
+        ondragleave={() => (dropTarget = null)}
+        ondrop={(event) => drop(event, row)}
+      >
+        <i class="arrow"
+          >{#if row.isUnfolded !== undefined}<Icon name={row.isUnfolded ? 'down' : 'turn'} size={14} />{/if}</i
+        ><span class="one-line" class:untagged={row.id === untagged} dir="auto">{row.label}</span><small
+          >{i18n.number(row.notes)}</small
+        >
+      </div>
+    {/each}
+  </div>
+{/if}
+{#if tags.progress !== null}
+  {@const { done, total } = tags.progress}
+  <label class="hint" data-testid="tag-progress">
+    {t.tags.progress(done, total)}<progress value={done} max={total}></progress>
+  </label>
+{/if}
+
+{#if menu !== null}
+  {@const { place, branch } = menu}
+  {#key menu}
+    <ContextMenu label="#{branch.name}" {...place} onclose={() => (menu = null)}>
+      <button type="button" role="menuitem" onclick={() => (tags.question = { type: 'rename', branch })}
+        ><Icon name="pen" />{t.tags.rename}<kbd>F2</kbd></button
+      >
+      <button type="button" role="menuitem" class="danger" onclick={() => void tags.remove(branch.name)}
+        ><Icon name="trash" />{t.tags.remove}</button
+      >
+    </ContextMenu>
+  {/key}
+{/if}
+
+<style>
+  .tree {
+    flex: none;
+    max-height: 32vh;
+    padding: 0 8px 6px;
+    overflow-y: auto;
+    border-bottom: 1px solid var(--hair);
+  }
+  [role='treeitem'] {
+    display: flex;
+    align-items: center;
+    height: 32px;
+    padding-inline: calc(var(--indent) * 12px) 8px;
+    border-radius: var(--radius-small);
+    color: var(--ink-2);
+    cursor: pointer;
+    user-select: none;
+  }
+  [role='treeitem']:hover {
+    --ink-3: var(--ink-2);
+    background: var(--hover);
+  }
+  [role='treeitem']:focus-visible,
+  .is-target {
+    outline: 2px solid var(--accent);
+    outline-offset: -2px;
+  }
+  [role='treeitem'][aria-selected='true'] {
+    --ink-3: var(--ink-2);
+    background: var(--hover);
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .arrow {
+    display: grid;
+    flex: none;
+    place-items: center;
+    width: 28px;
+    height: 100%;
+    color: var(--ink-3);
+  }
+  span {
+    pointer-events: none;
+  }
+  .untagged {
+    color: var(--ink-3);
+  }
+  small {
+    margin-inline-start: auto;
+    padding-inline-start: 8px;
+    color: var(--ink-3);
+    font-size: 11.5px;
+    font-weight: 400;
+    font-variant-numeric: tabular-nums;
+    pointer-events: none;
+  }
+  label {
+    display: grid;
+    gap: 4px;
+    padding: 8px 16px;
+  }
+</style>

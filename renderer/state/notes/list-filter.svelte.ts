@@ -1,0 +1,58 @@
+import type { SearchHit } from '../../../src/api/contract.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+import { NoteQuery } from './note-query.svelte.ts';
+
+/** `tag` null: the notes without any tag. */
+export type ListScope =
+  { readonly type: 'tag'; readonly tag: string | null } | { readonly type: 'search'; readonly text: string };
+
+/** The notes within a scope, each with its hit if the scope is a search. The best hit comes first. */
+type ScopedNotes = ReadonlyMap<string, SearchHit | null>;
+
+interface ActiveFilter {
+  readonly scope: ListScope;
+  readonly query: NoteQuery<ScopedNotes>;
+}
+
+/** Limits the list of notes to one tag, or to the hits of a search. */
+export class ListFilter {
+  readonly #connection: MemberConnection;
+  #active = $state.raw<ActiveFilter | null>(null);
+
+  constructor(connection: MemberConnection) {
+    this.#connection = connection;
+  }
+
+  get active(): ActiveFilter | null {
+    return this.#active;
+  }
+
+  /** The tag whose notes the list shows. */
+  get tag(): string | null {
+    return this.#active?.scope.type === 'tag' ? this.#active.scope.tag : null;
+  }
+
+  /** Null shows all notes. */
+  set(scope: ListScope | null): void {
+    this.#active?.query.stop();
+    this.#active = scope && { scope, query: new NoteQuery(this.#connection, () => notesIn(scope, this.#connection)) };
+  }
+
+  /** A tag gives way to a note that lacks it. The hits of a search stay until the person closes them. */
+  makeRoomFor(note: string): void {
+    if (this.#active?.scope.type === 'tag' && this.#active.query.answer?.has(note) === false) this.set(null);
+  }
+}
+
+/** Returns null if a later search has cancelled this one. */
+async function notesIn(scope: ListScope, connection: MemberConnection): Promise<ScopedNotes | null> {
+  if (scope.type === 'tag') {
+    const { notes } = await connection.call('tags.notes', { tag: scope.tag });
+    return byNote(notes.map((note) => [note, null]));
+  }
+  const { hits } = await connection.call('search', { text: scope.text, operators: true, all: true });
+  return hits && byNote(hits.map((hit) => [hit.line.note, hit]));
+}
+
+// eslint-disable-next-line svelte/prefer-svelte-reactivity -- an answer never changes
+const byNote = (entries: readonly (readonly [string, SearchHit | null])[]): ScopedNotes => new Map(entries);

@@ -1,0 +1,69 @@
+import type { NoteLine } from '../../../src/api/contract.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
+import type { ListFilter } from '../notes/list-filter.svelte.ts';
+import type { NoteListState } from '../notes/note-list-state.svelte.ts';
+import { groupNotes, groupSortedNotes, type NoteGroup } from '../notes/note-list.ts';
+import { TitleOrder } from '../notes/title-order.ts';
+import { ChosenNotes } from './chosen-notes.svelte.ts';
+
+export type ListOrder = 'changed' | 'title';
+
+/** The list in the sidebar: the notes that pass the filter, their order, and the selection. */
+export class ShownList {
+  readonly chosen = new ChosenNotes();
+  readonly #notes: Pick<NoteListState, 'notes'>;
+  readonly #filter: Pick<ListFilter, 'active'>;
+  #order = $state<ListOrder>(remembered(groupKey('order')) === 'title' ? 'title' : 'changed');
+  readonly #titleOrder = $derived(new TitleOrder(i18n.collator));
+  readonly #lines = $derived.by(() => this.#filtered());
+  readonly #chosenNotes = $derived(this.chosen.among(() => this.listed()));
+
+  constructor(notes: Pick<NoteListState, 'notes'>, filter: Pick<ListFilter, 'active'>) {
+    this.#notes = notes;
+    this.#filter = filter;
+  }
+
+  get order(): ListOrder {
+    return this.#order;
+  }
+
+  set order(order: ListOrder) {
+    this.#order = order;
+    remember(groupKey('order'), order);
+  }
+
+  /** The last changed note or the best hit comes first. Null until they are read. */
+  get lines(): readonly NoteLine[] | null {
+    return this.#lines;
+  }
+
+  /** The selected notes, from top to bottom. */
+  get chosenNotes(): readonly string[] {
+    return this.#chosenNotes;
+  }
+
+  /** Returns the first `count` notes under their headings. */
+  groups(count: number): readonly NoteGroup[] {
+    const lines = this.#lines ?? [];
+    if (this.#filter.active?.scope.type === 'search') return groupSortedNotes(lines, 'hits', count);
+    if (this.#order === 'title') return groupSortedNotes(this.#titleOrder.sorted(lines), 'titles', count);
+    return groupNotes(lines, Date.now(), count);
+  }
+
+  /** Returns the IDs of all notes from top to bottom. */
+  listed(): readonly string[] {
+    return this.groups(Infinity).flatMap(({ rows }) => rows.map(({ line }) => line.note));
+  }
+
+  #filtered(): readonly NoteLine[] | null {
+    const [{ notes }, { active }] = [this.#notes, this.#filter];
+    if (active === null || notes === null) return notes;
+    const scoped = active.query.answer;
+    if (scoped === null) return null;
+    if (active.scope.type === 'tag') return notes.filter(({ note }) => scoped.has(note));
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- only used here
+    const lines = new Map(notes.map((line) => [line.note, line]));
+    return [...scoped.keys()].flatMap((note) => lines.get(note) ?? []);
+  }
+}

@@ -1,0 +1,28 @@
+import type { TagBranch } from '../../../src/api/contract.ts';
+
+export interface TagRow {
+  readonly branch: TagBranch;
+  /** The last level of the name. */
+  readonly label: string;
+  /** 0 for a tag without a parent. */
+  readonly depth: number;
+}
+
+/** Returns the rows of the tree from top to bottom, without the children of folded tags. */
+export function tagRows(
+  branches: readonly TagBranch[],
+  isUnfolded: (tag: string) => boolean,
+  collator: Intl.Collator,
+  depth = 0,
+): TagRow[] {
+  return branches
+    .map((branch) => ({ branch, label: branch.name.slice(branch.name.lastIndexOf('/') + 1), depth }))
+    .sort((a, b) => collator.compare(a.label, b.label))
+    .flatMap((row) =>
+      isUnfolded(row.branch.tag) ? [row, ...tagRows(row.branch.children, isUnfolded, collator, depth + 1)] : row,
+    );
+}
+
+export function allBranches(branches: readonly TagBranch[]): TagBranch[] {
+  return branches.flatMap((branch) => [branch, ...allBranches(branch.children)]);
+}

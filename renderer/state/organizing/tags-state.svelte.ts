@@ -1,0 +1,158 @@
+import { SvelteSet } from 'svelte/reactivity';
+import type { Results, TagBranch, TagChange, TagProgress } from '../../../src/api/contract.ts';
+import type { TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
+import { isWithin, renamedTag } from '../../../src/notes/markdown/tags/tag-names.ts';
+import { withParentTags, tagKey } from '../../../src/notes/text/tags-and-links.ts';
+import { failureCode } from '../../client/failure.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
+import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
+import type { ListFilter } from '../notes/list-filter.svelte.ts';
+import { NoteQuery } from '../notes/note-query.svelte.ts';
+import { allBranches } from './tag-rows.ts';
+
+/** A dialog that asks for the name of a tag. */
+export type TagQuestion =
+  { readonly type: 'add'; readonly notes: readonly string[] } | { readonly type: 'rename'; readonly branch: TagBranch };
+
+interface UndoableChange {
+  readonly change: string;
+  /** The tag that the list showed before and after the change. */
+  readonly shown: { readonly before: string | null; readonly after: string | null };
+}
+
+/** The tree of tags, and the changes of tags in many notes. */
+export class TagsState {
+  question = $state.raw<TagQuestion | null>(null);
+  readonly #connection: MemberConnection;
+  readonly #filter: ListFilter;
+  readonly #toast: ToastState;
+  readonly #unfolded = new SvelteSet<string>();
+  #isFolded = $state(false);
+  #tree = $state.raw<NoteQuery<Results['tags.tree']> | null>(null);
+  #progress = $state.raw<TagProgress | null>(null);
+  #last = $state.raw<UndoableChange | null>(null);
+
+  constructor(connection: MemberConnection, filter: ListFilter, toast: ToastState) {
+    this.#connection = connection;
+    this.#filter = filter;
+    this.#toast = toast;
+    connection.on('retagging', (progress) => (this.#progress = progress));
+  }
+
+  /** Null until the member has read all notes. */
+  get tree(): Results['tags.tree'] | null {
+    return this.#tree?.answer ?? null;
+  }
+
+  get branches(): readonly TagBranch[] {
+    return allBranches(this.tree?.tags ?? []);
+  }
+
+  /** Null: no change runs. */
+  get progress(): TagProgress | null {
+    return this.#progress;
+  }
+
+  get canUndo(): boolean {
+    return this.#last !== null;
+  }
+
+  /** Loads the tree and keeps it up to date. */
+  watch(): void {
+    if (this.#tree !== null) return;
+    const unfolded = remembered(groupKey('unfolded-tags'));
+    for (const tag of Array.isArray(unfolded) ? unfolded : []) this.#unfolded.add(String(tag));
+    this.#isFolded = remembered(groupKey('tree-folded')) === true;
+    this.#tree = new NoteQuery(this.#connection, () => this.#connection.call('tags.tree', {}));
+  }
+
+  /** `tag` null: the whole tree. */
+  isUnfolded(tag: string | null): boolean {
+    return tag === null ? !this.#isFolded : this.#unfolded.has(tag);
+  }
+
+  setUnfolded(tag: string | null, isUnfolded: boolean): void {
+    if (tag === null) this.#isFolded = !isUnfolded;
+    else if (isUnfolded) this.#unfolded.add(tag);
+    else this.#unfolded.delete(tag);
+    const existing = this.branches.filter((branch) => this.#unfolded.has(branch.tag)).map((branch) => branch.tag);
+    remember(groupKey('unfolded-tags'), existing);
+    remember(groupKey('tree-folded'), this.#isFolded);
+  }
+
+  /** Shows the notes of a tag, and its row in the tree. */
+  show(tag: string): void {
+    for (const parent of withParentTags([tagKey(tag)]).slice(0, -1)) this.setUnfolded(parent, true);
+    this.#filter.set({ type: 'tag', tag });
+  }
+
+  async add(tag: string, notes: readonly string[]): Promise<void> {
+    const running = this.#connection.call('tags.add', { tag, notes: [...notes] });
+    await this.#finish(running, { type: 'add', tag }, (count) => i18n.messages.tags.added(tag, count));
+  }
+
+  async rename(tag: string, to: string): Promise<void> {
+    const running = this.#connection.call('tags.rename', { tag, to });
+    await this.#finish(running, { type: 'rename', tag, to }, (count) => i18n.messages.tags.renamed(to, count));
+  }
+
+  async remove(tag: string): Promise<void> {
+    const running = this.#connection.call('tags.remove', { tag });
+    await this.#finish(running, { type: 'remove', tag }, (count) => i18n.messages.tags.removed(tag, count));
+  }
+
+  async undo(): Promise<void> {
+    if (this.#last === null) return;
+    const { change, shown } = this.#last;
+    this.#last = null;
+    const result = await this.#awaitChange(this.#connection.call('tags.undo', { change }));
+    if (result === null) return;
+    if (this.#filter.tag === shown.after) this.#showInstead(shown.before);
+    this.#toast.show(outcomeOf(result, i18n.messages.tags.undone));
+  }
+
+  async #finish(running: Promise<TagChange>, edit: TagEdit, sentence: (notes: number) => string): Promise<void> {
+    const result = await this.#awaitChange(running);
+    if (result === null) return;
+    const shown = { before: this.#filter.tag, after: shownAfter(this.#filter.tag, edit) };
+    this.#showInstead(shown.after);
+    if (result.changed > 0) this.#last = { change: result.change, shown };
+    const undo = { label: i18n.messages.window.undo, run: (): void => void this.undo() };
+    this.#toast.show(outcomeOf(result, sentence), result.changed > 0 ? undo : null);
+  }
+
+  /** Shows a failure as a short message, and then returns null. */
+  async #awaitChange(running: Promise<TagChange>): Promise<TagChange | null> {
+    try {
+      return await running;
+    } catch (error) {
+      const { failures, tags } = i18n.messages;
+      const code = failureCode(error);
+      this.#toast.show(code === 'refused' ? tags.tooLate : failures[code]);
+      return null;
+    } finally {
+      await Promise.all([this.#tree?.load(), this.#filter.active?.query.load()]);
+      this.#progress = null;
+    }
+  }
+
+  #showInstead(tag: string | null): void {
+    if (tag === this.#filter.tag) return;
+    if (tag === null) this.#filter.set(null);
+    else this.show(tag);
+  }
+}
+
+/** The list follows a renamed tag, and shows all notes instead of a removed one. */
+function shownAfter(shown: string | null, edit: TagEdit): string | null {
+  if (shown === null || edit.type === 'add' || !isWithin(shown, edit.tag)) return shown;
+  return edit.type === 'rename' ? renamedTag(shown, edit.tag, edit.to) : null;
+}
+
+function outcomeOf({ changed, skipped }: TagChange, sentence: (notes: number) => string): string {
+  const { tags } = i18n.messages;
+  if (skipped.length > 0) return tags.skipped(changed, skipped.length);
+  return changed === 0 ? tags.unchanged : sentence(changed);
+}

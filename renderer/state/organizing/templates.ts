@@ -1,0 +1,46 @@
+/** Makes the text of a new note from a template, with the variables of Obsidian's templates. */
+import { Text } from '@codemirror/state';
+import { tagChanges, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
+import { isTemplate, isWritableTag, templateTag } from '../../../src/notes/markdown/tags/tag-names.ts';
+import { formatDate } from './date-format.ts';
+
+export interface TemplateValues {
+  readonly title: string;
+  readonly now: Date;
+  readonly language: string;
+}
+
+const variable = /\{\{\s*(?:title|(date|time)\s*(?::([^{}\n]*))?)\s*\}\}/gi;
+
+/** Returns the title to suggest: `Minutes` becomes `Minutes 2026-03-14`, and `Week {{date:W}}` becomes `Week 11`. */
+export function titleFromTemplate(title: string, values: Omit<TemplateValues, 'title'>): string {
+  const withDate = /\{\{\s*(?:date|time)/i.test(title) ? title : `${title} {{date}}`;
+  return withVariables(withDate, { ...values, title: '' }).trim();
+}
+
+/** The new note is no template itself. `tag`: the tag under which the person begins the note. */
+export function textFromTemplate(template: string, values: TemplateValues, tag: string | null): string {
+  const text = withVariables(edited(template, { type: 'remove', tag: templateTag }), values);
+  return tag === null || isTemplate([tag]) ? text : edited(text, { type: 'add', tag });
+}
+
+/** Returns the text of an empty note under a tag. The first line is left to the person. */
+export function textUnderTag(tag: string | null): string {
+  if (tag === null) return '';
+  // Only front matter can hold a tag such as `2024`.
+  return isWritableTag(tag) ? `\n\n#${tag}` : `---\ntags: [${tag}]\n---\n`;
+}
+
+function withVariables(text: string, { title, now, language }: TemplateValues): string {
+  return text.replace(variable, (_whole, name?: string, format?: string) => {
+    if (name === undefined) return title;
+    return formatDate(now, format?.trim() || (name.toLowerCase() === 'date' ? 'YYYY-MM-DD' : 'HH:mm'), language);
+  });
+}
+
+function edited(source: string, edit: TagEdit): string {
+  const text = Text.of(source.split('\n'));
+  const steps = tagChanges(text, edit);
+  for (let step = steps.next(); ; step = steps.next())
+    if (step.done === true) return step.value?.apply(text).toString() ?? source;
+}

@@ -1,0 +1,151 @@
+import { mkdir, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { ControlClient } from '../member/support/harness.ts';
+import { checkScreen } from './support/appearance.ts';
+import type { DesktopApp } from './support/desktop.ts';
+import { setUpDesktop } from './support/set-up.ts';
+
+describe('a person who keeps many notes in order', () => {
+  const desktop = setUpDesktop();
+  let app: DesktopApp;
+  let member: ControlClient;
+
+  beforeAll(async () => {
+    app = await desktop.start('Ana', '--no-mdns');
+    await app.createCluster('Camp', 'Ana');
+    member = await app.connectToMember();
+  });
+  afterAll(() => member.close());
+
+  beforeEach(async () => {
+    const { notes } = await member.call('notes.list', {});
+    await Promise.all(notes.map(({ note }) => member.call('notes.delete', { note })));
+    await member.call('bin.empty', {});
+    await write('Week 10', 'Boats #Trip/spain');
+    await write('Week 9', '- [ ] Book the boats #trip');
+    await write('Budget', 'Boats are dear #money');
+    await write('Ideas', 'None yet');
+    await app.reload();
+    await tag('trip').waitFor();
+  });
+
+  async function write(title: string, insert: string): Promise<void> {
+    const { note } = await member.call('notes.create', { title });
+    await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }], committed: true });
+  }
+
+  const tag = (key: string) => app.page.locator(`[data-tag="${key}"]`);
+  const row = (title: string) => app.get('note-item').filter({ hasText: title });
+  const titles = () => expect.poll(() => app.get('note-item').locator('strong').allTextContents());
+  const choose = (name: string) => app.page.getByRole('menuitem', { name }).click();
+
+  it('drags a note onto a tag, begins one under it, merges the tag and takes that back', async () => {
+    await row('Ideas').dragTo(tag('money'));
+    await tag('money').filter({ hasText: '2' }).click();
+    await titles().toEqual(['Ideas', 'Budget']);
+    await app.createNote('Bills');
+    await app.page.locator('[data-testid=editor]:focus').pressSequentially('Rent');
+    await app.untilText('Rent\n\n#money');
+
+    await tag('money').press('F2');
+    await app.get('tag-name').fill('2024');
+    await app.get('tag-name').press('Enter');
+    await app.page.getByText('It cannot be a number').waitFor();
+    await app.get('tag-name').fill('#TRIP/spain');
+    await checkScreen(app, 'merge-tags');
+    await app.page.getByRole('button', { name: 'Merge' }).click();
+    await app.untilText('Rent\n\n#Trip/spain');
+    await tag('trip/spain').filter({ hasText: '4' }).waitFor();
+    await titles().toHaveLength(4);
+    await app.get('toast-action').click();
+    await titles().toEqual(['Bills', 'Ideas', 'Budget']);
+
+    await tag('money').click({ button: 'right' });
+    await choose('Remove from all notes');
+    await app.untilText('Rent');
+    await app.get('tag-item').filter({ hasText: 'Without a tag' }).click();
+    await titles().toEqual(['Bills', 'Ideas', 'Budget']);
+  });
+
+  it('sorts by title, and tags, exports and deletes the selected notes', async () => {
+    await app.get('list-menu').click();
+    await app.get('sort-by-title').click();
+    await titles().toEqual(['Budget', 'Ideas', 'Week 9', 'Week 10']);
+    await row('Budget').click();
+    await row('Week 9').click({ modifiers: ['Shift'] });
+    await row('Ideas').click({ modifiers: ['ControlOrMeta'] });
+    await app.get('selection').getByText('2 notes selected').waitFor();
+    await checkScreen(app, 'selected-notes');
+
+    await app.get('selection-menu').click();
+    await choose('Add a tag…');
+    await app.get('tag-name').fill('next week');
+    await app.get('tag-name').press('Enter');
+    await tag('next-week').filter({ hasText: '2' }).waitFor();
+
+    const folder = desktop.file('export');
+    await mkdir(folder);
+    await app.chooseInDialogs(folder);
+    await row('Budget').press('Shift+F10');
+    await choose('Export these notes…');
+    await app.get('confirm-button').click();
+    await app.get('confirm-dialog').waitFor({ state: 'detached' });
+    expect((await readdir(join(folder, 'Camp'))).sort()).toEqual(['Budget.md', 'Week 9.md']);
+
+    await row('Week 9').click({ button: 'right' });
+    await choose('Delete');
+    await titles().toEqual(['Ideas', 'Week 10']);
+    await app.get('toast').getByText('Deleted 2 notes').waitFor();
+    await app.get('toast-action').click();
+    await titles().toHaveLength(4);
+    await app.get('list-menu').click();
+    await app.get('sort-by-changed').click();
+  });
+
+  it('passes the tags and the notes with one Tab each, and selects with the keyboard', async () => {
+    const focused = (): Promise<string> => app.page.evaluate('document.activeElement.dataset.testid');
+    await app.get('tag-item').first().focus();
+    const stops: string[] = [];
+    while (stops.length < 3) {
+      await app.page.keyboard.press('Tab');
+      stops.push(await focused());
+    }
+    expect(stops).toEqual(['list-menu', 'note-item', 'nav-cluster']);
+
+    await row('Ideas').press('Shift+End');
+    await app.get('selection').getByText('4 notes selected').waitFor();
+    await row('Budget').press(' ');
+    await app.get('selection').getByText('3 notes selected').waitFor();
+    await app.page.keyboard.press('Escape');
+    await app.get('selection').waitFor({ state: 'detached' });
+  });
+
+  it('begins minutes from a template, and duplicates them', async () => {
+    await app.get('list-menu').click();
+    await app.get('from-template').click();
+    await app.get('title-from-template').fill('Kick-off');
+    await checkScreen(app, 'templates');
+    await app.page.keyboard.press('Enter');
+    await expect.poll(() => app.text()).toMatch(/^\*\*Date:\*\* \d{4}-\d\d-\d\d, \d\d:\d\d\n[^]*\n#minutes\n$/);
+    await tag('template').filter({ hasText: '1' }).waitFor();
+    const text = await app.text();
+
+    await row('Kick-off').click({ button: 'right' });
+    await choose('Duplicate');
+    await expect.poll(() => app.get('note-title').inputValue()).toBe('Kick-off (copy)');
+    await app.untilText(text);
+  });
+
+  it('keeps the hits of a search open while going through them', async () => {
+    await app.get('open-search').click();
+    await app.get('search-input').fill('boats -book');
+    await app.get('all-hits').click();
+    await titles().toEqual(['Budget', 'Week 10']);
+    await row('Week 10').click();
+    await app.page.locator('.cm-found-text', { hasText: 'Boats' }).waitFor();
+    await checkScreen(app, 'all-hits');
+    await write('Harbour', 'More boats');
+    await titles().toEqual(['Harbour', 'Budget', 'Week 10']);
+  });
+});

@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { formatDate } from '../../../../renderer/state/organizing/date-format.ts';
+import { textFromTemplate, textUnderTag, titleFromTemplate } from '../../../../renderer/state/organizing/templates.ts';
+import { tagsAndLinksOf } from '../../../../src/notes/markdown/note-contents.ts';
+
+const values = { title: 'Costs $& {{date}}', now: new Date(2027, 0, 2, 15, 4, 5), language: 'en' };
+
+it('a note from a template has its variables filled in, and is no template', () => {
+  const template = '# {{title}}\n{{date}} {{ TIME }} {{time:YYYY}} {{other}}\n\n#template/team #minutes\n';
+  expect(textFromTemplate(template, values, null)).toBe(
+    '# Costs $& {{date}}\n2027-01-02 15:04 2027 {{other}}\n\n#minutes\n',
+  );
+  expect(textFromTemplate('---\nday: {{date}}\ntags: [template, a]\n---', values, null)).toBe(
+    '---\nday: 2027-01-02\ntags: [a]\n---',
+  );
+});
+
+it('a note from a template gets the tag under which it begins, unless that is the tag of templates', () => {
+  expect(textFromTemplate('Text\n\n#template\n', values, 'Work')).toBe('Text\n\n#Work\n');
+  expect(textFromTemplate('Text\n\n#template\n', values, 'template')).toBe('Text\n');
+});
+
+it('a title gets the date unless it has its own', () => {
+  expect(['Minutes', 'Week {{date:W}}'].map((title) => titleFromTemplate(title, values))).toEqual([
+    'Minutes 2027-01-02',
+    'Week 53',
+  ]);
+});
+
+it.each(['trip/spain', '2024'])('a new note under %s has that tag', (tag) => {
+  expect(tagsAndLinksOf(textUnderTag(tag)).tags).toEqual([tag]);
+});
+
+it.each([
+  ['dddd, MMMM Do YYYY', 'en', 'Saturday, January 2nd 2027'],
+  ['ddd D MMM YY, h:mm:ss A', 'en', 'Sat 2 Jan 27, 3:04:05 PM'],
+  ['GGGG-[W]WW [Q]Q', 'en', '2026-W53 Q1'],
+  ['YYYY年M月Do dddd', 'zh-CN', '2027年1月2日 星期六'],
+])('the format %s in %s gives %s', (format, language, text) => {
+  expect(formatDate(values.now, format, language)).toBe(text);
+});
