@@ -29,7 +29,8 @@ const layers = {
     ['clients', 'hardware'],
     ['shared'],
   ],
-  'src/command': [['notes', 'group'], ['members'], ['shared']],
+  'src/check': [['search'], ['runs'], ['rules'], ['protocol']],
+  'src/command': [['check', 'notes', 'group'], ['members'], ['shared']],
   'src/member': [['server', 'files'], ['lifecycle'], ['cluster'], ['disk'], ['raft'], ['monitoring'], ['shared']],
   'src/member/cluster': [['images'], ['catalog'], ['editing', 'divergence'], ['drafts'], ['membership']],
   'src/member/files': [['import', 'export', 'mirror'], ['shared']],
@@ -77,6 +78,7 @@ module.exports = {
       packages: '.*',
     }),
     onlyImports('simulation', { own: '^src/(simulation|raft|notes)/', packages: '$' }),
+    onlyImports('check', { own: '^src/(check/|api/checked-run/|simulation/shared/random\\.ts$)', packages: 'zod' }),
     onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
     {
       name: 'state-machine-uses-only-frozen-text',
@@ -191,7 +193,7 @@ function folderOrder(module, levels) {
 
 /** A module of src may import files in `own`, the type definitions in `types`, some packages, and Node unless it is pure. */
 function onlyImports(name, { own, types, packages }) {
-  const pure = ['wire', 'notes', 'api', 'simulation'].includes(name);
+  const pure = ['wire', 'notes', 'api', 'simulation', 'check'].includes(name);
   return {
     name: `${name}-imports`,
     comment: `src/${name} may import only ${own}${types === undefined ? '' : `, ${types}`} and its packages.`,

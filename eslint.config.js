@@ -22,7 +22,7 @@ const impure = [
 ];
 
 export default defineConfig(
-  globalIgnores(['out/', 'dist/', 'test-results/', 'src/wire/generated/']),
+  globalIgnores(['out/', 'dist/', 'test-results/', 'src/wire/generated/', 'src/command/check/starters/raft.mjs']),
   js.configs.recommended,
   {
     files: ['**/*.ts', '**/*.svelte'],

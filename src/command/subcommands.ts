@@ -15,4 +15,9 @@ export const subcommands: readonly ListedSubcommand[] = [
     summary: 'calls any method of the API',
     load: async () => (await import('./call.ts')).call,
   },
+  {
+    name: 'check',
+    summary: 'tests your own Raft, in any language',
+    load: async () => (await import('./check/check.ts')).check,
+  },
 ];

@@ -1,0 +1,83 @@
+/** The rules about committing and applying. `commitIndex` may fall, because the formula of figure 2 allows that. */
+import { nameOf } from '../protocol/protocol.ts';
+import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
+import { agreeAt, describeCommand, termAt } from './logs.ts';
+
+export function* commitRules(step: Transition, facts: ClusterFacts): BrokenRules {
+  const { me, before, after } = step;
+  if (after.commitIndex > after.log.length)
+    yield [
+      after.role === 'leader' ? 'leaders-4' : 'append-entries-5',
+      `${nameOf(me)} has commitIndex ${after.commitIndex}, but the log ends at ${after.log.length}.`,
+    ];
+  if (after.commitIndex <= before.commitIndex) return;
+  yield* after.role === 'leader' ? leaderCommitRules(step, facts) : followerCommitRules(step, facts);
+}
+
+function* followerCommitRules({ me, after }: Transition, facts: ClusterFacts): BrokenRules {
+  const { commitIndex, currentTerm, log } = after;
+  const commits = `${nameOf(me)} commits entry ${commitIndex}`;
+  const isKnownToMatch =
+    commitIndex <= facts.inTerm(me, currentTerm).acceptedIndex ||
+    commitIndex <= facts.server(me).highestCommitIndex ||
+    termAt(log, log.length) === currentTerm;
+  if (!isKnownToMatch)
+    yield ['append-entries-5', `${commits}, but no request of term ${currentTerm} has confirmed the log up to there.`];
+  if (!agreeAt(log, facts.committed, commitIndex))
+    yield ['append-entries-5', `${commits}, which no leader has committed.`];
+}
+
+function* leaderCommitRules({ me, after }: Transition, facts: ClusterFacts): BrokenRules {
+  const { commitIndex, currentTerm, log } = after;
+  if (agreeAt(log, facts.committed, commitIndex)) return;
+  const { ids, majority } = facts;
+  const commits = `${nameOf(me)} commits entry ${commitIndex}`;
+  const copies = (index: number) => ids.filter((id) => agreeAt(log, facts.server(id).state.log, index)).length;
+  const savedCopies = ids.filter((id) => agreeAt(log, facts.server(id).saved?.log ?? [], commitIndex)).length;
+
+  if (copies(commitIndex) < majority)
+    yield ['leaders-4', `${commits}, which is on only ${copies(commitIndex)} of ${ids.length} servers.`];
+  if (facts.inTerm(me, currentTerm).confirmers.size + 1 < majority)
+    yield ['leaders-4', `${commits} before a majority has answered in term ${currentTerm}.`];
+  if (facts.hasCrashes && savedCopies < majority)
+    yield ['persistent-state', `${commits}, which is saved on only ${savedCopies} of ${ids.length} servers.`];
+
+  // Section 5.4.2: an older entry is safe below a committed one of the current term, or if every server has it.
+  const firstOwnIndex = log.findIndex(({ term }) => term === currentTerm) + 1;
+  const isSafe = (firstOwnIndex > 0 && copies(firstOwnIndex) >= majority) || copies(commitIndex) === ids.length;
+  if (!isSafe)
+    yield [
+      'leaders-4-term',
+      `${commits} of term ${termAt(log, commitIndex) ?? 0} by counting its copies in term ${currentTerm}.`,
+    ];
+}
+
+/** A program may apply later than it commits, and may leave out no-ops. */
+export function* applyRules({ me, after, applied }: Transition, facts: ClusterFacts): BrokenRules {
+  const committedIndex = Math.max(after.commitIndex, facts.server(me).highestCommitIndex);
+  for (const { index, command } of applied) {
+    const applies = `${nameOf(me)} applies ${describeCommand(command)} at index ${index}`;
+    if (index > committedIndex) yield ['all-servers-1', `${applies}, but commitIndex is ${after.commitIndex}.`];
+    if (after.log[index - 1]?.command !== command)
+      yield ['all-servers-1', `${applies}, but the log has another entry there.`];
+  }
+  const disorder = disorderOfApplying({ me, after, applied }, facts);
+  if (disorder !== null) yield ['all-servers-1', disorder];
+}
+
+/** Returns a sentence if the server applies an index twice, or skips a command. */
+export function disorderOfApplying(
+  { me, after, applied }: Pick<Transition, 'me' | 'after' | 'applied'>,
+  facts: ClusterFacts,
+): string | null {
+  let { lastApplied } = facts.server(me);
+  for (const { index } of applied) {
+    if (index <= lastApplied)
+      return `${nameOf(me)} applies index ${index}, but has applied index ${lastApplied} already.`;
+    const skipped = after.log.slice(lastApplied, index - 1).find(({ command }) => facts.commands.has(command));
+    if (skipped !== undefined)
+      return `${nameOf(me)} applies index ${index}, but skips ${describeCommand(skipped.command)}.`;
+    lastApplied = index;
+  }
+  return null;
+}

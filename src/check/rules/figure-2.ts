@@ -1,0 +1,23 @@
+import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
+import { applyRules, commitRules } from './commit-rules.ts';
+import { candidateRules, voterRules } from './election-rules.ts';
+import { followerRules, leaderRules } from './log-rules.ts';
+import { savingRules, startRules, termRules } from './term-rules.ts';
+
+/** Causes come before their effects, because only the first broken rule is reported. */
+const rulesOfEvents = [
+  termRules,
+  voterRules,
+  candidateRules,
+  followerRules,
+  leaderRules,
+  commitRules,
+  applyRules,
+  savingRules,
+];
+const rulesOfStarts = [startRules, applyRules];
+
+/** Yields the rules of figure 2 that a step breaks. The rules only forbid: a program may always do less. */
+export function* brokenRules(step: Transition, facts: ClusterFacts): BrokenRules {
+  for (const rules of step.event.event === 'start' ? rulesOfStarts : rulesOfEvents) yield* rules(step, facts);
+}

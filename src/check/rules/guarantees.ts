@@ -1,0 +1,97 @@
+/** The five properties of figure 3. A broken rule is the cause, and a broken guarantee is its damage. */
+import type { DamageKind } from '../../api/checked-run/rules.ts';
+import { nameOf } from '../protocol/protocol.ts';
+import type { ClusterFacts, Transition } from './cluster-facts.ts';
+import { disorderOfApplying } from './commit-rules.ts';
+import { describeCommand, isSameEntry, termAt } from './logs.ts';
+
+type BrokenGuarantees = Generator<readonly [DamageKind, string]>;
+
+export class Guarantees {
+  readonly #facts: ClusterFacts;
+  /** By index and term: the first server with such an entry, its command, and the term of the entry before it. */
+  readonly #entries = new Map<string, { by: number; command: string | null; previousTerm: number | undefined }>();
+  /** By index. */
+  readonly #applied = new Map<number, { by: number; command: string | null }>();
+
+  constructor(facts: ClusterFacts) {
+    this.#facts = facts;
+  }
+
+  /** Call it after the rules: it adds the commits and the applied entries of the step to the facts. */
+  *check(step: Transition): BrokenGuarantees {
+    yield* this.#leadership(step);
+    yield* this.#logMatching(step);
+    yield* this.#commits(step);
+    yield* this.#applying(step);
+    yield* this.#leaderCompleteness();
+  }
+
+  *#leadership({ me, before, after, keptEntries }: Transition): BrokenGuarantees {
+    if (after.role !== 'leader') return;
+    const term = after.currentTerm;
+    const rival = this.#facts.ids.find((id) => id !== me && this.#facts.inTerm(id, term).ledLog !== null);
+    if (rival !== undefined)
+      yield ['election-safety', `${nameOf(rival)} and ${nameOf(me)} have both won term ${term}.`];
+    if (before.role === 'leader' && before.currentTerm === term && keptEntries < before.log.length)
+      yield ['leader-append-only', `${nameOf(me)} leads, and deletes or changes the own entry ${keptEntries + 1}.`];
+  }
+
+  /** By induction, two logs match up to an entry if they agree on its command and on the term before it. */
+  *#logMatching({ me, after: { log }, keptEntries }: Transition): BrokenGuarantees {
+    for (const [offset, { term, command }] of log.slice(keptEntries).entries()) {
+      const index = keptEntries + offset + 1;
+      const key = `${index}/${term}`;
+      const own = { by: me, command, previousTerm: termAt(log, index - 1) };
+      const first = this.#entries.get(key) ?? own;
+      this.#entries.set(key, first);
+      if (first.command === command && first.previousTerm === own.previousTerm) continue;
+      const other = first.by === me ? 'an earlier log of the same server' : `the log of ${nameOf(first.by)}`;
+      yield [
+        'log-matching',
+        `The log of ${nameOf(me)} has term ${term} at index ${index} like ${other}, but differs up to there.`,
+      ];
+    }
+  }
+
+  *#commits({ me, after }: Transition): BrokenGuarantees {
+    for (const [position, entry] of after.log.slice(0, after.commitIndex).entries()) {
+      const first = (this.#facts.committed[position] ??= { ...entry, by: me, inTerm: after.currentTerm });
+      if (isSameEntry(first, entry)) continue;
+      const [own, other] = [entry, first].map(({ command, term }) => `${describeCommand(command)} of term ${term}`);
+      yield [
+        'state-machine-safety',
+        `At index ${position + 1}, ${nameOf(me)} commits ${own}, but ${nameOf(first.by)} committed ${other}.`,
+      ];
+    }
+  }
+
+  *#applying(step: Transition): BrokenGuarantees {
+    const { me, applied } = step;
+    const disorder = disorderOfApplying(step, this.#facts);
+    if (disorder !== null) yield ['state-machine-safety', disorder];
+    for (const { index, command } of applied) {
+      this.#facts.server(me).lastApplied = index;
+      const first = this.#applied.get(index) ?? { by: me, command };
+      this.#applied.set(index, first);
+      if (first.command === command) continue;
+      const [own, other] = [command, first.command].map(describeCommand);
+      yield [
+        'state-machine-safety',
+        `At index ${index}, ${nameOf(me)} applies ${own}, but ${nameOf(first.by)} applied ${other}.`,
+      ];
+    }
+  }
+
+  *#leaderCompleteness(): BrokenGuarantees {
+    for (const id of this.#facts.ids) {
+      const { role, currentTerm, log } = this.#facts.server(id).state;
+      if (role !== 'leader') continue;
+      for (const [position, entry] of this.#facts.committed.entries()) {
+        if (entry.inTerm >= currentTerm || isSameEntry(entry, log[position])) continue;
+        const lost = `${describeCommand(entry.command)}, which ${nameOf(entry.by)} committed at index ${position + 1}`;
+        yield ['leader-completeness', `${nameOf(id)} leads term ${currentTerm} without ${lost}.`];
+      }
+    }
+  }
+}

@@ -1,0 +1,113 @@
+/** The part of a run with faults. It needs no clock: any timer may end, and any message may arrive, at any moment. */
+import type { Random } from '../../simulation/shared/random.ts';
+import type { Transition } from '../rules/cluster-facts.ts';
+import type { Letter, Trial, TrialMove } from './trial.ts';
+
+/** Longer logs only make the answers slower. */
+const maxCommands = 16;
+
+/** Only one side of the cluster acts. The side changes at random, and above all right after an election or a commit. */
+export class Storm {
+  readonly #trial: Trial;
+  readonly #random: Random;
+  /** Each run draws its own probabilities, because all faults at once hide the mistakes that need some progress. */
+  readonly #chances: Readonly<Record<'crash' | 'lateLetter' | 'timeout' | 'command' | 'aim', number>>;
+  #side: readonly number[] = [];
+  /** Letters with a lower id are lost, unless they arrive late. */
+  #firstFreshLetter = 0;
+
+  constructor(trial: Trial, random: Random) {
+    this.#trial = trial;
+    this.#random = random;
+    this.#chances = {
+      crash: trial.facts.hasCrashes ? random.pick([0, 0.03, 0.1]) : 0,
+      lateLetter: random.pick([0, 0.05, 0.2]),
+      timeout: random.pick([0, 0.03, 0.15]),
+      command: random.pick([0, 0.05, 0.15]),
+      aim: random.pick([0.2, 0.6, 0.6]),
+    };
+    this.#partition();
+  }
+
+  /** Stops early at damage, or at a broken rule if `until` says so. */
+  async blow(moves: number, until: 'breach' | 'damage'): Promise<void> {
+    const isOver = () => (until === 'breach' ? this.#trial.hasFailed : this.#trial.damage !== null);
+    for (let count = 0; count < moves && !isOver(); count += 1) {
+      if (this.#random.chance(0.04)) this.#partition();
+      const transition = await this.#trial.perform(this.#nextMove());
+      if (transition === null) continue;
+      for (const move of this.#aimedMoves(transition)) if (!isOver()) await this.#trial.perform(move);
+    }
+  }
+
+  #partition(): void {
+    const { ids, majority } = this.#trial.facts;
+    this.#side = someOf(ids, this.#random.chance(0.8) ? majority : ids.length, this.#random);
+    this.#firstFreshLetter = this.#random.chance(0.7) ? this.#trial.letters.length : 0;
+  }
+
+  #nextMove(): TrialMove {
+    const random = this.#random;
+    const { facts, letters, steps } = this.#trial;
+    const leaders = this.#side.filter((id) => facts.leads(id));
+
+    if (random.chance(this.#chances.crash)) {
+      const latest = steps.at(-1)?.event.me ?? 0;
+      return { type: 'start', me: random.chance(0.5) ? latest : random.pick(facts.ids) };
+    }
+    if (letters.length > 0 && random.chance(this.#chances.lateLetter))
+      return { type: 'deliver', letter: random.pick(letters.slice(-random.pick([6, 20, 80]))) };
+    if (random.chance(this.#chances.timeout)) return { type: 'electionTimeout', me: random.pick(facts.ids) };
+    if (leaders.length > 0 && this.#takesCommands() && random.chance(this.#chances.command))
+      return { type: 'command', me: random.pick(leaders) };
+
+    const fresh = this.#freshLetters();
+    if (fresh.length > 0) return { type: 'deliver', letter: random.pick(fresh) };
+    if (leaders.length > 0 && random.chance(0.7)) return { type: 'heartbeatTimeout', me: random.pick(leaders) };
+    return { type: 'electionTimeout', me: random.pick(this.#side) };
+  }
+
+  #freshLetters(): Letter[] {
+    const isInside = ({ from, to }: Letter) => this.#side.includes(from) && this.#side.includes(to);
+    const recent = this.#trial.letters.slice(this.#firstFreshLetter);
+    return recent.filter((letter) => !letter.isDelivered && isInside(letter)).slice(-8);
+  }
+
+  /** Random faults almost never meet the moments at which Raft is subtle, so these faults wait for such moments. */
+  *#aimedMoves({ me, event, before, after }: Transition): Generator<TrialMove> {
+    const isElected = after.role === 'leader' && before.role !== 'leader';
+    const hasCommitted = after.role === 'leader' && after.commitIndex > before.commitIndex;
+    if (event.event === 'electionTimeout') yield* this.#oldReply(me, 'RequestVoteReply', this.#chances.lateLetter);
+    if (isElected) yield* this.#oldReply(me, 'AppendEntriesReply', 2 * this.#chances.lateLetter);
+
+    // Figure 8: a leader is cut off with an entry that nobody else has, or with a commit that nobody else knows of.
+    if (isElected && this.#random.chance(this.#chances.aim)) {
+      if (this.#takesCommands()) yield { type: 'command', me };
+      this.#cutOff(me);
+    } else if (hasCommitted && this.#random.chance(1.5 * this.#chances.aim)) this.#cutOff(me);
+  }
+
+  /** Hands a server a reply from one of its earlier terms. */
+  *#oldReply(me: number, kind: Letter['message']['event'], chance: number): Generator<TrialMove> {
+    if (!this.#random.chance(chance)) return;
+    const replies = this.#trial.letters.filter(({ to, message }) => to === me && message.event === kind);
+    if (replies.length > 0) yield { type: 'deliver', letter: this.#random.pick(replies) };
+  }
+
+  #cutOff(leader: number): void {
+    const { ids, majority } = this.#trial.facts;
+    const others = ids.filter((id) => id !== leader);
+    this.#side = someOf(others, majority, this.#random);
+    this.#firstFreshLetter = this.#trial.letters.length;
+  }
+
+  #takesCommands(): boolean {
+    return this.#trial.hasCommands && this.#trial.facts.commands.size < maxCommands;
+  }
+}
+
+export function someOf(servers: readonly number[], count: number, random: Random): number[] {
+  const chosen = [...servers];
+  while (chosen.length > count) chosen.splice(random.below(chosen.length), 1);
+  return chosen;
+}

@@ -1,0 +1,169 @@
+/** One run of a program. Loss, delay and partitions need no moves of their own: they are messages that no move delivers. */
+import type { CheckedRun, CheckStage } from '../../api/checked-run/checked-run.ts';
+import {
+  ProgramEndedError,
+  ProgramError,
+  type ProgramEvent,
+  type RaftProgram,
+  type RpcMessage,
+} from '../protocol/protocol.ts';
+import { readAnswer } from '../protocol/read-answer.ts';
+import { ClusterFacts, type Transition } from '../rules/cluster-facts.ts';
+import { brokenRules } from '../rules/figure-2.ts';
+import { Guarantees } from '../rules/guarantees.ts';
+import { adviceFor } from '../rules/omissions.ts';
+
+export interface TrialSetUp {
+  readonly stage: CheckStage;
+  readonly servers: number;
+}
+
+/** A message on the network. It stays there after its delivery, so that it can arrive again. */
+export interface Letter {
+  /** The position in `Trial.letters`. */
+  readonly id: number;
+  /** The label of the move that sent it. */
+  readonly cause: number;
+  /** The position among the letters of that move to the same receiver. */
+  readonly rank: number;
+  readonly from: number;
+  readonly to: number;
+  readonly message: RpcMessage;
+  isDelivered: boolean;
+}
+
+export type TrialMove =
+  | { readonly type: 'electionTimeout' | 'heartbeatTimeout' | 'command' | 'start'; readonly me: number }
+  | { readonly type: 'deliver'; readonly letter: Letter };
+
+export interface TrialStep {
+  readonly move: TrialMove;
+  /** Stays the same when other steps are removed, so that a replay finds the letters of this step again. */
+  readonly label: number;
+  readonly event: ProgramEvent;
+  /** Null if the program gave no valid answer. */
+  readonly transition: Transition | null;
+  readonly letters: readonly Letter[];
+  readonly prints: string;
+}
+
+const words = ['bread', 'milk', 'tea', 'rice', 'soup', 'salt', 'jam', 'figs', 'oats', 'nuts', 'corn', 'peas'];
+
+export class Trial {
+  readonly setUp: TrialSetUp;
+  readonly facts: ClusterFacts;
+  readonly starts: TrialStep[] = [];
+  readonly steps: TrialStep[] = [];
+  readonly letters: Letter[] = [];
+  readonly advice = new Set<string>();
+  breach: CheckedRun['breach'] = null;
+  damage: CheckedRun['damage'] = null;
+  /** `seed` repeats the calm after other steps. */
+  calm: (NonNullable<CheckedRun['calm']> & { readonly seed: number }) | null = null;
+  hasProgramEnded = false;
+  readonly #program: RaftProgram;
+  readonly #guarantees: Guarantees;
+  #nextLabel = 0;
+
+  private constructor(program: RaftProgram, setUp: TrialSetUp) {
+    this.#program = program;
+    this.setUp = setUp;
+    this.facts = new ClusterFacts(setUp.servers, setUp.stage === 'persistence');
+    this.#guarantees = new Guarantees(this.facts);
+  }
+
+  /** Starts all servers with empty disks. */
+  static async begin(program: RaftProgram, setUp: TrialSetUp): Promise<Trial> {
+    const trial = new Trial(program, setUp);
+    for (const me of trial.facts.ids)
+      if (trial.damage === null) trial.starts.push(await trial.#handle({ type: 'start', me }, -1 - me, 0));
+    return trial;
+  }
+
+  get hasCommands(): boolean {
+    return this.setUp.stage !== 'elections';
+  }
+
+  get hasFailed(): boolean {
+    return this.damage !== null || this.breach !== null;
+  }
+
+  /** Returns null if the move is impossible now, or if the program gave no valid answer. */
+  async perform(move: TrialMove, label = this.#nextLabel): Promise<Transition | null> {
+    if (this.damage !== null || !this.#isPossible(move)) return null;
+    this.#nextLabel = Math.max(this.#nextLabel, label + 1);
+    const step = await this.#handle(move, label, this.steps.length + 1);
+    this.steps.push(step);
+    return step.transition;
+  }
+
+  #isPossible(move: TrialMove): boolean {
+    if (move.type === 'deliver' || move.type === 'start') return true;
+    return this.facts.leads(move.me) === (move.type !== 'electionTimeout');
+  }
+
+  async #handle(move: TrialMove, label: number, position: number): Promise<TrialStep> {
+    const event = this.#eventOf(move);
+    if (move.type === 'deliver') move.letter.isDelivered = true;
+    let transition: Transition | null = null;
+    try {
+      transition = this.facts.record(event, readAnswer(await this.#program.ask(event), event, this.setUp.servers));
+      this.#judge(transition, position);
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      this.damage = { kind: 'program', step: position, text: error.message };
+      this.hasProgramEnded = error instanceof ProgramEndedError;
+    }
+    const letters = transition === null ? [] : this.#post(transition, label);
+    return { move, label, event, transition, letters, prints: this.#program.takePrints() };
+  }
+
+  #eventOf(move: TrialMove): ProgramEvent {
+    switch (move.type) {
+      case 'deliver':
+        return { me: move.letter.to, from: move.letter.from, ...move.letter.message };
+      case 'start':
+        return { me: move.me, event: 'start', servers: this.facts.ids, saved: this.facts.server(move.me).saved };
+      case 'command':
+        return { me: move.me, event: 'command', command: commandNumber(this.facts.commands.size) };
+      case 'electionTimeout':
+      case 'heartbeatTimeout':
+        return { me: move.me, event: move.type };
+    }
+  }
+
+  #judge(transition: Transition, step: number): void {
+    if (this.breach === null) {
+      const [broken] = brokenRules(transition, this.facts);
+      if (broken !== undefined) this.breach = { rule: broken[0], step, text: broken[1] };
+    }
+    const [damage] = this.#guarantees.check(transition);
+    if (damage !== undefined) this.damage = { kind: damage[0], step, text: damage[1] };
+    const advice = adviceFor(transition);
+    if (advice !== null) this.advice.add(advice);
+  }
+
+  #post({ me, sent }: Transition, cause: number): Letter[] {
+    const letters: Letter[] = [];
+    for (const { to, message } of sent) {
+      const rank = letters.filter((earlier) => earlier.to === to).length;
+      letters.push({
+        id: this.letters.length + letters.length,
+        cause,
+        rank,
+        from: me,
+        to,
+        message,
+        isDelivered: false,
+      });
+    }
+    this.letters.push(...letters);
+    return letters;
+  }
+}
+
+/** Each command of a run is different: bread, milk, … peas, bread2. */
+function commandNumber(count: number): string {
+  const round = Math.floor(count / words.length) + 1;
+  return `${words[count % words.length] ?? ''}${round === 1 ? '' : round}`;
+}

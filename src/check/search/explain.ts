@@ -1,0 +1,45 @@
+/** Turns the first failed trial into one that a person can follow. */
+import type { Random } from '../../simulation/shared/random.ts';
+import type { RaftProgram } from '../protocol/protocol.ts';
+import { Calm } from '../runs/calm.ts';
+import { replay } from '../runs/replay.ts';
+import { Storm } from '../runs/storm.ts';
+import { Trial } from '../runs/trial.ts';
+import { removableSteps, Shrinker } from './shrinker.ts';
+
+const searchRuns = 250;
+/** Shrinking can get stuck. A result with more steps than this is worth another try. */
+const readableSteps = 24;
+const maxTries = 4;
+
+/** A broken rule alone convinces nobody, so this also looks for a run in which the same rule does damage. */
+export async function explain(program: RaftProgram, failed: Trial, random: Random): Promise<Trial> {
+  if (failed.hasProgramEnded) return failed;
+  const first = await new Shrinker(program, failed).shrink();
+  let best = first;
+  let tries = first.damage === null ? 0 : 1;
+  for (let number = 0; number < searchRuns && tries < maxTries && !isReadable(best); number += 1) {
+    const trial = await seekDamage(program, first, number, random.fork());
+    if (trial.hasProgramEnded) break;
+    if (trial.damage === null || trial.damage.kind === 'program' || trial.breach?.rule !== first.breach?.rule) continue;
+    const shrunk = await new Shrinker(program, trial).shrink();
+    if (best.damage === null || removableSteps(shrunk).length < removableSteps(best).length) best = shrunk;
+    tries += 1;
+  }
+  return best;
+}
+
+function isReadable(trial: Trial): boolean {
+  return trial.damage !== null && (trial.damage.kind === 'program' || removableSteps(trial).length <= readableSteps);
+}
+
+/** Every third run continues the broken one. The others begin anew, mostly with three servers, whose runs are the shortest. */
+async function seekDamage(program: RaftProgram, broken: Trial, number: number, random: Random): Promise<Trial> {
+  const continues = number % 3 === 0 && broken.damage === null;
+  const servers = continues || number % 10 === 1 ? broken.setUp.servers : 3;
+  const trial = await Trial.begin(program, { ...broken.setUp, servers });
+  if (continues) await replay(trial, broken.steps, { until: 'damage', hasStandIns: false });
+  await new Storm(trial, random).blow(continues ? 60 : 120, 'damage');
+  if (number % 10 === 9) await new Calm(trial, number).pass();
+  return trial;
+}

@@ -1,0 +1,64 @@
+/** Makes a failed trial short (delta debugging, Zeller 1999). */
+import type { RaftProgram } from '../protocol/protocol.ts';
+import { Calm } from '../runs/calm.ts';
+import { replay } from '../runs/replay.ts';
+import { Trial, type TrialStep } from '../runs/trial.ts';
+
+/** Counts events instead of seconds, so that a seed gives the same result on every machine. */
+const maxEvents = 30_000;
+
+export class Shrinker {
+  readonly #program: RaftProgram;
+  readonly #tried = new Set<string>();
+  #best: Trial;
+  #eventsLeft = maxEvents;
+
+  constructor(program: RaftProgram, failed: Trial) {
+    this.#program = program;
+    this.#best = failed;
+  }
+
+  /** Removes ever smaller blocks of steps while the trial still fails in the same way. */
+  async shrink(): Promise<Trial> {
+    for (let length = Infinity; this.#steps.length < length;) {
+      length = this.#steps.length;
+      for (let size = length; size >= 1; size = size > 4 ? Math.floor(size / 2) : size - 1)
+        await this.#removeBlocks(size);
+    }
+    return this.#best;
+  }
+
+  get #steps(): readonly TrialStep[] {
+    return removableSteps(this.#best);
+  }
+
+  async #removeBlocks(size: number): Promise<void> {
+    const stride = size > 4 ? size : 1;
+    for (let from = this.#steps.length - size; from >= 0 && this.#eventsLeft > 0; from -= stride) {
+      const rest = this.#steps.filter((_, position) => position < from || position >= from + size);
+      const key = rest.map(({ label }) => label).join();
+      if (rest.length === this.#steps.length || this.#tried.has(key)) continue;
+      this.#tried.add(key);
+      const { isShorter, standIns } = await this.#attempt(rest, true);
+      if (!isShorter && standIns > 0) await this.#attempt(rest, false);
+    }
+  }
+
+  async #attempt(steps: readonly TrialStep[], hasStandIns: boolean): Promise<{ isShorter: boolean; standIns: number }> {
+    const { setUp, damage, breach, calm } = this.#best;
+    const trial = await Trial.begin(this.#program, setUp);
+    const standIns = await replay(trial, steps, { until: damage === null ? 'breach' : 'damage', hasStandIns });
+    if (damage?.kind === 'progress' && calm !== null) await new Calm(trial, calm.seed).pass();
+    this.#eventsLeft = trial.hasProgramEnded ? 0 : this.#eventsLeft - trial.starts.length - trial.steps.length;
+
+    const failsAlike = trial.damage?.kind === damage?.kind && trial.breach?.rule === breach?.rule;
+    const isShorter = failsAlike && !trial.hasProgramEnded;
+    if (isShorter) this.#best = trial;
+    return { isShorter, standIns };
+  }
+}
+
+/** A lack of progress needs the whole calm, which is played anew after the other steps. */
+export function removableSteps({ steps, damage, calm }: Trial): readonly TrialStep[] {
+  return damage?.kind === 'progress' ? steps.slice(0, calm?.afterStep) : steps;
+}

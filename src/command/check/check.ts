@@ -1,0 +1,151 @@
+import { statSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { checkStages, type CheckedRun } from '../../api/checked-run/checked-run.ts';
+import { encodeRunFile, runFileExtension } from '../../api/checked-run/run-link.ts';
+import { checkProgram, type CheckPlan } from '../../check/search/check-program.ts';
+import { CommandFailure, type ExitReason } from '../shared/failure.ts';
+import { subcommand, type Invocation, type Subcommand } from '../shared/subcommand.ts';
+import type { Terminal } from '../shared/terminal.ts';
+import { ProgramProcess } from './program-process.ts';
+import { csvHeader, csvRow, linkTo, reportJson, reportLines, stageLine } from './report.ts';
+import { starterLanguages, writeStarter } from './starters/starters.ts';
+
+const defaultFile = `failed.${runFileExtension}`;
+/** With `--each`, one submission gets the time of this many slow answers. */
+const limitFactor = 60;
+
+interface Job {
+  readonly command: readonly string[];
+  readonly plan: CheckPlan;
+  readonly patienceMs: number;
+  readonly terminal: Terminal;
+}
+
+const optionTable = {
+  start: { value: 'LANGUAGE', help: `write a starter with empty handlers: ${starterLanguages.join(', ')}` },
+  stage: { value: 'NAME', help: `run only one stage: ${checkStages.join(', ')}` },
+  seed: { value: 'N', help: 'choose other runs (default: 1)' },
+  runs: { value: 'N', help: 'the number of runs in each stage (default: 60, 300 and 300)' },
+  patience: { value: 'SECONDS', help: 'the time for one answer (default: 10)' },
+  out: { value: 'FILE', help: `the file for a failed run (default: ${defaultFile})` },
+  each: { help: 'run the command in each FOLDER, and print CSV' },
+} as const;
+
+/** The folders and the command are both lists, so only `--` separates them. */
+export const check: Subcommand = (name, args) => {
+  const dashes = args.includes('--') ? args.indexOf('--') : args.length;
+  return subcommand({
+    operands: '[FOLDER…] -- [COMMAND…]',
+    description:
+      'Tests your own Raft, in any language, against figure 2 of the paper. Shows the broken rule and a short run that\n' +
+      'breaks it. The exit status is 0 only if all stages pass. docs/own-raft.md explains the protocol.',
+    examples: [
+      'raftpad check --start python',
+      'raftpad check -- python3 raft.py',
+      'raftpad check --each submissions/* --seed 4711 -- python3 raft.py > grades.csv',
+    ],
+    options: optionTable,
+    run: (invocation) => runCheck(invocation, args.slice(dashes + 1)),
+  })(name, args.slice(0, dashes));
+};
+
+async function runCheck(
+  { operands: folders, options, terminal }: Invocation<typeof optionTable>,
+  command: readonly string[],
+): Promise<ExitReason> {
+  if (options.start !== undefined) {
+    if (folders.length + command.length > 0)
+      throw mistake('--start takes only a language, and writes into the current folder.');
+    const starter = await writeStarter(options.start);
+    terminal.result(starter, [`Wrote ${starter.file}. Fill in its handlers, and run: ${starter.command}`]);
+    return 'done';
+  }
+  if (!command[0] || (folders.length > 0 && !options.each))
+    throw mistake('Put the command that starts your program after --, as in: raftpad check -- python3 raft.py');
+  if (options.each && options.out !== undefined) throw mistake('--each writes no files, so it takes no --out.');
+
+  const plan = {
+    stages: stagesOf(options.stage),
+    seed: wholeNumber('seed', options.seed ?? '1', 0),
+    runs: options.runs === undefined ? null : wholeNumber('runs', options.runs, 1),
+  };
+  const job = { command, plan, patienceMs: 1000 * wholeNumber('patience', options.patience ?? '10', 1), terminal };
+  return options.each ? await checkEach(folders, job) : await checkOne(options.out ?? defaultFile, job);
+}
+
+async function checkOne(file: string, { command, plan, patienceMs, terminal }: Job): Promise<ExitReason> {
+  const launch = () => new ProgramProcess({ command, folder: '.', patienceMs, limitMs: Infinity });
+  const verdict = await checkProgram(launch, plan, {
+    running: (stage, run, runs) => terminal.progress(`${stage.padEnd(12)} run ${run} of ${runs}`),
+    finished(outcome) {
+      if (!terminal.isJson) terminal.result(null, [stageLine(outcome)]);
+      if (outcome.result === 'failed') terminal.progress('Looking for a short run that shows the damage…');
+    },
+  });
+  const run = verdict.failure?.run;
+  // A program that did not even start has no run to look at.
+  const isWorthShowing = run !== undefined && run.steps.length > 0;
+  const places = isWorthShowing
+    ? { link: await linkTo(run), file: await saveRun(file, run, terminal) }
+    : { link: null, file: null };
+  terminal.result(reportJson(verdict, places), reportLines(verdict, places));
+  return run === undefined ? 'done' : 'failed';
+}
+
+async function checkEach(paths: readonly string[], { command, plan, patienceMs, terminal }: Job): Promise<ExitReason> {
+  const folders = existingFolders(paths, terminal);
+  let result: ExitReason = 'done';
+  if (!terminal.isJson) terminal.result(null, [csvHeader(plan.stages)]);
+  for (const [position, folder] of folders.entries()) {
+    const launch = () => new ProgramProcess({ command, folder, patienceMs, limitMs: patienceMs * limitFactor });
+    const verdict = await checkProgram(launch, plan, {
+      running: (stage, run, runs) =>
+        terminal.progress(`${position + 1} of ${folders.length}, ${folder}: ${stage}, run ${run} of ${runs}`),
+      finished: () => undefined,
+    });
+    const link = verdict.failure === null ? null : await linkTo(verdict.failure.run);
+    terminal.result({ folder, ...reportJson(verdict, { link, file: null }) }, [csvRow(folder, verdict, link)]);
+    if (verdict.failure !== null) result = 'failed';
+  }
+  return result;
+}
+
+/** Skips files, because a pattern such as `submissions/*` can match some. */
+function existingFolders(paths: readonly string[], terminal: Terminal): string[] {
+  const folders: string[] = [];
+  for (const each of paths) {
+    const found = statSync(each, { throwIfNoEntry: false });
+    if (found === undefined)
+      throw new CommandFailure('notFound', `The folder “${each}” does not exist. Nothing was checked.`);
+    if (found.isDirectory()) folders.push(each);
+    else terminal.remark(`Skipped “${each}”, which is no folder.`);
+  }
+  if (folders.length === 0) throw mistake('--each needs at least one folder before --.');
+  return folders;
+}
+
+/** The report is useful without the file, so a failure only earns a remark. */
+async function saveRun(file: string, run: CheckedRun, terminal: Terminal): Promise<string | null> {
+  try {
+    await writeFile(file, encodeRunFile(run));
+    return file;
+  } catch (error) {
+    terminal.remark(`The run was not saved. Name another file with --out. ${(error as Error).message}`);
+    return null;
+  }
+}
+
+function stagesOf(name: string | undefined): CheckPlan['stages'] {
+  const stages = checkStages.filter((stage) => name === undefined || stage === name);
+  if (stages.length === 0) throw mistake(`--stage must be one of: ${checkStages.join(', ')}.`);
+  return stages;
+}
+
+function wholeNumber(option: string, text: string, min: number): number {
+  if (/^\d{1,15}$/.test(text) && Number(text) >= min) return Number(text);
+  throw mistake(`--${option} must be a whole number from ${min}, with at most 15 digits.`);
+}
+
+function mistake(sentence: string): CommandFailure {
+  return new CommandFailure('usage', sentence);
+}

@@ -1,0 +1,102 @@
+/** The result of a check, for people and as JSON. It contains no times, so that one seed gives one report. */
+import type { CheckedRun } from '../../api/checked-run/checked-run.ts';
+import { damageTitles, figure2Rules } from '../../api/checked-run/rules.ts';
+import { encodeRunLink } from '../../api/checked-run/run-link.ts';
+import { nameOf } from '../../check/protocol/protocol.ts';
+import type { CheckVerdict, FailedRun, StageOutcome } from '../../check/search/check-program.ts';
+import { counted } from '../shared/terminal.ts';
+import { runTable } from './run-table.ts';
+
+/** Systems do not pass longer links to an app. */
+const maxLinkLength = 4_000;
+
+export interface RunPlaces {
+  readonly link: string | null;
+  readonly file: string | null;
+}
+
+/** Leaves out the prints if the link is too long with them. Returns null if it is still too long. */
+export async function linkTo(run: CheckedRun): Promise<string | null> {
+  const silent = (steps: CheckedRun['steps']) => steps.map((step) => ({ ...step, prints: '' }));
+  for (const each of [run, { ...run, starts: silent(run.starts), steps: silent(run.steps) }]) {
+    const link = `raftpad://practice#${await encodeRunLink(each)}`;
+    if (link.length <= maxLinkLength) return link;
+  }
+  return null;
+}
+
+export function stageLine({ stage, result, runs }: StageOutcome): string {
+  return `${stage.padEnd(12)} ${result === 'failed' ? `FAILED in run ${runs}` : `passed ${counted(runs, 'run')}`}`;
+}
+
+export function reportLines({ seed, advice, failure }: CheckVerdict, { link, file }: RunPlaces): string[] {
+  const adviceLines = advice.map((each) => `Advice: ${each}`);
+  if (failure === null) return [...adviceLines, `No fault found with seed ${seed}.`];
+  const { run } = failure;
+  const names = Array.from({ length: run.servers }, (_, id) => `${nameOf(id)} is ${id}`).join(', ');
+  return [
+    ...adviceLines,
+    '',
+    `Servers: ${names}. Each row shows a server after its event. Messages without a row are lost.`,
+    '',
+    ...runTable(run),
+    '',
+    ...findingLines(failure),
+    '',
+    `Repeat this check with --stage ${run.stage} --seed ${seed}.`,
+    ...(file === null ? [] : [`See the run in the lab: raftpad ${/\s/.test(file) ? `"${file}"` : file}`]),
+    ...(link === null ? [] : [`Link to the run: ${link}`]),
+  ];
+}
+
+function findingLines({ run: { breach, damage, omittedSteps }, differsAtStep }: FailedRun): string[] {
+  const lines: string[] = [];
+  if (breach !== null) {
+    const { title, text } = figure2Rules[breach.rule];
+    lines.push(`Broken rule of figure 2 at step ${breach.step}: ${title}`, `  ${breach.text}`, `  The rule: ${text}`);
+  }
+  if (damage === null) lines.push('No run showed damage from this yet, but the proof of Raft relies on the rule.');
+  else {
+    const place = `at step ${damage.step + omittedSteps}`;
+    lines.push(damage.kind === 'program' ? `Program error ${place}` : `Damage ${place}: ${damageTitles[damage.kind]}`);
+    lines.push(`  ${damage.text}`);
+  }
+  if (differsAtStep !== null)
+    lines.push(
+      `This run does not repeat: a new process answers differently at step ${differsAtStep}.`,
+      '  Use no clock, random numbers or threads, and keep nothing from before a start.',
+    );
+  return lines;
+}
+
+export function reportJson({ seed, stages, advice, failure }: CheckVerdict, places: RunPlaces): object {
+  const summary = { passed: failure === null, seed, stages, advice };
+  if (failure === null) return { ...summary, failure };
+  const { run, differsAtStep } = failure;
+  const rule = run.breach && { title: figure2Rules[run.breach.rule].title, ...run.breach };
+  const damage = run.damage && { title: damageTitles[run.damage.kind], ...run.damage };
+  return { ...summary, failure: { stage: run.stage, rule, damage, differsAtStep, ...places, run } };
+}
+
+export function csvHeader(stages: readonly string[]): string {
+  return csvLine(['folder', ...stages, 'rule', 'damage', 'explanation', 'link']);
+}
+
+export function csvRow(folder: string, { stages, failure }: CheckVerdict, link: string | null): string {
+  const { breach = null, damage = null } = failure?.run ?? {};
+  return csvLine([
+    folder,
+    ...stages.map(({ result }) => result),
+    breach === null ? '' : figure2Rules[breach.rule].title,
+    damage === null ? '' : damageTitles[damage.kind],
+    [breach?.text, damage?.text].join(' ').trim(),
+    link ?? '',
+  ]);
+}
+
+/** A spreadsheet would run a cell that begins like a formula, and students choose the names of their folders. */
+function csvLine(cells: readonly string[]): string {
+  const asText = (cell: string) => (/^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell);
+  const quoted = (cell: string) => (/[",;\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
+  return cells.map(asText).map(quoted).join(',');
+}

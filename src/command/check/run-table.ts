@@ -1,0 +1,114 @@
+/** The steps of a run as a table for the terminal. */
+import type { CheckedMessage, CheckedRun, CheckedStep } from '../../api/checked-run/checked-run.ts';
+import { nameOf } from '../../check/protocol/protocol.ts';
+
+/** A longer run shows this many steps at its start and at its end. */
+const shownAtEachEnd = 35;
+
+interface SentMessage {
+  readonly message: CheckedMessage;
+  readonly from: number;
+  readonly step: number;
+}
+
+/** A row of cells, or a line that is not aligned. */
+type Row = readonly string[] | string;
+
+export function runTable(run: CheckedRun): string[] {
+  const sent = sentMessages(run);
+  const rows: Row[] = [['step', 'server', 'event', 'role', 'term', 'vote', 'commit', 'terms in the log']];
+  for (const start of run.starts)
+    if (start.prints !== '' || run.steps.length === 0)
+      rows.push(['0', nameOf(start.me), 'starts', ...stateCells(start)], ...printsOf(start));
+
+  for (const [position, step] of run.steps.entries()) {
+    const number = position + 1;
+    const isFinding = number === run.breach?.step;
+    if (position === run.calm?.afterStep)
+      rows.push(`      From here on, no message between ${run.calm.servers.map(nameOf).join(', ')} is lost.`);
+    if (position >= shownAtEachEnd && position < run.steps.length - shownAtEachEnd && !isFinding) {
+      if (position === shownAtEachEnd) rows.push('      … (the file has all steps)');
+      continue;
+    }
+    rows.push(
+      [`${number}${isFinding ? ' !' : ''}`, nameOf(step.me), eventText(step, sent), ...stateCells(step)],
+      ...printsOf(step),
+    );
+  }
+  if (run.omittedSteps > 0) rows.push(`      … and ${run.omittedSteps} more steps`);
+  return aligned(rows);
+}
+
+function sentMessages({ starts, steps }: CheckedRun): Map<number, SentMessage> {
+  const sent = new Map<number, SentMessage>();
+  for (const [position, { me, sent: messages }] of [...starts, ...steps].entries())
+    for (const message of messages)
+      sent.set(message.id, { message, from: me, step: Math.max(0, position + 1 - starts.length) });
+  return sent;
+}
+
+function eventText({ event, sent: [first], applied }: CheckedStep, sent: Map<number, SentMessage>): string {
+  const results = [
+    ...(first !== undefined && 'reply' in first ? [isYes(first) ? 'says yes' : 'says no'] : []),
+    ...(applied.length > 0 ? [`applies ${applied.map(({ index }) => index).join(' ')}`] : []),
+  ];
+  return [causeText(event, sent), ...results].join(', ');
+}
+
+function causeText(event: CheckedStep['event'], sent: Map<number, SentMessage>): string {
+  switch (event.type) {
+    case 'start':
+      return 'crashes and starts again';
+    case 'electionTimeout':
+    case 'heartbeatTimeout':
+      return event.type;
+    case 'command':
+      return `command "${event.command}"`;
+    case 'message': {
+      const origin = sent.get(event.id);
+      return origin === undefined
+        ? 'message'
+        : `${messageText(origin.message)} from ${nameOf(origin.from)} (step ${origin.step})`;
+    }
+  }
+}
+
+function messageText(message: CheckedMessage): string {
+  if ('reply' in message) return `${message.kind} ${isYes(message) ? 'yes' : 'no'}`;
+  if (message.kind === 'RequestVote') return message.kind;
+  const { entries, prevLogIndex } = message.args;
+  return `AppendEntries [${entries.map(({ term }) => term).join(' ')}] after ${prevLogIndex}`;
+}
+
+function isYes({ reply }: Extract<CheckedMessage, { reply: unknown }>): boolean {
+  return 'voteGranted' in reply ? reply.voteGranted : reply.success;
+}
+
+function stateCells({ state }: CheckedStep): string[] {
+  if (state === null) return ['no answer'];
+  const { role, currentTerm, votedFor, commitIndex, log } = state;
+  const vote = votedFor === null ? '-' : nameOf(votedFor);
+  return [role, String(currentTerm), vote, String(commitIndex), `[${log.map(({ term }) => term).join(' ')}]`];
+}
+
+function printsOf({ prints }: CheckedStep): string[] {
+  return prints === ''
+    ? []
+    : prints
+        .trimEnd()
+        .split('\n')
+        .map((line) => `      | ${line}`);
+}
+
+function aligned(rows: readonly Row[]): string[] {
+  const tableRows = rows.filter((row) => typeof row !== 'string');
+  const widthOf = (column: number) => Math.max(...tableRows.map((cells) => cells[column]?.length ?? 0));
+  return rows.map((row) =>
+    typeof row === 'string'
+      ? row
+      : row
+          .map((cell, column) => cell.padEnd(widthOf(column)))
+          .join('  ')
+          .trimEnd(),
+  );
+}

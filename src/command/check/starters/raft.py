@@ -1,0 +1,120 @@
+"""Your own Raft. Fill in the handlers from figure 2 of the paper, and run: raftpad check -- python3 raft.py
+
+Use no clock, random numbers, threads or global variables. print() appears under its step in the report.
+"""
+
+import json
+import sys
+import traceback
+
+
+class Server:
+    def __init__(self, me, servers, saved, out):
+        """Runs at the first start and after each crash. `saved` is None, or has all that you gave to out.save()."""
+        self.me = me
+        self.peers = [server for server in servers if server != me]
+        self.out = out
+        self.role = "follower"  # or "candidate" or "leader"
+        self.current_term = 0
+        self.voted_for = None
+        self.log = []  # {"term": 1, "command": "milk"}. The entry with index i is self.log[i - 1]
+        self.commit_index = 0
+        self.last_applied = 0
+        self.next_index = {}  # by server
+        self.match_index = {}
+
+    def on_election_timeout(self):
+        pass
+
+    def on_request_vote(self, sender, args):
+        """args: term, candidateId, lastLogIndex, lastLogTerm. Return {"term": ..., "voteGranted": ...}."""
+
+    def on_request_vote_reply(self, sender, args, reply):
+        """`args` is the request that you sent, perhaps long ago."""
+
+    def on_heartbeat_timeout(self):
+        """Only a leader gets this event."""
+
+    def on_append_entries(self, sender, args):
+        """args: term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit. Return {"term": ..., "success": ...}."""
+
+    def on_append_entries_reply(self, sender, args, reply):
+        """`args` is the request that you sent, perhaps long ago."""
+
+    def on_command(self, command):
+        """Only a leader gets this event."""
+
+
+class Output:
+    """All that a server can do besides replying. Call these methods as self.out.send(...) and so on."""
+
+    def __init__(self):
+        self.answer = {}
+
+    def send(self, to, rpc, args):
+        """`rpc` is "RequestVote" or "AppendEntries"."""
+        self.answer.setdefault("send", []).append({"to": to, "rpc": rpc, "args": args})
+
+    def reset_election_timer(self):
+        self.answer["resetElectionTimer"] = True
+
+    def apply(self, index, command):
+        self.answer.setdefault("apply", []).append({"index": index, "command": command})
+
+    def save(self, current_term, voted_for, log):
+        """Writes to the disk, before any message of this event leaves."""
+        self.answer["save"] = {"currentTerm": current_term, "votedFor": voted_for, "log": list(log)}
+
+
+# The rest talks to the checker. You need not change it.
+
+
+def handle(servers, event, out):
+    kind, me = event["event"], event["me"]
+    if kind == "start":
+        servers[me] = Server(me, event["servers"], event["saved"], out)
+    server = servers[me]
+    if kind == "electionTimeout":
+        server.on_election_timeout()
+    elif kind == "heartbeatTimeout":
+        server.on_heartbeat_timeout()
+    elif kind == "command":
+        server.on_command(event["command"])
+    elif kind == "RequestVote":
+        out.answer["reply"] = server.on_request_vote(event["from"], event["args"])
+    elif kind == "AppendEntries":
+        out.answer["reply"] = server.on_append_entries(event["from"], event["args"])
+    elif kind == "RequestVoteReply":
+        server.on_request_vote_reply(event["from"], event["args"], event["reply"])
+    elif kind == "AppendEntriesReply":
+        server.on_append_entries_reply(event["from"], event["args"], event["reply"])
+    out.answer["state"] = {
+        "role": server.role,
+        "currentTerm": server.current_term,
+        "votedFor": server.voted_for,
+        "log": server.log,
+        "commitIndex": server.commit_index,
+        "nextIndex": server.next_index,
+        "matchIndex": server.match_index,
+    }
+
+
+def main():
+    answers, sys.stdout = sys.stdout, sys.stderr
+    servers, out = {}, Output()
+    for line in sys.stdin:
+        event = json.loads(line)
+        out.answer = {"id": event["id"]}
+        try:
+            handle(servers, event, out)
+            answer = json.dumps(out.answer)
+        except Exception as error:
+            traceback.print_exc()
+            answer = json.dumps({"id": event["id"], "error": repr(error)})
+        sys.stderr.flush()
+        answers.write(answer + "\n")
+        answers.flush()
+
+
+if __name__ == "__main__":
+    main()

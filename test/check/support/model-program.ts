@@ -1,0 +1,32 @@
+import { checkStages } from '../../../src/api/checked-run/checked-run.ts';
+import type { ProgramEvent, RaftProgram } from '../../../src/check/protocol/protocol.ts';
+import { checkProgram, type CheckPlan, type CheckVerdict } from '../../../src/check/search/check-program.ts';
+import { ModelServer } from './model-server.ts';
+import { stylesOf, type Mistake, type Style } from './variations.ts';
+
+/** Hosts model servers in this process. `spoil` may change each answer. */
+export function modelProgram(
+  switches: readonly (Style | Mistake)[],
+  spoil: (answer: object, event: ProgramEvent) => unknown = (answer) => answer,
+): RaftProgram {
+  const servers: ModelServer[] = [];
+  return {
+    async ask(event) {
+      if (event.event === 'start')
+        servers[event.me] = new ModelServer(event.me, event.servers, event.saved, new Set(switches));
+      return JSON.parse(JSON.stringify(spoil(servers[event.me]!.answer(event), event)));
+    },
+    takePrints: () => '',
+    close: async () => undefined,
+  };
+}
+
+export const usualPlan: CheckPlan = { seed: 1, stages: checkStages, runs: null };
+
+export function checkStyles(styles: readonly Style[], plan: Partial<CheckPlan> = {}): Promise<CheckVerdict> {
+  return checkProgram(() => modelProgram(styles), { ...usualPlan, ...plan });
+}
+
+export function checkMistake(mistake: Mistake, plan: Partial<CheckPlan> = {}): Promise<CheckVerdict> {
+  return checkProgram(() => modelProgram([mistake, ...stylesOf(mistake)]), { ...usualPlan, ...plan });
+}
