@@ -33,6 +33,7 @@ export const errorCodes = [
   'too-many-tests', // wait until one of the running tests is finished
   'unknown-note',
   'unknown-version', // the version has left the history of the note
+  'unknown-task', // the words of the task have changed, or it is gone
   'unknown-member',
   'unknown-cluster',
   'no-cluster', // the laptop at that address is in no cluster

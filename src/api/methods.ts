@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { agendaMethods, type AgendaResults } from './notes/agenda.ts';
 import { backupMethods, type BackupResults } from './import-export/backups.ts';
 import { copyMethods, type CopyResults } from './notes/copies.ts';
 import { fileMethods, type FileResults } from './attachments/files.ts';
@@ -15,6 +16,7 @@ import { tagMethods, type TagResults } from './notes/tags.ts';
 
 /** The methods of the API, with the schemas of their parameters. Each area declares its methods and results in one file. */
 export const methods = {
+  ...agendaMethods,
   ...backupMethods,
   ...copyMethods,
   ...fileMethods,
@@ -30,7 +32,8 @@ export const methods = {
   ...tagMethods,
 } as const;
 
-export type Results = BackupResults &
+export type Results = AgendaResults &
+  BackupResults &
   CopyResults &
   FileResults &
   FolderResults &

@@ -14,6 +14,7 @@ import { tagHandlers } from './tag-handlers.ts';
 const defaultTimeoutMs = 10_000;
 const logLinesInEvents = 50;
 const defaultHits = 20;
+const defaultAgendaLines = 1_000;
 const defaultInviteMs = 3_600_000;
 
 /** Implements the methods of `src/api/methods.ts`. */
@@ -230,6 +231,13 @@ export function handlersFor(member: Member): Handlers {
       presence.show(client, selection);
       return { version: selection === null ? null : (notes.document(selection.note)?.version ?? null) };
     },
+
+    'tasks.list': ({ mine = false, note = null, limit = defaultAgendaLines }) =>
+      soundParts().agenda.tasks({ mine, note }, limit),
+    'tasks.tick': async ({ note, task, done = true, committed = false, timeoutMs = defaultTimeoutMs }) => ({
+      index: await soundParts().agenda.tick(note, task, done, committed ? timeoutMs : null),
+    }),
+    'mentions.list': ({ limit = defaultAgendaLines }) => soundParts().agenda.mentions(limit),
 
     'history.list': async ({ note, local = false }) => ({ versions: await soundParts().versions.list(note, local) }),
     'history.read': async ({ note, index, local = false }) => ({

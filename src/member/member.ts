@@ -268,7 +268,9 @@ export class Member {
 
   async setName(name: string): Promise<void> {
     requireName(name);
-    await this.#parts.record.save({ name });
+    const { record } = this.#parts;
+    if (name !== record.file.name) await this.lifecycle.cluster?.parts.formerNames.add(record.file.name);
+    await record.save({ name });
     this.lifecycle.cluster?.parts.directory.introduceSelf();
     this.#parts.network.announce();
     this.events.updateStatus();

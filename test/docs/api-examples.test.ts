@@ -85,6 +85,7 @@ it('each example has the fields of the real answer or event', async () => {
   await startGroup(examples, ana);
   const note = await writeNotes(examples, ana);
   await useTagsAndBin(examples, ana, note);
+  await useTasks(examples, ana);
   await useAttachments(examples, ana);
   await useFolders(examples, ana);
   const backup = await useBackups(examples, ana);
@@ -161,6 +162,14 @@ async function useTagsAndBin(examples: ExampleRunner, ana: MemberProcess, trip: 
   await examples.run(ana, 'bin.restore', { note });
   await ana.call('notes.delete', { note });
   await examples.run(ana, 'bin.empty');
+}
+
+async function useTasks(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
+  const { name } = (await ana.now()).self;
+  const note = await writeNote(ana, 'Minutes', `Ask @${name}.\n\n- [ ] @${name} books the room`);
+  const { tasks } = await examples.run(ana, 'tasks.list');
+  await examples.run(ana, 'tasks.tick', { note, task: tasks[0]!.task });
+  await examples.run(ana, 'mentions.list');
 }
 
 async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Promise<void> {

@@ -15,6 +15,8 @@ import { DraftLinks } from './drafts/draft-links.ts';
 import { Documents } from './editing/documents.ts';
 import { MendWatch } from './editing/mend-watch.ts';
 import { NoteListChanges } from './editing/note-list-changes.ts';
+import { Agenda } from './catalog/agenda.ts';
+import type { FormerNames } from './catalog/former-names.ts';
 import { NoteList } from './catalog/note-list.ts';
 import { NoteVersions } from './catalog/note-versions.ts';
 import { Presence } from './editing/presence.ts';
@@ -62,6 +64,7 @@ export interface ClusterOptions {
   readonly agesFile: AgesFile;
   /** The present name of this laptop. */
   readonly ownName: () => string;
+  readonly formerNames: FormerNames;
   readonly snapshots: SnapshotPolicy;
   readonly digests: DigestPolicy;
   /** A voter that is away for this long becomes a learner, if a majority decides so. */
@@ -84,7 +87,7 @@ const persistTimeoutMs = 500;
  * log of the start in memory.
  */
 export function createParts(options: ClusterOptions, state: OpenedCluster) {
-  const { clock, random, identity, network, memberEvents, starts, metrics, attachments } = options;
+  const { clock, random, identity, network, memberEvents, starts, metrics, attachments, formerNames } = options;
   const { self } = network;
   const { disk, store, outbox, unsent } = state;
   const { notes } = state.state;
@@ -150,6 +153,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     draftLinks,
     noteList: noteListChanges,
   });
+  const agenda = new Agenda({ clock, notes, documents, directory, formerNames });
   const mends = new MendWatch({ clock, self, documents, memberEvents });
   const noteIndex = new NoteIndex({ clock, notes, documents });
   const noteList = new NoteList({ ...shared, documents });
@@ -169,6 +173,8 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     quarantine: new Quarantine({ clock, consensus, divergence, snapshots, connected, network }),
     documents,
     draftLinks,
+    agenda,
+    formerNames,
     withheld: new WithheldTexts({ ...shared, texts: options.found.texts, rejectedTexts }),
     images: new Images({ ...shared, attachments, documents, outbox, disk, divergence, noteListChanges }),
     presence: new Presence({ ...shared, documents }),

@@ -25,7 +25,10 @@ export const inviteAgesFile = {
   }),
 };
 
-/** A small JSON file with facts about one cluster that are not in its log. Other members can tell these facts again. */
+/** See `FormerNames`. */
+export const formerNamesFile = { name: 'names.json', schema: z.object({ names: z.array(z.string()).readonly() }) };
+
+/** A small JSON file with facts about one cluster that are not in its log. No text is lost with it. */
 export class ClusterFile<Contents extends object> {
   readonly #directory: Pick<DataDirectory, 'path' | 'files'>;
   readonly #name: string;

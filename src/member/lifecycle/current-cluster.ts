@@ -7,6 +7,7 @@ import type { FoundTextStore } from '../../storage/found-text-store.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { AttachmentStore } from '../cluster/images/attachment-store.ts';
+import { FormerNames, type SavedNames } from '../cluster/catalog/former-names.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { DigestPolicy } from '../cluster/divergence/divergence.ts';
 import { messageOf } from '../errors.ts';
@@ -15,7 +16,7 @@ import type { ClusterIdentity } from '../cluster/membership/peers/member-directo
 import type { SavedAges } from '../cluster/membership/joining/invite-ages.ts';
 import type { Newcomer } from '../cluster/membership/peers/newcomers.ts';
 import type { ReadOnlyNotes } from './repair/read-only-notes.ts';
-import { ClusterFile, inviteAgesFile, newcomersFile } from './cluster-file.ts';
+import { ClusterFile, formerNamesFile, inviteAgesFile, newcomersFile } from './cluster-file.ts';
 import { Emitter, Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
@@ -64,6 +65,7 @@ export class CurrentCluster {
   readonly #policies: ClusterPolicies;
   readonly #savedNewcomers: ClusterFile<{ readonly newcomers: readonly Newcomer[] }>;
   readonly #savedAges: ClusterFile<SavedAges>;
+  readonly #savedNames: ClusterFile<SavedNames>;
   #cluster: Cluster | null = null;
   #memberThrottle: Throttle | null = null;
   #formatRaised: Promise<void> | null = null;
@@ -73,6 +75,7 @@ export class CurrentCluster {
     this.#policies = policies;
     this.#savedNewcomers = new ClusterFile(parts.directory, newcomersFile);
     this.#savedAges = new ClusterFile(parts.directory, inviteAgesFile);
+    this.#savedNames = new ClusterFile(parts.directory, formerNamesFile);
     parts.events.statusChanged.listen(() => this.#raiseFormat());
   }
 
@@ -104,6 +107,9 @@ export class CurrentCluster {
         save: (ages: SavedAges) => this.#savedAges.save(identity.id, ages),
       },
       ownName: () => record.file.name,
+      formerNames: new FormerNames(await this.#savedNames.read(identity.id), (names) =>
+        this.#savedNames.save(identity.id, names),
+      ),
       isRepair: repair !== undefined,
       diverged,
     };

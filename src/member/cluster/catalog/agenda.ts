@@ -1,0 +1,196 @@
+import type { Text } from '@codemirror/state';
+import type { AgendaResults, MentionLine, TaskLine } from '../../../api/notes/agenda.ts';
+import { GroupNames, nameKey } from '../../../notes/markdown/agenda/mentions.ts';
+import {
+  agendaInSteps,
+  emptyAgenda,
+  type AgendaComment,
+  type NoteAgenda,
+  type NoteTask,
+} from '../../../notes/markdown/agenda/note-agenda.ts';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import { ApiError } from '../../errors.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import type { Documents } from '../editing/documents.ts';
+import type { MemberDirectory } from '../membership/peers/member-directory.ts';
+import type { FormerNames } from './former-names.ts';
+import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
+
+export interface AgendaOptions extends TextSources {
+  readonly clock: LaptopClock;
+  readonly documents: TextSources['documents'] & Pick<Documents, 'use' | 'edit'>;
+  readonly directory: Pick<MemberDirectory, 'members'>;
+  readonly formerNames: Pick<FormerNames, 'names'>;
+}
+
+/** The person of this laptop among the others. */
+interface Reader {
+  readonly name: string;
+  readonly group: GroupNames;
+  /** The keys of all names with which this person has signed comments. */
+  readonly signatures: ReadonlySet<string>;
+}
+
+interface FoundTask {
+  readonly source: SearchableNote;
+  readonly task: NoteTask;
+  readonly people: readonly string[];
+}
+
+/** The tasks and mentions of all notes. A text is read at the first question about it, so starting and typing cost nothing. */
+export class Agenda {
+  readonly #options: AgendaOptions;
+  readonly #read = new WeakMap<Text, NoteAgenda>();
+
+  constructor(options: AgendaOptions) {
+    this.#options = options;
+  }
+
+  async tasks(only: { mine: boolean; note: NoteId | null }, limit: number): Promise<AgendaResults['tasks.list']> {
+    const { name, group } = this.#reader();
+    const own: FoundTask[] = [];
+    const others: FoundTask[] = [];
+    const notes = localTexts(this.#options).filter(({ note }) => (only.note ?? note) === note);
+    await this.#visit(notes, (source, { tasks }) => {
+      for (const task of tasks) {
+        if (task.isDone) continue;
+        const people = task.addressed.flatMap((words) => group.mentionedBy(words) ?? []);
+        if (people.includes(name)) own.push({ source, task, people });
+        else if (!only.mine) others.push({ source, task, people });
+      }
+    });
+    const first = [...byDate(own), ...byDate(others)].slice(0, limit);
+    return { tasks: first.map((found) => taskLine(found, name)), total: own.length + others.length };
+  }
+
+  /** Returns those of the notes that have an open task. */
+  async withOpenTasks(notes: readonly SearchableNote[]): Promise<Set<NoteId>> {
+    const found = new Set<NoteId>();
+    await this.#visit(notes, ({ note }, { tasks }) => {
+      if (tasks.some(({ isDone }) => !isDone)) found.add(note);
+    });
+    return found;
+  }
+
+  async mentions(limit: number): Promise<AgendaResults['mentions.list']> {
+    const reader = this.#reader();
+    const found: MentionLine[][] = [];
+    await this.#visit(localTexts(this.#options), (source, agenda) => found.push(mentionLines(source, agenda, reader)));
+    const all = found.flat();
+    return { mentions: all.slice(0, limit), total: all.length };
+  }
+
+  /** Changes only the character in the box, so that the edit merges with any typing. Resolves like `Documents.edit`. */
+  async tick(note: NoteId, id: string, isDone: boolean, commitTimeoutMs: number | null): Promise<number | null> {
+    const { documents } = this.#options;
+    const { text } = documents.use(note);
+    const { tasks } = (await runInSlices(this.#options.clock, this.#agendaOf(text), sliceMs, {})) ?? emptyAgenda;
+    const task = tasks.find((each) => each.id === id);
+    const at = task === undefined ? null : movedLine(text, task.at, documents.use(note).text);
+    if (task === undefined || at === null) throw unknownTaskError();
+    if (task.isDone === isDone) return null;
+    return await documents.edit(note, [{ from: at + 1, to: at + 2, insert: isDone ? 'x' : ' ' }], commitTimeoutMs);
+  }
+
+  #reader(): Reader {
+    const { directory, formerNames } = this.#options;
+    const present = directory.members().map(({ name }) => name);
+    const [name = ''] = present;
+    const taken = new Set(present.map(nameKey));
+    const former = formerNames.names.filter((each) => !taken.has(nameKey(each)));
+    return {
+      name,
+      group: new GroupNames(present, new Map(former.map((each) => [each, name]))),
+      signatures: new Set([name, ...former].map(nameKey)),
+    };
+  }
+
+  async #visit(
+    notes: readonly SearchableNote[],
+    visit: (note: SearchableNote, agenda: NoteAgenda) => void,
+  ): Promise<void> {
+    await runInSlices(this.#options.clock, this.#visitInSteps(notes, visit), sliceMs, {});
+  }
+
+  *#visitInSteps(
+    notes: readonly SearchableNote[],
+    visit: (note: SearchableNote, agenda: NoteAgenda) => void,
+  ): Generator<void, void> {
+    for (const note of notes) {
+      const agenda = this.#read.get(note.text) ?? (yield* this.#agendaOf(note.text));
+      if (agenda !== emptyAgenda && !agenda.isTemplate) visit(note, agenda);
+      yield;
+    }
+  }
+
+  *#agendaOf(text: Text): Generator<void, NoteAgenda> {
+    const known = this.#read.get(text);
+    if (known !== undefined) return known;
+    const found = yield* agendaInSteps(text.toString());
+    // A part of a string would keep the whole string in memory.
+    const agenda = found === emptyAgenda ? found : structuredClone(found);
+    this.#read.set(text, agenda);
+    return agenda;
+  }
+}
+
+/** Tasks without a date come last, and equal ones keep their order. */
+function byDate(found: readonly FoundTask[]): FoundTask[] {
+  const days = new Map<string, FoundTask[]>();
+  for (const each of found) {
+    const day = each.task.due ?? 'never';
+    if (!days.has(day)) days.set(day, []);
+    days.get(day)?.push(each);
+  }
+  return [...days.keys()].sort().flatMap((day) => days.get(day) ?? []);
+}
+
+function taskLine({ source, task: { id, at, text, due }, people }: FoundTask, ownName: string): TaskLine {
+  const mine = people.includes(ownName);
+  return { ...placeIn(source, at, at + '[ ]'.length), task: id, text, due, people: [...new Set(people)], mine };
+}
+
+function mentionLines(source: SearchableNote, { signs, threads }: NoteAgenda, reader: Reader): MentionLine[] {
+  const meansReader = (words: string): boolean => reader.group.mentionedBy(words) === reader.name;
+  const isOwn = ({ by }: AgendaComment): boolean => by !== null && reader.signatures.has(nameKey(by));
+  const lines: MentionLine[] = [];
+  for (const { at, words, text } of signs) {
+    if (!meansReader(words)) continue;
+    const place = placeIn(source, at, at + 1);
+    if (place.line !== lines.at(-1)?.line) lines.push({ ...place, type: 'text', text, by: null, atMs: null });
+  }
+  for (const { from, to, comments } of threads) {
+    let hasWritten = false;
+    for (const comment of comments) {
+      const { by, atMs, text, addressed } = comment;
+      const type = addressed.some(meansReader) ? 'comment' : 'reply';
+      if (isOwn(comment)) hasWritten = true;
+      else if (type === 'comment' || hasWritten) lines.push({ ...placeIn(source, from, to), type, text, by, atMs });
+    }
+  }
+  return lines;
+}
+
+function placeIn(
+  { note, title, text }: SearchableNote,
+  from: number,
+  to: number,
+): Pick<TaskLine, 'note' | 'title' | 'place' | 'line'> {
+  return { note, title, place: [from, to], line: text.lineAt(from).number };
+}
+
+/** Follows a position to the nearest equal line of a text that was edited meanwhile. Null: the line itself has changed. */
+function movedLine(before: Text, position: number, after: Text): number | null {
+  const { number, from, text } = before.lineAt(position);
+  for (let distance = 0; distance <= Math.abs(after.lines - before.lines); distance += 1) {
+    const candidates = [number + distance, number - distance].filter((each) => each >= 1 && each <= after.lines);
+    const same = candidates.map((each) => after.line(each)).find((line) => line.text === text);
+    if (same !== undefined) return same.from + position - from;
+  }
+  return null;
+}
+
+const unknownTaskError = (): ApiError =>
+  new ApiError('unknown-task', 'This task was changed or removed meanwhile. Nothing was ticked. List the tasks again.');

@@ -1,0 +1,31 @@
+/** The date of a task, written plainly or as in the Tasks plugin of Obsidian. */
+
+/** The mark in front of a date is an emoji, or a field such as `[due:: 2026-03-14]`. A date in an address is none. */
+const markedDate =
+  /(?:([📅📆🗓⏳⌛🛫➕✅❌])\ufe0f?\s*|(\w{1,20})::\s*|(?<![\w/=.-]))(\d{4}-\d\d-\d\d)(?![\d/]|[-.]\w)/gu;
+
+/** The first kind that a task has decides: due, without a mark, scheduled, start. Dates of creation and completion never do. */
+const marksByRank: readonly (readonly string[])[] = [
+  ['📅', '📆', '🗓', 'due'],
+  [''],
+  ['⏳', '⌛', 'scheduled'],
+  ['🛫', 'start'],
+];
+
+/** Returns `2026-03-14` for `Pay ➕ 2026-03-01 📅 2026-03-14`. Null: the task has no date. */
+export function dueDateOf(task: string): string | null {
+  const dates = Array.from(task.matchAll(markedDate), ([, emoji, field, date = '']) => ({
+    mark: emoji ?? field ?? '',
+    date,
+  })).filter(({ date }) => isInCalendar(date));
+  for (const marks of marksByRank) {
+    const found = dates.find(({ mark }) => marks.includes(mark));
+    if (found !== undefined) return found.date;
+  }
+  return null;
+}
+
+function isInCalendar(date: string): boolean {
+  const atMs = Date.parse(date);
+  return !Number.isNaN(atMs) && new Date(atMs).toISOString().startsWith(date);
+}

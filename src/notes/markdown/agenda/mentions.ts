@@ -1,0 +1,51 @@
+/** A mention is plain text: `@` and the name of a person. Only the names of the group tell where it ends. */
+import { limits } from '../../types.ts';
+
+/** These scripts have no spaces between words. */
+const unspaced = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`;
+const wordPart = String.raw`(?:(?!${unspaced})[\p{L}\p{M}\p{N}])`;
+/** Matches in `(@Ana)` and `请@陈明`, but not in `bo@ana.org` or `/@ana`. Chinese input methods type the wide sign. */
+const sign = new RegExp(String.raw`(?<!${wordPart}|[/\\@])[@＠]`, 'gu');
+const endsInWord = new RegExp(`${wordPart}$`, 'u');
+const continuesWord = new RegExp(`^[-_]?${wordPart}`, 'u');
+
+export const hasMentionSign = (text: string): boolean => text.includes('@') || text.includes('＠');
+
+/** Returns the positions at which a mention may begin. */
+export function mentionSignsIn(text: string): number[] {
+  return Array.from(text.matchAll(sign), ({ index }) => index);
+}
+
+/** Returns enough of the text behind the sign at `position` to recognise any name, and the end of its word. */
+export function wordsBehindSign(text: string, position: number): string {
+  return nameKey(text.slice(position + 1, position + 1 + limits.nameLength + 2));
+}
+
+export function nameKey(name: string): string {
+  return name.normalize('NFC').toLowerCase().replaceAll('’', "'").replaceAll('\u00a0', ' ');
+}
+
+/** Decides whom a mention means. */
+export class GroupNames {
+  /** Each spelling with the present name that it stands for. The longest spelling comes first. */
+  readonly #spellings: readonly (readonly [key: string, name: string])[];
+
+  /** `former`: earlier names, with the present name of their person. A present name outranks them. */
+  constructor(present: readonly string[], former: ReadonlyMap<string, string> = new Map()) {
+    const whole = [...former, ...present.map((name) => [name, name] as const)];
+    const spellings = new Map([...uniqueFirstNames(present), ...whole].map(([key, name]) => [nameKey(key), name]));
+    this.#spellings = [...spellings].sort(([a], [b]) => b.length - a.length);
+  }
+
+  /** `words`: the result of `wordsBehindSign`. `@Ana Lee` means Ana Lee and not Ana, and `@Anabel` means neither. */
+  mentionedBy(words: string): string | null {
+    const isWhole = (key: string): boolean => !endsInWord.test(key) || !continuesWord.test(words.slice(key.length));
+    return this.#spellings.find(([key]) => words.startsWith(key) && isWhole(key))?.[1] ?? null;
+  }
+}
+
+/** `@Ana` is enough for Ana Lee, unless the group also has an Ana Ruiz. */
+function uniqueFirstNames(names: readonly string[]): (readonly [first: string, name: string])[] {
+  const firsts = [...new Set(names)].map((name) => [nameKey(name).replace(/(?<=\S) .*/, ''), name] as const);
+  return firsts.filter(([first, name]) => !firsts.some(([other, owner]) => other === first && owner !== name));
+}

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { dueDateOf } from '../../../src/notes/markdown/agenda/due-date.ts';
+import { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts';
+import { agendaInSteps, type NoteAgenda } from '../../../src/notes/markdown/agenda/note-agenda.ts';
+
+function agendaOf(text: string): NoteAgenda {
+  const steps = agendaInSteps(text);
+  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+}
+
+const group = new GroupNames(['Ana', 'Ana Lee', 'Bo Berg', '陈明', "Dee's Mac"]);
+
+it.each<[string, string[]]>([
+  ['Ask @Ana, (@ana) or **@ANA**.', ['Ana', 'Ana', 'Ana']],
+  ['@Ana Lee and @Ana Leeds', ['Ana Lee', 'Ana']],
+  ['@Bo and @Bo Berg', ['Bo Berg', 'Bo Berg']],
+  ['请@陈明看一下，＠Ana也看', ['陈明', 'Ana']],
+  ['@Dee’s Mac', ["Dee's Mac"]],
+  ['@Anabel, @Ana-Maria, bo@Ana.org, https://example.org/@Ana, \\@Ana', []],
+  ['`@Ana` %% @Ana %% [[@Ana]] $@Ana$\n\n```\n@Ana\n```', []],
+  ['---\nowner: "@Ana"\n---\n', []],
+])('%j mentions %j', (text, people) => {
+  expect(agendaOf(text).signs.flatMap(({ words }) => group.mentionedBy(words) ?? [])).toEqual(people);
+});
+
+it.each<[string, string | null]>([
+  ['Pay by 2026-03-14.', '2026-03-14'],
+  ['在2026-03-14之前', '2026-03-14'],
+  ['Minutes of 2026-01-05 ➕ 2026-03-01 ⏳ 2026-03-10 📅 2026-03-14', '2026-03-14'],
+  ['Pay 🛫 2026-03-01 ⏳ 2026-03-10', '2026-03-10'],
+  ['Pay [created:: 2026-03-01] [due:: 2026-03-14]', '2026-03-14'],
+  ['Pay ➕ 2026-03-01 ✅ 2026-03-02', null],
+  ['Read https://example.org/2026-03-14/news and 2026-03-14.pdf', null],
+  ['Pay 2026-02-30', null],
+])('the task %j is due %s', (task, due) => {
+  expect(dueDateOf(task)).toBe(due);
+});
+
+it('a task is what the editor shows with a box', () => {
+  const text =
+    '- [ ] one\n  more\n  - [x] two @Ana\n\n> 1. [ ] three\n\n- [ ] \n\n[ ] text\n\n```\n- [ ] code\n```\n\n%%\n- [ ] hidden\n%%';
+  const { tasks, signs } = agendaOf(text);
+  expect(tasks.map(({ text, isDone, addressed }) => [text, isDone, addressed.length])).toEqual([
+    ['one more', false, 0],
+    ['two @Ana', true, 1],
+    ['three', false, 0],
+  ]);
+  expect(signs).toEqual([]);
+});
+
+it('the ID of a task survives a tick, a comment and other lines, and differs among equal tasks', () => {
+  const idsOf = (text: string): string[] => agendaOf(text).tasks.map(({ id }) => id);
+  const ids = idsOf('- [ ] Call\n- [ ] Call');
+  expect(new Set(ids).size).toBe(2);
+  expect(idsOf('Today\n\n- [x] Call\n- [ ] {==Call==}{>>Who?<<}')).toEqual(ids);
+});
+
+it('the line of a mention keeps its spaces and loses its comments', () => {
+  expect(agendaOf('First\nAsk {==her==}{>>Why @Bo?<<} and @Ana today\nLast').signs).toMatchObject([
+    { text: 'Ask her and @Ana today' },
+  ]);
+});
