@@ -1,6 +1,8 @@
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
+import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
+import { fill } from '../member/support/filled-log.ts';
 import { everyoneVotes, type ControlClient } from '../member/support/harness.ts';
 import { catchUpMs } from './catch-up.ts';
 import { compared, median, quantile, type Figures } from './figures.ts';
@@ -10,9 +12,10 @@ import { recordSpans, type Span } from './spans.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const lettersPerRound = 20;
+const sharedTitle = 'Packing list';
 
 /** Two apps of one version that show the same note. Ana types. */
-interface Pair {
+export interface Pair {
   readonly ana: DesktopApp;
   readonly bo: DesktopApp;
   readonly bosMember: ControlClient;
@@ -60,7 +63,7 @@ export async function keystroke({ against, rounds }: BenchOptions): Promise<Repo
 }
 
 /** Returns the samples of each pair. The first round only warms up. */
-async function inTurns<Sample>(
+export async function inTurns<Sample>(
   pairs: readonly Pair[],
   rounds: number,
   measure: (pair: Pair) => Promise<Sample[]>,
@@ -106,19 +109,33 @@ async function loseThreeOthers({ members }: Desktop, { bosMember }: Pair): Promi
   while ((await bosMember.call('status', {})).cluster?.lostMajority === null) await wait(100);
 }
 
-async function startPair(desktop: Desktop): Promise<Pair> {
+/** `otherNotes`: the commands that write further notes before the shared one. */
+export async function startPair(desktop: Desktop, otherNotes?: Iterable<Command>): Promise<Pair> {
   const [ana, bo] = await Promise.all([desktop.start('Ana'), desktop.start('Bo')]);
+  await createGroup(ana, otherNotes);
   const [anasMember, bosMember] = await Promise.all([memberOf(ana), memberOf(bo)]);
   const note = await shareNote(anasMember, bosMember);
   anasMember.close();
-  for (const app of [ana, bo]) await app.get('editor').waitFor();
+  for (const app of [ana, bo]) {
+    if (otherNotes !== undefined) await app.openNote(sharedTitle);
+    await app.get('editor').waitFor();
+  }
   await ana.page.evaluate(recordKeys);
   await bo.page.evaluate(recordFrames);
   return { ana, bo, bosMember, note };
 }
 
+async function createGroup(app: DesktopApp, notes: Iterable<Command> | undefined): Promise<void> {
+  const member = await memberOf(app);
+  await member.call('create', { clusterName: 'Field team', name: 'Ana' }).finally(() => member.close());
+  if (notes === undefined) return;
+  await app.close();
+  await fill({ dataDirectory: join(app.dataFolder, 'member') }, notes);
+  await app.start();
+  await app.get('editor').waitFor();
+}
+
 async function shareNote(ana: ControlClient, bo: ControlClient): Promise<string> {
-  await ana.call('create', { clusterName: 'Field team', name: 'Ana' });
   const { self } = await ana.call('status', {});
   const address = self.addresses.find((each) => each.includes('127.0.0.1')) ?? self.addresses[0] ?? '';
   await bo.call('requestJoin', { address });
@@ -130,12 +147,12 @@ async function shareNote(ana: ControlClient, bo: ControlClient): Promise<string>
   while (current.joinRequests.length === 0) current = await status();
   await ana.call('approve', { members: current.joinRequests.map(({ member }) => member) });
   while (current.cluster?.members.filter(({ vote }) => vote).length !== 2) current = await status();
-  const { note } = await ana.call('notes.create', { title: 'Packing list' });
+  const { note } = await ana.call('notes.create', { title: sharedTitle });
   return note;
 }
 
 /** Returns the times from a key press until another app has painted the letter. */
-async function measureOtherWindow({ ana, bo }: Pair): Promise<number[]> {
+export async function measureOtherWindow({ ana, bo }: Pair): Promise<number[]> {
   await focusText(ana);
   const { length } = await ana.text();
   const tookMs: number[] = [];
@@ -150,7 +167,7 @@ async function measureOtherWindow({ ana, bo }: Pair): Promise<number[]> {
 }
 
 /** Returns the time from the start of the app until the text has a typed letter. */
-async function measureStart(app: DesktopApp): Promise<number> {
+export async function measureStart(app: DesktopApp): Promise<number> {
   await app.close();
   const startedAtMs = performance.now();
   await app.start();
@@ -246,7 +263,7 @@ async function blurText(app: DesktopApp): Promise<void> {
   await app.page.evaluate(`${view}.contentDOM.blur()`);
 }
 
-const untilFrameWith = (condition: string): string =>
+export const untilFrameWith = (condition: string): string =>
   `(async () => { while (!(${condition})) await new Promise(requestAnimationFrame); })()`;
 
 /** The same clock in both windows. */

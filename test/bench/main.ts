@@ -17,6 +17,7 @@ import { install } from './install.ts';
 import { keystroke } from './keystroke.ts';
 import { notes } from './notes.ts';
 import { environmentFor, onDisplay } from './on-display.ts';
+import { organize } from './organize.ts';
 import { practice } from './practice.ts';
 import { recording } from './recording.ts';
 import { reopen } from './reopen.ts';
@@ -39,20 +40,22 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   recording,
   search,
   notes,
+  organize,
   snapshot,
   trace,
 };
 
-const withApps = ['keystroke', 'idle', 'groups', 'practice', 'recording'];
+const withApps = ['keystroke', 'organize', 'idle', 'groups', 'practice', 'recording'];
 /** These benchmarks run both versions themselves, in turns. */
-const takingTurns = ['commit', 'class', 'keystroke', 'snapshot'];
+const takingTurns = ['commit', 'class', 'keystroke', 'organize', 'snapshot'];
 
 const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|CHECKOUT] [--rounds N] [--seconds S]
 
 NAME is one of: ${Object.keys(benches).join(', ')}. CHECKOUT is a folder with another version of Raftpad, built.
 FILE is an editing trace, for the benchmark trace.
 The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].
-The benchmark groups also takes [--parts crowd] [--members 40].`;
+The benchmark groups also takes [--parts crowd] [--members 40].
+The benchmark organize also takes [--notes 5000].`;
 
 /** Set for the process that runs inside the namespace. */
 const insideKey = 'RAFTPAD_BENCH_INSIDE';
@@ -67,6 +70,7 @@ const { values, positionals } = parseArgs({
     members: { type: 'string' },
     'wifi-members': { type: 'string' },
     parts: { type: 'string' },
+    notes: { type: 'string' },
   },
 });
 const [name = '', file = null] = positionals;
@@ -83,6 +87,7 @@ const options = {
   members: values.members?.split(',').map(Number) ?? null,
   wifiMembers: values['wifi-members'] === undefined ? null : Number(values['wifi-members']),
   parts: values.parts?.split(',') ?? null,
+  notes: values.notes === undefined ? null : Number(values.notes),
 };
 
 if (process.env[insideKey] === undefined) {

@@ -13,6 +13,8 @@ export interface BenchOptions {
   readonly members: readonly number[] | null;
   readonly wifiMembers: number | null;
   readonly parts: readonly string[] | null;
+  /** For `organize`: the number of notes. Null: the default. */
+  readonly notes: number | null;
 }
 
 export interface Report {

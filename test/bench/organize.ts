@@ -1,0 +1,160 @@
+import { resolve } from 'node:path';
+import type { Command } from '../../src/notes/types.ts';
+import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
+import type { ControlClient } from '../member/support/harness.ts';
+import { compared, median, medians, quantile, type Figures } from './figures.ts';
+import { inTurns, measureOtherWindow, measureStart, startPair, untilFrameWith, type Pair } from './keystroke.ts';
+import { memberOf } from './member-of.ts';
+import { idOf, noteCount } from './notes.ts';
+import { environmentFor } from './on-display.ts';
+import type { BenchOptions, Report } from './types.ts';
+import { sleep, time } from './usage.ts';
+
+/** Each tenth note has this tag. */
+const renamedTag = 'projects';
+
+/** Measures the tree of tags, "For me" and a rename in real apps with 5,000 notes, and what they cost typing and the start. */
+export async function organize({ against, rounds, notes }: BenchOptions): Promise<Report> {
+  const desktops = [new Desktop()];
+  if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
+  const pairs: Pair[] = [];
+  const turns = rounds ?? 5;
+  try {
+    for (const desktop of desktops) pairs.push(await startPair(desktop, teamNotes(notes ?? noteCount)));
+    const shownAfterMs = await inTurns(pairs, turns, measureOtherWindow);
+    const startsMs = await inTurns(pairs, turns, async ({ ana }) => [await measureStartAndRest(ana)]);
+    const [ours = {}, theirs = {}] = pairs.map((_, side) => ({
+      'organize.keystroke.p50Ms': median(shownAfterMs[side] ?? []),
+      'organize.keystroke.p95Ms': quantile(shownAfterMs[side] ?? [], 0.95),
+      'organize.firstLetterMs': median(startsMs[side] ?? []),
+    }));
+    const [steps = []] = await inTurns(pairs.slice(0, 1), turns, async ({ ana }) => [await measureSteps(ana)]);
+    return { figures: { ...compared(ours, theirs), ...medians(steps) } };
+  } finally {
+    for (const { bosMember } of pairs) bosMember.close();
+    for (const desktop of desktops) await desktop.close();
+  }
+}
+
+/** After its start, an app reads all notes. The other version must not share the processor with that work. */
+async function measureStartAndRest(app: DesktopApp): Promise<number> {
+  const tookMs = await measureStart(app);
+  await sleep(3);
+  return tookMs;
+}
+
+async function measureSteps(app: DesktopApp): Promise<Figures> {
+  await app.close();
+  await app.start();
+  const [firstTree, completeTree] = [timeOfTree(app), timeOfTree(app, '[aria-busy=false]')];
+  const member = await memberOf(app);
+  try {
+    await untilShown(app, 'editor');
+    const reading = await whileProbing(member, async () => ({
+      'organize.tree.firstMs': await firstTree,
+      'organize.tree.completeMs': await completeTree,
+      'organize.forMe.firstMs': await timeOfForMe(app),
+    }));
+    await app.reload();
+    const later = {
+      'organize.tree.laterMs': await timeOfTree(app),
+      'organize.forMe.laterMs': await timeOfForMe(app),
+    };
+    const searching = await whileProbing(member, async () => ({
+      'organize.allHitsMs': await time(() =>
+        member.call('search', { text: 'tents -rope', operators: true, all: true }),
+      ),
+    }));
+    const renaming = await whileProbing(member, () => timeOfRename(member));
+    return {
+      ...reading.figures,
+      ...later,
+      ...searching.figures,
+      ...renaming.figures,
+      'organize.reading.longestDelayMs': reading.longestDelayMs,
+      'organize.allHits.longestDelayMs': searching.longestDelayMs,
+      'organize.rename.longestDelayMs': renaming.longestDelayMs,
+    };
+  } finally {
+    member.close();
+  }
+}
+
+const elementOf = (testId: string): string => `document.querySelector('[data-testid=${testId}]')`;
+const untilShown = (app: DesktopApp, testId: string): Promise<void> =>
+  app.page.evaluate(untilFrameWith(elementOf(testId)));
+
+/** Returns the time in the window from the end of one expression to the end of another. */
+function timeBetween(app: DesktopApp, start: string, end: string): Promise<number> {
+  return app.page.evaluate(`(async () => {
+    await ${start};
+    const startMs = performance.now();
+    await ${end};
+    return performance.now() - startMs;
+  })()`);
+}
+
+/** The window asks for the tree when it shows the open note. */
+function timeOfTree(app: DesktopApp, state = '*'): Promise<number> {
+  const isShown = `${elementOf('tag-tree')}?.matches('${state}')`;
+  return timeBetween(app, untilFrameWith(elementOf('editor')), untilFrameWith(isShown));
+}
+
+async function timeOfForMe(app: DesktopApp): Promise<number> {
+  const open = `(${elementOf('nav-for-me')}.click(), ${untilFrameWith(elementOf('task'))})`;
+  return timeBetween(app, untilFrameWith(elementOf('nav-for-me')), open);
+}
+
+async function timeOfRename(member: ControlClient): Promise<Figures> {
+  let change = '';
+  const renameMs = await time(async () => {
+    const result = await member.call('tags.rename', { tag: renamedTag, to: 'work' });
+    if (result.changed === 0 || result.skipped.length > 0) throw new Error('the rename has missed notes');
+    ({ change } = result);
+  });
+  return { 'organize.renameMs': renameMs, 'organize.undoMs': await time(() => member.call('tags.undo', { change })) };
+}
+
+/** Reads a register every few milliseconds during `work`. A heartbeat waits as long as such a call. */
+async function whileProbing(
+  member: ControlClient,
+  work: () => Promise<Figures>,
+): Promise<{ readonly figures: Figures; readonly longestDelayMs: number }> {
+  let [isWorking, longestDelayMs] = [true, 0];
+  const probe = async (): Promise<void> => {
+    while (isWorking) {
+      longestDelayMs = Math.max(longestDelayMs, await time(() => member.call('registers.get', { name: 'any' })));
+      await sleep(0.005);
+    }
+  };
+  const [figures] = await Promise.all([work().finally(() => (isWorking = false)), probe()]);
+  return { figures, longestDelayMs };
+}
+
+/** Yields notes of about 2,000 characters with tags, links and tasks. Each third one has front matter. */
+function* teamNotes(count: number): Generator<Command> {
+  const paragraph = 'We check the **tents** and the boats in the harbour at nine, and bring food for everyone. '.repeat(
+    3,
+  );
+  for (let number = 0; number < count; number += 1) {
+    const tag = `${number % 10 === 0 ? renamedTag : `area-${number % 10}`}/topic-${number % 37}`;
+    const lines = [
+      ...(number % 3 === 0 ? ['---', `tags: [minutes, year/y${number % 5}]`, 'status: open', '---'] : []),
+      ...['Agenda', 'Decisions', 'Next steps'].flatMap((heading) => [
+        `## ${heading}`,
+        '',
+        paragraph,
+        '',
+        paragraph,
+        '',
+      ]),
+      `- [x] Read [[Note ${number >> 1}]]`,
+      `- [ ] ${number % 20 === 0 ? '@Ana' : '@Bo'} Buy a ${number % 2 === 0 ? 'rope' : 'map'} 2026-03-${10 + (number % 19)}`,
+      '',
+      `#${tag}`,
+    ];
+    const note = idOf(number);
+    yield { type: 'create-note', note, title: `Note ${number}` };
+    yield { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, ...lines]] };
+  }
+}
