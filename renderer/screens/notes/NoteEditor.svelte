@@ -167,9 +167,11 @@
   /** The title scrolls with the text. */
   function show(shown: EditorView): void {
     view = shown;
+    const focused = heading.querySelector<HTMLElement>('textarea:focus');
     shown.scrollDOM.prepend(heading);
-    // Moving the title takes its focus.
-    if (app.notes.fresh === note && !textIsNext) editTitle();
+    // Moving the title takes its focus. The person may have typed its first letters already.
+    if (focused !== null) focused.focus();
+    else if (app.notes.fresh === note && !textIsNext) editTitle();
     else if (textIsNext && document.activeElement === document.body) shown.focus();
     textIsNext = false;
   }

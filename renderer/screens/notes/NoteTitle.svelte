@@ -56,8 +56,9 @@
       draft = null;
       return;
     }
-    // After a failure, the typed title stays in the field.
-    if (await renaming.run(() => app.notes.rename(note, wanted))) draft = null;
+    // After a failure, the typed title stays in the field. So does one that the person has continued.
+    const sent = draft;
+    if ((await renaming.run(() => app.notes.rename(note, wanted))) && draft === sent) draft = null;
   }
 
   function keydown(event: KeyboardEvent): void {
