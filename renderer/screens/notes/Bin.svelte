@@ -5,6 +5,7 @@
   import Face from '../../ui/people/Face.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import { Action } from '../../ui/action.svelte.ts';
+  import { oneTabStop } from '../../ui/input/list-keys.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { plainPreview } from './plain-preview.ts';
@@ -40,7 +41,7 @@
       {:else if notes.length === 0}
         <p class="empty"><strong>{t.window.bin.empty}</strong><br />{t.window.bin.emptyHint}</p>
       {:else}
-        <ul>
+        <ul {@attach oneTabStop}>
           {#each notes as line (line.note)}
             {@const title = line.title === '' ? t.notes.untitled : line.title}
             <li data-testid="bin-item">
