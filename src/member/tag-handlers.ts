@@ -6,7 +6,7 @@ import type { Client, Handlers } from './server/rpc.ts';
 export function tagHandlers(parts: () => ClusterParts): Pick<Handlers, keyof TagResults> {
   return {
     'tags.list': async () => ({ tags: await parts().noteIndex.tags() }),
-    'tags.tree': () => parts().noteIndex.tree(),
+    'tags.tree': ({ withinMs = Infinity }) => parts().noteIndex.tree(withinMs),
     'tags.notes': async ({ tag }) => ({ notes: await parts().noteIndex.tagged(tag) }),
     'tags.add': ({ tag, notes }, client) => parts().tagEditor.edit({ type: 'add', tag }, notes, progressTo(client)),
     'tags.rename': ({ tag, to }, client) =>

@@ -103,7 +103,7 @@ describe('a person who keeps many notes in order', () => {
     await app.get('sort-by-changed').click();
   });
 
-  it('passes the tags and the notes with one Tab each, and selects with the keyboard', async () => {
+  it('passes the tags, the notes and the bin with one Tab each, and selects with the keyboard', async () => {
     const focused = (): Promise<string> => app.page.evaluate('document.activeElement.dataset.testid');
     await app.get('tag-item').first().focus();
     const stops: string[] = [];
@@ -119,6 +119,16 @@ describe('a person who keeps many notes in order', () => {
     await app.get('selection').getByText('3 notes selected').waitFor();
     await app.page.keyboard.press('Escape');
     await app.get('selection').waitFor({ state: 'detached' });
+
+    await app.page.keyboard.press('ControlOrMeta+a');
+    await app.get('selection-menu').press('Enter');
+    await choose('Delete');
+    await app.get('notes-empty').waitFor();
+    await app.get('nav-bin').click();
+    await app.get('restore-note').nth(3).waitFor();
+    await app.get('restore-note').first().press('ArrowDown');
+    await app.page.keyboard.press('Tab');
+    expect(await focused()).toBe('empty-bin');
   });
 
   it('begins minutes from a template, and duplicates them', async () => {
@@ -139,7 +149,7 @@ describe('a person who keeps many notes in order', () => {
 
   it('keeps the hits of a search open while going through them', async () => {
     await app.get('open-search').click();
-    await app.get('search-input').fill('boats -book');
+    await app.get('search-input').fill('boats -is:task');
     await app.get('all-hits').click();
     await titles().toEqual(['Budget', 'Week 10']);
     await row('Week 10').click();

@@ -22,6 +22,8 @@ interface UndoableChange {
   readonly shown: { readonly before: string | null; readonly after: string | null };
 }
 
+const firstTreeMs = 600;
+
 /** The tree of tags, and the changes of tags in many notes. */
 export class TagsState {
   question = $state.raw<TagQuestion | null>(null);
@@ -41,7 +43,7 @@ export class TagsState {
     connection.on('retagging', (progress) => (this.#progress = progress));
   }
 
-  /** Null until the member has read all notes. */
+  /** Null until the first answer. */
   get tree(): Results['tags.tree'] | null {
     return this.#tree?.answer ?? null;
   }
@@ -65,7 +67,14 @@ export class TagsState {
     const unfolded = remembered(groupKey('unfolded-tags'));
     for (const tag of Array.isArray(unfolded) ? unfolded : []) this.#unfolded.add(String(tag));
     this.#isFolded = remembered(groupKey('tree-folded')) === true;
-    this.#tree = new NoteQuery(this.#connection, () => this.#connection.call('tags.tree', {}));
+    this.#tree = new NoteQuery(this.#connection, () => this.#askForTree());
+  }
+
+  /** After a start, the member reads all notes. With thousands of them, the tags of the latest ones appear first. */
+  async #askForTree(): Promise<Results['tags.tree']> {
+    const tree = await this.#connection.call('tags.tree', this.tree === null ? { withinMs: firstTreeMs } : {});
+    if (!tree.isComplete) setTimeout(() => void this.#tree?.load());
+    return tree;
   }
 
   /** `tag` null: the whole tree. */
@@ -129,8 +138,8 @@ export class TagsState {
       return await running;
     } catch (error) {
       const { failures, tags } = i18n.messages;
-      const code = failureCode(error);
-      this.#toast.show(code === 'refused' ? tags.tooLate : failures[code]);
+      const sentences = { ...failures, refused: tags.tooLate, 'invalid-request': tags.invalid };
+      this.#toast.show(sentences[failureCode(error)]);
       return null;
     } finally {
       await Promise.all([this.#tree?.load(), this.#filter.active?.query.load()]);

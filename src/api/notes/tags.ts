@@ -12,8 +12,8 @@ const notes = z.array(noteId).max(100_000);
 export const tagMethods = {
   /** Returns up to 1,000 tags, the most used first. */
   'tags.list': none,
-  /** Returns all tags with their children. */
-  'tags.tree': none,
+  /** Returns all tags with their children. `withinMs`: answers after this time, with the tags of the notes that are read by then. */
+  'tags.tree': z.object({ withinMs: z.number().int().min(0).max(600_000).optional() }).strict(),
   /** Returns the notes with a tag, last changed first. Null: the notes without any tag. */
   'tags.notes': z.object({ tag: tag.nullable() }).strict(),
   'tags.add': z.object({ tag, notes }).strict(),
@@ -28,7 +28,7 @@ export const tagMethods = {
 export interface TagResults {
   'tags.list': { tags: readonly TagCount[] };
   /** `untagged`: the number of notes without any tag. */
-  'tags.tree': { tags: readonly TagBranch[]; untagged: number };
+  'tags.tree': { tags: readonly TagBranch[]; untagged: number; isComplete: boolean };
   'tags.notes': { notes: readonly string[] };
   'tags.add': TagChange;
   'tags.rename': TagChange;

@@ -185,7 +185,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     noteIndex,
     noteLinks: new NoteLinks({ clock, notes, documents, noteIndex, consensus }),
     tagEditor: new TagEditor({ clock, random, notes, documents, noteIndex }),
-    search: new NoteSearch({ clock, notes, documents, noteList, noteIndex }),
+    search: new NoteSearch({ clock, notes, documents, noteList, noteIndex, agenda }),
     disk,
     diskQuorum: new DiskQuorum({ self, disk, consensus, connected }),
     shutdown: new GracefulShutdown(clock, self, consensus, connected),

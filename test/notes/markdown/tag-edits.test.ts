@@ -57,6 +57,8 @@ it.each([
   ['#food #trip #sun #trip/spain', '#food #sun'],
   ['- [ ] #trip Pack\n- [ ] Book #trip\n- [ ] #trip', '- [ ] Pack\n- [ ] Book\n- [ ] '],
   ['**#trip**\nText', 'Text'],
+  ['Tags: #trip, #food, #trip/spain', 'Tags: #food'],
+  ['- #trip - our plans\n\n#trip: far', '- trip - our plans\n\ntrip: far'],
   ['Our #trip begins. A long #trip. 下次#trip 带上', 'Our trip begins. A long trip. 下次trip 带上'],
   [`{==#trip==}${comment}`, `{==trip==}${comment}`],
   ['`#trip` #trips', '`#trip` #trips'],

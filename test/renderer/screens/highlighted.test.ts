@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { highlighted, type TextPart } from '../../../renderer/screens/frame/search/highlighted.ts';
+import { highlighted, nearFirstMatch, type TextPart } from '../../../renderer/screens/frame/search/highlighted.ts';
 
 const show = (parts: readonly TextPart[]): string =>
   parts.map(({ text, isMatch }) => (isMatch ? `<${text}>` : text)).join('');
@@ -11,4 +11,12 @@ test('matches are marked, and adjacent letters together', () => {
     [5, 7],
   ] as const;
   expect(show(highlighted('Camp in June', matches))).toBe('<Ca>mp <in> June');
+});
+
+test('a narrow row begins shortly before the first match', () => {
+  expect(nearFirstMatch('We meet at the old harbour', [[19, 26]])).toEqual({
+    text: '…old harbour',
+    matches: [[5, 12]],
+  });
+  expect(nearFirstMatch('The harbour', [[4, 11]])).toEqual({ text: 'The harbour', matches: [[4, 11]] });
 });

@@ -19,3 +19,19 @@ export function highlighted(text: string, matches: readonly MatchRange[]): reado
   }
   return [...parts, { text: text.slice(end), isMatch: false }].filter((part) => part.text !== '');
 }
+
+/** The sidebar has room for about 30 letters, or half as many Chinese characters. */
+const lengthBeforeMatch = 8;
+
+/** Cuts the beginning of a text, so that its first match is visible in a narrow row. */
+export function nearFirstMatch(
+  text: string,
+  matches: readonly MatchRange[],
+): { readonly text: string; readonly matches: readonly MatchRange[] } {
+  const [first = 0] = matches[0] ?? [];
+  if (first <= lengthBeforeMatch + 1) return { text, matches };
+  // Removes the rest of a word, or of a character.
+  const before = text.slice(first - lengthBeforeMatch, first).replace(/^(?:\S*\s+|\p{Surrogate})/u, '');
+  const shift = first - before.length - '…'.length;
+  return { text: `…${before}${text.slice(first)}`, matches: matches.map(([from, to]) => [from - shift, to - shift]) };
+}

@@ -37,19 +37,20 @@
     return [focused, app.notes.selected].find((note) => note !== null && drawn.includes(note)) ?? drawn[0];
   });
 
-  /** Changes when the person opens a note, or moves it by pinning or sorting. The edits of others never scroll the list. */
+  /** Changes when the person opens a note, or moves it by editing or pinning it. The edits of others never scroll the list. */
   const openRow = $derived.by((): string | null => {
     const line = notes?.find(({ note }) => note === app.notes.selected);
-    return line === undefined ? null : JSON.stringify([line.note, line.pinned, shown.order, filter?.scope]);
+    return line === undefined ? null : JSON.stringify([line.note, line.pinned, filter?.scope]);
   });
   const isNewest = $derived(notes?.[0]?.note === app.notes.selected && notes[0].changedByMember === app.member.self);
 
   $effect(() => {
     void filter;
-    untrack(() => {
-      shown.chosen.set([]);
-      list?.scrollTo({ top: 0 });
-    });
+    untrack(() => list?.scrollTo({ top: 0 }));
+  });
+  $effect(() => {
+    void [filter, app.notes.selected];
+    untrack(() => shown.chosen.set([]));
   });
   $effect(() => {
     if (openRow !== null) void untrack(() => reveal(app.notes.selected));

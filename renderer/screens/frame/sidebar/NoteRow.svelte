@@ -8,6 +8,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import { plainPreview } from '../../notes/plain-preview.ts';
   import PeopleDots from '../../notes/presence/PeopleDots.svelte';
+  import { nearFirstMatch } from '../search/highlighted.ts';
   import MarkedText from '../search/MarkedText.svelte';
 
   interface Props extends HTMLButtonAttributes {
@@ -48,7 +49,7 @@
     <time>{time}</time>
   {/if}
   {#if hit?.match}
-    <span><MarkedText text={hit.match.context} matches={hit.match.contextMatches} /></span>
+    <span><MarkedText {...nearFirstMatch(hit.match.context, hit.match.contextMatches)} /></span>
   {:else}
     <span>{plainPreview(line.preview) || t.notes.noText}</span>
   {/if}

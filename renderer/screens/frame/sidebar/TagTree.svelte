@@ -61,8 +61,7 @@
     return scope.tag === null ? untagged : tagKey(scope.tag);
   });
   const tabStop = $derived([focused, shownId].find((id) => drawn.some((row) => row.id === id)) ?? allNotes);
-  const shownIndex = $derived(rows.findIndex(({ id }) => id === shownId));
-  const isShownListed = $derived(shownIndex > 0);
+  const isShownListed = $derived(rows.some(({ id }) => id === shownId));
 
   $effect(() => {
     const timer = setTimeout(() => tags.watch(), app.edited?.view ? 0 : longestStartMs);
@@ -147,7 +146,15 @@
 </script>
 
 {#if tags.tree !== null && tags.tree.tags.length > 0}
-  <div class="tree" role="tree" aria-label={t.tags.tree} data-testid="tag-tree" bind:this={tree} onscroll={scrolled}>
+  <div
+    class="tree"
+    role="tree"
+    aria-label={t.tags.tree}
+    aria-busy={!tags.tree.isComplete}
+    data-testid="tag-tree"
+    bind:this={tree}
+    onscroll={scrolled}
+  >
     {#each drawn as row (row.id)}
       <div
         role="treeitem"
@@ -176,7 +183,7 @@
         <i class="arrow"
           >{#if row.isUnfolded !== undefined}<Icon name={row.isUnfolded ? 'down' : 'turn'} size={14} />{/if}</i
         ><span class="one-line" class:untagged={row.id === untagged} dir="auto">{row.label}</span><small
-          >{i18n.number(row.notes)}</small
+          >{tags.tree.isComplete ? i18n.number(row.notes) : '…'}</small
         >
       </div>
     {/each}

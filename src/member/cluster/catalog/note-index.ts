@@ -22,6 +22,13 @@ interface CountedTag extends TagBranch {
   readonly children: TagBranch[];
 }
 
+interface TagTally {
+  readonly branches: ReadonlyMap<string, CountedTag>;
+  /** Numbers of notes. */
+  readonly counted: number;
+  readonly untagged: number;
+}
+
 type NoteVisitor = (note: SearchableNote, entry: IndexEntry) => void;
 
 const maximumTags = 1_000;
@@ -41,20 +48,24 @@ export class NoteIndex {
 
   /** Returns the most used tags first. */
   async tags(): Promise<TagCount[]> {
-    const { branches } = await this.#countTags();
+    const { branches } = await this.#countTags(localTexts(this.#options));
     return Array.from(branches.values(), ({ tag, notes }) => ({ tag, notes }))
       .sort((a, b) => b.notes - a.notes || (a.tag < b.tag ? -1 : 1))
       .slice(0, maximumTags);
   }
 
-  async tree(): Promise<TagResults['tags.tree']> {
-    const { branches, untagged } = await this.#countTags();
+  /** Reads the last changed notes first, and begins no further note after `withinMs`. */
+  async tree(withinMs: number): Promise<TagResults['tags.tree']> {
+    const { clock } = this.#options;
+    const endMs = clock.awakeMs() + withinMs;
+    const notes = localTexts(this.#options);
+    const { branches, untagged, counted } = await this.#countTags(takeWhile(notes, () => clock.awakeMs() < endMs));
     const tags: TagBranch[] = [];
     for (const branch of branches.values()) {
       const parent = branch.tag.slice(0, Math.max(0, branch.tag.lastIndexOf('/')));
       (branches.get(parent)?.children ?? tags).push(branch);
     }
-    return { tags, untagged };
+    return { tags, untagged, isComplete: counted === notes.length };
   }
 
   /** `tag` null: returns the notes without any tag. */
@@ -86,10 +97,11 @@ export class NoteIndex {
     return found;
   }
 
-  async #countTags(): Promise<{ readonly branches: Map<string, CountedTag>; readonly untagged: number }> {
+  async #countTags(notes: Iterable<SearchableNote>): Promise<TagTally> {
     const branches = new Map<string, CountedTag>();
-    let untagged = 0;
+    let [counted, untagged] = [0, 0];
     await this.#visit((_note, { tags }) => {
+      counted += 1;
       if (tags.size === 0) untagged += 1;
       for (const [tag, name] of tags) {
         const branch = branches.get(tag) ?? { tag, name, notes: 0, children: [] };
@@ -98,21 +110,28 @@ export class NoteIndex {
         // The shown spelling must not depend on the note that was changed last.
         if (name < branch.name) branch.name = name;
       }
-    });
-    return { branches, untagged };
+    }, notes);
+    return { branches, counted, untagged };
   }
 
-  async #visit(visit: NoteVisitor, notes: readonly SearchableNote[] = localTexts(this.#options)): Promise<void> {
+  async #visit(visit: NoteVisitor, notes: Iterable<SearchableNote> = localTexts(this.#options)): Promise<void> {
     await runInSlices(this.#options.clock, this.#visitInSteps(visit, notes), sliceMs, {});
   }
 
-  *#visitInSteps(visit: NoteVisitor, notes: readonly SearchableNote[]): Generator<void, void> {
+  *#visitInSteps(visit: NoteVisitor, notes: Iterable<SearchableNote>): Generator<void, void> {
     for (const note of notes) {
       const entry = this.#entries.get(note.text) ?? (yield* entryOf(note.text));
       this.#entries.set(note.text, entry);
       visit(note, entry);
       yield;
     }
+  }
+}
+
+function* takeWhile<Item>(items: readonly Item[], holds: () => boolean): Generator<Item> {
+  for (const item of items) {
+    if (!holds()) return;
+    yield item;
   }
 }
 

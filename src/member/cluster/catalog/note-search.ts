@@ -5,6 +5,7 @@ import { prepareSearch, searchNotes, type SearchableNote } from '../../../notes/
 import { wordRanges } from '../../../notes/search/words.ts';
 import type { LaptopClock, Timer } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
+import type { Agenda } from './agenda.ts';
 import type { NoteIndex } from './note-index.ts';
 import type { NoteList } from './note-list.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
@@ -13,6 +14,7 @@ export interface NoteSearchOptions extends TextSources {
   readonly clock: LaptopClock;
   readonly noteList: Pick<NoteList, 'line'>;
   readonly noteIndex: Pick<NoteIndex, 'withTags'>;
+  readonly agenda: Pick<Agenda, 'withOpenTasks'>;
 }
 
 /** See the method `search` of the API. */
@@ -62,11 +64,14 @@ export class NoteSearch {
 
   /** Returns the notes with the wanted tags and tasks. */
   async #candidates(all: readonly SearchableNote[], query: SearchQuery): Promise<readonly SearchableNote[]> {
-    const { noteIndex } = this.#options;
-    const { tags: wanted, excludedTags } = query;
+    const { noteIndex, agenda } = this.#options;
+    const { tags: wanted, excludedTags, hasOpenTask } = query;
     const fits = (tags: ReadonlyMap<string, string>): boolean =>
       wanted.every((tag) => tags.has(tag)) && !excludedTags.some((tag) => tags.has(tag));
-    return wanted.length + excludedTags.length === 0 ? all : await noteIndex.withTags(fits, all);
+    const notes = wanted.length + excludedTags.length === 0 ? all : await noteIndex.withTags(fits, all);
+    if (hasOpenTask === null) return notes;
+    const withTasks = await agenda.withOpenTasks(notes);
+    return notes.filter(({ note }) => withTasks.has(note) === hasOpenTask);
   }
 
   *#hits(notes: readonly SearchableNote[], query: SearchQuery, limit: number): Generator<void, SearchHit[]> {

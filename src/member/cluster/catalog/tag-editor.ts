@@ -17,7 +17,7 @@ import type { NoteIndex } from './note-index.ts';
 export interface TagEditorOptions {
   readonly clock: LaptopClock;
   readonly random: Randomness;
-  readonly notes: Pick<NotesState, 'document'>;
+  readonly notes: Pick<NotesState, 'document' | 'summary'>;
   readonly documents: Pick<Documents, 'local' | 'use' | 'revise'>;
   readonly noteIndex: Pick<NoteIndex, 'tagged'>;
 }
@@ -111,7 +111,7 @@ export class TagEditor {
       const splices = changes === null ? [] : lateSplices(changes, base, before);
       if (splices.length === 0) return { type: 'skipped', note };
       const applied = ChangeSet.of(splices, before.length);
-      await documents.revise(note, splices, commitWaitMs);
+      await documents.revise(note, splices, commitWaitMs, this.#importedDate(note));
       return { type: 'edited', undo: { note, base: applied.apply(before), changes: applied.invert(before) } };
     } catch (error) {
       // A note that is deleted, full or not up to date must not hold up the others.
@@ -119,6 +119,15 @@ export class TagEditor {
       if (error instanceof ApiError && codes.includes(error.code)) return { type: 'skipped', note };
       throw error;
     }
+  }
+
+  /** People rearrange a folder right after its import. Its notes keep the dates of their files, and so their order. */
+  #importedDate(note: NoteId): number | undefined {
+    const { notes, documents } = this.#options;
+    const summary = notes.summary(note);
+    if (summary?.dated !== true) return undefined;
+    const isEditedHere = (documents.local(note)?.changedAtMs ?? summary.changedAtMs) !== summary.changedAtMs;
+    return isEditedHere ? undefined : summary.changedAtMs;
   }
 
   #remember(undo: readonly PlannedEdit[]): string {

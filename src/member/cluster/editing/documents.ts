@@ -210,10 +210,14 @@ export class Documents {
   }
 
   /** Accepts an edit that begins a new revision. Resolves like `rename`. */
-  revise(note: NoteId, splices: readonly Splice[], timeoutMs: number): Promise<number | null> {
+  revise(
+    note: NoteId,
+    splices: readonly Splice[],
+    timeoutMs: number,
+    atMs = this.#options.clock.dateMs(),
+  ): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
-    const atMs = this.#options.clock.dateMs();
     this.#edited(session, session.edit(splices, atMs, { beginsRevision: true }));
     return this.#changed(session, timeoutMs);
   }

@@ -10,17 +10,21 @@ export interface PlacedTag extends SourceRange {
 const contextLength = 200;
 /** The marks of quotes, list items and tasks. */
 const lineMarks = /^(?:\s*(?:>|(?:[-+*]|\d+[.)])\s|\[.\]\s))*/;
+const punctuation = /^[*=~]*[.,;:!?)，。、；：！？）]/;
+/** At the start of a line, these would begin a list, a quote, a heading or code. */
+const blockMark = /^\s+(?:(?:[-+*]|#+|\d+[.)])\s|>|```|~~~|\$\$)/;
 
 /**
  * Returns true if the name must stay as a word when its tag goes: `Go to #Lisbon, then home` becomes `Go to Lisbon, then home`.
- * A tag with a comment stays too, because the comment needs its passage.
+ * It also stays in `#trip - our plans`, which would become a list, and below a comment, which needs its passage.
  */
 export function staysAsWord(text: string, { from, to, isProperty }: PlacedTag): boolean {
   if (isProperty) return false;
   if (mayHaveCriticMarks(text.slice(Math.max(0, from - '{==#'.length), to + '==}'.length))) return true;
   const { before, after } = lineAround(text, { from: from - 1, to });
+  if (/^[,，]\s*#/.test(after)) return false;
   const followsWord = /[\p{L}\p{N}]/u.test(before.replace(lineMarks, '').replace(/#\S+/g, ''));
-  return followsWord && /^[*=~]*(?:\s*\p{L}|[.,;:!?)，。、；：！？）])/u.test(after);
+  return punctuation.test(after) || (followsWord ? /^[*=~]*\s*\p{L}/u : blockMark).test(after);
 }
 
 /** Returns the ranges to delete. They may overlap. `tags` are in the order of the text. */

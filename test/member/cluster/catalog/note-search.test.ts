@@ -18,6 +18,7 @@ it('a new search cancels the previous one of the same client, but not those of o
     documents: { local: () => null, arrivingNotes: () => [] },
     noteList: { line: (note) => ({ note, title: '' }) as NoteLine },
     noteIndex: { withTags: () => Promise.resolve([]) },
+    agenda: { withOpenTasks: () => Promise.resolve(new Set()) },
   });
   const [ana, bo] = [{}, {}];
   const find = (client: object, text: string, limit = 20) => search.find(client, { text, limit, operators: false });
@@ -69,6 +70,8 @@ it('reads operators only on request, and can return all hits', async () => {
     (await ana.call('search', { text, ...more })).hits?.map(({ line }) => line.title);
 
   expect(await titles('tag:trip')).toEqual(['Done', 'Open']);
+  expect(await titles('boat is:task')).toEqual(['Open']);
+  expect(await titles('boat -is:task -tag:template')).toEqual(['Done']);
   expect(await titles('"tag:trip"')).toEqual(['Manual']);
   expect(await titles('tag:trip', {})).toEqual(['Manual']);
   expect(await titles(' ')).toEqual([]);

@@ -1,4 +1,7 @@
+import { utimes } from 'node:fs/promises';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { writeFolder } from '../../support/folders.ts';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
 import { appendText, notesOf, patiently, readText, writeNote } from '../../support/notes.ts';
 import { Writer } from '../../support/writer.ts';
@@ -16,7 +19,8 @@ it('the tree counts a note once for each parent, and keeps the spelling', async 
   await writeNote(eva, 'Both', '#Work/Plans #work/bills');
   await writeNote(eva, 'One', '---\ntags: [work]\n---');
   const bare = await writeNote(eva, 'Bare', '`#work`');
-  const { tags, untagged } = await eva.call('tags.tree', {});
+  const { tags, untagged, isComplete } = await eva.call('tags.tree', {});
+  expect(isComplete).toBe(true);
   expect(tags.find(({ tag }) => tag === 'work')).toEqual({
     tag: 'work',
     name: 'work',
@@ -49,6 +53,18 @@ it('a removal comes back with undo, and a deleted note holds up no other', async
   expect(await readText(eva, kept)).toBe('Tea\nand cake\n#drink\n');
 });
 
+it('an imported note keeps its date through a rename and its undo', async () => {
+  const path = await writeFolder(await laptops.folder(), { 'Diary/Spring.md': 'Rain' });
+  await utimes(join(path, 'Diary/Spring.md'), new Date(), new Date('2020-03-14'));
+  await eva.call('notes.import', { path, folderTags: true });
+  const { change } = await eva.call('tags.rename', { tag: 'diary', to: 'past' });
+  expect(await eva.call('tags.undo', { change })).toMatchObject({ changed: 1 });
+  expect((await eva.call('notes.list', {})).notes.find(({ title }) => title === 'Spring')).toMatchObject({
+    dated: true,
+    changedAtMs: Date.parse('2020-03-14'),
+  });
+});
+
 it('a name that is no tag changes nothing', async () => {
   const note = await writeNote(eva, 'E', '#year');
   for (const to of ['2024', 'two words', '#year', ''])
@@ -56,11 +72,22 @@ it('a name that is no tag changes nothing', async () => {
   expect(await readText(eva, note)).toBe('#year');
 });
 
+it('a rename needs no majority, and reaches the others later', async () => {
+  const [dee, eli] = (await laptops.cluster('Dee', 'Eli')) as [MemberProcess, MemberProcess];
+  const note = await writeNote(dee, 'Train', 'Seats #trip');
+  await eli.end('SIGKILL');
+  expect(await dee.call('tags.rename', { tag: 'trip', to: 'travel' })).toMatchObject({ changed: 1 });
+  expect(await dee.call('tags.notes', { tag: 'travel' })).toEqual({ notes: [note] });
+  const back = await laptops.restart(eli);
+  await expect.poll(() => readText(back, note), { timeout: 60_000 }).toBe('Seats #travel');
+});
+
 it('a rename in 500 notes loses no word of a colleague who types, nor of one who is away', async () => {
   const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, MemberProcess, MemberProcess];
   const notes: string[] = [];
   while (notes.length < 500)
     notes.push(...(await Promise.all(Array.from({ length: 50 }, () => writeNote(ana, 'Day', 'Tents #trip/gear')))));
+  expect(await bo.call('tags.tree', { withinMs: 0 })).toMatchObject({ isComplete: false });
   const [typed, shared, other] = [notes[250]!, notes[100]!, await writeNote(ana, 'Other', 'Maps')];
   await chen.call('notes.list', { linearizable: true, ...patiently });
   await chen.call('unplug', {});
