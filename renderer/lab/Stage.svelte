@@ -15,7 +15,7 @@
   import { shapeOf } from './message-looks.ts';
   import Outcome from './inspector/Outcome.svelte';
   import Ring from './ring/Ring.svelte';
-  import type { Role, Selection } from './inspector/selection.ts';
+  import type { Role, Selection, ViewSource } from './inspector/selection.ts';
   import { nameOf, type Words } from './sentence.ts';
 
   interface Props {
@@ -28,8 +28,7 @@
     event: string | undefined;
     hint: string;
     isMenuMarked?: boolean;
-    /** True for real members, whose trace leaves out some facts, and whose links have no menu. */
-    isTraced?: boolean;
+    source: ViewSource;
     /** True if the ring must show no messages, because they would move. */
     isStill: boolean;
     /** The messages of the time that `onhistory` asked for. */
@@ -43,19 +42,9 @@
     belowLogs?: Snippet;
     time: Snippet;
   }
-  let {
-    view,
-    t,
-    roles,
-    sentence,
-    event,
-    hint,
-    isMenuMarked = false,
-    isTraced = false,
-    isStill,
-    ...rest
-  }: Props = $props();
+  let { view, t, roles, sentence, event, hint, isMenuMarked = false, source, isStill, ...rest }: Props = $props();
   const words = $derived(i18n.messages.stage);
+  const isTraced = $derived(source === 'trace');
 
   /** A simulated message takes 15 ms, and a real one less than 1 ms. */
   const spansMs = $derived(isTraced ? [5, 25, 100, 500, 2_500, 10_000] : [30, 60, 125, 250, 500, 1_000]);
@@ -135,7 +124,7 @@
           view={isStill ? { ...view, messages: [] } : view}
           {t}
           {roles}
-          hasFaults={!isTraced}
+          hasFaults={source === 'simulation'}
           selected={target}
           onselect={select}
         />
@@ -155,7 +144,11 @@
         <div>
           {#if selected === null && followed?.end && view.atMs - followed.end.atMs < outcomeMs && !inspected?.end}
             <div class="outcome" role="status">
-              <Outcome caption={words.facts.at(nameOf(followed.to, t))} outcome={followed.end.outcome} />
+              <Outcome
+                caption={words.facts.at(nameOf(followed.to, t))}
+                outcome={followed.end.outcome}
+                isTermAdopted={followed.end.isTermAdopted}
+              />
             </div>
           {/if}
           {#if requests.length > 0 && !isStill}
@@ -188,7 +181,7 @@
       {view}
       {t}
       {roles}
-      {isTraced}
+      {source}
       {...selected}
       message={selected.target.type === 'message' ? (followed ?? inspected) : null}
       page={rest.pageOf(selected.target)}
@@ -206,12 +199,10 @@
     min-height: 0;
     container-type: inline-size;
   }
+  /* The least height of the pictures leaves room for the time on a projector with 720 lines. */
   .grid {
     display: grid;
-    grid-template: 'top top' auto 'picture logs' minmax(var(--height), 1fr) 'time time' auto / minmax(0, 5fr) minmax(
-        0,
-        6.5fr
-      );
+    grid-template: 'top top' auto 'picture logs' minmax(360px, 1fr) 'time time' auto / minmax(0, 5fr) minmax(0, 6.5fr);
     gap: 0 12px;
   }
   .wide {

@@ -1,4 +1,8 @@
 import type { Point } from './ring-layout.ts';
+import type { Selection } from './inspector/selection.ts';
+
+/** Opens the inspector of an object, next to the click or the focused element. */
+export type Select = (selection: Selection, event: MouseEvent | KeyboardEvent) => void;
 
 /** Returns the place of a click in the pixels of an element, which may be scaled. */
 export function placeIn(element: HTMLElement, { clientX, clientY }: MouseEvent): Point {

@@ -13,6 +13,9 @@ export const bugsEn = {
   challenge: 'Break this Raft',
   goal: 'All laptops have this bug. Cut lines, hold messages and switch laptops off until it does harm.',
   won: 'You broke it.',
+  borrowed: 'The steps of the example are enough for this harm, so it does not win. Find a way of your own.',
+  changed: 'You have changed the example, so its description no longer applies.',
+  backToExample: 'Back to the example',
   handIn: 'Copy the link to hand in',
   each: {
     'half-quorum': {

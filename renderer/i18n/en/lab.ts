@@ -52,6 +52,19 @@ export const labEn = {
   answerIs: (answer: string): string => `${answer}.`,
   asPredicted: 'As you predicted.',
   notAsPredicted: 'You expected otherwise.',
+  strayed: 'Your run took another course than the lesson. The button below shows the lesson’s run.',
+  /** The core differs from figure 2 in these ways even without extensions. */
+  differences: {
+    title: 'Differences from figure 2',
+    start: 'The members start in term 1, and entry 1 lists them.',
+    noOp: 'A new leader appends a no-op (§8). A follower forwards commands to the leader.',
+    commitIndex: 'Unlike in figure 2, commitIndex is saved to disk now and then, so a restart does not set it to 0.',
+    nextIndex: 'Unlike in figure 2, nextIndex rises when entries are sent, before their answer.',
+    replies:
+      'In figure 2, the reply to AppendEntries has only term and success. The other fields tell the leader where to go on.',
+    votes:
+      'A candidate counts its own vote once it is on disk. A member that knows the leader of a term gives no vote in it.',
+  },
   extensions: {
     title: 'Rules',
     paper: 'As in the paper',

@@ -33,8 +33,9 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         solve: 'Don’t wait',
         statements: {
           'follower-asks': 'One has waited long enough. It starts the next term, and asks for votes',
-          'majority-elects': 'With three of five votes, it leads. It adds a ★ box in the colour of its term',
-          'heartbeats-reset-timeouts': 'Each of its messages says “I am here”, so the others start to wait again',
+          'majority-elects':
+            'One has counted three of five votes, and leads. It adds a ★ box in the colour of its term',
+          'heartbeats-reset-timeouts': 'Each message of the leader says “I am here”, so the others start to wait again',
         },
       },
     },
@@ -48,7 +49,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         solve: 'Switch Ana off, same patience',
         statements: {
           'votes-are-split': 'Several vote for themselves, so nobody can get three votes: a split vote',
-          'next-try-succeeds': 'Each has waited for another random time, and one wins a later term',
+          'next-try-succeeds': 'Each has drawn a new random patience, and one of them wins a later term',
         },
       },
       'spread-timeouts': {
@@ -68,10 +69,10 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         text: 'Ana leads. Click her laptop, and choose “Write an example word”. A client then sends her the word, and waits for the answer. Click a dot to read its message.',
         solve: 'Write on Ana’s laptop',
         statements: {
-          'leader-appends': 'Ana adds it to her log, and sends it to the others',
-          'majority-commits': 'Three of five have it: now it counts. Raft says that it is committed',
+          'leader-appends': 'Ana adds it to her log, and sends it on',
+          'majority-commits': 'Ana hears that a majority has it: now it counts. Raft says that it is committed',
           'client-answered': 'The word is in Ana’s result, and the client gets its answer',
-          'followers-apply': 'Ana’s next message tells the others that it counts',
+          'followers-apply': 'A later message of Ana tells the others that it counts',
         },
       },
       'write-without-one': {
@@ -83,7 +84,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         },
       },
       'restart-follower': {
-        text: 'Dee has missed a word. Switch her on again.',
+        text: 'Dee’s log is behind. Switch her on again.',
         solve: 'Switch Dee on',
         statements: {
           'leader-retries': 'Ana sends what Dee has missed',
@@ -131,7 +132,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         statements: {
           'old-leader-steps-down': 'Ana hears of the newer term, and stops leading',
           'conflict-rolled-back': 'She drops “soup”, and takes over Chen’s log',
-          'client-unanswered': 'Her client gets no answer, and gives up. Nobody ever told it that “soup” was saved',
+          'client-unanswered': 'Her client got no answer, and has given up. Nobody ever told it that “soup” was saved',
         },
       },
     },
@@ -153,7 +154,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         solve: 'End Ana’s patience',
         statements: {
           'majority-is-enough': 'Dee and Eli refuse, but four of seven votes are enough',
-          'leader-steps-back': 'Gus says that his log differs, so Ana goes back to where both agree',
+          'leader-steps-back': 'Gus says that his log differs, so Ana goes back in her log, to find where both agree',
           'logs-repaired': 'All have Ana’s log. Only changes that never counted are gone',
         },
       },
@@ -164,7 +165,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     tasks: {
       'replace-entry': {
         text: 'Ana, Bo and Chen have “rope” from term 2. Ana led term 4, did not let “rope” count, and is now off. Eli has “map” from term 3. Click Eli, choose “More…”, and end his patience.',
-        question: 'Three of five have “rope”. Can it still be replaced?',
+        question: 'Three of five have “rope”. Will it still be replaced?',
         solve: 'End Eli’s patience',
         statements: {
           'newer-log-wins': 'Eli wins, because his log ends with a later term than those of his voters',
@@ -175,8 +176,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         text: 'Back to the moment before Ana was switched off. This time, let her go on, and watch her ★ box of term 4.',
         solve: 'Let Ana go on',
         statements: {
-          'commits-in-own-term':
-            'Three of five have the box of her own term. It counts, and “rope” before it counts too',
+          'commits-in-own-term': 'A majority has the box of her own term. It counts, and “rope” before it counts too',
         },
       },
       'fail-to-replace': {
@@ -249,7 +249,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         },
       },
       'heal-without': {
-        text: 'Mend Eli’s lines. Ana has had a majority all the time.',
+        text: 'Mend Eli’s lines. All others still follow Ana.',
         question: 'Does Ana go on leading without a break?',
         solve: 'Mend his lines',
         statements: {
@@ -279,7 +279,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
     tasks: {
       'cut-off-without': {
         text: 'Ana leads, by the rules of the paper. Click her, and cut all her lines.',
-        question: 'Does Ana notice it, and stop leading?',
+        question: 'Does Ana stop leading by herself?',
         solve: 'Cut Ana off',
         statements: {
           'two-leaders': 'The others elect a new leader, and Ana goes on leading too. Her clients would wait in vain',
@@ -301,7 +301,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         text: 'Ana is off. Choose “Same patience for all” in “⋯”, and watch how long the split vote lasts.',
         solve: 'Same patience for all',
         statements: {
-          'candidates-wait': 'Nobody can win, but all wait until a whole patience has run out',
+          'candidates-wait': 'Nobody can win, but the next election starts only when a whole patience has run out',
         },
       },
       'split-with': {

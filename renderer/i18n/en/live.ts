@@ -4,10 +4,14 @@ import { number, verb } from './grammar.ts';
 interface StandingWords {
   readonly leads: (name: string, term: number) => string;
   readonly noLeader: (term: number) => string;
+  readonly lostLeader: (name: string, leader: string, term: number) => string;
+  readonly knowsNoLeader: (name: string, term: number) => string;
 }
 const standing: StandingWords = {
   leads: (name) => `${name} leads.`,
   noLeader: () => 'No leader is known.',
+  lostLeader: (name, leader) => `${name} has lost the leader ${leader}, and asks if the others would vote for it.`,
+  knowsNoLeader: (name) => `${name} knows no leader, and asks if the others would vote for it.`,
 };
 
 /** A sentence has no room for the names of a class. */
@@ -35,6 +39,8 @@ export const liveEn = {
   entries: 'The latest changes',
   noLogs: 'Logs are recorded only while somebody watches.',
   noTexts: 'A recording contains no text of any note.',
+  textsHidden: 'Titles and texts of notes are hidden for the projector.',
+  present: 'Hide the notes, for a projector',
   entry: 'A change',
   now: 'live',
   toNow: 'Back to now',

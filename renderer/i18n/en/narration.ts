@@ -61,7 +61,7 @@ export const narrationEn = {
     preVoteRefused: (name) => `${name} starts no election, and waits again.`,
     hearsLeader: (name, leader) => `${name} hears ${leader}, and follows.`,
     notElected: (name) => `Too many have said no, so ${name} gives up.`,
-    splitVote: (names) => `${list(names)} asked at once, so nobody can get enough votes.`,
+    splitVote: (names) => `${list(names)} asked at once, and nobody can get enough votes.`,
     elected: (name) => `${name} has won the election, and leads.`,
     steppedDown: {
       'newer-term': (name) => `${name} hears of a newer election, and stops leading.`,
@@ -113,9 +113,9 @@ export const narrationEn = {
     drop: 'A message gets lost.',
     hold: 'A message has to wait.',
     duplicate: 'A message is sent twice.',
-    deliver: 'A message arrives at once.',
-    'align-timers': 'All lose their patience at the same moment.',
-    'spread-timers': 'Each loses its patience at another moment.',
+    deliver: 'A message is delivered at once.',
+    'align-timers': 'All who wait for a leader now have the same patience left.',
+    'spread-timers': 'All who wait for a leader now have different patience left.',
     'heal-all': 'All lines work again.',
   },
 
@@ -136,7 +136,7 @@ export const narrationEn = {
   outcome: {
     lost: 'The message got lost.',
     waits: 'The message waits until the laptop wakes.',
-    'stale-term': 'Refused: term is lower than the receiver’s currentTerm (§5.1).',
+    'stale-term': 'Refused or ignored: term is lower than the receiver’s currentTerm (§5.1).',
     'newer-term': 'term is higher than currentTerm, so the receiver adopts it, and is a follower (§5.1).',
     'newer-term-ignored':
       'Ignored despite its higher term: with CheckQuorum, not every message may end a term (dissertation §4.2.3).',

@@ -18,6 +18,7 @@ export const stageEn = {
   term: (term: number): string => `term ${term}`,
   votesOf: (votes: number): string => count(votes, 'vote', 'votes'),
   votedFor: (name: string): string => `voted for ${name}`,
+  refused: (name: string): string => `refused ${name}`,
   unknownRole: 'not recorded',
   lessons: 'Lessons',
 

@@ -32,6 +32,9 @@ export const termsEn: Terms<Messages> = {
     leads: (name, term) => `${name} leads term ${term}.`,
     upToDate: 'All members have the committed entries.',
     noLeader: (term) => `No leader is known in term ${term}.`,
+    lostLeader: (name, leader, term) =>
+      `${name} has lost the leader ${leader}, and asks for pre-votes for term ${term}.`,
+    knowsNoLeader: (name, term) => `${name} knows no leader, and asks for pre-votes for term ${term}.`,
     alone: 'The cluster has no other member.',
     outOfReach: 'unreachable',
     learner: 'learner',

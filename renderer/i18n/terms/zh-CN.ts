@@ -31,6 +31,8 @@ export const termsZhCN: Terms<Messages> = {
     leads: (name, term) => `${name}是任期 ${term} 的领导者。`,
     upToDate: '所有成员都有已提交的条目。',
     noLeader: (term) => `任期 ${term} 没有已知的领导者。`,
+    lostLeader: (name, leader, term) => `${name}失去了领导者${leader}，请求任期 ${term} 的预投票。`,
+    knowsNoLeader: (name, term) => `${name}不知道谁是领导者，请求任期 ${term} 的预投票。`,
     alone: '集群没有其他成员。',
     outOfReach: '不可达',
     learner: '学习者',

@@ -9,6 +9,9 @@ export const bugsZhCN: typeof bugsEn = {
   challenge: '攻破这个 Raft',
   goal: '所有电脑都有这个缺陷。切断线路、扣住消息、关掉电脑，直到它造成损害。',
   won: '你攻破了它。',
+  borrowed: '示例里的步骤就足以造成这个损害，所以不算攻破。请找出你自己的办法。',
+  changed: '你改动了示例，它的说明不再适用。',
+  backToExample: '回到示例',
   handIn: '复制链接，作为答案提交',
   each: {
     'half-quorum': {

@@ -9,8 +9,8 @@ export const lessonsZhCN: AllLessonWords = {
         solve: '不等了',
         statements: {
           'follower-asks': '有一台等够了：它开始下一个任期，请求投票',
-          'majority-elects': '得到五票中的三票，它成为领导者，并添上一格 ★，颜色代表它的任期',
-          'heartbeats-reset-timeouts': '它的每条消息都表示“我在”，其他电脑于是重新开始等待',
+          'majority-elects': '有一台数到了五票中的三票，成为领导者，并添上一格 ★，颜色代表它的任期',
+          'heartbeats-reset-timeouts': '领导者的每条消息都表示“我在”，其他电脑于是重新开始等待',
         },
       },
     },
@@ -24,7 +24,7 @@ export const lessonsZhCN: AllLessonWords = {
         solve: '关掉安娜，让等待同时结束',
         statements: {
           'votes-are-split': '好几台都投给自己，谁也得不到三票：这叫选票瓜分',
-          'next-try-succeeds': '每台又随机等了一段时间，其中一台赢得了之后的任期',
+          'next-try-succeeds': '每台都重新随机决定等多久，其中一台赢得了之后的任期',
         },
       },
       'spread-timeouts': {
@@ -44,10 +44,10 @@ export const lessonsZhCN: AllLessonWords = {
         text: '安娜是领导者。点击她的电脑，选择“写一个示例词”。客户端会把这个词发给她，然后等待回答。点击圆点可以查看消息。',
         solve: '在安娜的电脑上写',
         statements: {
-          'leader-appends': '安娜把它写进日志，再发给其他电脑',
-          'majority-commits': '五台里有三台存好了：现在它算数了，Raft 称之为“已提交”',
+          'leader-appends': '安娜把它写进日志，再发送出去',
+          'majority-commits': '安娜得知多数电脑已存好：现在它算数了，Raft 称之为“已提交”',
           'client-answered': '这个词进入了安娜的结果，客户端得到回答',
-          'followers-apply': '安娜的下一条消息告诉其他电脑：它算数了',
+          'followers-apply': '安娜之后的消息告诉其他电脑：它算数了',
         },
       },
       'write-without-one': {
@@ -59,7 +59,7 @@ export const lessonsZhCN: AllLessonWords = {
         },
       },
       'restart-follower': {
-        text: '迪娜错过了一个词。让她重新开机。',
+        text: '迪娜的日志落后了。让她重新开机。',
         solve: '让迪娜开机',
         statements: {
           'leader-retries': '安娜补发了迪娜错过的内容',
@@ -129,7 +129,7 @@ export const lessonsZhCN: AllLessonWords = {
         solve: '让安娜不再等待',
         statements: {
           'majority-is-enough': '迪娜和伊莱拒绝了，但七票中有四票就够了',
-          'leader-steps-back': '高远说他的日志不一样，安娜于是退回到两份日志一致的地方',
+          'leader-steps-back': '高远说他的日志不一样，安娜于是往前回退，寻找两份日志一致的地方',
           'logs-repaired': '所有电脑都有了安娜的日志，删掉的只是从未算数的修改',
         },
       },
@@ -151,7 +151,7 @@ export const lessonsZhCN: AllLessonWords = {
         text: '回到安娜关机之前。这一次让她继续，留意她在任期 4 的 ★ 格。',
         solve: '让安娜继续',
         statements: {
-          'commits-in-own-term': '五台里有三台存好了她本任期的那一格。它算数了，前面的“绳子”也随之算数',
+          'commits-in-own-term': '多数电脑存好了她本任期的那一格。它算数了，前面的“绳子”也随之算数',
         },
       },
       'fail-to-replace': {
@@ -224,7 +224,7 @@ export const lessonsZhCN: AllLessonWords = {
         },
       },
       'heal-without': {
-        text: '修好伊莱的线。安娜一直都有多数的支持。',
+        text: '修好伊莱的线。其他电脑仍在跟随安娜。',
         question: '安娜会不受打扰地继续领导吗？',
         solve: '修好他的线',
         statements: {
@@ -254,7 +254,7 @@ export const lessonsZhCN: AllLessonWords = {
     tasks: {
       'cut-off-without': {
         text: '安娜是领导者，规则与论文一致。点击她，切断她的所有线。',
-        question: '安娜会察觉到，并不再领导吗？',
+        question: '安娜会自行停止领导吗？',
         solve: '隔离安娜',
         statements: {
           'two-leaders': '其他电脑选出了新的领导者，安娜却还在领导。她的客户端只能白等',

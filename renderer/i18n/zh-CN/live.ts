@@ -5,6 +5,8 @@ const few = (names: readonly string[]): string => (names.length > 4 ? `${names.l
 export const liveZhCN: typeof liveEn = {
   leads: (name) => `${name}在领导。`,
   noLeader: () => '不知道谁在领导。',
+  lostLeader: (name, leader) => `${name}失去了领导者${leader}，先问其他电脑会不会投票给自己。`,
+  knowsNoLeader: (name) => `${name}不知道谁在领导，先问其他电脑会不会投票给自己。`,
   sentences: (first, second) => first + second,
   upToDate: '大家都有最新的修改。',
   alone: '小组里没有其他电脑。',
@@ -22,6 +24,8 @@ export const liveZhCN: typeof liveEn = {
   entries: '最近的修改',
   noLogs: '只在有人观看时才记录日志。',
   noTexts: '记录里没有任何笔记的文字。',
+  textsHidden: '为了投影，笔记的标题和文字已隐藏。',
+  present: '隐藏笔记，用于投影',
   entry: '一处修改',
   now: '实时',
   toNow: '回到现在',

@@ -76,9 +76,9 @@ export const narrationZhCN: typeof narrationEn = {
     drop: '一条消息丢失了。',
     hold: '一条消息被扣住了。',
     duplicate: '一条消息发送了两次。',
-    deliver: '一条消息立刻送达。',
-    'align-timers': '所有电脑的等待会同时结束。',
-    'spread-timers': '各台电脑的等待会先后结束。',
+    deliver: '一条消息被立刻投递。',
+    'align-timers': '等待领导者的电脑，现在剩下的耐心一样多。',
+    'spread-timers': '等待领导者的电脑，现在剩下的耐心各不相同。',
     'heal-all': '所有线都修好了。',
   },
 
@@ -98,7 +98,7 @@ export const narrationZhCN: typeof narrationEn = {
   outcome: {
     lost: '消息丢失了。',
     waits: '消息要等到电脑醒来才会被处理。',
-    'stale-term': '拒绝：term 小于接收方的 currentTerm（§5.1）。',
+    'stale-term': '拒绝或忽略：term 小于接收方的 currentTerm（§5.1）。',
     'newer-term': 'term 大于 currentTerm，接收方采用这个任期，成为跟随者（§5.1）。',
     'newer-term-ignored': '任期更大，但被忽略：启用 CheckQuorum 后，并非每条消息都能结束一个任期（博士论文 §4.2.3）。',
     impossible: '忽略：正确的成员不会发出这样的消息，例如与已提交条目冲突的消息。',

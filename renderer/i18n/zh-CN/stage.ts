@@ -17,6 +17,7 @@ export const stageZhCN: typeof stageEn = {
   term: (term) => `任期 ${term}`,
   votesOf: (votes) => `${votes} 票`,
   votedFor: (name) => `投给了${name}`,
+  refused: (name) => `拒绝了${name}`,
   unknownRole: '没有记录',
   lessons: '课程',
 

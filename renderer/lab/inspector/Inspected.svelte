@@ -7,7 +7,7 @@
   import type { FaultPage } from './fault-items.ts';
   import Inspector from './Inspector.svelte';
   import Outcome from './Outcome.svelte';
-  import type { Role, Selection } from './selection.ts';
+  import type { Role, Selection, ViewSource } from './selection.ts';
   import { nameOf, type Words } from '../sentence.ts';
 
   interface Props {
@@ -19,14 +19,13 @@
     message: PastMessage | null;
     /** Null: nothing can be done with the object. */
     page: FaultPage | null;
-    /** True for real members, whose trace leaves out some facts. */
-    isTraced: boolean;
+    source: ViewSource;
     x: number;
     y: number;
     onturn: (target: Selection) => void;
     onclose: () => void;
   }
-  let { view, t, roles, target, message, page, isTraced, ...place }: Props = $props();
+  let { view, t, roles, target, message, page, source, ...place }: Props = $props();
   const words = $derived(i18n.messages.stage.facts);
 
   const member = $derived(target.type === 'member' ? view.members[target.member] : undefined);
@@ -40,21 +39,35 @@
 {#snippet facts()}
   {#if member !== undefined}
     <Facts facts={memberFacts(member, t, words)} peers={member.peers} {t} />
-    {#if isTraced}<p class="hint">{member.power === 'off' ? words.lastKnown : words.tracedMember}</p>{/if}
+    {#if source === 'trace'}
+      <p class="hint">{member.power === 'off' ? words.lastKnown : words.tracedMember}</p>
+    {:else if source === 'simulation'}
+      <p class="hint" data-testid="lab-differs">
+        {t.differences.commitIndex}
+        {#if member.role === 'leader'}{t.differences.nextIndex}{/if}
+      </p>
+    {/if}
   {:else if message !== null}
-    {@const { rpc, because, end, from, to, fate } = message}
+    {@const { rpc, because, followsNewerTerm, end, from, to, fate } = message}
     {#if rpc !== undefined}<p class="caption">
         {rpc.isResponse ? words.response(rpc.name) : words.request(rpc.name)}
       </p>{/if}
     <Facts facts={messageFacts(message, t, words)} {t} />
-    {#if because !== undefined}<Outcome caption={words.because(nameOf(from, t))} outcome={because} />{/if}
+    {#if rpc?.name === 'AppendEntries' && rpc.isResponse && rpc.fields.length > 2}<p class="hint">
+        {t.differences.replies}
+      </p>{/if}
+    {#if because !== undefined}<Outcome
+        caption={words.because(nameOf(from, t))}
+        outcome={because}
+        isTermAdopted={followsNewerTerm}
+      />{/if}
     {#if end !== null}
-      <Outcome caption={words.at(nameOf(to, t))} outcome={end.outcome} />
-    {:else if isTraced}
+      <Outcome caption={words.at(nameOf(to, t))} outcome={end.outcome} isTermAdopted={end.isTermAdopted} />
+    {:else if source === 'trace'}
       <p class="hint">{words.tracedMessage}</p>
     {:else if fate === 'lost'}
       <Outcome caption="" outcome="lost" />
-    {:else}
+    {:else if source === 'simulation'}
       <p class="hint">{words.underWay(nameOf(to, t))}</p>
     {/if}
   {/if}

@@ -3,11 +3,18 @@
   import { isRefusal, type MessageOutcome } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 
-  let { caption, outcome }: { caption: string; outcome: MessageOutcome } = $props();
+  interface Props {
+    caption: string;
+    outcome: MessageOutcome;
+    /** True if the member first adopted the higher term of the message. */
+    isTermAdopted?: boolean | undefined;
+  }
+  let { caption, outcome, isTermAdopted = false }: Props = $props();
 </script>
 
 <p class:refusal={isRefusal(outcome)} data-testid="lab-outcome" data-outcome={outcome}>
   <strong>{caption}</strong>
+  {#if isTermAdopted}{i18n.messages.lab.outcome['newer-term']}{/if}
   {i18n.messages.lab.outcome[outcome]}
 </p>
 

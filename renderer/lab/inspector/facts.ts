@@ -18,7 +18,7 @@ export function memberFacts(member: MemberView, t: Words, words: FactWords): Fac
   const facts: Record<string, string | number | false | undefined> = {
     currentTerm: term,
     votedFor: votedFor === null ? isLogKnown && 'null' : nameOf(votedFor, t),
-    [member.role === 'candidate' ? words.votes : words.preVotes]: votes.length > 0 && namesOf(votes, t, words),
+    [member.role === 'pre-candidate' ? words.preVotes : words.votes]: votes.length > 0 && namesOf(votes, t, words),
     commitIndex: isLogKnown && commitIndex,
     lastApplied: appliedIndex,
     [words.stateMachine]: applied && (applied.length > 4 ? '… ' : '') + (applied.slice(-4).join(' · ') || words.empty),

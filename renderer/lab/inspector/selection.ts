@@ -5,8 +5,8 @@ import { shownRole, type Words } from '../sentence.ts';
 /** The object whose inspector is open. */
 export type Selection = FaultTarget;
 
-/** Opens the inspector of an object, next to the click or the focused element. */
-export type Select = (selection: Selection, event: MouseEvent | KeyboardEvent) => void;
+/** The origin of a view: the lab's own core, the trace of real laptops, or the record of a student's program. */
+export type ViewSource = 'simulation' | 'trace' | 'program';
 
 /** The role that a person sees. */
 export interface Role {

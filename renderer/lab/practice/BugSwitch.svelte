@@ -23,10 +23,16 @@
   </select>
   {#if example.mode === 'challenge'}
     <p><b>{words.mistake}</b> {t.goal}</p>
-    {#if harm !== undefined}
+    {#if harm !== undefined && practice.isHarmBorrowed}
+      <p class="result broken" role="status" data-testid="challenge-borrowed">{t.borrowed}</p>
+    {:else if harm !== undefined}
       <p class="result" role="status" data-testid="challenge-won">{t.won} {harmSentence(harm, i18n.messages.lab)}</p>
       <button type="button" class="button primary" data-testid="challenge-copy" onclick={oncopy}>{t.handIn}</button>
     {/if}
+  {:else if example.mode === 'changed'}
+    <p data-testid="bug-changed"><b>{words.mistake}</b> {t.changed}</p>
+    {#if harm !== undefined}<p class="result broken" role="status">{harmSentence(harm, i18n.messages.lab)}</p>{/if}
+    <button type="button" class="button soft" onclick={() => practice.beginAgain()}>{t.backToExample}</button>
   {:else}
     <Segments
       label={t.bug}

@@ -30,7 +30,7 @@
     {@const isPassed = practice.passed.includes(id)}
     {#if current?.lesson === id}
       <li aria-current="step">
-        <section class="pane" data-testid="lesson" data-task={current.task} data-done={current.done} {@attach reveal}>
+        <section class="pane" data-testid="lesson" data-task={current.task} data-done={current.ticked} {@attach reveal}>
           <h2>{words?.title}</h2>
           <Task {practice} {current} />
         </section>

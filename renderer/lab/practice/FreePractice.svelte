@@ -3,6 +3,7 @@
   import { allExtensions, extensionIds, noExtensions } from '../../../src/simulation/lab/moment.ts';
   import Segments from '../../ui/Segments.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Differences from './Differences.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
 
   let { practice }: { practice: PracticeState } = $props();
@@ -43,6 +44,7 @@
     />{t.extensions.each[id]}
   </label>
 {/each}
+{#if used === 0}<Differences />{/if}
 
 <style>
   label {

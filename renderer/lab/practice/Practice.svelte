@@ -80,7 +80,8 @@
 
 <svelte:window onkeydown={(event: KeyboardEvent) => runKey(event, commands, () => (dialog = 'keys'))} />
 
-<main data-testid="practice" ontogglecapture={menuToggled}>
+<!-- `solo` hides the sidebar, so that a projector shows no title of a note. -->
+<main class="solo" data-testid="practice" ontogglecapture={menuToggled}>
   <Scaled width={1200} height={memberCount <= 5 ? 720 : 770}
     ><div class="page">
       {@render children()}
@@ -101,6 +102,7 @@
             {view}
             {t}
             {roles}
+            source="simulation"
             isStill={practice.isStill}
             history={practice.history}
             {periods}

@@ -4,6 +4,7 @@
   import { extensionIds } from '../../../src/simulation/lab/moment.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Differences from './Differences.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
   import type { TaskState } from './session.ts';
 
@@ -13,10 +14,14 @@
   const tasks = $derived(lessons[position]?.tasks ?? []);
   const task = $derived(tasks[current.task]);
   const words = $derived(t.lessons[current.lesson]?.tasks[task?.id ?? '']);
-  const isDone = $derived(task?.statements.length === current.done);
+  const isDone = $derived(task?.statements.length === current.ticked);
+  /** True if the run has answered the question differently than the statements would. */
+  const hasStrayed = $derived(current.answer !== null && current.answer !== task?.prediction);
   const isLast = $derived(current.task === tasks.length - 1);
   /** The statements would give away the answer to a question. */
-  const statements = $derived(task?.statements.slice(0, task.prediction === undefined ? Infinity : current.done) ?? []);
+  const statements = $derived(
+    task?.statements.slice(0, task.prediction === undefined ? Infinity : current.ticked) ?? [],
+  );
   const extensions = $derived(extensionIds.filter((id) => practice.extensions[id]).map((id) => t.extensions.each[id]));
   const answers = ['yes', 'no'] as const;
 
@@ -36,12 +41,21 @@
   {:else}{t.extensions.some(i18n.fullList(extensions))}{/if}
   {#if tasks.length > 1}· {t.taskOf(current.task + 1, tasks.length)}{/if}
 </p>
+{#if extensions.length === 0 && i18n.isTechnical}<Differences />{/if}
 {#if current.wasReset}<p class="note" data-testid="lesson-reset">{t.wasReset}</p>{/if}
 <p class="text">{current.isWaiting ? words?.waiting : words?.text}</p>
 {#if task?.prediction !== undefined}
   <div class="question" role="group" aria-label={t.predict} data-testid="lesson-question">
     <p><b>{t.predict}</b> {words?.question}</p>
-    {#if current.done === 0}
+    {#if current.answer !== null}
+      <p role="status" data-testid="lesson-answer">
+        <b>{t.answerIs(t.answer[current.answer])}</b>
+        {#if practice.prediction !== null}{practice.prediction === current.answer
+            ? t.asPredicted
+            : t.notAsPredicted}{/if}
+      </p>
+      {#if hasStrayed}<p data-testid="lesson-strayed">{t.strayed}</p>{/if}
+    {:else if current.ticked === 0}
       {#each answers as answer (answer)}
         <button
           type="button"
@@ -52,29 +66,22 @@
           onclick={() => (practice.prediction = answer)}>{t.answer[answer]}</button
         >
       {/each}
-    {:else if isDone}
-      <p role="status" data-testid="lesson-answer">
-        <b>{t.answerIs(t.answer[task.prediction])}</b>
-        {#if practice.prediction !== null}{practice.prediction === task.prediction
-            ? t.asPredicted
-            : t.notAsPredicted}{/if}
-      </p>
     {/if}
   </div>
 {/if}
 {#if statements.length > 0}<p class="caption">{t.watch}</p>{/if}
 <ul aria-live="polite">
   {#each statements as statement, number (statement.id)}
-    <li class:next={number === current.done}>
-      <span class="tick" class:yes={number < current.done}><Icon name="check" size={13} /></span>
+    <li class:next={number === current.ticked}>
+      <span class="tick" class:yes={number < current.ticked}><Icon name="check" size={13} /></span>
       <span
         >{words?.statements[statement.id]}
-        {#if number < current.done}<span class="visually-hidden">({t.passed})</span>{/if}</span
+        {#if number < current.ticked}<span class="visually-hidden">({t.passed})</span>{/if}</span
       >
     </li>
   {/each}
 </ul>
-{#if isDone || (current.done > 0 && !practice.isPlaying)}
+{#if isDone || (current.ticked > 0 && !practice.isPlaying && !hasStrayed)}
   <button type="button" class="button primary go" data-testid="lesson-next" onclick={next}
     >{isDone && isLast ? (position === lessons.length - 1 ? t.play : t.nextLesson) : t.next}</button
   >

@@ -1,10 +1,12 @@
 import { prefersReducedMotion } from 'svelte/motion';
-import { labBugs, type LabBugId } from '../../../src/simulation/lab/bugs.ts';
+import type { LabBugId } from '../../../src/simulation/lab/bugs.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { decodeLink, encodeLink, type LinkedTask } from '../../../src/simulation/lab/link.ts';
 import {
   allExtensions,
   decodeMoment,
+  exampleMoment,
+  isInExample,
   type Extensions,
   type LabMoment,
   type LabSetUp,
@@ -37,10 +39,13 @@ const passedKey = 'lab.passed';
 /** The logs of most lessons already contain the first three. */
 const exampleWords = ['bread', 'rope', 'map', 'tent', 'cup', 'jam', 'rice', 'pen', 'ink', 'hat'];
 
-/** The example of a bug with the bug switched `on` or `off`, or a `challenge`, in which the person has to cause the harm. */
+/**
+ * The example of a bug with the bug switched `on` or `off`, the example after the person has `changed` it, or a `challenge`, in
+ * which the person has to cause the harm.
+ */
 export interface BugExample {
   readonly bug: LabBugId;
-  readonly mode: 'on' | 'off' | 'challenge';
+  readonly mode: 'on' | 'off' | 'changed' | 'challenge';
 }
 
 /** The practice lab of this window. It keeps its state while the person looks at other screens. */
@@ -57,6 +62,7 @@ export class PracticeState {
   #endMs = $state(0);
   #task = $state.raw<TaskState | null>(null);
   #example = $state.raw<BugExample | null>(null);
+  #isHarmBorrowed = $state(false);
   #passed = $state.raw<readonly string[]>([]);
   #isPlaying = $state(false);
   #speed = $state<number>(speeds.indexOf(1));
@@ -115,6 +121,10 @@ export class PracticeState {
   }
   get example(): BugExample | null {
     return this.#example;
+  }
+  /** True if actions of the bug's example are enough for the harm of this run. */
+  get isHarmBorrowed(): boolean {
+    return this.#isHarmBorrowed;
   }
   get extensions(): Extensions {
     return this.#setUp?.extensions ?? allExtensions;
@@ -201,8 +211,7 @@ export class PracticeState {
   /** Records the whole example, and plays it from `shownMs`. A challenge begins like the example, but without its actions. */
   beginExample(example: BugExample, shownMs = 0): void {
     const { bug, mode } = example;
-    const moment = decodeMoment(labBugs[bug].moment);
-    if (moment === null) throw new Error(`The example of the bug ${bug} is no moment.`);
+    const moment = exampleMoment(bug);
     if (mode === 'challenge') this.begin({ ...moment, bug, actions: [], atMs: 0 });
     else this.begin(mode === 'on' ? { ...moment, bug } : moment, shownMs);
     this.#example = example;
@@ -210,7 +219,7 @@ export class PracticeState {
 
   beginAgain(): void {
     if (this.#example === null) this.begin(this.#beginning);
-    else this.beginExample(this.#example);
+    else this.beginExample(this.#example.mode === 'changed' ? { ...this.#example, mode: 'on' } : this.#example);
   }
 
   /** Opens a link of the app or of the web page. Returns false if the link contains no moment. */
@@ -218,8 +227,12 @@ export class PracticeState {
     const link = decodeLink(address.slice(address.indexOf('#') + 1).trim());
     if (link === null) return false;
     const { moment, task, example } = link;
-    if (example === undefined) this.begin(moment, Infinity, task);
-    else this.beginExample({ bug: example, mode: moment.bug === undefined ? 'off' : 'on' }, moment.atMs);
+    if (example !== undefined && isInExample(moment, example)) {
+      this.beginExample({ bug: example, mode: moment.bug === undefined ? 'off' : 'on' }, moment.atMs);
+    } else {
+      this.begin(moment, Infinity, task);
+      if (example !== undefined && example === moment.bug) this.#example = { bug: example, mode: 'changed' };
+    }
     if (task === undefined) this.pause();
     return true;
   }
@@ -315,7 +328,8 @@ export class PracticeState {
   /** The texts of an example are true only of its own actions. */
   #leaveExample(): void {
     const example = this.#example;
-    if (example !== null) this.#example = example.mode === 'off' ? null : { ...example, mode: 'challenge' };
+    if (example?.mode === 'off') this.#example = null;
+    else if (example?.mode === 'on') this.#example = { ...example, mode: 'changed' };
   }
 
   #stop(): void {
@@ -354,6 +368,7 @@ export class PracticeState {
     this.#view = updatedView(this.#view, frame);
     if (JSON.stringify(frame.setUp) !== JSON.stringify(this.#setUp)) this.#setUp = frame.setUp;
     this.#endMs = frame.endMs;
+    this.#isHarmBorrowed = frame.isHarmBorrowed;
     if (frame.history !== null) this.#history = frame.history;
     if (frame.timeline !== null) this.#timeline = frame.timeline;
     if (frame.moment !== null) this.#moment = frame.moment;
@@ -369,8 +384,8 @@ export class PracticeState {
     if (JSON.stringify(task) === JSON.stringify(this.#task)) return;
     const before = this.#task;
     this.#task = task;
-    if (task !== null && task.lesson === before?.lesson && task.done > before.done && this.#isPlaying)
-      this.#pauseForLesson();
+    const hasTicked = task !== null && task.lesson === before?.lesson && task.done > before.done;
+    if (hasTicked && this.#isPlaying) this.#pauseForLesson();
     const tasks = lessons.find(({ id }) => id === task?.lesson)?.tasks ?? [];
     const isPassed = task?.task === tasks.length - 1 && task.done === tasks.at(-1)?.statements.length;
     if (!isPassed || this.#passed.includes(task.lesson)) return;

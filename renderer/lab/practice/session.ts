@@ -1,10 +1,11 @@
 import { Lab } from '../../../src/simulation/lab/lab.ts';
+import { isHarmOfExample } from '../../../src/simulation/lab/challenge.ts';
 import { hasSameFaults, labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lessons/lesson.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { encodeMoment } from '../../../src/simulation/lab/moment.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import type { LabCores } from '../../../src/simulation/lab/bugs.ts';
-import type { Lesson } from '../../../src/simulation/lab/lessons/lesson.ts';
+import type { Answer, Lesson } from '../../../src/simulation/lab/lessons/lesson.ts';
 import type { LinkedTask } from '../../../src/simulation/lab/link.ts';
 import type { LabMoment, LabSetUp } from '../../../src/simulation/lab/moment.ts';
 import type { LabTimeline, LabView, MemberView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
@@ -46,6 +47,8 @@ export interface LabFrame {
   readonly task: TaskState | null;
   /** The shown moment as a short text. Null without a timeline. */
   readonly moment: string | null;
+  /** True if the run has a harm for which actions of the bug's example are enough. */
+  readonly isHarmBorrowed: boolean;
   /** True if an action was impossible. */
   readonly isRefused: boolean;
   /** True if the request discarded a part of the recording. */
@@ -53,8 +56,12 @@ export interface LabFrame {
 }
 
 export interface TaskState extends LinkedTask {
-  /** The number of statements that are true. */
+  /** The number of statements that have become true in the run. */
   readonly done: number;
+  /** The same until the shown moment. */
+  readonly ticked: number;
+  /** The answer of the run to the task's question. Null: still open at the shown moment. */
+  readonly answer: Answer | null;
   /** True after `solve`. */
   readonly isSolving: boolean;
   /** True while the task holds the time until the person acts. */
@@ -76,6 +83,7 @@ export class LabSession {
   private isSolving = false;
   private wasReset = false;
   private sent: LabView | null = null;
+  private readonly borrowedHarms = new WeakMap<Lab, boolean>();
   private historyMs = 0;
   private sentHistory: readonly PastMessage[] = [];
 
@@ -97,6 +105,7 @@ export class LabSession {
       setUp: this.lab.setUp,
       task: this.taskState(),
       moment: isRunning ? null : encodeMoment(this.lab.moment(this.shownMs)),
+      isHarmBorrowed: this.isHarmBorrowed(),
       isRefused: !isPossible,
       hasForked,
     };
@@ -201,7 +210,8 @@ export class LabSession {
     this.discarded = null;
     this.isSolving = this.wasReset = false;
     if (task.begin !== undefined) return;
-    this.wasReset = !hasSameFaults(this.lab.view(), lab.view()) || !next.isSolvable(lab);
+    const fitsText = hasSameFaults(this.lab.view(), lab.view()) && task.fits?.(lab.view()) !== false;
+    this.wasReset = !fitsText || !next.isSolvable(lab);
     if (this.wasReset) return;
     this.lab = lab;
     this.shownMs = lab.nowMs;
@@ -267,13 +277,34 @@ export class LabSession {
     this.tasks = this.tasks.flatMap((task) => task.rewound(this.lab) ?? []);
   }
 
+  /** Judges each run once, because that takes a replay. */
+  private isHarmBorrowed(): boolean {
+    const { lab, cores } = this;
+    if (!lab.hasHarm) return false;
+    const isBorrowed = this.borrowedHarms.get(lab) ?? isHarmOfExample(cores, lab.moment());
+    this.borrowedHarms.set(lab, isBorrowed);
+    return isBorrowed;
+  }
+
   private taskState(): TaskState | null {
     const { progress, shownMs, isSolving, wasReset } = this;
     if (progress === null) return null;
     const { lesson, position, start, done } = progress;
+    const [ticked, answer] = [progress.doneAt(shownMs), progress.answerAt(shownMs)];
     const isWaiting = progress.holdsTime && shownMs >= this.lab.nowMs;
     const isUntouched = shownMs >= start.atMs && shownMs < progress.firstEventMs;
-    return { lesson: lesson.id, task: position, ...start, done, isSolving, isWaiting, isUntouched, wasReset };
+    return {
+      lesson: lesson.id,
+      task: position,
+      ...start,
+      done,
+      ticked,
+      answer,
+      isSolving,
+      isWaiting,
+      isUntouched,
+      wasReset,
+    };
   }
 
   private changedHistory(): readonly PastMessage[] | null {

@@ -14,6 +14,8 @@
     roleName: string;
     /** The name of the candidate that has the vote of this member in an open election. */
     vote: string | null;
+    /** The name of the candidate that this member has refused, if it has voted for nobody. */
+    refusal: string | null;
     /** The latest request of a client at this member. */
     request: ClientRequest['state'] | undefined;
     atMs: number;
@@ -22,7 +24,8 @@
     isSelected: boolean;
     onselect: (event: MouseEvent | KeyboardEvent) => void;
   }
-  let { name, member, role, roleName, vote, request, atMs, seat, radius, isSelected, onselect }: Props = $props();
+  let { name, member, role, roleName, vote, refusal, request, atMs, seat, radius, isSelected, onselect }: Props =
+    $props();
   const t = $derived(i18n.messages.stage);
   const label = $derived(seat.label);
   const corner = $derived(radius * 0.76);
@@ -96,6 +99,12 @@
         <title>{t.votedFor(vote)}</title>
         <rect x="-14" y="-8.5" width="28" height="17" rx="8.5" />
         <text y="3.8">→{initialOf(vote)}</text>
+      </g>
+    {:else if refusal !== null}
+      <g class="ballot refusal" transform="translate({corner + 4} {-corner})" data-testid="lab-refused">
+        <title>{t.refused(refusal)}</title>
+        <rect x="-14" y="-8.5" width="28" height="17" rx="8.5" />
+        <text y="3.8">×{initialOf(refusal)}</text>
       </g>
     {/if}
     {#if request !== undefined}
@@ -228,6 +237,12 @@
   .member .ballot > text {
     fill: var(--candidate);
     font-size: 11px;
+  }
+  .refusal > rect {
+    fill: var(--danger-soft);
+  }
+  .member .refusal > text {
+    fill: var(--danger);
   }
   .candidate .own > rect {
     fill: var(--candidate);

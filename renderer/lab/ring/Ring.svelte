@@ -1,15 +1,15 @@
 <!-- The members in a ring, with the links and the messages between them. -->
 <script lang="ts">
   import { smallClusterSize } from '../../../src/raft/small-cluster.ts';
-  import { leaderIn, type LabView, type MemberView, type MessageView } from '../../../src/simulation/lab/view/view.ts';
+  import { leaderIn, type LabView, type MessageView } from '../../../src/simulation/lab/view/view.ts';
   import Dial from './Dial.svelte';
   import Member from './Member.svelte';
   import { joined, lookOf, shapeOf } from '../message-looks.ts';
-  import { clicked, placeIn } from '../pointer.ts';
+  import { clicked, placeIn, type Select } from '../pointer.ts';
   import { along, centreOf, curve, ringOf, type Point } from '../ring-layout.ts';
-  import type { Role, Select, Selection } from '../inspector/selection.ts';
+  import type { Role, Selection } from '../inspector/selection.ts';
   import { nameOf, type Words } from '../sentence.ts';
-  import { isCampaigning, tallyOf } from './tally.ts';
+  import { ballotOf, tallyOf } from './tally.ts';
 
   interface Props {
     view: LabView;
@@ -91,11 +91,6 @@
     event.stopPropagation();
     onselect({ type: 'message', message: dot.message.id }, event);
   }
-
-  function voteOf({ votedFor, term }: MemberView): string | null {
-    const isOpen = members.some((other) => isCampaigning(other) && other.role === 'candidate' && other.term === term);
-    return isOpen && votedFor !== null ? nameOf(votedFor, t) : null;
-  }
 </script>
 
 <div
@@ -139,12 +134,14 @@
       {@const member = members[number]}
       {@const role = roles[number]}
       {#if member !== undefined && role !== undefined}
+        {@const ballot = ballotOf(member, members)}
         <Member
           name={nameOf(number, t)}
           {member}
           role={role.id}
           roleName={role.name}
-          vote={voteOf(member)}
+          vote={ballot?.isGranted === true ? nameOf(ballot.candidate, t) : null}
+          refusal={ballot?.isGranted === false ? nameOf(ballot.candidate, t) : null}
           request={requests.filter((request) => request.member === number).at(-1)?.state}
           atMs={view.atMs}
           {seat}

@@ -15,15 +15,20 @@ export type Tally = { readonly share: Share; readonly old: Share | null } & (
 export const isCampaigning = ({ role, power }: MemberView): boolean =>
   power !== 'off' && (role === 'candidate' || role === 'pre-candidate');
 
+/** A new leader keeps its votes until a follower confirms an entry. */
+const showsVotes = ({ role, votes }: MemberView): boolean =>
+  role === 'candidate' || (role === 'leader' && votes.length > 0);
+
 /** Counts the votes of the newest election, or else the voters with the leader's last entry. Null: the logs are unknown. */
 export function tallyOf(members: readonly MemberView[]): Tally | null {
   const leader = members[leaderIn({ members }) ?? -1];
-  const [candidate] = members
+  const [campaigner] = members
     .filter(isCampaigning)
     .filter(({ role, term }) => leader === undefined || (role === 'candidate' && term > leader.term))
     .sort((a, b) => rank(b) - rank(a) || b.term - a.term || b.votes.length - a.votes.length);
+  const candidate = campaigner ?? (leader !== undefined && showsVotes(leader) ? leader : undefined);
   if (candidate !== undefined) {
-    const type = candidate.role === 'candidate' ? 'votes' : 'pre-votes';
+    const type = candidate.role === 'pre-candidate' ? 'pre-votes' : 'votes';
     const shares = sharesOf(candidate.group, (voter) => candidate.votes.includes(voter));
     return { type, candidate: members.indexOf(candidate), ...shares };
   }
@@ -51,4 +56,20 @@ function hasStored(member: MemberView | undefined, index: number, term: number |
   return term === undefined
     ? member.commitIndex >= index
     : member.log.some((e) => e.index === index && e.term === term);
+}
+
+/** The answer of a member to a candidate of its term. */
+interface Ballot {
+  readonly candidate: number;
+  readonly isGranted: boolean;
+}
+
+/** Returns null unless an election in the member's term is open, or has just been won. */
+export function ballotOf(
+  { votedFor, refused = null, term }: MemberView,
+  members: readonly MemberView[],
+): Ballot | null {
+  const candidate = votedFor ?? refused;
+  const isOpen = members.some((other) => other.term === term && showsVotes(other));
+  return isOpen && candidate !== null ? { candidate, isGranted: votedFor !== null } : null;
 }

@@ -6,8 +6,8 @@
   import { namedMembers } from './lanes.ts';
   import { joined, lookOf, shapeOf, short } from '../message-looks.ts';
   import { columnWidth, fitted } from '../names.ts';
-  import { clicked, placeIn } from '../pointer.ts';
-  import type { Role, Select, Selection } from '../inspector/selection.ts';
+  import { clicked, placeIn, type Select } from '../pointer.ts';
+  import type { Role, Selection } from '../inspector/selection.ts';
   import { nameOf, type Words } from '../sentence.ts';
 
   interface Props {

@@ -8,8 +8,9 @@
   interface Props {
     member: MemberView | undefined;
     lineOf: ((entry: EntryView) => LogLine | undefined) | undefined;
+    isLive: boolean;
   }
-  let { member, lineOf }: Props = $props();
+  let { member, lineOf, isLive }: Props = $props();
   const t = $derived(i18n.messages);
 </script>
 
@@ -17,7 +18,7 @@
   {#if member === undefined || member.lastIndex === 0}
     <p class="hint">{t.live.noLogs}</p>
   {:else if lineOf === undefined}
-    <p class="hint">{t.live.noTexts}</p>
+    <p class="hint">{isLive ? t.live.textsHidden : t.live.noTexts}</p>
   {:else}
     <!-- The list scrolls, so the keyboard must reach it. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -11,15 +11,18 @@
   interface Props {
     /** The name of an open recording, which replaces both views. */
     recording?: string;
+    /** True if the sidebar is hidden, so that the bar must lead back. */
+    isSolo?: boolean;
     children?: Snippet;
   }
-  let { recording, children }: Props = $props();
+  let { recording, isSolo = false, children }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages.lab);
+  const hasOneView = $derived(app.member.cluster === null || recording !== undefined);
 </script>
 
 <header>
-  {#if app.member.cluster === null || recording !== undefined}
+  {#if hasOneView || isSolo || app.screen === 'practice'}
     <button
       type="button"
       class="button quiet square"
@@ -27,6 +30,8 @@
       data-testid="back"
       onclick={() => app.show(recording === undefined ? 'notes' : app.screen)}><Icon name="back" /></button
     >
+  {/if}
+  {#if hasOneView}
     <h1>{recording ?? t.practice}</h1>
   {:else}
     <h1>{t.title}</h1>

@@ -15,6 +15,7 @@
   import { failureCode } from '../../client/failure.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { Steady } from '../../ui/steady.svelte.ts';
+  import { remember, remembered } from '../../ui/window-memory.ts';
   import Page from './Page.svelte';
   import type { EntryPosition } from './replay/live-view.ts';
   import { Watch } from './watch.svelte.ts';
@@ -28,6 +29,9 @@
   const watch = Watch.of(cluster.id, app.connection, app.member);
   const { playback } = watch;
 
+  const presentingKey = 'live.presenting';
+  /** True while the screen shows no title and no text of a note. */
+  let isPresenting = $state(remembered(presentingKey) === true);
   let visibility = $state<DocumentVisibilityState>();
   let dialog = $state<'invite' | 'leave' | null>(null);
   let members = $state<{ handOverTo(member: string): Promise<void>; askToRemove(member: MemberLine): void }>();
@@ -50,6 +54,11 @@
       ? null
       : Math.max(0, Math.floor((status.unpluggedUntilMs - playback.endMs - playback.delayMs) / 1_000)),
   );
+
+  function togglePresenting(): void {
+    isPresenting = !isPresenting;
+    remember(presentingKey, isPresenting);
+  }
 
   function unplug(): void {
     playback.follow();
@@ -81,9 +90,20 @@
 
 <svelte:document bind:visibilityState={visibility} />
 
-<Page testId="live" playback={watch.hasStarted ? playback : null}>
+<Page testId="live" isSolo={isPresenting} playback={watch.hasStarted ? playback : null}>
   {#snippet bar()}
-    <LabBar>
+    <LabBar isSolo={isPresenting}>
+      <button
+        type="button"
+        class="button square"
+        class:quiet={!isPresenting}
+        class:soft={isPresenting}
+        aria-label={t.live.present}
+        aria-pressed={isPresenting}
+        title={t.live.present}
+        data-testid="live-present"
+        onclick={togglePresenting}><Icon name="projector" /></button
+      >
       <button
         type="button"
         class="button quiet square"
@@ -102,7 +122,7 @@
     {#if watch.hasStarted}
       <Watched
         {playback}
-        lineOf={(entry: EntryPosition) => watch.entry(entry)}
+        lineOf={isPresenting ? undefined : (entry: EntryPosition) => watch.entry(entry)}
         {itemsOf}
         onsave={() => void save()}
         onopen={() => app.openedFiles.chooseRecording()}

@@ -11,21 +11,23 @@
     testId: string;
     /** Null: there are no events yet. */
     playback: Playback | null;
+    /** True hides the sidebar, which shows the titles of the notes. */
+    isSolo?: boolean;
     bar: Snippet;
     stage: Snippet;
     children?: Snippet;
   }
-  let { testId, playback, bar, stage, children }: Props = $props();
+  let { testId, playback, isSolo = false, bar, stage, children }: Props = $props();
   const replay = $derived(playback?.replay);
   const laptops = $derived(playback?.names.size ?? 0);
   const isCrowd = $derived(laptops > smallClusterSize);
-  /** The stage needs more room for a larger ring and more lanes. That of a crowd fits on a projector with 720 lines. */
-  const height = $derived(laptops <= 5 ? 610 : isCrowd ? 656 : 690);
+  /** The stage needs more room for a larger ring and more lanes. Each size fits on a projector with 720 lines. */
+  const height = $derived(laptops <= 5 ? 610 : 656);
   /** The charts change once a second. */
   const endMs = $derived(Math.ceil((playback?.endMs ?? 0) / 1_000) * 1_000);
 </script>
 
-<main data-testid={testId}>
+<main class:solo={isSolo} data-testid={testId}>
   {@render bar()}
   <div class="scrolling" class:crowd={isCrowd}>
     <div class="first" class:empty={playback === null} style:--least="{height}px">

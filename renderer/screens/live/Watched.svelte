@@ -24,7 +24,7 @@
   interface Props {
     playback: Playback;
     /** Finds an entry in the log of this laptop. */
-    lineOf?: (entry: EntryPosition) => LogLine | undefined;
+    lineOf?: ((entry: EntryPosition) => LogLine | undefined) | undefined;
     /** Returns the menu of a member. */
     itemsOf?: (member: string) => readonly FaultItem[];
     onsave?: () => void;
@@ -100,7 +100,7 @@
   {view}
   t={words}
   {roles}
-  isTraced
+  source="trace"
   isStill={playback.isStill}
   {history}
   {periods}
@@ -123,7 +123,7 @@
       ><Icon name="info" />{t.lab.menu.keys}<kbd>?</kbd></button
     >
   {/snippet}
-  {#snippet belowLogs()}<Entries member={shown.members[0]} {lineOf} />{/snippet}
+  {#snippet belowLogs()}<Entries member={shown.members[0]} {lineOf} isLive={playback.isLive} />{/snippet}
   {#snippet time()}
     <Controls player={playback} {atMs} time={moment} end={children}>
       {#if playback.isLive && !playback.isFollowing}

@@ -9,6 +9,11 @@ export function liveEventSentence(event: LiveEvent, names: string[], { live, lab
   const name = 'member' in event ? (names[event.member] ?? '') : '';
   if (event.type === 'lost') return live.away([name]);
   if (event.type === 'back') return live.back(name);
+  if (event.type === 'pre-vote') {
+    // A closed connection or a refusal makes a member ask long before its timeout, and a trace has no timers.
+    const leader = names[event.formerLeader ?? -1];
+    return leader === undefined ? live.knowsNoLeader(name, event.term) : live.lostLeader(name, leader, event.term);
+  }
   return eventSentence(event, { ...lab, names });
 }
 

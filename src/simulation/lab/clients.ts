@@ -11,7 +11,7 @@ import type { ClientRequest } from './view/view.ts';
 const register = 'text';
 const shownRequests = 5;
 /** If nothing is sent again, a client gives up after this time. Otherwise, it waits as long as its laptop runs. */
-const patienceMs = 700;
+export const clientPatienceMs = 700;
 
 interface WaitingClient {
   readonly request: ClientRequest;
@@ -94,7 +94,7 @@ export class Clients {
     this.waiting.add(waiting);
     recording.setRequests(nowMs, [...(recording.requests.last ?? []).slice(1 - shownRequests), request]);
     if (resends) return;
-    cluster.at(nowMs + patienceMs, () => {
+    cluster.at(nowMs + clientPatienceMs, () => {
       if (!this.waiting.has(waiting)) return;
       this.end(waiting, { state: 'unanswered' });
       recording.tell(cluster.nowMs, { type: 'unanswered', member, text });

@@ -7,9 +7,10 @@ import { maxTextLength } from './actions.ts';
 import { labBugs } from './bugs.ts';
 import { Clients } from './clients.ts';
 import { figures, figureWriter } from './figures.ts';
+import { Ballots } from './view/ballots.ts';
 import { happeningsOf } from './view/happenings.ts';
 import { Harms } from './view/harms.ts';
-import { viewMember } from './view/member-view.ts';
+import { isSameView, viewMember } from './view/member-view.ts';
 import { maxLabMs } from './moment.ts';
 import { after, Narrator } from './view/narrator.ts';
 import { actOnMember, actOnTimers } from './perform.ts';
@@ -73,6 +74,7 @@ export class Lab {
   private readonly cluster: SimulatedCluster;
   private readonly recording = new Recording();
   private readonly narrator = new Narrator();
+  private readonly ballots = new Ballots();
   private readonly stateMachines = new StateMachines();
   /** Null with the correct core, which the invariants check. */
   private readonly harms: Harms | null;
@@ -116,6 +118,10 @@ export class Lab {
   /** True after `maxLabMs`, and after a bug has done its harm. */
   get hasEnded(): boolean {
     return this.broken !== null || this.nowMs >= maxLabMs;
+  }
+
+  get hasHarm(): boolean {
+    return this.harms !== null && this.harms.found.length > 0;
   }
 
   /** Runs all events up to this time. */
@@ -201,20 +207,25 @@ export class Lab {
     const { run } = member;
     if (run === null) return;
     const verdict = run.raft.verdict();
-    if (input.type === 'message') this.traffic.received(input, verdict, effects);
-    this.narrate(number, run.raft, effects);
+    if (input.type === 'message') {
+      const termBefore = this.recording.members[number]?.last?.term ?? 0;
+      const isTermAdopted = input.message.term > termBefore && input.message.term === run.raft.status().term;
+      this.traffic.received(input, verdict, isTermAdopted, effects);
+    }
+    this.narrate(number, run.raft, input, effects);
     this.stateMachines.stepped(run, effects);
     this.clients.stepped(member, effects);
     this.harms?.stepped(this.nowMs, number, input, verdict, effects);
   }
 
-  private narrate(number: number, raft: Raft, effects: readonly Effect[]): void {
+  private narrate(number: number, raft: Raft, input: Input, effects: readonly Effect[]): void {
     const { recording } = this;
     const before = recording.members[number]?.last;
     const events = effects.flatMap((effect) => (effect.type === 'trace' ? [effect.event] : []));
     if (before === undefined || events.length === 0) return;
     const members: NarratedMember[] = recording.latest;
     for (const event of events) {
+      this.ballots.note(number, before, input, event);
       const { group } = members[number] ?? before;
       for (const happening of happeningsOf(event, { ...before, group }, raft)) {
         for (const told of this.narrator.tell(number, happening, members)) recording.tell(this.nowMs, told);
@@ -234,7 +245,8 @@ export class Lab {
     const { cluster, recording, harms, nowMs } = this;
     const member = cluster.numbered(number);
     const previous = recording.members[number]?.last;
-    recording.setMember(nowMs, number, viewMember(cluster, member, this.stateMachines.of(member.run), previous));
+    const view = this.ballots.addTo(number, viewMember(cluster, member, this.stateMachines.of(member.run), previous));
+    if (previous === undefined || !isSameView(view, previous)) recording.setMember(nowMs, number, view);
     if (member.run === null) this.clients.stopped(number);
     if (harms === null || this.setUp.bug === undefined) return;
     harms.changed(nowMs, number, previous, recording.latest);

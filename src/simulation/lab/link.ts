@@ -7,7 +7,7 @@ import type { TaskStart } from './lessons/lesson.ts';
 export interface LabLink {
   readonly moment: LabMoment;
   readonly task?: LinkedTask;
-  /** The example of this bug. If the moment has no bug, the example runs without it. */
+  /** The example of this bug, which a person may have changed. If the moment has no bug, the example runs without it. */
   readonly example?: LabBugId;
 }
 

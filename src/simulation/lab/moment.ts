@@ -1,7 +1,7 @@
 import { allExtensions, noExtensions, type Extensions } from '../../raft/extensions.ts';
 import { decodeText, encodeText } from '../shared/bytes.ts';
 import { globalActions, linkActions, maxTextLength, memberActions, messageActions } from './actions.ts';
-import { labBugIds, type LabBugId } from './bugs.ts';
+import { labBugIds, labBugs, type LabBugId } from './bugs.ts';
 import { figureIds, figures, type FigureId } from './figures.ts';
 import type { LabAction, TimedLabAction } from './actions.ts';
 
@@ -51,8 +51,25 @@ const maxActions = 10_000;
  * `paper,pre-vote`. The text contains no characters that the last part of a URL must escape.
  */
 export function encodeMoment({ seed, members, actions, atMs, ...options }: LabMoment): string {
-  const parts = actions.map(({ atMs: actionMs, action }) => `${encodeAction(action).join(',')}@${actionMs}`);
-  return [...encodeOptions(options), members, seed, atMs, ...parts].join(';');
+  return [...encodeOptions(options), members, seed, atMs, ...actions.map(encodeAction)].join(';');
+}
+
+export function encodeAction({ atMs, action }: TimedLabAction): string {
+  return `${fieldsOf(action).join(',')}@${atMs}`;
+}
+
+/** Returns the whole example of a bug, but with the correct core. */
+export function exampleMoment(bug: LabBugId): LabMoment {
+  const moment = decodeMoment(labBugs[bug].moment);
+  if (moment === null) throw new Error(`The example of the bug ${bug} is no moment.`);
+  return moment;
+}
+
+/** True if the moment is a time in the example of the bug, with no other action. */
+export function isInExample(moment: LabMoment, bug: LabBugId): boolean {
+  const example = exampleMoment(bug);
+  const actions = example.actions.filter(({ atMs }) => atMs <= moment.atMs);
+  return encodeMoment({ ...moment, bug }) === encodeMoment({ ...example, bug, actions, atMs: moment.atMs });
 }
 
 type Options = Omit<LabSetUp, 'seed' | 'members'>;
@@ -73,7 +90,7 @@ function decodeOption(text: string): Options | null {
   return { extensions: used.reduce((extensions, id) => ({ ...extensions, [id]: true }), noExtensions) };
 }
 
-function encodeAction(action: LabAction): (string | number)[] {
+function fieldsOf(action: LabAction): (string | number)[] {
   const { type } = action;
   // A text may end within an emoji. Its UTF-8 form, which the simulated members get, has a replacement character there.
   if ('text' in action) return [type, action.member, encodeURIComponent(decodeText(encodeText(action.text)))];

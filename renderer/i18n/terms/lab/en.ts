@@ -66,7 +66,7 @@ export const labTermsEn: Terms<Messages['lab']> = {
   },
   begin: (members, term) => `${count(members, 'follower', 'followers')} in term ${term}`,
   event: {
-    preVote: (name, term) => `${name} times out, and asks for pre-votes for term ${term}.`,
+    preVote: (name, term) => `${name}’s election timer ends, and it asks for pre-votes for term ${term}.`,
     campaign: (name, term) => `${name} becomes a candidate in term ${term}.`,
     preVoteRefused: (name) => `${name} ends its pre-vote without a campaign.`,
     hearsLeader: (name, leader) => `${name} hears the leader ${leader}, and follows again.`,
@@ -98,7 +98,7 @@ export const labTermsEn: Terms<Messages['lab']> = {
     start: (name) => `${name} restarts with the state on its disk.`,
     'take-snapshot': (name) => `${name} is asked to take a snapshot.`,
     'time-out': (name) => `The election timeout of ${name} ends.`,
-    'align-timers': 'All election timeouts end at the same time.',
-    'spread-timers': 'The election timeouts end at equal distances.',
+    'align-timers': 'All running election timers now have the same time left.',
+    'spread-timers': 'The running election timers are spread at equal distances.',
   },
 };

@@ -10,7 +10,8 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
         solve: 'End Bo’s timeout',
         statements: {
           'follower-asks': 'A timeout ends: that follower raises its term, votes for itself, and is a candidate',
-          'majority-elects': 'Three of five votes make it leader. It appends a no-op (★) in the colour of its term',
+          'majority-elects':
+            'A candidate has counted three of five votes, and is leader. It appends a no-op (★) in the colour of its term',
           'heartbeats-reset-timeouts': 'Each AppendEntries of the leader restarts the timer of its receiver',
         },
       },
@@ -46,9 +47,9 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
         solve: 'Send Ana a command',
         statements: {
           'leader-appends': 'Ana appends the entry, and sends AppendEntries',
-          'majority-commits': 'A majority has it: Ana raises her commitIndex',
+          'majority-commits': 'Ana learns that a majority has it, and raises her commitIndex',
           'client-answered': 'Ana applies it to her state machine, and the client gets its answer',
-          'followers-apply': 'The followers learn it from leaderCommit in the next AppendEntries, and apply it too',
+          'followers-apply': 'The followers learn it from leaderCommit in a later AppendEntries, and apply it too',
         },
       },
       'write-without-one': {
@@ -60,7 +61,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
         },
       },
       'restart-follower': {
-        text: 'Dee has missed an entry. Click Ana to see Dee’s matchIndex, and then restart Dee.',
+        text: 'Dee’s log is behind. Click Ana to see Dee’s matchIndex, and then restart Dee.',
         solve: 'Restart Dee',
         statements: {
           'leader-retries': 'Ana retries until Dee’s log matches hers',
@@ -141,7 +142,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
         text: 'Figure 8 (c), with Ana to Eli as S1 to S5: “rope” of term 2 is on three disks. Ana led term 4, did not commit it, and has crashed. Eli has “map” of term 3. End his election timeout (in “More…”).',
         solve: 'End Eli’s timeout',
         statements: {
-          'newer-log-wins': 'Eli wins term 5: his lastLogTerm 3 is higher than that of his voters',
+          'newer-log-wins': 'Eli wins: his lastLogTerm 3 is higher than that of his voters',
           'majority-entry-replaced':
             'Part (d): “map” replaces “rope” at Bo and Chen. A majority does not commit an entry of an earlier term',
         },
@@ -282,7 +283,7 @@ export const lessonTermsEn: Terms<AllLessonWords> = {
       'lose-with': {
         text: 'In Raftpad, a member keeps each command until it is applied. This is the client’s job, and no rule of Raft. Lose the proposal again.',
         statements: {
-          'sent-again': 'After a timeout, Bo sends “soup” again, with the same serial number',
+          'sent-again': 'After a while without an answer, Bo sends “soup” again, with the same serial number',
           'applied-once': 'The client gets its answer. Thanks to the number, no copy is applied twice (§8)',
         },
       },

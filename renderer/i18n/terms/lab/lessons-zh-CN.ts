@@ -10,7 +10,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         solve: '结束博雅的选举超时',
         statements: {
           'follower-asks': '一个选举超时结束：这个跟随者增加任期，投票给自己，成为候选者',
-          'majority-elects': '得到五票中的三票，它成为领导者，并追加一个空操作条目（★），颜色代表任期',
+          'majority-elects': '一个候选者数到了五票中的三票，成为领导者，并追加一个空操作条目（★），颜色代表任期',
           'heartbeats-reset-timeouts': '领导者的每条 AppendEntries 都会重置接收方的计时器',
         },
       },
@@ -46,9 +46,9 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         solve: '向安娜发送命令',
         statements: {
           'leader-appends': '安娜追加日志条目，发出 AppendEntries',
-          'majority-commits': '法定多数已存好：安娜提高自己的提交索引',
+          'majority-commits': '安娜得知法定多数已存好，提高自己的提交索引',
           'client-answered': '安娜把它应用到状态机，客户端得到回答',
-          'followers-apply': '跟随者从下一条 AppendEntries 的 leaderCommit 得知提交，也应用了它',
+          'followers-apply': '跟随者从之后的 AppendEntries 的 leaderCommit 得知提交，也应用了它',
         },
       },
       'write-without-one': {
@@ -60,7 +60,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         },
       },
       'restart-follower': {
-        text: '迪娜错过了一个日志条目。点击安娜，看看迪娜的 matchIndex，然后重启迪娜。',
+        text: '迪娜的日志落后了。点击安娜，看看迪娜的 matchIndex，然后重启迪娜。',
         solve: '重启迪娜',
         statements: {
           'leader-retries': '安娜不断重试，直到迪娜的日志与她的一致',
@@ -140,7 +140,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
         text: '图 8 (c)，安娜到伊莱对应 S1 到 S5：任期 2 的“绳子”在三块磁盘上。安娜领导过任期 4，没有提交它，现已崩溃。伊莱有任期 3 的“地图”。在“更多…”里结束他的选举超时。',
         solve: '结束伊莱的选举超时',
         statements: {
-          'newer-log-wins': '伊莱赢得任期 5：他的 lastLogTerm 是 3，比投票给他的成员大',
+          'newer-log-wins': '伊莱当选：他的 lastLogTerm 是 3，比投票给他的成员大',
           'majority-entry-replaced':
             '(d)：在博雅和晨光那里，“地图”替换了“绳子”。较早任期的条目即使在多数成员上，也不算提交',
         },
@@ -279,7 +279,7 @@ export const lessonTermsZhCN: Terms<AllLessonWords> = {
       'lose-with': {
         text: '在 Raftpad 里，成员会保留每条命令，直到它被应用。这是客户端的职责，不是 Raft 的规则。再次丢掉这个提案。',
         statements: {
-          'sent-again': '超时之后，博雅用同一个序号重发“汤”',
+          'sent-again': '等了一阵没有回答，博雅用同一个序号重发“汤”',
           'applied-once': '客户端得到了回答。有了序号，命令不会被应用两次（§8）',
         },
       },

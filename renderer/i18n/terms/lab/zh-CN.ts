@@ -67,7 +67,7 @@ export const labTermsZhCN: Terms<Messages['lab']> = {
   },
   begin: (members, term) => `${members} 个跟随者，任期 ${term}`,
   event: {
-    preVote: (name, term) => `${name}选举超时，请求任期 ${term} 的预投票。`,
+    preVote: (name, term) => `${name}的选举计时器走完，请求任期 ${term} 的预投票。`,
     campaign: (name, term) => `${name}成为任期 ${term} 的候选者。`,
     preVoteRefused: (name) => `${name}结束预投票，没有发起选举。`,
     hearsLeader: (name, leader) => `${name}听到领导者${leader}，继续跟随。`,
@@ -98,7 +98,7 @@ export const labTermsZhCN: Terms<Messages['lab']> = {
     start: (name) => `${name}用磁盘上的状态重启。`,
     'take-snapshot': (name) => `请${name}生成快照。`,
     'time-out': (name) => `${name}的选举超时结束。`,
-    'align-timers': '所有选举超时同时结束。',
-    'spread-timers': '选举超时以相等间隔结束。',
+    'align-timers': '正在运行的选举计时器，现在剩余的时间相同。',
+    'spread-timers': '正在运行的选举计时器已按相等间隔错开。',
   },
 };

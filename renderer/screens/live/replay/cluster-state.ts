@@ -31,7 +31,8 @@ export interface ReplayedMember extends Omit<TracedState, keyof TracedGroup> {
   readonly contact: 'assumed' | 'past' | 'watched' | 'lost' | 'cut-off';
   /** True if the member was watched for since it was lost. Only then its next `state` is the time of its return. */
   readonly isAwaited: boolean;
-  readonly preVotedFor: string | null;
+  /** The other members that have granted the latest request of this member for pre-votes. A member may grant several. */
+  readonly preVoters: readonly string[];
 }
 
 const emptyLog = { commitIndex: 0, lastIndex: 0, durableIndex: 0, snapshotIndex: 0, log: [] };
@@ -42,7 +43,7 @@ export function initialState(ids: readonly string[], lines: readonly RecordedLin
   const members = ids.map((id): ReplayedMember => {
     const first = lines.find(({ member, event }) => member === id && 'role' in event)?.event;
     const { role, term, leader } = first?.type === 'state' ? first : unknownRole;
-    const votes = { votedFor: null, preVotedFor: null };
+    const votes = { votedFor: null, preVoters: [] };
     return { id, contact: 'assumed', isAwaited: false, role, term, leader, ...votes, ...emptyLog };
   });
   const first = lines.find(({ event }) => 'voters' in event)?.event;
@@ -62,11 +63,19 @@ export function stateAfter(state: ClusterState, line: RecordedLine): ClusterStat
   const after: ReplayedMember = state.survived.has(line)
     ? { ...before, contact: 'cut-off', isAwaited: true }
     : memberAfter(before, event);
+  if (event.type === 'vote' && event.granted && event.isPreVote) return withPreVote(state, id, event);
   // Other followers may be far behind.
   const group = 'voters' in event && (after.role === 'leader' || before === state.members[0]) ? event : state.group;
   if (after === before && group === state.group) return state;
   const members = state.members.map((member) => (member === before ? after : otherAfter(member, event)));
   return { ...state, group, members };
+}
+
+function withPreVote(state: ClusterState, voter: string, vote: { candidate: string; term: number }): ClusterState {
+  const asker = memberIn(state, vote.candidate);
+  if (asker?.role !== 'pre-candidate' || vote.term !== asker.term + 1 || asker.preVoters.includes(voter)) return state;
+  const granted = { ...asker, preVoters: [...asker.preVoters, voter] };
+  return { ...state, members: state.members.map((member) => (member === asker ? granted : member)) };
 }
 
 export const isOutOfReach = ({ contact }: ReplayedMember): boolean => contact === 'lost' || contact === 'cut-off';
@@ -91,13 +100,12 @@ function memberAfter(member: ReplayedMember, event: TracedEvent): ReplayedMember
         term,
         leader,
         votedFor,
-        preVotedFor: role === 'pre-candidate' ? member.id : null,
+        preVoters: [],
         contact,
       };
     }
     case 'vote':
-      if (!event.granted) return member;
-      return event.isPreVote ? { ...member, preVotedFor: event.candidate } : { ...member, votedFor: event.candidate };
+      return event.granted && !event.isPreVote ? { ...member, votedFor: event.candidate } : member;
     case 'appended':
       return { ...member, lastIndex: event.to, log: [...member.log.slice(1 - tracedEntries), event] };
     case 'truncated': {

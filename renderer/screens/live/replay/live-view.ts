@@ -51,8 +51,8 @@ export function groupView(
   };
 }
 
-function supports(voter: ReplayedMember, { id, role, term }: ReplayedMember): boolean {
-  if (role === 'pre-candidate') return voter.preVotedFor === id;
+function supports(voter: ReplayedMember, { id, role, term, preVoters }: ReplayedMember): boolean {
+  if (role === 'pre-candidate') return voter.id === id || preVoters.includes(voter.id);
   return role === 'candidate' && voter.votedFor === id && voter.term === term;
 }
 

@@ -34,14 +34,14 @@ export class Measurements {
   };
   /** The uncommitted commands of each leader. */
   readonly #waiting = new Map<string, { readonly atMs: number; readonly to: number; readonly count: number }[]>();
-  #electionTerm = 0;
+  readonly #electionTerms = new Set<number>();
 
   add({ member, atMs, event }: RecordedLine, state: ClusterState): void {
     if (event.type === 'stored') this.#count('disk', atMs, event.tookMs);
     else if (event.type === 'role' || event.type === 'state') {
       this.#waiting.set(member, []);
-      if (event.role !== 'candidate' || event.term === this.#electionTerm) return;
-      this.#electionTerm = event.term;
+      if (event.role !== 'candidate' || this.#electionTerms.has(event.term)) return;
+      this.#electionTerms.add(event.term);
       this.#count('elections', atMs, 1);
     } else if (event.type === 'appended' && event.kind === 'command' && memberIn(state, member)?.role === 'leader') {
       const waiting = this.#waiting.get(member) ?? [];

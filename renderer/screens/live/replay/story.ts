@@ -4,8 +4,13 @@ import { isOutOfReach, type ClusterState, type RecordedLine, type ReplayedMember
 import { countUntil, findLast } from './search.ts';
 import { groupView } from './live-view.ts';
 
-/** Members are positions in `ClusterState.members`. Texts are empty, because traces contain none. */
-export type LiveEvent = LabEvent | Readonly<{ atMs: number; member: number } & ({ type: 'lost' } | { type: 'back' })>;
+/**
+ * Members are positions in `ClusterState.members`. Texts are empty, because traces contain none. `formerLeader`: the leader that
+ * a member followed until it asked for pre-votes.
+ */
+export type LiveEvent =
+  | (LabEvent & { readonly formerLeader?: number })
+  | Readonly<{ atMs: number; member: number } & ({ type: 'lost' } | { type: 'back' })>;
 
 /** The events that are worth a sentence, and the roles over time. */
 export class Story {
@@ -49,7 +54,10 @@ export class Story {
     if (event.type === 'lost') return isOutOfReach(before) ? [] : [{ type: 'lost', atMs, member }];
     const happening = happeningOf(event, before, state);
     if (happening === null) return [];
-    return this.#narrator.tell(member, happening, narrated(state)).map((told) => ({ ...told, atMs }));
+    const formerLeader = numbersIn(state)(before.leader ?? '');
+    return this.#narrator
+      .tell(member, happening, narrated(state))
+      .map((told) => ({ ...told, atMs, ...(told.type === 'pre-vote' && formerLeader !== -1 && { formerLeader }) }));
   }
 
   #updatePeriods({ members }: ClusterState, atMs: number): void {

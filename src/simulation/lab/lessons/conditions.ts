@@ -1,8 +1,10 @@
+/** The facts about a run from which the statements of the lessons are made. */
+import { clientPatienceMs } from '../clients.ts';
 import { leaderIn } from '../view/view.ts';
 import type { TaskHistory } from './lesson.ts';
-import type { LabEvent, LabView, MemberView, MessageOutcome } from '../view/view.ts';
+import type { EntryView, LabEvent, LabView, MemberView, MessageOutcome, PastMessage } from '../view/view.ts';
 
-type EventOf<Type> = Extract<LabEvent, { type: Type }>;
+export type EventOf<Type> = Extract<LabEvent, { type: Type }>;
 
 /** Returns the events of one type, of this member or of all. */
 export function eventsOf<Type extends LabEvent['type']>(
@@ -20,47 +22,53 @@ export function has(task: TaskHistory, type: LabEvent['type'], member?: number):
   return eventsOf(task, type, member).length > 0;
 }
 
-/** A candidate counts its own vote, and sends its requests, once its new term is on the disk. */
-export function asksForVotes({ members }: LabView): boolean {
-  return members.some(({ role, votes }) => role === 'candidate' && votes.length > 0);
+/** Returns the view just before a time. */
+export function before(task: TaskHistory, atMs: number): LabView {
+  return task.at(Math.max(0, atMs - 0.001));
 }
 
-export function hasSplitVote(task: TaskHistory): boolean {
-  return eventsOf(task, 'not-elected').some(({ candidates }) => candidates.length > 1);
-}
+type Received = PastMessage & { readonly end: NonNullable<PastMessage['end']> };
 
-/** True if a member has refused a request of the candidate, because its own log is more up to date. */
-export function hasRefused(task: TaskHistory, voter: number, candidate: number): boolean {
-  return hasOutcome(task, candidate, voter, ['log-behind']);
-}
-
-export function hasOutcome(task: TaskHistory, from: number, to: number, outcomes: readonly MessageOutcome[]): boolean {
+/** Returns the messages that the core of this member has handled. */
+export function receivedBy(task: TaskHistory, member: number): Received[] {
   return task
     .messages()
-    .some(
-      ({ end, ...message }) =>
-        message.from === from && message.to === to && end !== null && outcomes.includes(end.outcome),
+    .filter(
+      (message): message is Received =>
+        message.to === member && message.end !== null && !['lost', 'waits'].includes(message.end.outcome),
     );
 }
 
+export function hasOutcome(task: TaskHistory, from: number, to: number, outcome: MessageOutcome): boolean {
+  return receivedBy(task, to).some((message) => message.from === from && message.end.outcome === outcome);
+}
+
 export function leads({ members }: LabView, member: number): boolean {
-  return members[member]?.role === 'leader';
+  return members[member]?.role === 'leader' && members[member].power === 'on';
 }
 
 export function isOff({ members }: LabView, member: number): boolean {
   return members[member]?.power === 'off';
 }
 
+/** True if all lines of the member are cut in both directions. */
 export function isCutOff({ members, links }: LabView, member: number): boolean {
-  return links.filter(({ from, fault }) => from === member && fault === 'cut').length === members.length - 1;
+  const cuts = links.filter(({ from, to, fault }) => fault === 'cut' && (from === member || to === member));
+  return cuts.length === 2 * (members.length - 1);
 }
 
 export function leaderState(view: LabView): MemberView | undefined {
   return view.members[leaderIn(view) ?? -1];
 }
 
+/** True if the member runs, and knows the newest leader in its term. The leader knows itself. */
+export function followsLeader(view: LabView, member: number): boolean {
+  const { power, leader, term } = view.members[member] ?? {};
+  return power === 'on' && leader === leaderIn(view) && term === leaderState(view)?.term;
+}
+
 export function allFollowLeader(view: LabView): boolean {
-  return leaderIn(view) !== null && view.members.every(({ leader }) => leader === leaderIn(view));
+  return view.members.every((_, member) => followsLeader(view, member));
 }
 
 /** Compares the last entries, which is enough (log matching). After a snapshot, the log may be empty. */
@@ -76,14 +84,34 @@ export function allHaveLeadersLog(view: LabView): boolean {
   return view.members.every((_, member) => hasLeadersLog(view, member));
 }
 
-export function hasApplied({ members }: LabView, member: number, text: string): boolean {
-  return members[member]?.applied?.includes(text) === true;
+export function entryAt({ members }: LabView, member: number, index: number): EntryView | undefined {
+  return members[member]?.log.find((entry) => entry.index === index);
+}
+
+export function lastLogTerm({ members }: LabView, member: number): number {
+  const { log = [], snapshot } = members[member] ?? {};
+  return log.at(-1)?.term ?? snapshot?.lastTerm ?? 0;
+}
+
+/** Returns the number of logs that contain a word. */
+export function copiesOf({ members }: LabView, text: string): number {
+  return members.filter(({ log }) => log.some((entry) => entry.text === text)).length;
+}
+
+export function isAppliedAnywhere({ members }: LabView, text: string): boolean {
+  return members.some(({ applied = [] }) => applied.includes(text));
 }
 
 export function hasRolledBack(task: TaskHistory, member: number, text: string): boolean {
   return eventsOf(task, 'rolled-back', member).some(({ texts }) => texts.includes(text));
 }
 
-export function hasRequest({ requests = [] }: LabView, text: string, state: 'answered' | 'unanswered'): boolean {
-  return requests.some((request) => request.text === text && request.state === state);
+/** False if the client has crashed with its laptop, and so did not wait until the end. */
+export function hasGivenUp({ requests = [] }: LabView, text: string): boolean {
+  return requests.some(
+    (request) =>
+      request.text === text &&
+      request.state === 'unanswered' &&
+      request.endedAtMs === request.sentAtMs + clientPatienceMs,
+  );
 }

@@ -1,19 +1,26 @@
 import { leaderIn } from '../view/view.ts';
 import {
   allHaveLeadersLog,
+  before,
+  copiesOf,
+  entryAt,
   eventsOf,
   has,
-  hasApplied,
+  hasGivenUp,
+  hasLeadersLog,
   hasOutcome,
-  hasRefused,
-  hasRequest,
   hasRolledBack,
+  isAppliedAnywhere,
+  lastLogTerm,
   leads,
+  receivedBy,
 } from './conditions.ts';
+import { asksForVotes, isWonWith, refusesOldLog, shownVictory } from './election-conditions.ts';
 import { ana, anaLeads, bo, chen, cuts, dee, eli, fay, gus, moment } from './set-ups.ts';
 import { doAt, healLinks } from './solutions.ts';
-import type { Lesson } from './lesson.ts';
+import type { Answer, Lesson, TaskHistory } from './lesson.ts';
 import type { LabMoment } from '../moment.ts';
+import type { LabView } from '../view/view.ts';
 
 export const partition = {
   id: 'partition',
@@ -33,18 +40,33 @@ export const partition = {
       statements: [
         {
           id: 'majority-commits',
-          isTrue: (task) => has(task, 'committed', chen) && leads(task.now, ana) && !hasApplied(task.now, ana, 'soup'),
+          isTrue: (task) =>
+            eventsOf(task, 'committed', chen).some(({ stored, voters }) => stored === 3 && voters === 5) &&
+            areBothLeading(task.now) &&
+            copiesOf(task.now, 'soup') === 2,
         },
       ],
     },
     {
       id: 'heal-links',
+      fits: areBothLeading,
       prediction: 'no',
       solution: healLinks,
       statements: [
-        { id: 'old-leader-steps-down', isTrue: (task) => has(task, 'stepped-down', ana) },
-        { id: 'conflict-rolled-back', isTrue: (task) => hasRolledBack(task, ana, 'soup') },
-        { id: 'client-unanswered', isTrue: ({ now }) => hasRequest(now, 'soup', 'unanswered') },
+        {
+          id: 'old-leader-steps-down',
+          isTrue: (task) =>
+            eventsOf(task, 'stepped-down', ana).some(({ reason }) => reason === 'newer-term') && !leads(task.now, ana),
+        },
+        {
+          id: 'conflict-rolled-back',
+          isTrue: (task) =>
+            hasRolledBack(task, ana, 'soup') &&
+            hasOutcome(task, chen, ana, 'log-truncated') &&
+            leaderIn(task.now) === chen &&
+            hasLeadersLog(task.now, ana),
+        },
+        { id: 'client-unanswered', isTrue: ({ now }) => hasGivenUp(now, 'soup') },
       ],
     },
   ],
@@ -60,11 +82,17 @@ export const differentLogs = {
       id: 'long-log-asks',
       begin: figure7,
       prediction: 'no',
+      answer: (task) => (has(task, 'elected', gus) ? 'yes' : null),
       solution: doAt(gus, 'time-out'),
       statements: [
         {
           id: 'all-refuse',
-          isTrue: (task) => [ana, bo, chen, dee, eli, fay].every((voter) => hasRefused(task, voter, gus)),
+          isTrue: (task) =>
+            asksForVotes(task.now, gus) &&
+            lastLogTerm(task.now, gus) === 3 &&
+            [ana, bo, chen, dee, eli, fay].every(
+              (voter) => refusesOldLog(task, voter, gus) && lastLogTerm(task.now, voter) > 3,
+            ),
         },
       ],
     },
@@ -72,13 +100,18 @@ export const differentLogs = {
       id: 'top-log-asks',
       begin: figure7,
       prediction: 'yes',
+      answer: isAnaElectedFirst,
       solution: doAt(ana, 'time-out'),
       statements: [
         {
           id: 'majority-is-enough',
-          isTrue: (task) => leads(task.now, ana) && hasRefused(task, dee, ana) && hasRefused(task, eli, ana),
+          isTrue: (task) => {
+            const victory = shownVictory(task);
+            const isWon = victory?.member === ana && victory.term === 8 && isWonWith(victory, 4, 7);
+            return isWon && [dee, eli].every((voter) => refusesOldLog(task, voter, ana));
+          },
         },
-        { id: 'leader-steps-back', isTrue: (task) => hasOutcome(task, gus, ana, ['next-lowered']) },
+        { id: 'leader-steps-back', isTrue: hasSkippedBackForGus },
         { id: 'logs-repaired', isTrue: ({ now }) => leaderIn(now) === ana && allHaveLeadersLog(now) },
       ],
     },
@@ -103,12 +136,17 @@ export const olderTerm = {
       id: 'replace-entry',
       begin: withoutAna(123),
       prediction: 'yes',
+      answer: isRopeReplaced,
       solution: doAt(eli, 'time-out'),
       statements: [
-        { id: 'newer-log-wins', isTrue: ({ now }) => leads(now, eli) },
+        { id: 'newer-log-wins', isTrue: hasEliWonWithMap },
         {
           id: 'majority-entry-replaced',
-          isTrue: (task) => leads(task.now, eli) && [bo, chen].every((member) => hasRolledBack(task, member, 'rope')),
+          isTrue: (task) =>
+            leads(task.now, eli) &&
+            [bo, chen].every(
+              (member) => hasRolledBack(task, member, 'rope') && entryAt(task.now, member, 2)?.text === 'map',
+            ),
         },
       ],
     },
@@ -118,7 +156,10 @@ export const olderTerm = {
       statements: [
         {
           id: 'commits-in-own-term',
-          isTrue: (task) => eventsOf(task, 'committed', ana).some(({ text }) => text === 'rope'),
+          isTrue: (task) =>
+            leads(task.now, ana) &&
+            task.now.members[ana]?.term === 4 &&
+            eventsOf(task, 'committed', ana).some(({ text }) => text === 'rope'),
         },
       ],
     },
@@ -126,8 +167,51 @@ export const olderTerm = {
       id: 'fail-to-replace',
       begin: withoutAna(215),
       prediction: 'no',
+      answer: (task) => (has(task, 'elected', eli) ? 'yes' : null),
       solution: doAt(eli, 'time-out'),
-      statements: [{ id: 'no-majority', isTrue: (task) => [bo, chen].every((voter) => hasRefused(task, voter, eli)) }],
+      statements: [
+        {
+          id: 'no-majority',
+          isTrue: (task) =>
+            asksForVotes(task.now, eli) &&
+            [bo, chen].every((voter) => refusesOldLog(task, voter, eli) && lastLogTerm(task.now, voter) === 4),
+        },
+      ],
     },
   ],
 } as const satisfies Lesson;
+
+/** True while Ana leads with “soup” at index 6, and Chen with another entry there. */
+function areBothLeading(view: LabView): boolean {
+  const [own, other] = [entryAt(view, ana, 6), entryAt(view, chen, 6)];
+  return leads(view, ana) && leads(view, chen) && own?.text === 'soup' && other !== undefined && other !== own;
+}
+
+function isRopeReplaced({ now }: TaskHistory): Answer | null {
+  if (isAppliedAnywhere(now, 'rope')) return 'no';
+  return isAppliedAnywhere(now, 'map') ? 'yes' : null;
+}
+
+function isAnaElectedFirst(task: TaskHistory): Answer | null {
+  const [first] = eventsOf(task, 'elected');
+  if (first === undefined) return null;
+  return first.member === ana ? 'yes' : 'no';
+}
+
+/** True while Ana's nextIndex for Gus is several entries lower than before one of his refusals. */
+function hasSkippedBackForGus(task: TaskHistory): boolean {
+  const nextIndexIn = ({ members }: LabView): number =>
+    members[ana]?.peers?.find(({ member }) => member === gus)?.nextIndex ?? NaN;
+  return receivedBy(task, ana).some(
+    ({ from, end }) =>
+      from === gus && end.outcome === 'next-lowered' && nextIndexIn(before(task, end.atMs)) - nextIndexIn(task.now) > 1,
+  );
+}
+
+/** True if Eli has just won with a log that ended with term 3, and the logs of his voters end with earlier terms. */
+function hasEliWonWithMap(task: TaskHistory): boolean {
+  const victory = shownVictory(task);
+  if (victory?.member !== eli) return false;
+  const { votes = [], log = [] } = task.now.members[eli] ?? {};
+  return log.at(-2)?.term === 3 && votes.every((voter) => voter === eli || lastLogTerm(task.now, voter) < 3);
+}

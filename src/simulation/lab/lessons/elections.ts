@@ -1,16 +1,26 @@
 import { leaderIn } from '../view/view.ts';
 import {
   allFollowLeader,
-  asksForVotes,
+  before,
   eventsOf,
+  followsLeader,
   has,
   hasLeadersLog,
-  hasSplitVote,
   isOff,
   leaderState,
 } from './conditions.ts';
+import {
+  areTimersChangedAfter,
+  askerOf,
+  asksForVotes,
+  isWonWith,
+  openCampaigns,
+  shownVictory,
+  splitVotes,
+} from './election-conditions.ts';
 import { ana, anaLeads, bo, moment } from './set-ups.ts';
 import { doAt } from './solutions.ts';
+import type { EventOf } from './conditions.ts';
 import type { Lesson, TaskHistory } from './lesson.ts';
 
 export const firstElection = {
@@ -22,8 +32,8 @@ export const firstElection = {
       begin: moment('paper;5;42;0'),
       solution: doAt(bo, 'time-out'),
       statements: [
-        { id: 'follower-asks', isTrue: ({ now }) => asksForVotes(now) },
-        { id: 'majority-elects', isTrue: (task) => has(task, 'elected') },
+        { id: 'follower-asks', isTrue: (task) => campaignsOfFollowers(task).length > 0 },
+        { id: 'majority-elects', isTrue: (task) => isWonWith(shownVictory(task), 3, 5) },
         { id: 'heartbeats-reset-timeouts', isTrue: ({ now }) => allFollowLeader(now) },
       ],
     },
@@ -42,7 +52,7 @@ export const splitVote = {
       solution: () => [{ type: 'stop', member: ana }, { type: 'align-timers' }],
       holdsTime: waitsForTimers,
       statements: [
-        { id: 'votes-are-split', isTrue: hasSplitVote },
+        { id: 'votes-are-split', isTrue: showsSplitVote },
         { id: 'next-try-succeeds', isTrue: isWonAfterSplit },
       ],
     },
@@ -64,8 +74,15 @@ export const leaderCrash = {
       begin: anaLeads('paper', 3),
       solution: doAt(ana, 'stop'),
       statements: [
-        { id: 'heartbeats-missing', isTrue: ({ now }) => isOff(now, ana) && asksForVotes(now) },
-        { id: 'majority-elects', isTrue: ({ now }) => isOff(now, ana) && leaderIn(now) !== null },
+        {
+          id: 'heartbeats-missing',
+          isTrue: (task) =>
+            isOff(task.now, ana) &&
+            campaignsOfFollowers(task).some(
+              ({ atMs }) => isOff(task.at(atMs), ana) && leaderIn(task.at(atMs)) === null,
+            ),
+        },
+        { id: 'majority-elects', isTrue: (task) => leaderIn(task.now) !== ana && isWonWith(shownVictory(task), 3, 5) },
         {
           id: 'committed-entries-kept',
           isTrue: ({ start, now }) => {
@@ -83,11 +100,17 @@ export const leaderCrash = {
     },
     {
       id: 'restart-old-leader',
+      fits: ({ members }) => members[ana]?.term === 2,
       prediction: 'no',
+      answer: (task) => (has(task, 'elected', ana) ? 'yes' : null),
       solution: doAt(ana, 'start'),
       statements: [
-        { id: 'follows-new-leader', isTrue: ({ now }) => leaderIn(now) !== ana && allFollowLeader(now) },
-        { id: 'log-repaired', isTrue: ({ now }) => hasLeadersLog(now, ana) },
+        { id: 'follows-new-leader', isTrue: ({ now }) => leaderIn(now) !== ana && followsLeader(now, ana) },
+        {
+          id: 'log-repaired',
+          isTrue: (task) =>
+            !hasLeadersLog(task.start, ana) && hasLeadersLog(task.now, ana) && !has(task, 'snapshot-installed', ana),
+        },
       ],
     },
   ],
@@ -100,15 +123,32 @@ function waitsForTimers(task: TaskHistory): boolean {
   return isOff(task.now, ana) && !areChanged && task.now.messages.every(({ from }) => from !== ana);
 }
 
-function isWonAfterSplit(task: TaskHistory): boolean {
-  const split = eventsOf(task, 'not-elected').find(({ candidates }) => candidates.length > 1);
-  return eventsOf(task, 'elected').some(({ term }) => term > (split?.term ?? Infinity));
+function campaignsOfFollowers(task: TaskHistory): EventOf<'campaign'>[] {
+  return openCampaigns(task).filter(({ member, atMs }) => before(task, atMs).members[member]?.role === 'follower');
 }
 
-/** True if the first candidate of a term has won it. */
-function isWonByFirst(task: TaskHistory): boolean {
-  const campaigns = eventsOf(task, 'campaign');
-  return eventsOf(task, 'elected').some(
-    ({ term, member }) => campaigns.find((campaign) => campaign.term === term)?.member === member,
+/** True if each candidate of a split vote among five shows its own vote. */
+function showsSplitVote(task: TaskHistory): boolean {
+  const { now } = task;
+  return splitVotes(task).some(({ candidates, term }) =>
+    candidates.every((member) => asksForVotes(now, member, term) && now.members[member]?.group.voters.length === 5),
   );
+}
+
+/** True if the random timeouts alone have let a candidate of a split vote win. */
+function isWonAfterSplit(task: TaskHistory): boolean {
+  const victory = shownVictory(task);
+  if (victory === undefined) return false;
+  return splitVotes(task).some(
+    (split) =>
+      split.term < victory.term && split.candidates.includes(victory.member) && !areTimersChangedAfter(task, split),
+  );
+}
+
+/** True if the timeout of the winner ended before that of each other candidate of its term. */
+function isWonByFirst(task: TaskHistory): boolean {
+  const victory = shownVictory(task);
+  if (victory === undefined || askerOf(task, victory) !== undefined) return false;
+  const [first, second] = eventsOf(task, 'campaign').filter(({ term }) => term === victory.term);
+  return first?.member === victory.member && (second === undefined || second.atMs >= first.atMs + 1);
 }

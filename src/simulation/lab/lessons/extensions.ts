@@ -1,20 +1,21 @@
 import { leaderIn } from '../view/view.ts';
 import {
   allFollowLeader,
-  asksForVotes,
+  copiesOf,
   eventsOf,
   has,
-  hasApplied,
-  hasRequest,
-  hasSplitVote,
+  hasGivenUp,
+  isAppliedAnywhere,
   isCutOff,
   leads,
+  receivedBy,
 } from './conditions.ts';
+import { areTimersChangedAfter, asksForVotes, shownVictory, splitVotes } from './election-conditions.ts';
 import { ana, anaLeads, bo, eli } from './set-ups.ts';
 import { cutOff, healLinks } from './solutions.ts';
 import type { LabAction } from '../actions.ts';
-import type { Lesson, TaskHistory } from './lesson.ts';
-import type { LabView } from '../view/view.ts';
+import type { Answer, Lesson, TaskHistory } from './lesson.ts';
+import type { LabView, MessageView } from '../view/view.ts';
 
 // Each lesson has the same run twice: as in the paper, and with one extension.
 
@@ -29,33 +30,38 @@ export const preVote = {
         {
           id: 'term-grows',
           isTrue: (task) =>
-            isCutOff(task.now, eli) && eventsOf(task, 'campaign', eli).length > 1 && asksForVotes(task.now),
+            isCutOff(task.now, eli) && eventsOf(task, 'campaign', eli).length > 1 && asksForVotes(task.now, eli),
         },
       ],
     },
     {
       id: 'heal-without',
+      fits: (start) => start.members.every(({ leader }, member) => member === eli || leader === ana),
       prediction: 'no',
+      answer: hasAnaKeptLeading,
       solution: healLinks,
-      statements: [
-        { id: 'leader-deposed', isTrue: (task) => !isCutOff(task.now, eli) && has(task, 'stepped-down', ana) },
-      ],
+      statements: [{ id: 'leader-deposed', isTrue: isDeposedByEli }],
     },
     {
       id: 'cut-off-follower',
       begin: anaLeads('paper,pre-vote', 4),
       solution: cutOff(eli),
       statements: [
-        { id: 'asks-first', isTrue: (task) => isCutOff(task.now, eli) && has(task, 'pre-vote', eli) },
+        { id: 'asks-first', isTrue: (task) => isCutOff(task.now, eli) && onlyAsks(task, eli) },
         {
           id: 'term-stays',
-          isTrue: (task) => eventsOf(task, 'pre-vote', eli).length > 1 && !has(task, 'campaign', eli),
+          isTrue: (task) =>
+            eventsOf(task, 'pre-vote', eli).length > 1 &&
+            onlyAsks(task, eli) &&
+            receivedBy(task, eli).every(({ kind }) => kind !== 'pre-vote' && kind !== 'no-pre-vote'),
         },
       ],
     },
     {
       id: 'heal-links',
+      fits: ({ members }) => members[eli]?.leader === null,
       prediction: 'yes',
+      answer: hasAnaKeptLeading,
       solution: healLinks,
       statements: [
         {
@@ -75,7 +81,13 @@ export const checkQuorum = {
       begin: anaLeads('paper', 3),
       prediction: 'no',
       solution: cutOff(ana),
-      statements: [{ id: 'two-leaders', isTrue: ({ now }) => leads(now, ana) && leaderIn(now) !== ana }],
+      statements: [
+        {
+          id: 'two-leaders',
+          isTrue: (task) =>
+            leads(task.now, ana) && isCutOff(task.now, ana) && (shownVictory(task)?.member ?? ana) !== ana,
+        },
+      ],
     },
     {
       id: 'cut-off-with',
@@ -101,13 +113,20 @@ export const earlyRetries = {
       id: 'split-without',
       begin: anaLeads('paper', 2, 470, 'stop,0@450'),
       solution: alignTimers,
-      statements: [{ id: 'candidates-wait', isTrue: (task) => (retriedAfterMs(task) ?? 0) >= shortestTimeoutMs }],
+      statements: [
+        { id: 'candidates-wait', isTrue: (task) => retries(task).some(({ afterMs }) => afterMs >= shortestTimeoutMs) },
+      ],
     },
     {
       id: 'split-with',
       begin: anaLeads('paper,early-retries', 2, 470, 'stop,0@450'),
       solution: alignTimers,
-      statements: [{ id: 'retries-soon', isTrue: (task) => (retriedAfterMs(task) ?? Infinity) < shortestTimeoutMs }],
+      statements: [
+        {
+          id: 'retries-soon',
+          isTrue: (task) => retries(task).some(({ afterMs, wasRefused }) => wasRefused && afterMs < shortestTimeoutMs),
+        },
+      ],
     },
   ],
 } as const satisfies Lesson;
@@ -119,11 +138,15 @@ export const resending = {
       id: 'lose-without',
       begin: anaLeads('paper', 2, 457, 'write,1,soup@450'),
       prediction: 'no',
+      answer: ({ now }) => (isAppliedAnywhere(now, 'soup') ? 'yes' : null),
       solution: loseCommand,
       statements: [
         {
           id: 'client-gives-up',
-          isTrue: ({ now }) => hasRequest(now, 'soup', 'unanswered') && !hasApplied(now, ana, 'soup'),
+          isTrue: (task) =>
+            hasGivenUp(task.now, 'soup') &&
+            copiesOf(task.now, 'soup') === 0 &&
+            task.messages().every((message) => !carriesSoup(message) || message.end?.outcome === 'lost'),
         },
       ],
     },
@@ -133,30 +156,75 @@ export const resending = {
       solution: loseCommand,
       statements: [
         { id: 'sent-again', isTrue: hasSentAgain },
-        { id: 'applied-once', isTrue: ({ now }) => hasRequest(now, 'soup', 'answered') },
+        {
+          id: 'applied-once',
+          isTrue: ({ now: { requests = [] } }) =>
+            requests.some(({ kind, text, state }) => kind === 'write' && text === 'soup' && state === 'answered'),
+        },
       ],
     },
   ],
 } as const satisfies Lesson;
 
-/** Returns the time from the first campaign of a split vote to the first one of a later term. */
-function retriedAfterMs(task: TaskHistory): number | null {
-  const [first, ...later] = eventsOf(task, 'campaign');
-  const retry = later.find(({ term }) => term !== first?.term);
-  return first === undefined || retry === undefined || !hasSplitVote(task) ? null : retry.atMs - first.atMs;
+function hasAnaKeptLeading({ now }: TaskHistory): Answer | null {
+  return leads(now, ana) ? null : 'no';
+}
+
+/** True if Ana has stepped down for a term that only Eli can have begun. */
+function isDeposedByEli(task: TaskHistory): boolean {
+  const isDeposed = eventsOf(task, 'stepped-down', ana).some(({ reason }) => reason === 'newer-term');
+  return isDeposed && !leads(task.now, ana) && eventsOf(task, 'campaign').every(({ member }) => member === eli);
+}
+
+/** True for a pre-candidate that is still in the term in which the task began. */
+function onlyAsks({ start, now }: TaskHistory, member: number): boolean {
+  const { role, term, power } = now.members[member] ?? {};
+  return power === 'on' && role === 'pre-candidate' && term === start.members[member]?.term;
+}
+
+interface Retry {
+  /** The time since the first campaign of the split vote. */
+  readonly afterMs: number;
+  readonly wasRefused: boolean;
+}
+
+/** Returns the first campaign after each split vote, while it goes on, and unless the person has changed the timers. */
+function retries(task: TaskHistory): Retry[] {
+  const campaigns = eventsOf(task, 'campaign');
+  return splitVotes(task).flatMap((split) => {
+    const first = campaigns.find(({ term }) => term === split.term);
+    const retry = campaigns.find(({ term }) => term > split.term);
+    if (first === undefined || retry === undefined || areTimersChangedAfter(task, first)) return [];
+    if (!split.candidates.includes(retry.member) || !asksForVotes(task.now, retry.member, retry.term)) return [];
+    const wasRefused = receivedBy(task, retry.member).some(
+      ({ kind, term }) => kind === 'no-vote' && term === split.term,
+    );
+    return { afterMs: retry.atMs - first.atMs, wasRefused };
+  });
 }
 
 function loseCommand({ messages }: LabView): LabAction[] {
   return messages.flatMap(({ id, kind }) => (kind === 'command' ? [{ type: 'drop', message: id }] : []));
 }
 
-function hasSentAgain({ start, now }: TaskHistory): boolean {
+function carriesSoup({ kind, rpc }: MessageView): boolean {
+  return kind === 'command' && rpc?.fields.some((field) => 'value' in field && field.value === 'soup') === true;
+}
+
+/** Bo also sends “soup” again at once when he gets a new connection or leader. */
+const noticeableWaitMs = 100;
+
+/** True while Bo's own second “soup” is under way. A copy that the person has made does not count. */
+function hasSentAgain(task: TaskHistory): boolean {
+  const { start, now } = task;
+  const copiedAtMs = eventsOf(task, 'action').flatMap(({ action, atMs }) =>
+    action.type === 'duplicate' ? [atMs] : [],
+  );
   return now.messages.some(
-    ({ kind, from, sentAtMs, rpc }) =>
-      kind === 'command' &&
-      from === bo &&
-      sentAtMs > start.atMs &&
-      !hasApplied(now, ana, 'soup') &&
-      rpc?.fields.some((field) => 'value' in field && field.value === 'soup') === true,
+    (message) =>
+      carriesSoup(message) &&
+      message.from === bo &&
+      message.sentAtMs >= start.atMs + noticeableWaitMs &&
+      !copiedAtMs.includes(message.sentAtMs),
   );
 }

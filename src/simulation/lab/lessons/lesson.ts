@@ -15,8 +15,12 @@ export interface LessonTask {
   readonly id: string;
   /** Absent: the task continues the run of the task before. */
   readonly begin?: LabMoment;
-  /** The right answer to the question that the task asks first. */
-  readonly prediction?: 'yes' | 'no';
+  /** For a task that continues a run: true if the task's text describes this start. Equal faults are checked anyway. */
+  readonly fits?: (start: LabView) => boolean;
+  /** The answer to the task's question in a run in which all statements become true. */
+  readonly prediction?: Answer;
+  /** Returns the answer that the run has given before that, or null. After the other answer, no statement ticks. */
+  readonly answer?: (since: TaskHistory) => Answer | null;
   /** The actions that solve the task, for a button. A person may also find other ones. Absent: it is enough to watch. */
   readonly solution?: (view: LabView) => readonly LabAction[];
   /** Time stands still while this is true, so that a task with two actions is no race. */
@@ -25,8 +29,11 @@ export interface LessonTask {
   readonly statements: readonly Statement[];
 }
 
+export type Answer = 'yes' | 'no';
+
 export interface Statement {
   readonly id: string;
+  /** Checks every name, term and count of the sentence, in both vocabularies, and that the picture shows the sentence. */
   readonly isTrue: (since: TaskHistory) => boolean;
 }
 
@@ -36,6 +43,7 @@ export interface TaskHistory {
   readonly now: LabView;
   readonly events: readonly LabEvent[];
   readonly messages: () => readonly PastMessage[];
+  readonly at: (atMs: number) => LabView;
 }
 
 /** The start of a task in a run. Time may stand still, so actions before and after the start may have the same time. */
@@ -57,6 +65,7 @@ export class TaskProgress {
   /** The time of the first event of the task. */
   firstEventMs = Infinity;
   private doneAtMs: number[] = [];
+  private answered: { readonly answer: Answer; readonly atMs: number } | null = null;
   private begun: { readonly view: LabView; readonly earlierActions: number; readonly earlierEvents: number };
 
   /** The time of `lab` must be a full millisecond. */
@@ -84,11 +93,27 @@ export class TaskProgress {
     return this.done === this.task.statements.length;
   }
 
+  /** True if the run has answered the question differently than the statements do. */
+  private get hasStrayed(): boolean {
+    return this.answered !== null && this.answered.answer !== this.task.prediction;
+  }
+
+  /** Returns the number of statements that were done at this time. */
+  doneAt(atMs: number): number {
+    return this.doneAtMs.filter((doneMs) => doneMs <= atMs).length;
+  }
+
+  /** Returns the answer that the run had given to the task's question at this time. */
+  answerAt(atMs: number): Answer | null {
+    return this.answered !== null && this.answered.atMs <= atMs ? this.answered.answer : null;
+  }
+
   /** Returns the progress at the time of a result of `Lab.rewound`. Null: the task began later. */
   rewound(lab: Lab): TaskProgress | null {
     if (lab.nowMs < this.start.atMs) return null;
     const progress = new TaskProgress(this.lesson, this.position, lab);
     progress.doneAtMs = this.doneAtMs.filter((atMs) => atMs <= lab.nowMs);
+    progress.answered = this.answerAt(lab.nowMs) === null ? null : this.answered;
     progress.begun = this.begun;
     progress.update(lab);
     return progress;
@@ -99,10 +124,24 @@ export class TaskProgress {
     const { task } = this;
     const { view: start, earlierEvents } = this.begun;
     const events = lab.events(start.atMs - 1).slice(earlierEvents);
-    const history = { start, now: lab.view(), events, messages: () => lab.messagesBetween(start.atMs, lab.nowMs) };
-    while (task.statements[this.done]?.isTrue(history) === true) this.doneAtMs.push(lab.nowMs);
+    let messages: readonly PastMessage[] | undefined;
+    const history: TaskHistory = {
+      start,
+      now: lab.view(),
+      events,
+      messages: () => (messages ??= lab.messagesBetween(start.atMs, lab.nowMs)),
+      at: (atMs) => lab.view(atMs),
+    };
+    this.noteAnswer(task.answer?.(history) ?? null, lab);
+    while (!this.hasStrayed && task.statements[this.done]?.isTrue(history) === true) this.doneAtMs.push(lab.nowMs);
+    if (this.isComplete) this.noteAnswer(task.prediction ?? null, lab);
     this.holdsTime = this.done === 0 && task.holdsTime?.(history) === true;
     this.firstEventMs = events[0]?.atMs ?? Infinity;
+  }
+
+  /** The first answer stays. */
+  private noteAnswer(answer: Answer | null, { nowMs }: Lab): void {
+    if (answer !== null) this.answered ??= { answer, atMs: nowMs };
   }
 
   /**
@@ -111,7 +150,7 @@ export class TaskProgress {
    */
   advance(lab: Lab, toMs: number): void {
     const { done } = this;
-    if (this.isComplete) return lab.advance(toMs);
+    if (this.isComplete || this.hasStrayed) return lab.advance(toMs);
     while (lab.nowMs < toMs && !lab.hasEnded && !this.holdsTime && this.done === done) {
       lab.advance(Math.min(toMs, Math.floor(lab.nowMs) + 1));
       this.#updateAtFullMs(lab);

@@ -1,5 +1,6 @@
-import { leaderIn } from '../view/view.ts';
-import { eventsOf, has, hasLeadersLog, leaderState, leads } from './conditions.ts';
+import { leaderIn, votersIn } from '../view/view.ts';
+import { eventsOf, has, hasLeadersLog, leaderState } from './conditions.ts';
+import { askerOf } from './election-conditions.ts';
 import { ana, anaLeads, bo, fay, moment } from './set-ups.ts';
 import { doAt } from './solutions.ts';
 import type { Lesson, TaskHistory } from './lesson.ts';
@@ -17,12 +18,16 @@ export const newMembers = {
       ),
       solution: doAt(bo, 'normal-disk'),
       statements: [
-        { id: 'both-majorities', isTrue: ({ now }) => group(now).votersOutgoing.length > 0 },
+        {
+          id: 'both-majorities',
+          isTrue: (task) =>
+            leaderIn(task.now) === ana && isThreeToFive(group(task.now)) && hasAppended(task, ana, isThreeToFive),
+        },
         {
           id: 'joint-committed',
-          isTrue: ({ now }) => group(now).voters.length === 5 && group(now).votersOutgoing.length === 0,
+          isTrue: (task) => leaderIn(task.now) === ana && isFive(group(task.now)) && hasAppended(task, ana, isFive),
         },
-        { id: 'new-majority', isTrue: ({ now }) => group(now).voters.length === 5 && isSettled(now) },
+        { id: 'new-majority', isTrue: ({ now }) => isFive(group(now)) && isSettled(now) },
       ],
     },
     {
@@ -30,8 +35,15 @@ export const newMembers = {
       prediction: 'no',
       solution: doAt(fay, 'add'),
       statements: [
-        { id: 'learns-first', isTrue: ({ now }) => group(now).learners.includes(fay) },
-        { id: 'votes-later', isTrue: ({ now }) => knowsOfVote(now, fay) && group(now).voters.length === 6 },
+        { id: 'learns-first', isTrue: ({ now }) => leaderIn(now) === ana && isEmptyLearner(now, fay) },
+        {
+          id: 'votes-later',
+          isTrue: (task) =>
+            knowsOfVote(task.now, fay) &&
+            group(task.now).voters.length === 6 &&
+            hasAppended(task, ana, ({ voters }) => voters.includes(fay)) &&
+            eventsOf(task, 'group-changed').every((change) => change.group.votersOutgoing.length === 0),
+        },
       ],
     },
   ],
@@ -45,19 +57,23 @@ export const removedLeader = {
       begin: anaLeads('', 8),
       solution: doAt(ana, 'remove'),
       statements: [
-        { id: 'leads-without-vote', isTrue: ({ now }) => leaderIn(now) === ana && !group(now).voters.includes(ana) },
-        { id: 'successor-leads-at-once', isTrue: (task) => isSettled(task.now) && pauseWithoutLeaderMs(task) < 180 },
+        {
+          id: 'leads-without-vote',
+          isTrue: ({ now }) => leaderIn(now) === ana && !votersIn(group(now)).includes(ana) && !isSettled(now),
+        },
+        { id: 'successor-leads-at-once', isTrue: (task) => isSettled(task.now) && hasHandedOver(task) },
       ],
     },
     {
       id: 'add-again',
       prediction: 'no',
+      answer: (task) => (has(task, 'elected', ana) ? 'yes' : null),
       solution: doAt(ana, 'add'),
       statements: [
-        { id: 'learns-first', isTrue: ({ now }) => group(now).learners.includes(ana) },
+        { id: 'learns-first', isTrue: ({ now }) => isEmptyLearner(now, ana) },
         {
           id: 'votes-again',
-          isTrue: (task) => knowsOfVote(task.now, ana) && !leads(task.now, ana) && !has(task, 'elected', ana),
+          isTrue: ({ now }) => knowsOfVote(now, ana),
         },
       ],
     },
@@ -72,10 +88,27 @@ function knowsOfVote(view: LabView, member: number): boolean {
   return group(view).voters.includes(member) && hasLeadersLog(view, member);
 }
 
-/** Returns the time from the end of Ana's leadership to the next election. An election timeout is 180 ms or more. */
-function pauseWithoutLeaderMs(task: TaskHistory): number {
-  const endedMs = eventsOf(task, 'stepped-down', ana).find(({ reason }) => reason === 'removed')?.atMs ?? -Infinity;
-  return (eventsOf(task, 'elected').find(({ atMs }) => atMs > endedMs)?.atMs ?? Infinity) - endedMs;
+function isThreeToFive({ voters, votersOutgoing }: GroupView): boolean {
+  return votersOutgoing.length === 3 && voters.length === 5;
+}
+
+function isFive({ voters, votersOutgoing }: GroupView): boolean {
+  return votersOutgoing.length === 0 && voters.length === 5;
+}
+
+function hasAppended(task: TaskHistory, leader: number, isMeant: (group: GroupView) => boolean): boolean {
+  return eventsOf(task, 'group-changed', leader).some((change) => isMeant(change.group));
+}
+
+function isEmptyLearner(view: LabView, member: number): boolean {
+  return group(view).learners.includes(member) && view.members[member]?.lastIndex === 0;
+}
+
+/** True if Ana has stepped down after her removal, and the member that she asked has won the next term and leads. */
+function hasHandedOver(task: TaskHistory): boolean {
+  const end = eventsOf(task, 'stepped-down', ana).find(({ reason }) => reason === 'removed');
+  const victory = eventsOf(task, 'elected').find(({ term }) => term - 1 === end?.term);
+  return victory !== undefined && askerOf(task, victory) === ana && leaderIn(task.now) === victory.member;
 }
 
 /** True if everything in the leader's log is committed. Only then can the next change start. */

@@ -1,9 +1,10 @@
 import { leaderIn } from '../view/view.ts';
-import { eventsOf, has, hasApplied, hasLeadersLog, hasRequest, isOff, leads } from './conditions.ts';
+import { eventsOf, has, hasLeadersLog, hasOutcome, isOff, leads, receivedBy } from './conditions.ts';
 import { ana, anaLeads, bo, cuts, dee, eli } from './set-ups.ts';
 import { doAt } from './solutions.ts';
-import type { Lesson, TaskHistory } from './lesson.ts';
+import type { Answer, Lesson, TaskHistory } from './lesson.ts';
 import type { LabMoment } from '../moment.ts';
+import type { ClientRequest } from '../view/view.ts';
 
 export const replication = {
   id: 'replication',
@@ -13,12 +14,25 @@ export const replication = {
       begin: anaLeads('paper', 2),
       solution: () => [{ type: 'write', member: ana, text: 'soup' }],
       statements: [
-        { id: 'leader-appends', isTrue: (task) => has(task, 'appended', ana) },
-        { id: 'majority-commits', isTrue: (task) => has(task, 'committed', ana) },
-        { id: 'client-answered', isTrue: (task) => hasRequest(task.now, firstCommit(task).text, 'answered') },
+        {
+          id: 'leader-appends',
+          isTrue: (task) =>
+            eventsOf(task, 'appended', ana).some(({ index }) =>
+              task.now.messages.some(
+                (message) => message.from === ana && message.kind === 'entries' && message.index >= index,
+              ),
+            ),
+        },
+        { id: 'majority-commits', isTrue: (task) => ownCommits(task).length > 0 },
+        { id: 'client-answered', isTrue: (task) => answeredCommits(task).length > 0 },
         {
           id: 'followers-apply',
-          isTrue: (task) => task.now.members.every(({ appliedIndex = 0 }) => appliedIndex >= firstCommit(task).index),
+          isTrue: (task) =>
+            !has(task, 'elected') &&
+            !has(task, 'snapshot-installed') &&
+            answeredCommits(task).some((index) =>
+              task.now.members.every(({ appliedIndex = 0 }) => appliedIndex >= index),
+            ),
         },
       ],
     },
@@ -34,19 +48,22 @@ export const replication = {
           id: 'commits-without-one',
           isTrue: (task) =>
             isOff(task.now, dee) &&
-            eventsOf(task, 'committed', ana).some(
-              ({ index }) => index > (task.now.members[dee]?.lastIndex ?? Infinity),
-            ),
+            ownCommits(task).some((index) => index > (task.now.members[dee]?.lastIndex ?? Infinity)),
         },
       ],
     },
     {
       id: 'restart-follower',
+      fits: (start) => !hasLeadersLog(start, dee),
       solution: doAt(dee, 'start'),
       statements: [
         {
           id: 'leader-retries',
-          isTrue: ({ start, now }) => !hasLeadersLog(start, dee) && leaderIn(now) === ana && hasLeadersLog(now, dee),
+          isTrue: (task) =>
+            leaderIn(task.now) === ana &&
+            hasLeadersLog(task.now, dee) &&
+            hasOutcome(task, ana, dee, 'entries-accepted') &&
+            !has(task, 'elected'),
         },
       ],
     },
@@ -77,13 +94,17 @@ export const snapshot = {
     {
       id: 'start-lagging-member',
       prediction: 'no',
+      answer: hasCaughtUpByEntries,
       solution: doAt(eli, 'start'),
       statements: [
         { id: 'snapshot-sent', isTrue: (task) => eventsOf(task, 'snapshot-sent', ana).some(({ to }) => to === eli) },
         {
           id: 'snapshot-installed',
           isTrue: (task) =>
-            has(task, 'snapshot-installed', eli) &&
+            eventsOf(task, 'snapshot-installed', eli).some(
+              ({ index }) => index === task.now.members[ana]?.snapshotIndex,
+            ) &&
+            !isOff(task.now, eli) &&
             task.now.members[eli]?.appliedIndex === task.now.members[ana]?.appliedIndex,
         },
       ],
@@ -105,6 +126,7 @@ export const latestText = {
       id: 'ask-careless-leader',
       begin: deposedAna('unconfirmed-read;paper'),
       prediction: 'no',
+      answer: hasAnaAnsweredSoup,
       solution: doAt(ana, 'read'),
       statements: [
         { id: 'old-answer', isTrue: (task) => eventsOf(task, 'answered', ana).some(({ text }) => text === 'bread') },
@@ -114,30 +136,74 @@ export const latestText = {
       id: 'ask-cut-off-laptop',
       begin: deposedAna('paper'),
       solution: doAt(ana, 'read'),
-      statements: [{ id: 'no-old-answer', isTrue: (task) => leads(task.now, ana) && waitedMs(task, ana) > longWaitMs }],
+      statements: [{ id: 'no-old-answer', isTrue: waitsUnheard }],
     },
     {
       id: 'ask-new-leader',
       begin: deposedAna('paper'),
       solution: doAt(bo, 'read'),
       statements: [
-        { id: 'sends-round', isTrue: (task) => leads(task.now, bo) && waitedMs(task, bo) > 5 },
+        { id: 'sends-round', isTrue: hasBoSentRound },
         {
           id: 'latest-answer',
           isTrue: (task) =>
-            hasApplied(task.now, bo, 'soup') && eventsOf(task, 'answered', bo).some(({ text }) => text === 'soup'),
+            leads(task.now, bo) &&
+            task.now.members[bo]?.lastIndex === task.start.members[bo]?.lastIndex &&
+            eventsOf(task, 'answered', bo).some(({ text }) => text === 'soup'),
         },
       ],
     },
   ],
 } as const satisfies Lesson;
 
-function firstCommit(task: TaskHistory): { readonly index: number; readonly text: string } {
-  return eventsOf(task, 'committed', ana)[0] ?? { index: Infinity, text: '' };
+/** Returns the indexes of the commands that Ana has appended and committed during the task. */
+function ownCommits(task: TaskHistory): number[] {
+  const appended = eventsOf(task, 'appended', ana);
+  return eventsOf(task, 'committed', ana)
+    .filter(({ index, text }) => appended.some((entry) => entry.index === index && entry.text === text))
+    .map(({ index }) => index);
 }
 
-/** Returns how long a read at this member has waited; 0: none waits. */
-function waitedMs({ now: { atMs, requests = [] } }: TaskHistory, member: number): number {
-  const read = requests.find((each) => each.kind === 'read' && each.member === member && each.state === 'waiting');
-  return atMs - (read?.sentAtMs ?? atMs);
+/** Returns those of `ownCommits` that are in Ana's state machine, and whose clients have their answers. */
+function answeredCommits(task: TaskHistory): number[] {
+  const { members, requests = [] } = task.now;
+  return ownCommits(task).filter(
+    (index) => index <= (members[ana]?.appliedIndex ?? 0) && requests.some((request) => request.index === index),
+  );
+}
+
+/** Another leader may still have the entries that Ana has deleted. */
+function hasCaughtUpByEntries(task: TaskHistory): Answer | null {
+  if (has(task, 'snapshot-installed', eli)) return 'no';
+  return hasLeadersLog(task.now, eli) ? 'yes' : null;
+}
+
+function hasAnaAnsweredSoup(task: TaskHistory): Answer | null {
+  const [first] = eventsOf(task, 'answered', ana);
+  if (first === undefined) return null;
+  return first.text === 'soup' ? 'yes' : 'no';
+}
+
+/** Returns the oldest read at this leader that has waited longer than this time. */
+function waitingRead({ now }: TaskHistory, leader: number, longerThanMs: number): ClientRequest | undefined {
+  if (!leads(now, leader)) return undefined;
+  return now.requests?.find(
+    ({ kind, member, state, sentAtMs }) =>
+      kind === 'read' && member === leader && state === 'waiting' && now.atMs - sentAtMs > longerThanMs,
+  );
+}
+
+function waitsUnheard(task: TaskHistory): boolean {
+  const read = waitingRead(task, ana, longWaitMs);
+  return read !== undefined && receivedBy(task, ana).every(({ end }) => end.atMs < read.sentAtMs);
+}
+
+/** Waits a moment, so that the heartbeats have left Bo in the picture. */
+function hasBoSentRound(task: TaskHistory): boolean {
+  const read = waitingRead(task, bo, 5);
+  if (read === undefined) return false;
+  const round = task.now.messages.filter(
+    ({ from, kind, sentAtMs }) => from === bo && kind === 'heartbeat' && sentAtMs >= read.sentAtMs,
+  );
+  return task.now.members.every((_, member) => member === bo || round.some(({ to }) => to === member));
 }

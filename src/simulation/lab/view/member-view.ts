@@ -8,18 +8,17 @@ import type { SimulatedCluster } from '../../members/cluster.ts';
 import type { SimulatedMember } from '../../members/member.ts';
 import type { ElectionTimer, EntryView, GroupView, MemberView, PeerView, SnapshotView } from './view.ts';
 
-/** Returns the state of a member now, or `previous` if nothing changed. Unchanged parts are those of `previous`. */
+/** Returns the state of a member now. Unchanged parts are those of `previous`. */
 export function viewMember(
   cluster: SimulatedCluster,
   member: SimulatedMember,
   applied: readonly string[],
   previous: MemberView | undefined,
 ): MemberView {
-  const view = {
+  return {
     ...(member.run === null ? viewStopped(member, previous) : viewRunning(cluster, member, previous)),
     applied,
   };
-  return previous !== undefined && isSameView(view, previous) ? previous : view;
 }
 
 function viewRunning(cluster: SimulatedCluster, member: SimulatedMember, previous: MemberView | undefined): MemberView {
@@ -28,9 +27,11 @@ function viewRunning(cluster: SimulatedCluster, member: SimulatedMember, previou
   const log = cluster.invariants.observed.get(member.id)?.log;
   if (status === null || election === undefined || log === undefined) throw new Error(`${member.id} is not running.`);
   const { role, term, leader, commitIndex, lastIndex, durableIndex, snapshotIndex, firstIndex, configuration } = status;
-  const peers = status.peers.map(({ member: id, nextIndex, matchIndex }, position): PeerView => {
-    const peer = { member: memberNumber(id), nextIndex, matchIndex };
-    const known = previous?.peers?.[position];
+  const peers = status.peers.map(({ member: id, nextIndex, matchIndex }): PeerView => {
+    const known =
+      previous?.term === term ? previous.peers?.find((each) => each.member === memberNumber(id)) : undefined;
+    const highest = followsPaper(cluster) ? Math.max(matchIndex, known?.matchIndex ?? 0) : matchIndex;
+    const peer = { member: memberNumber(id), nextIndex, matchIndex: highest };
     return known !== undefined && isSameView(peer, known) ? known : peer;
   });
   return {
@@ -39,7 +40,7 @@ function viewRunning(cluster: SimulatedCluster, member: SimulatedMember, previou
     role,
     term,
     leader: optionalNumber(leader),
-    votedFor: optionalNumber(election.votedFor),
+    votedFor: viewVote(term, election.votedFor),
     votes: same(election.votes.map(memberNumber), previous?.votes),
     electionTimer: viewTimer(cluster, member, election.campaignDueMs, previous?.electionTimer ?? null),
     commitIndex,
@@ -67,7 +68,7 @@ function viewStopped(member: SimulatedMember, previous: MemberView | undefined):
     role: 'follower',
     term,
     leader: null,
-    votedFor: optionalNumber(votedFor),
+    votedFor: viewVote(term, votedFor),
     votes: same([], previous?.votes),
     electionTimer: null,
     commitIndex,
@@ -81,6 +82,16 @@ function viewStopped(member: SimulatedMember, previous: MemberView | undefined):
     snapshot: viewSnapshot(restored.snapshot ?? undefined, previous?.snapshot),
     absence: member.isGone ? 'erased' : member.hasLeft ? 'removed' : null,
   };
+}
+
+/** The core forgets a `matchIndex` when a connection opens again. In figure 2, the index never falls within a term. */
+function followsPaper({ settings }: SimulatedCluster): boolean {
+  return Object.values(settings.extensions ?? {}).includes(false);
+}
+
+/** Term 1 has no election. The vote on the first disks only names the founder. */
+function viewVote(term: number, votedFor: MemberId | null): number | null {
+  return term === 1 ? null : optionalNumber(votedFor);
 }
 
 function viewSnapshot(
@@ -163,6 +174,6 @@ function same<Item>(next: readonly Item[], previous: readonly Item[] | undefined
   return isSame ? previous : next;
 }
 
-function isSameView<View extends object>(a: View, b: View): boolean {
+export function isSameView<View extends object>(a: View, b: View): boolean {
   return (Object.keys(a) as (keyof View)[]).every((key) => a[key] === b[key]);
 }

@@ -40,7 +40,7 @@ export class Traffic {
   /** Messages that have reached a laptop, but not its core yet. A duplicated message has several tracks. */
   private readonly arrived = new WeakMap<Message, MessageTrack[]>();
   /** For each response, the verdict on its request. */
-  private readonly reasons = new WeakMap<Message, Verdict>();
+  private readonly reasons = new WeakMap<Message, Pick<PastMessage, 'because' | 'followsNewerTerm'>>();
 
   constructor(cluster: SimulatedCluster, recording: Recording) {
     this.cluster = cluster;
@@ -64,16 +64,21 @@ export class Traffic {
   }
 
   /** The core of a member has handled a message. */
-  received({ from, message }: MessageInput, verdict: Verdict, effects: readonly Effect[]): void {
+  received(
+    { from, message }: MessageInput,
+    verdict: Verdict,
+    isTermAdopted: boolean,
+    effects: readonly Effect[],
+  ): void {
     const track = this.arrived.get(message)?.shift();
-    if (track !== undefined) this.end(track, verdict);
+    if (track !== undefined) this.end(track, verdict, isTermAdopted && verdict !== 'newer-term');
     for (const effect of effects) {
       if (
         effect.type === 'send' &&
         effect.to === from &&
         responses[message.type]?.includes(effect.message.type) === true
       )
-        this.reasons.set(effect.message, verdict);
+        this.reasons.set(effect.message, { because: verdict, ...(isTermAdopted && { followsNewerTerm: true }) });
     }
   }
 
@@ -148,21 +153,22 @@ export class Traffic {
   }
 
   /** A message that has waited for a sleeping laptop keeps the time of its arrival. */
-  private end(track: MessageTrack, outcome: MessageOutcome): void {
+  private end(track: MessageTrack, outcome: MessageOutcome, isTermAdopted = false): void {
     const { nowMs } = this.cluster;
-    this.recording.changeMessage(nowMs, track, { end: { atMs: track.last?.end?.atMs ?? nowMs, outcome } });
+    const end = { atMs: track.last?.end?.atMs ?? nowMs, outcome, ...(isTermAdopted && { isTermAdopted }) };
+    this.recording.changeMessage(nowMs, track, { end });
   }
 
   private describe(sent: SentMessage, arrivesAtMs: number): PastMessage {
     const { from, to, message } = sent;
-    const because = this.reasons.get(message);
+    const reason = this.reasons.get(message);
     return {
       id: (this.lastId += 1),
       from,
       to,
       term: message.term,
-      ...describeMessage(sent, because),
-      ...(because !== undefined && { because }),
+      ...describeMessage(sent, reason?.because),
+      ...reason,
       sentAtMs: this.cluster.nowMs,
       arrivesAtMs,
       fate: 'arrives',

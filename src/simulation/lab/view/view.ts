@@ -40,8 +40,10 @@ export interface MemberView {
   /** The leader that this member knows. */
   readonly leader: number | null;
   readonly votedFor: number | null;
-  /** The members that have granted a vote to this candidate or pre-candidate, with itself. */
+  /** The members that have granted a vote to this candidate or pre-candidate, with itself. A new leader keeps them briefly. */
   readonly votes: readonly number[];
+  /** The last candidate that this member has refused in its term. */
+  readonly refused?: number | null;
   /** Null for a leader, and for a member that may not campaign. */
   readonly electionTimer: ElectionTimer | null;
   readonly commitIndex: number;
@@ -145,6 +147,8 @@ export interface MessageView {
   readonly rpc?: Rpc;
   /** Only in a response: the rule by which its sender accepted or refused the request. */
   readonly because?: Verdict;
+  /** Only in a response: its sender first adopted the higher term of the request. */
+  readonly followsNewerTerm?: true;
 }
 
 /** A message under the names of the paper, which are English in every language. */
@@ -162,7 +166,14 @@ export type RpcField = Readonly<
 
 export interface PastMessage extends MessageView {
   /** Null while the message is under way or held. */
-  readonly end: { readonly atMs: number; readonly outcome: MessageOutcome } | null;
+  readonly end: MessageEnd | null;
+}
+
+interface MessageEnd {
+  readonly atMs: number;
+  readonly outcome: MessageOutcome;
+  /** The receiver adopted the higher term of the message before it applied the rule of `outcome`. */
+  readonly isTermAdopted?: true;
 }
 
 /** `waits`: the receiver sleeps. */

@@ -1,0 +1,59 @@
+/** Facts about elections. Most are true only while the ring shows the votes, because a lesson pauses at that moment. */
+import { eventsOf, receivedBy } from './conditions.ts';
+import type { EventOf } from './conditions.ts';
+import type { TaskHistory } from './lesson.ts';
+import type { LabEvent, LabView } from '../view/view.ts';
+
+/** A candidate counts its own vote, and sends its requests, once its new term is on the disk. */
+export function asksForVotes({ members }: LabView, member: number, term = members[member]?.term): boolean {
+  const { power, role, votes = [], term: ownTerm } = members[member] ?? {};
+  return power === 'on' && role === 'candidate' && ownTerm === term && votes.includes(member);
+}
+
+/** Returns the campaigns that began with a timeout, and whose candidates still ask for votes. */
+export function openCampaigns(task: TaskHistory): EventOf<'campaign'>[] {
+  return eventsOf(task, 'campaign').filter(
+    (campaign) => asksForVotes(task.now, campaign.member, campaign.term) && askerOf(task, campaign) === undefined,
+  );
+}
+
+/** Returns the leader that asked for this campaign. Undefined: a timeout began it. */
+export function askerOf(task: TaskHistory, { member, term }: EventOf<'campaign' | 'elected'>): number | undefined {
+  return receivedBy(task, member).find((message) => message.kind === 'campaign-now' && message.term === term - 1)?.from;
+}
+
+/** Returns the election whose winning votes the ring shows now. */
+export function shownVictory(task: TaskHistory): EventOf<'elected'> | undefined {
+  const { members } = task.now;
+  const victory = eventsOf(task, 'elected').at(-1);
+  const winner = members[victory?.member ?? -1];
+  if (winner?.power !== 'on' || winner.role !== 'leader' || winner.votes.length === 0) return undefined;
+  return members.every(({ term }) => term <= winner.term) ? victory : undefined;
+}
+
+export function isWonWith(victory: EventOf<'elected'> | undefined, votes: number, voters: number): boolean {
+  return victory?.votes === votes && victory.voters === voters;
+}
+
+export function splitVotes(task: TaskHistory): EventOf<'not-elected'>[] {
+  return eventsOf(task, 'not-elected').filter(({ candidates }) => candidates.length > 1);
+}
+
+/** True if the ring shows that the voter refuses the candidate in the candidate's term, and its reason was the log. */
+export function refusesOldLog(task: TaskHistory, voter: number, candidate: number): boolean {
+  const { members } = task.now;
+  const { refused, votedFor, term } = members[voter] ?? {};
+  if (refused !== candidate || votedFor !== null || term !== members[candidate]?.term) return false;
+  return receivedBy(task, voter).some(
+    (message) => message.from === candidate && message.term === term && message.end.outcome === 'log-behind',
+  );
+}
+
+/** True if the person has ended or moved a timeout after this event. */
+export function areTimersChangedAfter({ events }: TaskHistory, earlier: LabEvent): boolean {
+  return events
+    .slice(events.indexOf(earlier) + 1)
+    .some(
+      (event) => event.type === 'action' && ['time-out', 'align-timers', 'spread-timers'].includes(event.action.type),
+    );
+}

@@ -1,0 +1,32 @@
+import { memberNumber } from '../../members/member.ts';
+import type { Input, TraceEvent } from '../../../raft/types.ts';
+import type { MemberView } from './view.ts';
+
+/** The parts of an election that a core forgets at once, and that the picture shows: the winning votes, and the refusals. */
+export class Ballots {
+  private readonly winningVotes = new Map<number, readonly number[]>();
+  private readonly refusals = new Map<number, { readonly candidate: number; readonly term: number }>();
+
+  /** `before`: the member before the step in which its core reported `event`. */
+  note(member: number, before: MemberView, input: Input, event: TraceEvent): void {
+    if (event.type === 'role' && event.role === 'leader') {
+      const lastVoter = input.type === 'message' ? memberNumber(input.from) : member;
+      this.winningVotes.set(member, [...before.votes, lastVoter]);
+    } else if (event.type === 'vote' && !event.granted && !event.preVote && event.term >= before.term) {
+      this.refusals.set(member, { candidate: memberNumber(event.candidate), term: event.term });
+    }
+  }
+
+  addTo(member: number, view: MemberView): MemberView {
+    const refusal = this.refusals.get(member);
+    const refused = view.power !== 'off' && refusal?.term === view.term ? refusal.candidate : null;
+    const votes = isJustElected(view) ? (this.winningVotes.get(member) ?? view.votes) : view.votes;
+    return { ...view, votes, refused };
+  }
+}
+
+/** True until a follower confirms an entry, or the leader has more to replicate than its no-op. */
+function isJustElected({ role, peers = [], log, commitIndex, lastIndex }: MemberView): boolean {
+  const hasOnlyNoOp = log.at(-1)?.kind === 'no-op' && commitIndex < lastIndex;
+  return role === 'leader' && hasOnlyNoOp && peers.every(({ matchIndex }) => matchIndex === 0);
+}
