@@ -26,6 +26,7 @@ import { messagesFor } from './messages.ts';
 import { listenForFiles } from './files/opened-files.ts';
 import { preparePlatform } from './platforms.ts';
 import { CommandLineError, defaultLaptopName, parseCommandLine, profileFolder, type CommandLine } from './profile.ts';
+import { runFileExtension } from '../src/api/checked-run/run-link.ts';
 import { recordingExtension, RecordingFiles } from './files/recording-files.ts';
 import { restrictPages, restrictSession } from './window/restrictions.ts';
 import { SettingsStore } from './settings.ts';
@@ -160,6 +161,7 @@ function run({ profile, memberArguments }: CommandLine): void {
     new Map([
       [backupExtension, openBackup],
       [recordingExtension, (file) => recordings.open(file)],
+      [runFileExtension, (file) => recordings.open(file)],
     ]),
   );
   // Links contain no profile name, so the unnamed profile gets them. Only an installed app can be started by a link.

@@ -1,7 +1,11 @@
-/** Reads and writes recordings of the live view. Only the sandboxed page interprets their bytes, and it sees no path. */
+/**
+ * Reads and writes recordings of the live view, and reads runs of `raftpad check`. Only the sandboxed page interprets their
+ * bytes, and it sees no path.
+ */
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { app, dialog, type BrowserWindow } from 'electron';
+import { runFileExtension } from '../../src/api/checked-run/run-link.ts';
 import { proposedFileName } from '../../src/api/files/file-names.ts';
 import type { RecordingFile, ShellParams } from '../../src/api/shell/shell.ts';
 import { maxRecordingBytes } from '../../src/api/cluster/trace.ts';
@@ -27,7 +31,7 @@ export class RecordingFiles {
     const { filePaths } = await dialog.showOpenDialog(window, {
       defaultPath: app.getPath('documents'),
       filters: [
-        { name: messages.recordingFiles, extensions: [recordingExtension] },
+        { name: messages.recordingFiles, extensions: [recordingExtension, runFileExtension] },
         { name: messages.allFiles, extensions: ['*'] },
       ],
       properties: ['openFile'],

@@ -4,6 +4,8 @@ import { chromium, type Browser, type BrowserContextOptions, type Page } from 'p
 import { preview } from 'vite';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { outputDirectory } from '../../build/project.ts';
+import { encodeRunFile, encodeRunLink } from '../../src/api/checked-run/run-link.ts';
+import { exampleRun } from '../api/checked-run/example-run.ts';
 import { expectAccessible } from './support/appearance.ts';
 import { patienceMs } from './support/desktop.ts';
 import { lessonButtons, lessonPassed } from './support/lesson.ts';
@@ -87,6 +89,20 @@ describe('the web page of the lab, in a plain browser', { tags: 'browser' }, () 
     await get('copy-moment').click();
     await get('toast').waitFor();
     expect(await page.evaluate('navigator.clipboard.readText()')).toMatch(/^raftpad:\/\/practice#5;2;300;/);
+    await page.close();
+  });
+
+  it('shows a run of a student’s program from its link and from its file', async () => {
+    const page = await open(`${onDisk}#${await encodeRunLink(exampleRun)}`, { locale: 'zh-CN', colorScheme: 'dark' });
+    await page.getByTestId('run-to-breach').click();
+    await page.keyboard.press('ArrowRight');
+    expect(await page.getByTestId('lab-sentence').innerText()).toContain('Ana 成为任期 1 的领导者');
+    await expectAccessible({ page }, 'lab-page-run');
+    await page.getByTestId('menu-button').click();
+    await page.getByTestId('open-moment').click();
+    const buffer = Buffer.from(encodeRunFile({ ...exampleRun, seed: 4711 }));
+    await page.getByTestId('run-file').setInputFiles({ name: 'other.raftrun', mimeType: 'application/json', buffer });
+    await page.getByTestId('run').filter({ hasText: '4711' }).waitFor();
     await page.close();
   });
 

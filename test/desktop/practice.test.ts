@@ -1,6 +1,11 @@
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { labEn } from '../../renderer/i18n/en/lab.ts';
-import { labBugIds } from '../../src/simulation/lab/bugs.ts';
+import { encodeRunFile } from '../../src/api/checked-run/run-link.ts';
+import { labBugIds, labBugs } from '../../src/simulation/lab/bugs.ts';
+import { exampleRun } from '../api/checked-run/example-run.ts';
 import { step, story } from '../story.ts';
 import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
@@ -181,6 +186,79 @@ describe('the practice lab', () => {
     await app.get('lab-slider').fill('800');
     await expect.poll(() => app.get('lab-time').getAttribute('data-ms')).toBe('800');
     await expect.poll(() => app.get('safety').innerText()).toBe('All rules hold');
+  });
+
+  it('does not count a changed example as a broken Raft', async () => {
+    await app.get('lesson-bugs').click();
+    await app.get('bug-skip').click();
+    await app.get('bug-harm').waitFor();
+    await app.get('menu-button').click();
+    await app.get('lab-write').click();
+    await app.get('bug-changed').waitFor();
+    await open(`double-vote;${labBugs['double-vote'].moment}`);
+    await app.get('challenge-borrowed').waitFor();
+    expect(await app.get('challenge-won').count()).toBe(0);
+  });
+
+  it('labels the differences from figure 2 in the inspector of a leader', async () => {
+    await open(`paper;${anaLeads}`);
+    await member(0, '[data-role=leader]').click();
+    expect(await app.get('lab-differs').innerText()).toMatch(/figure 2, commitIndex.*figure 2, nextIndex/s);
+    await press('Escape');
+  });
+
+  it('fits a projector with nine laptops, and shows no title of a note there', async () => {
+    const lecturer = await desktop.start('Lecturer', '--no-mdns');
+    await lecturer.createCluster('Class', 'Ito');
+    await lecturer.createNote('Exam answers');
+    await lecturer.resize(1280, 720);
+    await lecturer.get('nav-cluster').click();
+    await lecturer.get('log-row').filter({ hasText: 'Exam answers' }).first().waitFor();
+    await lecturer.get('live-present').click();
+    await expect.poll(() => lecturer.page.locator('body').innerText()).not.toContain('Exam');
+    await lecturer.screenshot('live-projector');
+    await lecturer.get('live-present').click();
+    await lecturer.get('view-practice').click();
+    await lecturer.get('lesson-free').click();
+    await lecturer.get('laptops-9').click();
+    await lecturer.get('lab-member').nth(8).waitFor();
+    const { y, height } = (await lecturer.get('lab-slider').boundingBox())!;
+    expect(y + height).toBeLessThanOrEqual(720);
+    expect(await lecturer.page.locator('body').innerText()).not.toContain('Exam');
+    await lecturer.screenshot('practice-projector');
+    await lecturer.get('back').click();
+    await lecturer.get('nav-cluster').waitFor();
+  });
+
+  it('steps through a run of a student’s program from a file, and passes it on as a link', story, async () => {
+    const file = join(await mkdtemp(join(tmpdir(), 'raftpad-run-')), 'votes.raftrun');
+    onTestFinished(() => rm(dirname(file), { recursive: true }));
+    await writeFile(file, encodeRunFile(exampleRun));
+    const student = await desktop.start('Student', '--no-mdns', file);
+
+    await step('stops at the broken rule, and shows the prints and the damage', async () => {
+      await student.get('lab-faster').click({ clickCount: 3 });
+      await student.get('lab-play').click();
+      await student.page.locator('[data-testid=lab-play][data-playing=false]').waitFor();
+      expect(await student.get('lab-time').innerText()).toBe('Step 3 of 7');
+      expect(await student.get('run-step').nth(5).innerText()).toMatch(/I vote for 0\s+Broken rule: Persistent state/);
+      await student.get('run-to-damage').click();
+      expect(await student.page.locator('[data-testid=lab-member][data-role=leader]').count()).toBe(2);
+      await checkScreen(student, 'practice-checked-run');
+    });
+
+    await step('opens its link, and says so if the link is cut off', async () => {
+      await student.get('menu-button').click();
+      await student.get('copy-moment').click();
+      await student.get('toast').filter({ hasText: 'Copied' }).waitFor();
+      const link = await student.electron.evaluate(({ clipboard }) => clipboard.readText());
+      await open(link.slice(0, -20));
+      await app.get('toast').filter({ hasText: 'no complete run' }).waitFor();
+      await open(link);
+      await app.get('run-damage').waitFor();
+      await app.get('run-close').click();
+      await app.get('lesson-start').waitFor();
+    });
   });
 
   it('lets a person break a Raft with a bug, and shows that moment on a laptop that opens the link', async () => {

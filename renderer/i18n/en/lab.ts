@@ -1,4 +1,5 @@
 import { bugsEn } from './bugs.ts';
+import { checkedEn } from './checked.ts';
 import { lessonsEn } from './lessons.ts';
 import { narrationEn } from './narration.ts';
 
@@ -36,6 +37,7 @@ export const labEn = {
   ...narrationEn,
   lessons: lessonsEn,
   bugs: bugsEn,
+  checked: checkedEn,
   course: 'Lessons',
   passed: 'completed',
   taskOf: (task: number, tasks: number): string => `${task} of ${tasks}`,
@@ -162,7 +164,7 @@ export const labEn = {
   pageTitle: 'Practice with Raft',
   openMoment: {
     title: 'Open a moment',
-    text: 'Paste a link that someone copied in the practice.',
+    text: 'Paste a link that someone copied in the practice, or that raftpad check printed.',
     label: 'Link',
     action: 'Open',
     invalid: 'This link contains no moment. Copy it again, from start to end.',

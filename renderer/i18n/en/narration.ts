@@ -135,6 +135,7 @@ export const narrationEn = {
   /** The rule by which the receiver treated a message. The names are those of the fields. */
   outcome: {
     lost: 'The message got lost.',
+    delivered: 'The program got the message. The list of steps tells what it did.',
     waits: 'The message waits until the laptop wakes.',
     'stale-term': 'Refused or ignored: term is lower than the receiver’s currentTerm (§5.1).',
     'newer-term': 'term is higher than currentTerm, so the receiver adopts it, and is a follower (§5.1).',

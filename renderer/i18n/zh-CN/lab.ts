@@ -1,5 +1,6 @@
 import type { labEn } from '../en/lab.ts';
 import { bugsZhCN } from './bugs.ts';
+import { checkedZhCN } from './checked.ts';
 import { lessonsZhCN } from './lessons.ts';
 import { narrationZhCN } from './narration.ts';
 
@@ -35,6 +36,7 @@ export const labZhCN: typeof labEn = {
   ...narrationZhCN,
   lessons: lessonsZhCN,
   bugs: bugsZhCN,
+  checked: checkedZhCN,
   course: '课程',
   passed: '已完成',
   taskOf: (task, tasks) => `第 ${task} 步，共 ${tasks} 步`,
@@ -163,7 +165,7 @@ export const labZhCN: typeof labEn = {
   pageTitle: '练习 Raft',
   openMoment: {
     title: '打开一个时刻',
-    text: '粘贴别人在练习中复制的链接。',
+    text: '粘贴别人在练习中复制的链接，或 raftpad check 打印的链接。',
     label: '链接',
     action: '打开',
     invalid: '这个链接不包含时刻。请从头到尾重新复制。',

@@ -97,6 +97,7 @@ export const narrationZhCN: typeof narrationEn = {
 
   outcome: {
     lost: '消息丢失了。',
+    delivered: '程序收到了这条消息。步骤列表说明了它做了什么。',
     waits: '消息要等到电脑醒来才会被处理。',
     'stale-term': '拒绝或忽略：term 小于接收方的 currentTerm（§5.1）。',
     'newer-term': 'term 大于 currentTerm，接收方采用这个任期，成为跟随者（§5.1）。',

@@ -44,7 +44,9 @@
   const rowHeight = $derived(Math.max(isGrouped ? 36 : 24, Math.min(64, (height - rulerHeight - 1) / rows.length)));
   const boxHeight = $derived(Math.round(Math.min(46, rowHeight - (rowHeight < 36 ? 8 : 11))));
 
-  const last = $derived(Math.max(1, ...members.map(({ lastIndex }) => lastIndex), ...peers.map((p) => p.nextIndex)));
+  const longest = $derived(Math.max(0, ...members.map(({ lastIndex }) => lastIndex)));
+  /** Leaves room for the mark of nextIndex, but not for a wrong one far beyond the logs. */
+  const last = $derived(Math.max(1, peers.some(({ nextIndex }) => nextIndex > longest) ? longest + 1 : longest));
   const first = $derived(Math.max(1, last - longestRuler + 1));
   const cellWidth = $derived(cellWidthFor(last - first + 1, logsWidth, hasWords));
   const cells = $derived(Math.max(1, Math.floor(logsWidth / cellWidth)));

@@ -1,5 +1,6 @@
 <!-- Opens a moment that another person copied. -->
 <script lang="ts">
+  import { runFileExtension } from '../../../src/api/checked-run/run-link.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
@@ -15,6 +16,13 @@
     event.preventDefault();
     isInvalid = !practice.openMoment(text);
     if (!isInvalid) closeDialog(event);
+  }
+
+  function openFile(event: Event & { currentTarget: HTMLInputElement }): void {
+    const file = event.currentTarget.files?.[0];
+    if (file === undefined) return;
+    practice.openedRun = { file };
+    closeDialog(event);
   }
 </script>
 
@@ -32,6 +40,10 @@
       bind:value={text}
     />
     <p class="error" id="{id}-error" role="alert">{isInvalid ? t.lab.openMoment.invalid : ''}</p>
+    <label
+      >{t.lab.checked.file}
+      <input type="file" accept=".{runFileExtension}" data-testid="run-file" onchange={openFile} /></label
+    >
     <div class="actions">
       <button type="button" class="button" onclick={closeDialog}>{t.app.cancel}</button>
       <button type="submit" class="button primary" disabled={text.trim() === ''} data-testid="moment-open"
@@ -48,6 +60,12 @@
   }
   .words {
     margin-bottom: 10px;
+  }
+  label {
+    display: grid;
+    gap: 6px;
+    margin-bottom: 16px;
+    color: var(--ink-2);
   }
   .actions {
     display: flex;

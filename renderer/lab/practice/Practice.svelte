@@ -1,16 +1,21 @@
 <!-- The practice lab: a simulated cluster that people watch, break and rewind, with lessons. Needs no member. -->
 <script lang="ts">
-  import { onMount, type Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
+  import { encodeRunLink } from '../../../src/api/checked-run/run-link.ts';
   import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
   import { slowMotion } from '../../../src/simulation/lab/view/view.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
+  import { readRun, type OpenedRun } from '../checked/read-run.ts';
+  import { RunPlayer } from '../checked/run-player.svelte.ts';
+  import RunStage from '../checked/RunStage.svelte';
+  import RunSteps from '../checked/RunSteps.svelte';
   import Controls from '../time/Controls.svelte';
   import Course from './Course.svelte';
   import { faultPage, type FaultTarget } from '../inspector/fault-items.ts';
   import Keys from '../keys/Keys.svelte';
-  import { runKey } from '../keys/commands.ts';
+  import { playerCommands, runKey } from '../keys/commands.ts';
   import { labCommands } from './lab-commands.ts';
   import OpenMoment from './OpenMoment.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
@@ -45,7 +50,9 @@
   /** On a phone, the list of lessons is folded. */
   let showsLessons = $state(false);
   let dialog = $state<'keys' | 'open-moment' | null>(null);
-  const commands = $derived(labCommands(practice, t));
+  /** Not null: a run of a student's program replaces the simulation. */
+  let player = $state.raw<RunPlayer | null>(null);
+  const commands = $derived(player === null ? labCommands(practice, t) : playerCommands(player, t));
 
   $effect(() => {
     practice.onOutcome = (outcome) => {
@@ -53,14 +60,33 @@
       else toast.show(t.forked, { label: t.return, run: () => practice.returnToDiscarded() });
     };
   });
-  onMount(() => {
+  $effect(() => {
+    const opened = practice.openedRun;
+    return untrack(() => (opened === null ? showSimulation() : showRun(opened)));
+  });
+
+  function showSimulation(): () => void {
+    player = null;
     practice.enter(lessons.find(({ id }) => !practice.passed.includes(id))?.id ?? null);
     return () => practice.leave();
-  });
+  }
+
+  function showRun(opened: OpenedRun): () => void {
+    void readRun(opened).then((run) => {
+      if (practice.openedRun !== opened) return;
+      if (run !== null) player = new RunPlayer(run);
+      else {
+        practice.openedRun = null;
+        toast.show(t.checked.invalid);
+      }
+    });
+    return () => player?.pause();
+  }
 
   /** Time stands still while a menu is open, so that messages do not arrive before the person chooses. */
   function menuToggled({ newState }: ToggleEvent): void {
-    if (newState === 'open') practice.hold();
+    if (practice.openedRun !== null) player?.pause();
+    else if (newState === 'open') practice.hold();
     else if (document.querySelector(':popover-open') === null) practice.release();
   }
 
@@ -70,8 +96,8 @@
 
   async function copyMoment(): Promise<void> {
     try {
-      await copyLink(practice.moment);
-      toast.show(t.copied);
+      await copyLink(player === null ? practice.moment : await encodeRunLink(player.replay.run));
+      toast.show(player === null ? t.copied : t.checked.copied);
     } catch {
       toast.show(t.notCopied);
     }
@@ -80,84 +106,102 @@
 
 <svelte:window onkeydown={(event: KeyboardEvent) => runKey(event, commands, () => (dialog = 'keys'))} />
 
+{#snippet openAndKeys()}
+  <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open-moment')}
+    ><Icon name="link" />{t.menu.openMoment}</button
+  >
+  <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}
+    ><Icon name="info" />{t.menu.keys}<kbd>?</kbd></button
+  >
+{/snippet}
+
 <!-- `solo` hides the sidebar, so that a projector shows no title of a note. -->
 <main class="solo" data-testid="practice" ontogglecapture={menuToggled}>
   <Scaled width={1200} height={memberCount <= 5 ? 720 : 770}
-    ><div class="page">
+    ><div class="page" class:checked={player !== null}>
       {@render children()}
-      <div class="course" class:open={showsLessons} onclickcapture={foldLessons}>
-        <button
-          type="button"
-          class="button unfold"
-          aria-expanded={showsLessons}
-          data-testid="lessons-button"
-          onclick={() => (showsLessons = !showsLessons)}
-          ><Icon name="list" size={16} />{i18n.messages.stage.lessons}</button
-        >
-        <Course {practice} oncopy={() => void copyMoment()} />
-      </div>
-      {#if view !== null}
+      {#if player !== null}
+        <div class="course"><RunSteps {player} onclose={() => (practice.openedRun = null)} /></div>
         <div class="pictures">
-          <Stage
-            {view}
-            {t}
-            {roles}
-            source="simulation"
-            isStill={practice.isStill}
-            history={practice.history}
-            {periods}
-            onhistory={(ms: number) => (practice.historyMs = ms)}
-            pageOf={(target: FaultTarget) => faultPage(target, practice, t)}
-            sentence={practice.sentence(t)}
-            isMenuMarked={practice.isWaiting}
-            event={view.event?.type}
-            hint={practice.isStill ? i18n.messages.live.stillHint : t.hint}
-          >
+          <RunStage {player}>
             {#snippet menuItems()}
-              {#each commands.filter(({ isInMenu }) => isInMenu) as { id, icon, label, keys, run } (id)}
-                <button type="button" role="menuitem" data-testid="lab-{id}" onclick={run}>
-                  <Icon name={icon} />{label}
-                  {#if keys[0] !== undefined}<kbd>{keys[0].toUpperCase()}</kbd>{/if}
-                </button>
-              {/each}
-              <hr />
               <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}
-                ><Icon name="copy" />{t.menu.copyMoment}</button
+                ><Icon name="copy" />{t.checked.copy}</button
               >
-              <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open-moment')}
-                ><Icon name="link" />{t.menu.openMoment}</button
-              >
-              <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}
-                ><Icon name="info" />{t.menu.keys}<kbd>?</kbd></button
-              >
+              {@render openAndKeys()}
             {/snippet}
-            {#snippet time()}
-              <Controls
-                player={practice}
-                atMs={view.atMs}
-                time={practice.isPast ? t.back(seconds(practice.endMs - view.atMs)) : t.seconds(seconds(view.atMs))}
-              >
-                {#if practice.isPast}
-                  <button
-                    type="button"
-                    class="button soft"
-                    data-testid="lab-continue"
-                    onclick={() => practice.continueFromHere()}>{t.continue}</button
-                  >
-                {/if}
-                {#snippet end()}<Safety {view} />{/snippet}
-              </Controls>
-              <Timeline
-                timeline={practice.timeline}
-                {names}
-                atMs={view.atMs}
-                endMs={practice.endMs}
-                time={t.seconds(seconds(view.atMs))}
-                onseek={(atMs: number) => practice.seek(atMs)}
-              />
-            {/snippet}
-          </Stage>
+          </RunStage>
         </div>
+      {:else if practice.openedRun === null}
+        <div class="course" class:open={showsLessons} onclickcapture={foldLessons}>
+          <button
+            type="button"
+            class="button unfold"
+            aria-expanded={showsLessons}
+            data-testid="lessons-button"
+            onclick={() => (showsLessons = !showsLessons)}
+            ><Icon name="list" size={16} />{i18n.messages.stage.lessons}</button
+          >
+          <Course {practice} oncopy={() => void copyMoment()} />
+        </div>
+        {#if view !== null}
+          <div class="pictures">
+            <Stage
+              {view}
+              {t}
+              {roles}
+              source="simulation"
+              isStill={practice.isStill}
+              history={practice.history}
+              {periods}
+              onhistory={(ms: number) => (practice.historyMs = ms)}
+              pageOf={(target: FaultTarget) => faultPage(target, practice, t)}
+              sentence={practice.sentence(t)}
+              isMenuMarked={practice.isWaiting}
+              event={view.event?.type}
+              hint={practice.isStill ? i18n.messages.live.stillHint : t.hint}
+            >
+              {#snippet menuItems()}
+                {#each commands.filter(({ isInMenu }) => isInMenu) as { id, icon, label, keys, run } (id)}
+                  <button type="button" role="menuitem" data-testid="lab-{id}" onclick={run}>
+                    <Icon name={icon} />{label}
+                    {#if keys[0] !== undefined}<kbd>{keys[0].toUpperCase()}</kbd>{/if}
+                  </button>
+                {/each}
+                <hr />
+                <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}
+                  ><Icon name="copy" />{t.menu.copyMoment}</button
+                >
+                {@render openAndKeys()}
+              {/snippet}
+              {#snippet time()}
+                <Controls
+                  player={practice}
+                  atMs={view.atMs}
+                  time={practice.isPast ? t.back(seconds(practice.endMs - view.atMs)) : t.seconds(seconds(view.atMs))}
+                >
+                  {#if practice.isPast}
+                    <button
+                      type="button"
+                      class="button soft"
+                      data-testid="lab-continue"
+                      onclick={() => practice.continueFromHere()}>{t.continue}</button
+                    >
+                  {/if}
+                  {#snippet end()}<Safety {view} />{/snippet}
+                </Controls>
+                <Timeline
+                  timeline={practice.timeline}
+                  {names}
+                  atMs={view.atMs}
+                  endMs={practice.endMs}
+                  time={t.seconds(seconds(view.atMs))}
+                  onseek={(atMs: number) => practice.seek(atMs)}
+                />
+              {/snippet}
+            </Stage>
+          </div>
+        {/if}
       {/if}
     </div></Scaled
   >
@@ -197,6 +241,11 @@
   }
   .unfold {
     display: none;
+  }
+  @media (min-width: 1160px) {
+    .page.checked {
+      grid-template-columns: 360px minmax(0, 1fr);
+    }
   }
   @media (max-width: 1080px) {
     .page {

@@ -1,4 +1,5 @@
 import { prefersReducedMotion } from 'svelte/motion';
+import type { runLinkPrefix } from '../../../src/api/checked-run/run-link.ts';
 import type { LabBugId } from '../../../src/simulation/lab/bugs.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { decodeLink, encodeLink, type LinkedTask } from '../../../src/simulation/lab/link.ts';
@@ -20,6 +21,7 @@ import {
 } from '../../../src/simulation/lab/view/view.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { remember, remembered } from '../../ui/window-memory.ts';
+import type { OpenedRun } from '../checked/read-run.ts';
 import { repairs, restartOfLeader } from './composed-actions.ts';
 import { LabWorker } from './lab-worker.ts';
 import { openingSentence, sentenceFor, type Words } from '../sentence.ts';
@@ -29,6 +31,9 @@ import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 
 /** A link to a moment is this address or that of the web page, `#`, and the encoded moment. */
 export const practiceAddress = 'raftpad://practice';
+
+/** The window loads the reader of such links only with the screen. */
+const runPrefix: typeof runLinkPrefix = 'run;';
 
 const speeds = [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10] as const;
 
@@ -78,6 +83,8 @@ export class PracticeState {
   #lastTimelineMs = 0;
   /** The person's answer to the question of the current task. */
   prediction = $state<'yes' | 'no' | null>(null);
+  /** The screen shows this run instead of the simulation. */
+  openedRun = $state.raw<OpenedRun | null>(null);
   /** Called when an action was impossible, failed, or discarded a part of the recording. */
   onOutcome: (outcome: 'refused' | 'failed' | 'forked') => void = () => undefined;
 
@@ -196,7 +203,7 @@ export class PracticeState {
     this.#beginning = task?.lesson ?? from;
     this.#example = isLesson || from.bug === undefined ? null : { bug: from.bug, mode: 'challenge' };
     this.#written = isLesson ? 3 : 0;
-    this.prediction = null;
+    this.prediction = this.openedRun = null;
     if (isLesson) this.#pauseForLesson();
     else this.play();
     this.#request({ type: 'begin', from, shownMs, task });
@@ -224,7 +231,12 @@ export class PracticeState {
 
   /** Opens a link of the app or of the web page. Returns false if the link contains no moment. */
   openMoment(address: string): boolean {
-    const link = decodeLink(address.slice(address.indexOf('#') + 1).trim());
+    const text = address.slice(address.indexOf('#') + 1).trim();
+    if (text.startsWith(runPrefix)) {
+      this.openedRun = { link: text };
+      return true;
+    }
+    const link = decodeLink(text);
     if (link === null) return false;
     const { moment, task, example } = link;
     if (example !== undefined && isInExample(moment, example)) {

@@ -10,7 +10,7 @@
     atMs: number;
     /** The shown moment in words. */
     time: string;
-    children: Snippet;
+    children?: Snippet;
     /** Stands before the time. */
     end: Snippet;
   }
@@ -65,7 +65,7 @@
     <output aria-label={t.speed(speed)}>{speed}</output>
     <button type="button" data-testid="lab-faster" onclick={() => player.changeSpeed(1)}>{t.faster}</button>
   </span>
-  {@render children()}
+  {@render children?.()}
   <span class="space"></span>
   {@render end()}
   <span class="time" data-testid="lab-time" data-ms={atMs}>{time}</span>

@@ -19,7 +19,13 @@
   let playback = $state.raw<Playback | null>(null);
   let problem = $state<'invalidText' | 'newerText' | null>(null);
   $effect(() => {
-    decodeRecording(file.bytes ?? new ArrayBuffer(0)).then(
+    const bytes = file.bytes ?? new ArrayBuffer(0);
+    // A recording is compressed, and a run of `raftpad check` is plain JSON.
+    if (new TextDecoder().decode(bytes.slice(0, 1)) === '{') {
+      app.practice.openedRun = { file: new Blob([bytes]) };
+      return app.show('practice');
+    }
+    decodeRecording(bytes).then(
       ({ recording, endMs }) => (playback = new Playback(recording, endMs)),
       (error: unknown) => (problem = error instanceof NewerRecordingError ? 'newerText' : 'invalidText'),
     );

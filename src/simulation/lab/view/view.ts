@@ -176,8 +176,8 @@ interface MessageEnd {
   readonly isTermAdopted?: true;
 }
 
-/** `waits`: the receiver sleeps. */
-export type MessageOutcome = Verdict | 'lost' | 'waits';
+/** `waits`: the receiver sleeps. `delivered`: the receiver is a student's program, which names no rule. */
+export type MessageOutcome = Verdict | 'lost' | 'waits' | 'delivered';
 
 const refusals: ReadonlySet<MessageOutcome> = new Set([
   'stale-term',

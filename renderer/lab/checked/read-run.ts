@@ -1,0 +1,12 @@
+import { runLimits, type CheckedRun } from '../../../src/api/checked-run/checked-run.ts';
+import { decodeRunFile, decodeRunLink } from '../../../src/api/checked-run/run-link.ts';
+
+/** A run of `raftpad check` that is not validated yet: the text after the `#` of its link, or its file. */
+export type OpenedRun = { readonly link: string } | { readonly file: Blob };
+
+/** Returns null if there is no valid run. */
+export async function readRun(opened: OpenedRun): Promise<CheckedRun | null> {
+  if ('link' in opened) return await decodeRunLink(opened.link);
+  if (opened.file.size > runLimits.bytes) return null;
+  return decodeRunFile(await opened.file.text().catch(() => ''));
+}

@@ -1,0 +1,76 @@
+import type { CheckedState } from '../../../src/api/checked-run/checked-run.ts';
+import { shownEntries, type MemberView, type PeerView } from '../../../src/simulation/lab/view/view.ts';
+import { entryViews } from './run-messages.ts';
+import type { ReplayedStep } from './run-steps.ts';
+
+export function unstartedMember(servers: number): MemberView {
+  return {
+    power: 'off',
+    disk: 'normal',
+    role: 'follower',
+    term: 0,
+    leader: null,
+    votedFor: null,
+    votes: [],
+    electionTimer: null,
+    commitIndex: 0,
+    lastIndex: 0,
+    durableIndex: 0,
+    snapshotIndex: 0,
+    log: [],
+    group: { voters: Array.from({ length: servers }, (_, server) => server), votersOutgoing: [], learners: [] },
+    appliedIndex: 0,
+    applied: [],
+  };
+}
+
+/** Returns a server as its program reports it after one of its steps. Without an answer, the server stays as it was. */
+export function memberAfter(member: MemberView, step: ReplayedStep): MemberView {
+  const { state, event, applied, me } = step;
+  if (state === null) return member;
+  const before = event.type === 'start' ? unstartedMember(member.group.voters.length) : member;
+  const { role, currentTerm: term, votedFor, commitIndex, log } = state;
+  const shownLog = log.slice(-shownEntries);
+  return {
+    ...before,
+    power: 'on',
+    role,
+    term,
+    votedFor,
+    votes: votesAfter(before, step, state),
+    refused: refusedIn(step, term) ?? (before.term === term ? (before.refused ?? null) : null),
+    commitIndex,
+    lastIndex: log.length,
+    durableIndex: log.length,
+    log: entryViews(shownLog, log.length - shownLog.length + 1),
+    appliedIndex: applied.at(-1)?.index ?? before.appliedIndex ?? 0,
+    applied: [...(before.applied ?? []), ...applied.flatMap(({ command }) => command ?? [])].slice(-shownEntries),
+    peers: role === 'leader' ? peersOf(state, me) : [],
+  };
+}
+
+/** Counts the votes that a candidate really has in its term, whatever its program counts. A leader shows them until its next step. */
+function votesAfter(before: MemberView, { me, received }: ReplayedStep, state: CheckedState): number[] {
+  if (state.role === 'follower' || (state.role === 'leader' && before.role === 'leader')) return [];
+  const votes = new Set(before.term === state.currentTerm ? before.votes : []);
+  if (state.votedFor === me) votes.add(me);
+  if (received?.message.kind === 'RequestVoteReply') {
+    const { args, reply } = received.message;
+    if (reply.voteGranted && args.term === state.currentTerm) votes.add(received.from);
+  }
+  return [...votes];
+}
+
+function refusedIn({ sent }: ReplayedStep, term: number): number | undefined {
+  return sent.find(
+    (message) => message.kind === 'RequestVoteReply' && !message.reply.voteGranted && message.args.term === term,
+  )?.to;
+}
+
+/** A program need not report these indexes. */
+function peersOf({ nextIndex: next = [], matchIndex: match = [] }: CheckedState, leader: number): PeerView[] {
+  return next.flatMap((nextIndex, member) => {
+    const matchIndex = match[member] ?? null;
+    return member === leader || nextIndex === null || matchIndex === null ? [] : { member, nextIndex, matchIndex };
+  });
+}

@@ -1,0 +1,56 @@
+import type { CheckedEntry, CheckedMessage } from '../../../src/api/checked-run/checked-run.ts';
+import type { EntryView, MessageKind, MessageView, RpcField } from '../../../src/simulation/lab/view/view.ts';
+
+type Described = Pick<MessageView, 'from' | 'to' | 'kind' | 'term' | 'index' | 'rpc'>;
+
+/** Shows the fields as the program has sent them. The IDs stay numbers, because they may be wrong. */
+export function describeCheckedMessage(message: CheckedMessage, from: number): Described {
+  const isResponse = 'reply' in message;
+  const { term } = isResponse ? message.reply : message.args;
+  const { args } = message;
+  const index = 'entries' in args && args.entries.length > 0 ? args.prevLogIndex + args.entries.length : 0;
+  const name = 'entries' in args ? 'AppendEntries' : 'RequestVote';
+  return {
+    from,
+    to: message.to,
+    kind: kindOf(message),
+    term,
+    index,
+    rpc: { name, isResponse, fields: fieldsOf(message) },
+  };
+}
+
+export function entryViews(entries: readonly CheckedEntry[], firstIndex: number): EntryView[] {
+  return entries.map(({ term, command }, position) => ({
+    index: firstIndex + position,
+    term,
+    kind: command === null ? 'no-op' : 'command',
+    text: command ?? '',
+  }));
+}
+
+function kindOf(message: CheckedMessage): MessageKind {
+  switch (message.kind) {
+    case 'RequestVote':
+      return 'vote-request';
+    case 'RequestVoteReply':
+      return message.reply.voteGranted ? 'vote' : 'no-vote';
+    case 'AppendEntries':
+      return message.args.entries.length > 0 ? 'entries' : 'heartbeat';
+    case 'AppendEntriesReply':
+      if (message.reply.success) return message.args.entries.length > 0 ? 'stored' : 'present';
+      return message.reply.term > message.args.term ? 'old-term' : 'conflict';
+  }
+}
+
+function fieldsOf(message: CheckedMessage): RpcField[] {
+  if ('reply' in message) return values(message.reply);
+  if (message.kind === 'RequestVote') return values(message.args);
+  const { entries, leaderCommit, ...first } = message.args;
+  const shown = { name: 'entries', entries: entryViews(entries, first.prevLogIndex + 1) };
+  return [...values(first), shown, ...values({ leaderCommit })];
+}
+
+function values(fields: Readonly<Record<string, number | boolean>>): RpcField[] {
+  return Object.entries(fields).map(([name, value]) => ({ name, value }));
+}

@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest';
+import { checkedEn } from '../../../renderer/i18n/en/checked.ts';
+import { RunReplay, shownMsOf } from '../../../renderer/lab/checked/run-replay.ts';
+import { causeOf, effectOf } from '../../../renderer/lab/checked/step-sentences.ts';
+import { exampleRun } from '../../api/checked-run/example-run.ts';
+import type { CheckedRun, CheckedState } from '../../../src/api/checked-run/checked-run.ts';
+
+const replay = new RunReplay(exampleRun);
+const sentencesOf = ({ steps }: RunReplay): string[] =>
+  steps.slice(3).map((step) => checkedEn.sentences(causeOf(step, checkedEn), effectOf(step, checkedEn)));
+const withSteps = (...steps: CheckedRun['steps']): RunReplay => new RunReplay({ ...exampleRun, steps });
+
+describe('a run of a student’s program', () => {
+  it('has a sentence for each step, with its cause and its changes', () => {
+    expect(sentencesOf(replay).slice(1)).toEqual([
+      'The election timer of Chen ends. Chen campaigns in term 1.',
+      'Bo gets Ana’s RequestVote of term 1. Bo moves to term 1 and votes for Ana.',
+      'Ana gets Bo’s vote for term 1. Ana leads term 1.',
+      'Bo crashes, and restarts. Bo forgets its vote.',
+      'Bo gets Chen’s RequestVote of term 1. Bo votes for Chen.',
+      'Chen gets Bo’s vote for term 1. Chen leads term 1.',
+    ]);
+  });
+
+  it('shows both leaders of a term with their votes', () => {
+    const { members } = replay.view(shownMsOf(7));
+    expect(members.map(({ role, votes }) => `${role} ${votes.join()}`)).toEqual([
+      'leader 0,1',
+      'follower ',
+      'leader 2,1',
+    ]);
+  });
+
+  it('keeps a late message under way until its step, and loses one that never arrives', () => {
+    const flightsAt = (step: number) =>
+      replay.view(shownMsOf(step)).messages.map(({ from, to, fate }) => `${from}>${to} ${fate}`);
+    expect([2, 5, 7].map(flightsAt)).toEqual([['0>1 arrives', '2>0 lost', '2>1 arrives'], ['2>1 arrives'], []]);
+  });
+
+  it('shows each arrival of a message that arrives twice', () => {
+    const [campaign, , vote] = exampleRun.steps;
+    const arrivals = withSteps(campaign!, vote!, { ...vote!, sent: [] }).messagesBetween(0, 99);
+    expect(arrivals.filter(({ to }) => to === 1).map(({ end }) => end?.atMs)).toEqual([40, 60]);
+  });
+
+  it('names replaced entries, empties the state machine at a restart, and keeps a server whose program fails', () => {
+    const [start] = exampleRun.starts;
+    const holding = (...terms: number[]): CheckedState => ({
+      ...start!.state!,
+      log: terms.map((term) => ({ term, command: 'tea' })),
+    });
+    const event = { type: 'heartbeatTimeout' } as const;
+    const run = withSteps(
+      { ...start!, event, state: holding(1, 1, 1), applied: [{ index: 1, command: 'tea' }] },
+      { ...start!, state: holding(1, 2) },
+      { ...start!, event, state: null },
+    );
+    expect(sentencesOf(run).slice(1)).toEqual([
+      'Ana crashes, and restarts. Ana deletes entries 2 to 3 and appends entry 2.',
+      'The heartbeat timer of Ana ends. The program gives no valid answer.',
+    ]);
+    expect([1, 3].map((step) => run.view(shownMsOf(step)).members[0])).toMatchObject([
+      { applied: ['tea'], lastIndex: 3 },
+      { applied: [], lastIndex: 2 },
+    ]);
+  });
+});
