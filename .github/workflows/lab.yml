@@ -25,7 +25,7 @@ jobs:
           node-version: 22
       - run: npm ci
       - run: npm run build -- --lab
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: out/lab
       - id: pages
@@ -45,4 +45,4 @@ jobs:
       pages: write
       id-token: write
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5

@@ -42,7 +42,7 @@ jobs:
           sudo env "PATH=$PATH" CI=true npm test
           sudo env "PATH=$PATH" CI=true npm run test:slow
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: screenshots-${{ matrix.machine }}
           path: test-results/screenshots/failed-*.png

@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { AfterPackContext, Configuration } from 'electron-builder';
 import type { ElectronRuntime } from '../runtime/electron-runtime.ts';
 import { replaceUuid } from './mach-o.ts';
+import { windowsSigning } from './windows-signing.ts';
 
 const appId = 'app.raftpad.desktop';
 
@@ -52,6 +53,7 @@ export function builderConfiguration(runtime: ElectronRuntime): Configuration {
         LSAppNapIsDisabled: true,
       },
     },
+    win: { azureSignOptions: windowsSigning(process.env) },
     nsis: {
       oneClick: false,
       perMachine: false,

@@ -34,6 +34,11 @@ export function packageVersion(version: string): string {
   return version.replaceAll('-', '~');
 }
 
+/** GitHub renames a file with the `~` of `packageVersion`, and the checksums of a release would then name a missing file. */
+export function rpmFileName(version: string, architecture: string): string {
+  return `raftpad-${version}.${architecture}.rpm`;
+}
+
 /** Returns the path of the package, as do the functions below. */
 export async function buildDeb({ unpacked, version, arch, output, compression = 6 }: PackageSource): Promise<string> {
   const architecture = debianArchitectures[arch] ?? arch;
@@ -103,14 +108,15 @@ export async function buildRpm({ unpacked, version, arch, output, compression = 
     ];
     const file = path.join(staging, 'raftpad.spec');
     await writeFile(file, `${specification.join('\n')}\n`);
+    const fileName = rpmFileName(version, architecture);
     const defines = {
       _topdir: path.join(staging, 'work'),
       _rpmdir: output,
-      _rpmfilename: '%{NAME}-%{VERSION}.%{ARCH}.rpm',
+      _rpmfilename: fileName,
     };
     const options = Object.entries(defines).flatMap(([name, value]) => ['--define', `${name} ${value}`]);
     await execute('rpmbuild', ['-bb', '--quiet', '--target', architecture, '--buildroot', root, ...options, file]);
-    return path.join(output, `raftpad-${version.replaceAll('-', '~')}.${architecture}.rpm`);
+    return path.join(output, fileName);
   });
 }
 
