@@ -144,8 +144,12 @@ export const notesEn = {
     undoRestore: 'Undo',
     tooLarge:
       'The history has no space for the text that this would replace. Nothing was changed. Update Raftpad on all laptops, or copy the version into a new note.',
-    awaitsUpdate: (names: string): string =>
-      `Newer features begin as soon as Raftpad is updated on ${names}. You can all keep writing. Until then, the history may miss deleted text.`,
+    awaitsUpdate: (names: string, featureLevel: number): string =>
+      `Newer features begin as soon as Raftpad is updated on ${names}. You can all keep writing. ${
+        featureLevel < 2
+          ? 'Until then, the group cannot share changes without a majority, attach files other than images, invite a room or have over nine laptops, and the history may miss deleted text.'
+          : 'Until then, the group cannot invite guests without a vote, and changes that were made apart merge less well.'
+      } Removing an outdated laptop from the group helps too.`,
     needsUpdate: 'has an older Raftpad',
     mergeEntry: (title: string): string => `Draft of “${title}” offered for merging`,
     logEntry: (title: string): string => `Earlier version of “${title}” brought back`,

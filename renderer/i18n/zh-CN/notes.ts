@@ -135,8 +135,12 @@ export const notesZhCN: typeof notesEn = {
     undoRestore: '撤销',
     tooLarge:
       '将被替换的文字太多，历史中放不下。没有做任何更改。请更新所有电脑上的 Raftpad，或把这个版本复制到一篇新笔记中。',
-    awaitsUpdate: (names) =>
-      `等${names}更新 Raftpad 后，新功能会自动启用。大家可以照常书写。在此之前，历史中可能缺少被删除的文字。`,
+    awaitsUpdate: (names, featureLevel) =>
+      `等${names}更新 Raftpad 后，新功能会自动启用。大家可以照常书写。${
+        featureLevel < 2
+          ? '在此之前，小组在没有多数时无法共享更改，不能添加图片以外的附件，不能邀请整个房间，最多只能有九台电脑，历史中也可能缺少被删除的文字。'
+          : '在此之前，小组不能邀请没有投票权的访客，分开时所做的更改也合并得不够好。'
+      }把版本较旧的电脑移出小组也可以启用新功能。`,
     needsUpdate: 'Raftpad 版本较旧',
     mergeEntry: (title) => `请求合并“${title}”的草稿`,
     logEntry: (title) => `恢复“${title}”的较早版本`,

@@ -55,7 +55,7 @@
   </p>
 {/if}
 {#if outdated.length > 0}
-  <p data-testid="awaits-update">{t.history.awaitsUpdate(i18n.list(outdated))}</p>
+  <p data-testid="awaits-update">{t.history.awaitsUpdate(i18n.list(outdated), cluster.featureLevel.current)}</p>
 {/if}
 
 <style>
