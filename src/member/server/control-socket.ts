@@ -49,6 +49,10 @@ export async function serveControlSocket(
   const sockets = new Set<Socket>();
   const server = createServer({ allowHalfOpen: true }, (socket) => {
     socket.on('error', () => undefined); // the event `close` follows
+    // On Windows, other accounts can connect to the pipe, but cannot write. They must not take all places.
+    const silent =
+      sockets.size < limits.connections ? undefined : [...sockets].find(({ bytesRead }) => bytesRead === 0);
+    if (silent !== undefined) sockets.delete(silent.destroy());
     if (sockets.size >= limits.connections) {
       socket.resume();
       socket.end(

@@ -110,3 +110,23 @@ it('closes the connection if a line is too long', async () => {
   expect(await nextAnswer()).toMatchObject({ error: { data: { code: 'too-large' } } });
   await closed;
 });
+
+it('gives the place of a connection that has sent nothing to a new one, if all places are taken', async () => {
+  socket.write(`${create(1, 'before')}\n`);
+  await nextAnswer();
+  const connect = async (): Promise<Socket> => {
+    const other = createConnection(server.path);
+    await once(other, 'connect');
+    return other;
+  };
+  const silent: Socket[] = [];
+  while (silent.length < 63) silent.push(await connect());
+
+  const latest = await connect();
+  latest.write(`${create(2, 'latest')}\n`);
+  const [answer] = (await once(createInterface({ input: latest }), 'line')) as [string];
+  expect(JSON.parse(answer)).toHaveProperty('result');
+  socket.write(`${create(3, 'after')}\n`);
+  expect(await nextAnswer()).toHaveProperty('result');
+  for (const each of [...silent, latest]) each.destroy();
+});
