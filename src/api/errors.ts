@@ -39,6 +39,7 @@ export const errorCodes = [
   'no-cluster', // the laptop at that address is in no cluster
   'already-asking', // this laptop is already joining a cluster; cancel that first
   'stale-document', // open the note again
+  'text-changed', // the text has another hash than `ifTextHash`; nothing was changed
   'too-many-waiting',
   'too-large',
   'not-an-image', // only PNG, JPEG, GIF and WebP are accepted

@@ -3,6 +3,7 @@ import type { InviteKind } from '../network/types.ts';
 import { asMemberId } from '../raft/types.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
+import { appendingSplice, requireTextHash, textHashOf } from './cluster/editing/script-edits.ts';
 import { ApiError } from './errors.ts';
 import { emptyBootstrap } from './lifecycle/cluster-bootstrap.ts';
 import { setVotes } from './lifecycle/vote-choice.ts';
@@ -198,12 +199,18 @@ export function handlersFor(member: Member): Handlers {
           ? { note, version: 0, text: '', title: member.notes().deletedDocument(note)?.title ?? '' }
           : null);
       if (found === null || own?.isDeleted === true) throw noEffectError('unknown-note');
-      return own === null ? found : { ...found, title: own.title ?? found.title, text: own.text.toString() };
+      const read = own === null ? found : { ...found, title: own.title ?? found.title, text: own.text.toString() };
+      return { ...read, textHash: textHashOf(read.text) };
     },
-    'notes.edit': async ({ note, splices, committed = false, timeoutMs = defaultTimeoutMs }) => {
+    'notes.edit': async ({ note, splices, ifTextHash, committed = false, timeoutMs = defaultTimeoutMs }) => {
       const { documents } = soundParts();
-      const index = await documents.edit(note, splices, committed ? timeoutMs : null);
-      return { index };
+      if (ifTextHash !== undefined) requireTextHash(documents.use(note).text, ifTextHash);
+      return { index: await documents.edit(note, splices, committed ? timeoutMs : null) };
+    },
+    'notes.append': async ({ note, text, committed = false, timeoutMs = defaultTimeoutMs }) => {
+      const { documents } = soundParts();
+      const splice = appendingSplice(documents.use(note).text, text);
+      return { index: await documents.edit(note, [splice], committed ? timeoutMs : null) };
     },
     'notes.open': ({ note }, client) => {
       const state = soundParts().documents.open(note);

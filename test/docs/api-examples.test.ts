@@ -142,6 +142,7 @@ async function writeNotes(examples: ExampleRunner, ana: MemberProcess): Promise<
   // A large deletion ends the version, so that there is something to restore.
   await ana.call('notes.edit', { note, splices: [{ from: 0, to: 12, insert: '' }], committed: true });
   await examples.run(ana, 'history.restore', { note, index });
+  await examples.run(ana, 'notes.append', { note });
   return note;
 }
 

@@ -40,6 +40,7 @@ export const failuresEn = {
   'unknown-cluster': 'This group is out of sight. Wait until it appears again, or use an invite link.',
   'no-cluster': 'That laptop is in no group. Start one here or there first.',
   'already-asking': 'This laptop is already asking to join. Cancel that request first.',
+  'text-changed': 'This note has changed meanwhile. Try again.',
   'stale-document': 'This note has changed meanwhile. It opens again.',
   'too-many-waiting': 'Too many changes are waiting on this laptop. Go on when more laptops are here.',
   'too-large': 'This is too long. A note can have a million characters.',

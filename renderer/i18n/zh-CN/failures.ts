@@ -39,6 +39,7 @@ export const failuresZhCN: typeof failuresEn = {
   'unknown-cluster': '现在看不到这个小组。请等它再次出现，或使用邀请链接。',
   'no-cluster': '那台电脑不在任何小组里。请先在任意一边新建一个。',
   'already-asking': '这台电脑已经在申请加入。请先取消那份申请。',
+  'text-changed': '这篇笔记刚刚有变化，请重试。',
   'stale-document': '这篇笔记刚刚有变化，正在重新打开。',
   'too-many-waiting': '这台电脑上等待的修改太多。等更多电脑在场后再继续。',
   'too-large': '内容太长。一篇笔记最多一百万个字符。',

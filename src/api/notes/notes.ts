@@ -39,10 +39,14 @@ export const noteMethods = {
         .array(z.object({ from: offset, to: offset, insert: inserted }).strict())
         .min(1)
         .max(1_000_000),
+      /** The `textHash` of the text to which the offsets refer. The call fails with `text-changed` if the local text is another one. */
+      ifTextHash: z.string().max(64).optional(),
       committed: z.boolean().optional(),
       ...wait,
     })
     .strict(),
+  /** Adds `text` as whole lines to the end of the local text. Resolves like `notes.edit`. */
+  'notes.append': z.object({ note: noteId, text: inserted, committed: z.boolean().optional(), ...wait }).strict(),
   /** Opens the local text for live editing. The client receives `document` events until `notes.close`. */
   'notes.open': z.object({ note: noteId }).strict(),
   /** Sends live edits of `version` of the local text. Resolves when they are on this disk. */
@@ -88,8 +92,10 @@ export interface NoteResults {
   'notes.backlinks': { links: readonly Backlink[] };
   /** `title`: in lower case and normalised. */
   'links.targets': { targets: readonly { title: string; note: string }[] };
-  'notes.read': { note: string; title: string; version: number; text: string };
+  /** `version` counts the committed changes. `textHash` changes with `text`, also without a majority. */
+  'notes.read': { note: string; title: string; version: number; text: string; textHash: string };
   'notes.edit': { index: number | null };
+  'notes.append': { index: number | null };
   'notes.open': DocumentState;
   /** `refused`: the note became too long, so the member reverted some of the updates. */
   'notes.push': { refused: 'too-large' | null };
