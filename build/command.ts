@@ -30,8 +30,6 @@ async function main(args: readonly string[]): Promise<void> {
     process.exitCode = await run(first, rest);
   } else if (first === 'member') {
     runMemberProgram(rest);
-  } else if (first === 'invite' || first === 'status') {
-    runMemberProgram(args);
   } else if (first === 'help' || args.includes('--help') || args.includes('-h')) {
     console.log(usage);
   } else if (args.includes('--version')) {

@@ -24,12 +24,15 @@ export interface Stage {
 /** The beginnings of the paths of unit tests that start many members, or play many seeds. A new test belongs to the quick run. */
 const slowUnitPaths = [
   'test/bench/',
+  'test/command/group',
+  'test/command/notes',
   'test/crash/',
   'test/docs/api-examples',
   'test/member/cluster/catalog/',
   'test/member/cluster/disk-failures',
   'test/member/cluster/divergence/',
   'test/member/cluster/drafts/',
+  'test/member/cluster/editing/script-edits',
   'test/member/cluster/hostile-member',
   'test/member/cluster/images/',
   'test/member/cluster/membership/',

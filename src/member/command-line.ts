@@ -13,7 +13,6 @@ import { defaultSnapshotPolicy } from './disk/snapshots.ts';
 
 export type MemberCommand =
   | { readonly type: 'help' }
-  | { readonly type: 'invite' | 'status'; readonly dataDirectory: string }
   | {
       readonly type: 'run';
       readonly options: MemberOptions;
@@ -24,10 +23,9 @@ export type MemberCommand =
 /** The command `raftpad` sets this variable if the user has not. */
 const defaultDirectory = process.env['RAFTPAD_DATA_DIR'];
 
-export const usage = `Usage: raftpad member [OPTIONS]         runs a member without a window
-       raftpad invite [--data-dir DIR]  prints an invite link of the running member
-       raftpad status [--data-dir DIR]  prints the group of the running member
+export const usage = `Usage: raftpad member [OPTIONS]
 
+Runs a member without a window. “raftpad --help” lists the commands that talk to it.
 In a checkout: npm run member -- [invite | status] --data-dir DIR [OPTIONS]
 
   --join LINK           join the group of an invite link, unless this member is in it already
@@ -45,21 +43,18 @@ In a checkout: npm run member -- [invite | status] --data-dir DIR [OPTIONS]
   --snapshot-entries N  take a snapshot after N log entries (default: 50000, or 8 MiB)
   --trailing-entries N  keep N log entries before a snapshot (default: 1000)
   --segment-bytes N     the size of a log file (default: 8 MiB)
-  --digest-commands N   compare the notes of all members after N commands (default: 1000, or 5 minutes)`;
+  --digest-commands N   compare the notes of all members after N commands (default: 1000, or 5 minutes)
 
-const commonOptions = { 'data-dir': { type: 'string' }, help: { type: 'boolean', short: 'h' } } as const;
+Example:
+  raftpad member --name Shelf --join 'raftpad://join/…'`;
 
 /** Throws errors whose message is for people. */
 export function parseMemberCommand(args: string[]): MemberCommand {
-  const [type, ...rest] = args;
-  if (type === 'invite' || type === 'status') {
-    const { values } = parseArgs({ args: rest, options: commonOptions });
-    return values.help === true ? { type: 'help' } : { type, dataDirectory: dataDirectory(values['data-dir']) };
-  }
   const { values } = parseArgs({
     args,
     options: {
-      ...commonOptions,
+      'data-dir': { type: 'string' },
+      help: { type: 'boolean', short: 'h' },
       join: { type: 'string' },
       create: { type: 'string' },
       name: { type: 'string' },

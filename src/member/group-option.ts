@@ -1,5 +1,8 @@
 import type { ErrorCode } from '../api/contract.ts';
+import { inviteIdOf, inviteKey } from '../network/invite/invite-proof.ts';
+import { limits } from '../notes/types.ts';
 import { ApiError } from './errors.ts';
+import { readInvitation } from './lifecycle/joining/join-by-invite.ts';
 import type { Member } from './member.ts';
 
 /** The option `--join` or `--create`. A service passes the same option at each start, so only the first start acts. */
@@ -30,13 +33,51 @@ async function join({ lifecycle }: Member, link: string): Promise<string> {
       `This member is in another group than “${clusterName}”, and stays there. Start it without --join, or with another --data-dir.`,
     );
   }
+  const phase = lifecycle.phase();
   try {
     await lifecycle.joining.byInvite(link, undefined);
   } catch (error) {
-    if (error instanceof ApiError && finalFailures.includes(error.code)) throw new GroupOptionError(error.message);
-    throw error;
+    if (!(error instanceof ApiError) || !finalFailures.includes(error.code)) throw error;
+    const removal =
+      phase.type === 'removed' ? ` ${phase.by} has removed this member. Put a new invite after --join.` : '';
+    throw new GroupOptionError(error.message + removal);
   }
   return `joined the group “${clusterName}”`;
+}
+
+/**
+ * Waits until the member hears that its group went on without it. A link that is newer than its log then shows that a person
+ * wants it to follow. That replaces its notes, which no option may do. Resolves for the old link of a service.
+ *
+ * @throws GroupOptionError
+ */
+export async function rejectInviteOfLaterEpoch(
+  { lifecycle, events, nearbyChanged }: Member,
+  link: string,
+): Promise<void> {
+  const invitation = readInvitation(link);
+  const { publicKey } = await inviteKey(invitation.secret, invitation.clusterId, invitation.inviter.member);
+  const id = Buffer.from(inviteIdOf(publicKey.raw, invitation)).toString('hex');
+  const mayBeOld = (): boolean => {
+    const invites = lifecycle.readyCluster?.parts.notes.invites();
+    // A full table has dropped its oldest invites.
+    return invites === undefined || invites.length >= limits.invites || invites.some((invite) => invite.id === id);
+  };
+  const isLeftBehind = (): boolean => (lifecycle.readyCluster?.parts.recovery.elsewhere().length ?? 0) > 0;
+  await new Promise<void>((resolve) => {
+    const check = (): void => {
+      if (!isLeftBehind()) return;
+      for (const stop of stops) stop();
+      resolve();
+    };
+    const stops = [events.statusChanged.listen(check), nearbyChanged.listen(check)];
+    check();
+  });
+  if (mayBeOld()) return;
+  throw new GroupOptionError(
+    'The group went on without this member, and --join does not replace its notes. The link is still unused. ' +
+      'Start the member without --join, and run “raftpad rejoin”, or “raftpad join LINK”.',
+  );
 }
 
 async function create({ lifecycle }: Member, name: string): Promise<string> {

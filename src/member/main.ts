@@ -1,16 +1,17 @@
 import '../network/transport/polyfills.ts';
+import { invite, status } from '../command/group/status.ts';
 import { listenNowhere } from '../network/transport/addresses.ts';
 import { parseMemberCommand, usage, type MemberCommand } from './command-line.ts';
 import { ApiError, messageOf } from './errors.ts';
-import { applyGroupOption, GroupOptionError } from './group-option.ts';
+import { applyGroupOption, GroupOptionError, rejectInviteOfLaterEpoch } from './group-option.ts';
 import { eventsTo, handlersFor } from './handlers.ts';
 import { Member } from './member.ts';
 import { ChosenFiles } from './server/chosen-files.ts';
-import { printInvite, printStatus } from './server/control-commands.ts';
 import { ControlSocketError, serveControlSocket, type ControlSocket } from './server/control-socket.ts';
 import { parentPort, servePort } from './server/message-port.ts';
 import { serveMetrics } from './server/metrics-server.ts';
 import { withoutNetwork } from './server/without-network.ts';
+import { logCondition } from './service-log.ts';
 import { UpdateNeededError } from './shared/update-needed.ts';
 import { diagnosticsOf, reportChanges } from './shell-reports.ts';
 
@@ -22,15 +23,14 @@ const exitUpdate = 65;
 const stopLimitMs = 5_000;
 
 async function main(): Promise<void> {
-  const command = readCommand();
-  if (command.type === 'help') return console.log(usage);
-  if (command.type === 'run') return await runMember(command);
-  try {
-    await (command.type === 'invite' ? printInvite : printStatus)(command.dataDirectory);
-  } catch (error) {
-    console.error(`raftpad: ${messageOf(error)}`);
-    process.exitCode = 1;
+  const [first, ...rest] = process.argv.slice(2);
+  if (first === 'invite' || first === 'status') {
+    process.exitCode = await (first === 'invite' ? invite : status)(first, rest);
+    return;
   }
+  const command = readCommand();
+  if (command.type === 'help') console.log(usage);
+  else await runMember(command);
 }
 
 function readCommand(): MemberCommand {
@@ -49,15 +49,15 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
   let member: Member | undefined;
   let socket: ControlSocket | undefined;
   let stopping: Promise<void> | undefined;
-  const stop = (status: number): Promise<void> =>
+  const stop = (exitCode: number): Promise<void> =>
     (stopping ??= (async () => {
-      const late = setTimeout(() => process.exit(status), stopLimitMs);
+      const late = setTimeout(() => process.exit(exitCode), stopLimitMs);
       try {
         await socket?.close();
         await member?.stop();
       } finally {
         clearTimeout(late);
-        process.exit(status);
+        process.exit(exitCode);
       }
     })());
   const fail = async (error: unknown): Promise<void> => {
@@ -106,6 +106,8 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
     parent?.postMessage({ type: 'ready' });
     console.log(`raftpad: member ${member.self} is running; control socket: ${socket?.path ?? 'none'}`);
     if (group !== null) console.log(`raftpad: ${await applyGroupOption(member, group)}`);
+    if (parent === null) logCondition(member);
+    if (group?.type === 'join') await rejectInviteOfLaterEpoch(member, group.link);
   } catch (error) {
     // A shutdown cancels an attempt to join, which is no failure.
     if (stopping === undefined) await fail(error);

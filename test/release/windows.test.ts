@@ -1,11 +1,13 @@
 /** Runs members on the Windows API, which Wine provides. */
-import { execFileSync, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
+import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { commandBundle } from '../command/support/shell.ts';
 import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { appendText, notesOf, readText, writeNote } from '../member/support/notes.ts';
 import { wineEnvironment } from './support/windows-node.ts';
@@ -93,6 +95,33 @@ describe('a member on Windows', () => {
     expect(await readText(windows, note)).toBe('two tents and pegs');
     await appendText(windows, note, ' and a rope');
     expect(await readText(linux, note)).toBe('two tents and pegs and a rope');
+  });
+
+  it('answers the command raftpad, which reads and writes its notes', async () => {
+    const files = await laptops.folder();
+    const raftpad = async (...args: string[]): Promise<string> => {
+      const [program = '', ...start] = onWindows({ RAFTPAD_DATA_DIR: data });
+      return (await promisify(execFile)(program, [...start, 'node', commandBundle, ...args])).stdout;
+    };
+    const id = (await raftpad('new', 'Für 雨', '- [ ] Buy pegs')).trim();
+    await raftpad('append', 'für 雨', '--committed', '-4 °C');
+    const folder = (await raftpad('export', files, '--note', id)).trim();
+    const [text, list, hits, tasks, imported, backup, called, status] = await Promise.all([
+      raftpad('cat', id),
+      raftpad('list', '--group', 'Field team'),
+      raftpad('search', 'buy'),
+      raftpad('tasks'),
+      raftpad('import', folder),
+      raftpad('backup', files),
+      raftpad('call', 'notes.read', JSON.stringify({ note: id })),
+      raftpad('status', '--check'),
+    ]);
+    expect(text).toBe('- [ ] Buy pegs\n-4 °C\n');
+    for (const output of [list, hits, tasks, called]) expect(output).toContain('Für 雨');
+    expect(imported).toContain('The group had 1 already.');
+    expect(backup).toMatch(/^Z:\\.*\\Field team [-0-9]+\.raftpad\n$/);
+    expect(status).toContain('is in the group “Field team”');
+    await expect(raftpad('cat', 'Nothing')).rejects.toMatchObject({ code: 66 });
   });
 
   it('joins a cluster that a member on Linux has created', async () => {

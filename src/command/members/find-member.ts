@@ -1,7 +1,10 @@
 import path from 'node:path';
-import type { MemberStatus } from '../../api/contract.ts';
+import type { ClusterStatus, MemberStatus } from '../../api/contract.ts';
 import { CommandFailure } from '../shared/failure.ts';
+import { isSameName } from '../shared/names.ts';
 import type { OptionTable, OptionValues } from '../shared/subcommand.ts';
+import type { Terminal } from '../shared/terminal.ts';
+import { problemsOf, standingOf } from './condition.ts';
 import { directoryFromEnvironment, usualDataDirectories } from './data-directories.ts';
 import { RunningMember } from './running-member.ts';
 
@@ -25,6 +28,7 @@ export interface FoundMember {
  * @throws CommandFailure if there is none, or if there are several
  */
 export async function findMember({ group, 'data-dir': folder }: MemberChoice): Promise<FoundMember> {
+  if (folder === '') throw new CommandFailure('usage', '--data-dir is empty.');
   const named = folder !== undefined ? path.resolve(folder) : group === undefined ? directoryFromEnvironment() : null;
   const running = await runningIn(named === null ? usualDataDirectories() : [named]);
   if (running.length === 0) throw noMemberFailure(named);
@@ -45,6 +49,17 @@ async function runningIn(folders: readonly string[]): Promise<FoundMember[]> {
   return [...new Map(found.map((each) => [each.status.self.dataDirectory, each])).values()];
 }
 
+/** Throws CommandFailure, which says why the member is in no group. */
+export function requireGroup(status: MemberStatus): ClusterStatus {
+  if (status.phase.type === 'member' && status.cluster !== null) return status.cluster;
+  throw new CommandFailure('unavailable', `This member ${standingOf(status)}.`);
+}
+
+/** A write succeeds without the other laptops too, so the person must hear that it reaches none of them. */
+export function warnOfProblems(status: MemberStatus, terminal: Terminal): void {
+  for (const { text } of problemsOf(status)) terminal.remark(`raftpad: warning: ${text}`);
+}
+
 /** A member that was removed, or repairs its files, still has the name of its group. */
 export function groupNameOf({ cluster, phase }: MemberStatus): string | null {
   return cluster?.name ?? ('clusterName' in phase ? phase.clusterName : null);
@@ -53,12 +68,6 @@ export function groupNameOf({ cluster, phase }: MemberStatus): string | null {
 function isInGroup(status: MemberStatus, group: string): boolean {
   const name = groupNameOf(status);
   return status.cluster?.id === group || (name !== null && isSameName(name, group));
-}
-
-/** Ignores case, spaces at the ends, and the composition of letters with accents. */
-export function isSameName(a: string, b: string): boolean {
-  const plain = (name: string): string => name.trim().normalize().toLowerCase();
-  return plain(a) === plain(b);
 }
 
 function noMemberFailure(folder: string | null): CommandFailure {

@@ -23,7 +23,10 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
   ['cannotWrite', ['disk-full', 'storage-failed', 'file-unwritable']],
   ['tryAgain', ['no-majority', 'busy', 'unreachable', 'too-many-waiting', 'stale-document']],
   ['unconfirmed', ['timeout']],
-  ['refused', ['refused', 'already-a-member', 'too-large', 'invite-expired', 'invite-used', 'invite-revoked']],
+  [
+    'refused',
+    ['refused', 'text-changed', 'already-a-member', 'too-large', 'invite-expired', 'invite-used', 'invite-revoked'],
+  ],
 ];
 
 interface OpenCall {

@@ -30,6 +30,13 @@ export interface SubcommandDeclaration<Options extends OptionTable> {
 /** Runs with the arguments after its name, and returns the exit status. */
 export type Subcommand = (name: string, args: readonly string[]) => Promise<number>;
 
+/** The option of each subcommand that calls `Terminal.confirm`. */
+export const yesOption = { yes: { help: 'do not ask before a step that loses something' } } as const;
+
+/** Texts such as `- [ ] Milk`, `-4 degrees` and `---` begin like options. No argument can contain the mask. */
+const textWithDash = /^-(?!-?[a-z]|-$)/i;
+const mask = '\0';
+
 const commonOptions = {
   json: { help: 'print the result, or the error, as JSON' },
   help: { help: 'print this help' },
@@ -81,13 +88,18 @@ function parse<Options extends OptionTable>(
         value === undefined ? ({ type: 'boolean', default: false } as const) : ({ type: 'string' } as const),
       ] as const,
   );
+  const masked = args.map((each) => (textWithDash.test(each) ? mask + each : each));
   let parsed;
   try {
-    parsed = parseArgs({ args: [...args], options: Object.fromEntries(types), allowPositionals: true });
+    parsed = parseArgs({ args: masked, options: Object.fromEntries(types), allowPositionals: true });
   } catch (error) {
     throw mistake(error instanceof Error ? error.message : String(error));
   }
-  const { positionals: operands, values } = parsed;
+  const operands = parsed.positionals.map(unmasked);
+  const values = Object.entries(parsed.values).map(([option, value]) => [
+    option,
+    typeof value === 'string' ? unmasked(value) : value,
+  ]);
   const expected = declaration.operands.split(' ').filter((word) => word !== '' && word !== '--');
   const missing = expected.filter((word) => !word.startsWith('['))[operands.length];
   if (missing !== undefined) throw mistake(`${missing.replace('…', '')} is missing.`);
@@ -95,8 +107,10 @@ function parse<Options extends OptionTable>(
     throw mistake(
       `“${operands[expected.length] ?? ''}” is one argument too many. Put quotes around a text with spaces.`,
     );
-  return { operands, options: values as OptionValues<Options> };
+  return { operands, options: Object.fromEntries(values) as OptionValues<Options> };
 }
+
+const unmasked = (argument: string): string => argument.replace(mask, '');
 
 function usageOf(name: string, { operands }: { readonly operands: string }): string {
   return `Usage: raftpad ${name} [OPTIONS] ${operands}`.trimEnd();

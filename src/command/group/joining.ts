@@ -1,0 +1,104 @@
+/** `raftpad join` and `raftpad rejoin`: the ways of a running member into its group. */
+import { setTimeout } from 'node:timers/promises';
+import type { MemberStatus, RecoveredElsewhere, RepairStep } from '../../api/contract.ts';
+import { problemsOf, standingOf, warningsOf } from '../members/condition.ts';
+import { findMember, memberOptions } from '../members/find-member.ts';
+import type { RunningMember } from '../members/running-member.ts';
+import { CommandFailure } from '../shared/failure.ts';
+import { subcommand, yesOption } from '../shared/subcommand.ts';
+import type { Terminal } from '../shared/terminal.ts';
+
+/** The command stops waiting for laptops that are away after this time. The member goes on. */
+const patienceMs = 60_000;
+const pollMs = 200;
+
+const rejoinConsequence =
+  'This member replaces its notes with those of the group that went on. Text that only this member has leaves the notes, ' +
+  'and is kept as found text.';
+
+export const join = subcommand({
+  operands: 'LINK',
+  description:
+    'Brings the running member into the group of an invite: for the first time, after a removal, or after a recovery.',
+  examples: ["raftpad join 'raftpad://join/…'"],
+  options: { ...yesOption, ...memberOptions },
+  async run({ operands: [link = ''], options, terminal }) {
+    const { member } = await findMember(options);
+    const { standing, clusterName, rejoins = false } = await member.call('readInvite', { link });
+    if (standing === 'other') {
+      const advice = 'Run “raftpad call leave” first, or start another member with its own --data-dir.';
+      throw new CommandFailure('refused', `This member is in another group than “${clusterName}”. ${advice}`);
+    }
+    if (rejoins) await terminal.confirm(rejoinConsequence, options.yes);
+    terminal.progress(`Joining “${clusterName}”…`);
+    if (rejoins || standing === 'none') await member.call('joinByInvite', { link });
+    else terminal.remark('The link was not used, because this member is in that group already.');
+    printStanding(await untilMember(member, terminal), terminal);
+    return 'done';
+  },
+});
+
+export const rejoin = subcommand({
+  operands: '[EPOCH]',
+  description:
+    'Follows a recovery: joins the group again after it went on without this member. Needs no invite.\n' +
+    'EPOCH chooses if the group went on in several places.',
+  examples: ['raftpad rejoin'],
+  options: { ...yesOption, ...memberOptions },
+  async run({ operands: [chosen], options, terminal }) {
+    const { member, status } = await findMember(options);
+    const { epoch, by } = chooseEpoch(status, chosen);
+    await terminal.confirm(`The group went on with ${by}. ${rejoinConsequence}`, options.yes);
+    await member.call('rejoin', { epoch });
+    printStanding(await untilMember(member, terminal), terminal);
+    return 'done';
+  },
+});
+
+function chooseEpoch(status: MemberStatus, chosen: string | undefined): RecoveredElsewhere {
+  const step = stepOf(status);
+  const all = step?.type === 'recovered' ? step.elsewhere : (status.cluster?.elsewhere ?? []);
+  if (all.length === 0) {
+    const message = `No laptop nearby went on without this member. It ${standingOf(status)}.`;
+    throw new CommandFailure('refused', message);
+  }
+  const [first, ...others] = all.filter(({ epoch }) => chosen === undefined || String(epoch) === chosen);
+  if (first !== undefined && others.length === 0) return first;
+  const lines = all.map(({ epoch, by }) => `  raftpad rejoin ${epoch}   (with ${by})`);
+  const reason = first === undefined ? 'notFound' : 'ambiguous';
+  throw new CommandFailure(reason, ['Choose one of these:', ...lines].join('\n'), { candidates: all });
+}
+
+/** Waits as long as the notes arrive or a person decides. Throws CommandFailure. */
+async function untilMember(member: RunningMember, terminal: Terminal): Promise<MemberStatus> {
+  let waitedMs = 0;
+  let shown = '';
+  for (;;) {
+    const status = await member.status();
+    if (status.phase.type === 'member') return status;
+    const step = stepOf(status)?.type;
+    const sentence = `This member ${standingOf(status)}.`;
+    if (step === undefined || ['refused', 'unanswered', 'recovered'].includes(step))
+      throw new CommandFailure('refused', sentence);
+    if (step !== 'approval' && step !== 'catching-up') waitedMs += pollMs;
+    if (waitedMs > patienceMs) throw new CommandFailure('unconfirmed', `${sentence} It goes on by itself.`);
+    // The digits of an approval must also appear without a terminal.
+    if (step !== 'approval') terminal.progress(sentence);
+    else if (sentence !== shown) terminal.remark(sentence);
+    shown = sentence;
+    await setTimeout(pollMs);
+  }
+}
+
+const stepOf = ({ phase }: MemberStatus): RepairStep | null => ('step' in phase ? phase.step : null);
+
+/** Prints the result of a change of the group. `--json` prints the status. */
+export function printStanding(status: MemberStatus, terminal: Terminal): void {
+  // A leader is often unknown in the first moment.
+  const problems = problemsOf(status).filter(({ kind }) => kind !== 'no-majority');
+  terminal.result(status, [
+    `${status.self.name} ${standingOf(status)}.`,
+    ...problems.map(({ text }) => text),
+    ...warningsOf(status),
+  ]);
+}

@@ -1,0 +1,82 @@
+/** `raftpad status` and `raftpad invite`. Both are older than the other subcommands, and keep their target and exit status. */
+import { setTimeout } from 'node:timers/promises';
+import type { MemberLine, MemberStatus } from '../../api/contract.ts';
+import { problemsOf, standingOf, warningsOf } from '../members/condition.ts';
+import { defaultDataDirectory, directoryFromEnvironment } from '../members/data-directories.ts';
+import { findMember, memberOptions, type FoundMember, type MemberChoice } from '../members/find-member.ts';
+import { CommandFailure } from '../shared/failure.ts';
+import { subcommand } from '../shared/subcommand.ts';
+
+/** An election is no reason for an alarm. */
+const electionGraceMs = 3_000;
+const pollMs = 100;
+
+export const status = subcommand({
+  operands: '',
+  description:
+    'Prints the group of the member without a window, which laptops are here, and what keeps the member from its job.\n' +
+    'Reaches the app only with --group.',
+  examples: ['raftpad status', 'raftpad status --check > /dev/null || echo "Raftpad needs help"'],
+  options: {
+    check: { help: 'exit with 2 if the member does not do its job, and with 69 if it does not answer' },
+    ...memberOptions,
+  },
+  async run({ options, terminal }) {
+    const current = options.check
+      ? await afterElection(await ownMember(options))
+      : (await ownMember(options).catch(withStatusOne)).status;
+    const problems = problemsOf(current);
+    terminal.result({ ...current, problems, warnings: warningsOf(current) }, linesOf(current));
+    return options.check && problems.length > 0 ? 'unhealthy' : 'done';
+  },
+});
+
+export const invite = subcommand({
+  operands: '',
+  description:
+    'Prints an invite link of the member without a window, for one laptop and one hour. Reaches the app only with --group.',
+  examples: ['raftpad invite'],
+  options: memberOptions,
+  async run({ options, terminal }) {
+    const { member } = await ownMember(options).catch(withStatusOne);
+    const created = await member.call('createInvite', {}).catch(withStatusOne);
+    terminal.result(created, [created.link]);
+    const until = new Date(created.expiresAtMs).toLocaleString();
+    terminal.remark(`This link admits one laptop, until ${until}. Treat it like a key.`);
+    return 'done';
+  },
+});
+
+function ownMember(choice: MemberChoice): Promise<FoundMember> {
+  if (choice.group !== undefined || choice['data-dir'] !== undefined) return findMember(choice);
+  return findMember({ ...choice, 'data-dir': directoryFromEnvironment() ?? defaultDataDirectory() });
+}
+
+function withStatusOne(error: unknown): never {
+  throw error instanceof CommandFailure ? new CommandFailure('failed', error.message, error.details) : error;
+}
+
+async function afterElection({ member, status: first }: FoundMember): Promise<MemberStatus> {
+  const isElecting = ({ cluster }: MemberStatus): boolean => cluster?.leader === null && cluster.lostMajority === null;
+  let current = first;
+  for (let waitedMs = 0; isElecting(current) && waitedMs < electionGraceMs; waitedMs += pollMs) {
+    await setTimeout(pollMs);
+    current = await member.status();
+  }
+  return current;
+}
+
+function linesOf(current: MemberStatus): string[] {
+  const { self, cluster } = current;
+  // The first line describes a member outside its group.
+  const problems = problemsOf(current).filter(({ kind }) => kind !== 'not-a-member');
+  return [
+    `${self.name} (${self.fingerprint}) ${standingOf(current)}.`,
+    ...(cluster?.writable === false ? ['Changes wait until a majority of the laptops can store them.'] : []),
+    ...(cluster?.members ?? []).map((line) => `  ${line.name} (${line.fingerprint}): ${stateOf(line)}`),
+    ...problems.map(({ text }) => text),
+    ...warningsOf(current),
+  ];
+}
+
+const stateOf = ({ connected, role }: MemberLine): string => (connected ? `here, ${role}` : 'away');

@@ -1,0 +1,41 @@
+import type { BackupWork, Method, Params, Results } from '../../api/contract.ts';
+import { CommandFailure } from '../shared/failure.ts';
+import type { Terminal } from '../shared/terminal.ts';
+import type { RunningMember } from './running-member.ts';
+
+export const ownRightsAdvice =
+  'The member opens the path itself. A service reaches only its own folders, such as /var/lib/raftpad-files.';
+
+const verbs: Readonly<Record<BackupWork['type'], string>> = {
+  saving: 'Saving',
+  reading: 'Reading',
+  importing: 'Importing',
+  exporting: 'Exporting',
+};
+
+/** Calls a method that reads or writes files, and shows its progress. Throws CommandFailure. */
+export async function callWithFile<M extends Method>(
+  member: RunningMember,
+  terminal: Terminal,
+  method: M,
+  params: Params<M>,
+): Promise<Results[M]> {
+  let isRunning = true;
+  await member.watchStatus(({ backup }) => {
+    if (isRunning && backup !== null) terminal.progress(progressOf(backup));
+  });
+  try {
+    return await member.call(method, params);
+  } catch (error) {
+    if (!(error instanceof CommandFailure) || !/^file-un(read|writ)able$/.test(String(error.details['code'])))
+      throw error;
+    throw new CommandFailure(error.reason, `${error.message}\n${ownRightsAdvice}`, error.details);
+  } finally {
+    isRunning = false;
+  }
+}
+
+function progressOf({ type, done, total }: BackupWork): string {
+  if (total === 0) return `${verbs[type]}…`;
+  return `${verbs[type]}: ${type === 'reading' ? `${Math.floor((100 * done) / total)} %` : `${done} of ${total} notes`}`;
+}

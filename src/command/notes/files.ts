@@ -1,0 +1,143 @@
+/** `raftpad import`, `export` and `backup`. */
+import { existsSync, statSync } from 'node:fs';
+import { cp, mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import type { ImportRemark, ImportReport } from '../../api/contract.ts';
+import { safeFileName } from '../../api/files/file-names.ts';
+import { callWithFile, ownRightsAdvice } from '../members/file-calls.ts';
+import { findMember, groupNameOf, memberOptions, warnOfProblems } from '../members/find-member.ts';
+import type { RunningMember } from '../members/running-member.ts';
+import { CommandFailure } from '../shared/failure.ts';
+import { subcommand, yesOption } from '../shared/subcommand.ts';
+import { counted, oneLine, type Terminal } from '../shared/terminal.ts';
+import { findNote, localTime } from './find-note.ts';
+
+const backupEnding = '.raftpad';
+const textEnding = /\.(md|markdown|txt)$/i;
+/** Follows the title of an imported note if another note has it. */
+const mark = ' (imported)';
+
+export const importNotes = subcommand({
+  operands: 'PATH',
+  description:
+    'Adds the notes of a folder or ZIP file of Markdown, of one text file, or of a backup. Skips those that the group has,\n' +
+    'so the same command continues an interrupted import. Needs a majority.',
+  examples: ['raftpad import ~/vault --folder-tags'],
+  options: { 'folder-tags': { help: 'give each note its folder as a tag' }, ...memberOptions },
+  async run({ operands: [given = ''], options, terminal }) {
+    const source = absolute(given);
+    const { member } = await findMember(options);
+    const isFile = existsSync(source) && statSync(source).isFile();
+    if (isFile && source.toLowerCase().endsWith(backupEnding)) {
+      const result = await callWithFile(member, terminal, 'backup.import', { path: source, mark });
+      terminal.result(result, [importSummary(result.imported, result.skipped)]);
+      return 'done';
+    }
+    const importFrom = (folder: string): Promise<ImportReport> =>
+      importFolder(member, terminal, folder, options['folder-tags']);
+    const report = await (isFile && textEnding.test(source) ? inOwnFolder(source, importFrom) : importFrom(source));
+    terminal.result(report, [
+      importSummary(report.imported.length, report.skipped),
+      ...report.remarks.map(remarkLine),
+      ...(report.omittedRemarks > 0 ? [`  and ${report.omittedRemarks} more`] : []),
+    ]);
+    if (report.cancelled !== true) return 'done';
+    terminal.remark('The import was stopped. The same command continues it.');
+    return 'failed';
+  },
+});
+
+export const exportNotes = subcommand({
+  operands: 'FOLDER',
+  description: 'Writes the notes and their attachments as Markdown into a new folder in FOLDER, and prints its path.',
+  examples: ['raftpad export ~/Documents', 'raftpad export . --note Minutes'],
+  options: { note: { value: 'NOTE', help: 'only the note with this title or ID' }, ...memberOptions },
+  async run({ operands: [given = ''], options, terminal }) {
+    const parent = absolute(given);
+    const { member, status } = await findMember(options);
+    const note = options.note === undefined ? undefined : await findNote(member, options.note);
+    await mkdir(parent, { recursive: true }).catch(() => undefined); // the member reports the reason
+    const result = await callWithFile(member, terminal, 'notes.export', { path: parent, note, untitled: 'Untitled' });
+    reportWritten(result.folder, result, terminal);
+    warnOfProblems(status, terminal);
+    return 'done';
+  },
+});
+
+export const backup = subcommand({
+  operands: 'PATH',
+  description:
+    'Saves all notes with their history and attachments in one file, and prints its path. Needs no majority.\n' +
+    'If PATH is a folder, the file gets the name of the group and the date. An earlier backup of that name is replaced.',
+  examples: ['raftpad backup /media/stick', 'raftpad backup camp.raftpad'],
+  options: { ...yesOption, ...memberOptions },
+  async run({ operands: [given = ''], options, terminal }) {
+    let file = absolute(given);
+    const { member, status } = await findMember(options);
+    if (given.endsWith('/') || given.endsWith(path.sep) || (existsSync(file) && statSync(file).isDirectory())) {
+      const day = localTime(Date.now()).slice(0, 10);
+      file = path.join(file, `${safeFileName(groupNameOf(status) ?? '') || 'Raftpad'} ${day}${backupEnding}`);
+    } else if (!file.toLowerCase().endsWith(backupEnding) && existsSync(file)) {
+      await terminal.confirm(`The backup replaces ${file}, whose name does not end in ${backupEnding}.`, options.yes);
+    }
+    reportWritten(file, await callWithFile(member, terminal, 'backup.save', { path: file, local: true }), terminal);
+    warnOfProblems(status, terminal);
+    return 'done';
+  },
+});
+
+/** An unset variable of the shell must not stand for the current folder. */
+function absolute(given: string): string {
+  if (given === '') throw new CommandFailure('usage', 'The path is empty. Use . for the current folder.');
+  return path.resolve(given);
+}
+
+/** The member would go on after the end of this process, so Ctrl+C asks it to stop. */
+async function importFolder(
+  member: RunningMember,
+  terminal: Terminal,
+  folder: string,
+  folderTags: boolean,
+): Promise<ImportReport> {
+  const cancel = (): void => void member.call('notes.cancelImport', {}).catch(() => undefined);
+  process.once('SIGINT', cancel);
+  try {
+    return await callWithFile(member, terminal, 'notes.import', { path: folder, mark, folderTags });
+  } finally {
+    process.off('SIGINT', cancel);
+  }
+}
+
+/** A member imports only whole folders. */
+async function inOwnFolder<T>(file: string, use: (folder: string) => Promise<T>): Promise<T> {
+  const folder = await mkdtemp(path.join(tmpdir(), 'raftpad-import-'));
+  try {
+    const copy = path.join(folder, path.basename(file).replace(textEnding, '.md'));
+    await cp(file, copy, { preserveTimestamps: true, dereference: true }).catch((error: unknown) => {
+      throw new CommandFailure('notFound', `The file could not be read: ${(error as Error).message}`);
+    });
+    return await use(folder);
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+function importSummary(imported: number, skipped: number): string {
+  return `Imported ${counted(imported, 'note')}.${skipped > 0 ? ` The group had ${skipped} already.` : ''}`;
+}
+
+function remarkLine({ file, kind, detail }: ImportRemark): string {
+  return oneLine(`  ${file}: ${kind.replaceAll('-', ' ')}${detail === undefined ? '' : ` (${detail})`}`);
+}
+
+function reportWritten(written: string, result: { readonly missingImages: number }, terminal: Terminal): void {
+  // A service has its own /tmp, which vanishes when the service stops.
+  if (!existsSync(written))
+    throw new CommandFailure('cannotWrite', `The member wrote ${written} where only it can see it. ${ownRightsAdvice}`);
+  terminal.result(result, [written]);
+  if (result.missingImages > 0)
+    terminal.remark(
+      `This member has not received ${counted(result.missingImages, 'attachment')}, so the copy lacks them.`,
+    );
+}

@@ -1,0 +1,63 @@
+/** The subcommands that write text. They succeed as soon as it is on the disk of the member, also without a majority. */
+import { limits } from '../../notes/types.ts';
+import { findMember, memberOptions, warnOfProblems } from '../members/find-member.ts';
+import { CommandFailure } from '../shared/failure.ts';
+import { readInput, readInputLines } from '../shared/input.ts';
+import { isSameName } from '../shared/names.ts';
+import { subcommand } from '../shared/subcommand.ts';
+import { findNote } from './find-note.ts';
+
+const committedOption = { committed: { help: 'wait until a majority has the text, for at most 10 s' } } as const;
+
+export const create = subcommand({
+  operands: 'TITLE [TEXT…]',
+  description: 'Creates a note and prints its ID. Without TEXT, the text comes from a file or pipe on standard input.',
+  examples: ['raftpad new "Fridge log" "Degrees in the lab"', 'raftpad new Minutes < minutes.md'],
+  options: { ...committedOption, ...memberOptions },
+  async run({ operands: [title = '', ...words], options, terminal }) {
+    const { member, status } = await findMember(options);
+    const text = await textOfNewNote(words);
+    if (text.length > limits.noteLength)
+      throw new CommandFailure('refused', 'A note has at most a million characters. Nothing was created.');
+    const { notes } = await member.call('notes.list', {});
+    const { committed } = options;
+    const { note, index } = await member.call('notes.create', { title });
+    if (text !== '') await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: text }], committed });
+    else if (committed && index === null)
+      throw new CommandFailure('unconfirmed', 'The note is saved here, and waits for a majority.', { note });
+    terminal.result({ note, title }, [note]);
+    if (notes.some((other) => isSameName(other.title, title)))
+      terminal.remark('Another note has this title too, so name the new one by its ID.');
+    warnOfProblems(status, terminal);
+    return 'done';
+  },
+});
+
+export const append = subcommand({
+  operands: 'NOTE [TEXT…]',
+  description:
+    'Adds whole lines to the end of a note, also while people type in it. NOTE is its title or ID.\n' +
+    'Without TEXT, the lines come from standard input, and are added as they arrive.',
+  examples: ['raftpad append Shopping "- [ ] Milk"', 'tail -f sensor.log | raftpad append "Fridge log"'],
+  options: { ...committedOption, ...memberOptions },
+  async run({ operands: [wanted = '', ...words], options, terminal }) {
+    const { member, status } = await findMember(options);
+    const note = await findNote(member, wanted);
+    warnOfProblems(status, terminal);
+    const isFromInput = words.length === 0 || isDash(words);
+    if (isFromInput && process.stdin.isTTY) terminal.remark('Type the lines. Ctrl+D ends, or Ctrl+Z on Windows.');
+    let index: number | null = null;
+    for await (const text of isFromInput ? readInputLines() : [words.join(' ')])
+      ({ index } = await member.call('notes.append', { note, text, committed: options.committed }));
+    terminal.result({ note, index }, []);
+    return 'done';
+  },
+});
+
+async function textOfNewNote(words: readonly string[]): Promise<string> {
+  if (isDash(words)) return await readInput();
+  if (words.length > 0) return `${words.join(' ')}\n`;
+  return process.stdin.isTTY ? '' : await readInput();
+}
+
+const isDash = (words: readonly string[]): boolean => words.length === 1 && words[0] === '-';

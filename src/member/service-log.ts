@@ -1,0 +1,50 @@
+import { problemsOf, standingOf, type MemberProblem } from '../command/members/condition.ts';
+import { systemClock } from '../system/clock.ts';
+import type { Member } from './member.ts';
+
+/** A start or an election is without a majority for a moment, which is not worth a line. */
+const settleMs = 2_000;
+
+type LastingKind = Exclude<MemberProblem['kind'], 'not-a-member'>;
+
+const endings: Readonly<Record<LastingKind, string>> = {
+  'left-behind': 'No laptop that went on without this member is nearby now.',
+  'no-majority': 'The group has a majority again.',
+  'disk-full': 'The disk has space again.',
+  'other-disks-full': 'The disks of a majority have space again.',
+  'notes-differ': 'This member has the notes of the majority again.',
+};
+
+/** Logs each change of the phase, and the beginning and the end of each problem. For a member without a window. */
+export function logCondition(member: Member): void {
+  let lastPhase = JSON.stringify({ type: 'member' });
+  let logged = new Map<LastingKind, string>();
+  let isWaiting = false;
+
+  const logPhase = (): void => {
+    const phase = JSON.stringify(member.lifecycle.phase());
+    if (phase !== lastPhase) console.log(`raftpad: This member ${standingOf(member.status())}.`);
+    lastPhase = phase;
+  };
+  const logProblems = (): void => {
+    isWaiting = false;
+    const status = member.status();
+    const present = new Map<LastingKind, string>();
+    for (const { kind, text } of problemsOf(status)) if (kind !== 'not-a-member') present.set(kind, text);
+    for (const [kind, text] of present) if (!logged.has(kind)) console.error(`raftpad: ${text}`);
+    for (const kind of logged.keys()) {
+      // Leaving the group, or hearing of a recovery, does not bring a majority back.
+      const isHidden = status.phase.type !== 'member' || (kind === 'no-majority' && present.has('left-behind'));
+      if (!present.has(kind) && !isHidden) console.log(`raftpad: ${endings[kind]}`);
+    }
+    logged = present;
+  };
+  const changed = (): void => {
+    logPhase();
+    if (!isWaiting) systemClock.after(settleMs, logProblems);
+    isWaiting = true;
+  };
+  member.events.statusChanged.listen(changed);
+  member.nearbyChanged.listen(changed);
+  changed();
+}

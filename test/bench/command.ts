@@ -1,0 +1,53 @@
+import { execFileSync } from 'node:child_process';
+import type { Command } from '../../src/notes/types.ts';
+import { commandBundle } from '../command/support/shell.ts';
+import { fill } from '../member/support/filled-log.ts';
+import { Laptops } from '../member/support/harness.ts';
+import { median, rounded } from './figures.ts';
+import type { BenchOptions, Report } from './types.ts';
+
+const noteCount = 5_000;
+
+/** Measures how much longer `raftpad cat TITLE` takes than the start of Node, in a group with 5,000 notes. */
+export async function command({ rounds }: BenchOptions): Promise<Report> {
+  const laptops = new Laptops();
+  try {
+    const prepared = await laptops.start({ name: 'Shelf' });
+    await prepared.call('create', { clusterName: 'Field team' });
+    await prepared.end('SIGTERM');
+    await fill(prepared, notes());
+    const member = await laptops.startIn(prepared.dataDirectory, prepared.options);
+    await member.call('notes.list', { linearizable: true, timeoutMs: 60_000 });
+
+    const nodeMs: number[] = [];
+    const catMs: number[] = [];
+    for (let round = 0; round < (rounds ?? 30); round += 1) {
+      nodeMs.push(timeOf('--eval', ''));
+      catMs.push(timeOf(commandBundle, 'cat', `Note ${round % noteCount}`, '--data-dir', member.dataDirectory));
+    }
+    return {
+      figures: {
+        'command.nodeMs': rounded(median(nodeMs)),
+        'command.catMs': rounded(median(catMs)),
+        'command.extraMs': rounded(median(catMs) - median(nodeMs)),
+      },
+    };
+  } finally {
+    await laptops.close();
+  }
+}
+
+function timeOf(...args: string[]): number {
+  const startMs = performance.now();
+  execFileSync(process.execPath, args);
+  return performance.now() - startMs;
+}
+
+function* notes(): Generator<Command> {
+  const lines = Array.from({ length: 30 }, () => 'Two tents and a rope for the boats');
+  for (let number = 0; number < noteCount; number += 1) {
+    const note = number.toString(16).padStart(32, '0');
+    yield { type: 'create-note', note, title: `Note ${number}` };
+    yield { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, ...lines]] };
+  }
+}

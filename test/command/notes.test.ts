@@ -1,0 +1,115 @@
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { subcommands } from '../../src/command/subcommands.ts';
+import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { readText, writeNote } from '../member/support/notes.ts';
+import { ended, Shell } from './support/shell.ts';
+
+const laptops = new Laptops();
+let shelf: MemberProcess;
+let shell: Shell;
+
+beforeAll(async () => {
+  [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
+  shell = Shell.of(shelf);
+});
+afterAll(() => laptops.close());
+
+const failure = (status: number, words: string) => ({ status, stderr: expect.stringContaining(words) });
+
+describe('notes from a shell', () => {
+  it('new, append and cat take a title or an ID, and text from arguments or standard input', async () => {
+    const id = (await shell.feed('Für 雨\r\nno line break', 'new', 'Shopping')).stdout.trim();
+    await shell.output('append', 'shopping', '- [ ] Milk', '#food');
+    expect(await shell.output('tasks', 'Shopping')).toBe('-\tShopping\tMilk #food\n');
+    await shell.feed(Buffer.from('\ufeff-4 °C\r\nlast', 'utf16le'), 'append', id, '--committed');
+    expect(await shell.output('cat', 'Shopping')).toBe('Für 雨\nno line break\n- [ ] Milk #food\n-4 °C\nlast\n');
+    expect(await shell.output('list', '--tag', '#food')).toMatch(
+      new RegExp(`^${id}\t[-0-9]{10} [:0-9]{5}\tShopping\n$`),
+    );
+    expect(await shell.output('search', 'milk', 'tag:food')).toContain(`${id}\tShopping\t`);
+  });
+
+  it('append adds whole lines while its input stays open', async () => {
+    const note = await writeNote(shelf, 'Stream');
+    const child = shell.start('append', 'Stream');
+    const end = ended(child);
+    child.stdin.write('one\ntw');
+    await expect.poll(() => readText(shelf, note)).toBe('one\n');
+    child.stdin.end('o\n');
+    expect((await end).status).toBe(0);
+    expect(await shell.output('cat', note)).toBe('one\ntwo\n');
+  });
+
+  it('tells failures apart, and lists the notes of an ambiguous title', async () => {
+    const twins = [await writeNote(shelf, 'Twin'), await writeNote(shelf, 'Twin')];
+    const ambiguous = await shell.run('append', 'Twin', 'text', '--json');
+    expect(JSON.parse(ambiguous.stdout)).toMatchObject({ error: { status: 67, candidates: [{}, {}] } });
+    for (const note of twins) expect(ambiguous).toMatchObject(failure(67, note));
+    expect(await shell.run('cat', 'Twi')).toMatchObject(failure(66, 'similar title'));
+    expect(await shell.run('cat', 'Two', 'words')).toMatchObject(failure(64, 'quotes'));
+    expect(await shell.feed(Buffer.from([0xfc, 0x0a]), 'append', twins[0]!)).toMatchObject(failure(64, 'UTF-8'));
+    expect(await shell.run('call', 'status', '{')).toMatchObject(failure(64, 'not JSON'));
+    expect(await shell.run('list', '--data-dir', await laptops.folder())).toMatchObject(failure(69, 'No member'));
+  });
+
+  it('sends no control sequence to a terminal, and the exact text to a pipe', { tags: 'linux' }, async () => {
+    const text = 'alarm \x1b]0;title\x07 \x9b2J\n';
+    const note = await writeNote(shelf, 'Escape \x1b[31m', text);
+    expect((await shell.onTerminal('', 'cat', note)).stdout).toBe('alarm \\x1b]0;title\\x07 \\x9b2J\r\n');
+    expect(await shell.output('cat', note)).toBe(text);
+    expect(await shell.output('list')).toContain('Escape \\x1b[31m');
+    expect(await shell.output('cat', note, '--json')).toContain('\\u009b2J');
+  });
+
+  it('a closed pipe is no error', async () => {
+    const note = await writeNote(shelf, 'Long', 'a line\n'.repeat(100_000));
+    const child = shell.start('cat', note);
+    child.stdout.once('data', () => child.stdout.destroy());
+    expect(await ended(child)).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  it('imports a folder and a file, exports, and saves a backup with the date in its name', async () => {
+    const folder = await laptops.folder();
+    await mkdir(path.join(folder, 'vault'));
+    await writeFile(path.join(folder, 'vault', 'Boats.md'), 'Two boats\n');
+    await writeFile(path.join(folder, 'Oars.txt'), 'Four oars\n');
+    expect(await shell.output('import', path.join(folder, 'vault'))).toBe('Imported 1 note.\n');
+    expect(await shell.output('import', path.join(folder, 'Oars.txt'))).toBe('Imported 1 note.\n');
+    const exported = (await shell.output('export', path.join(folder, 'new'), '--note', 'Oars')).trim();
+    expect(await readFile(path.join(exported, 'Oars.md'), 'utf8')).toBe('Four oars\n');
+
+    const file = (await shell.output('backup', folder)).trim();
+    expect(path.basename(file)).toMatch(/^Field team \d{4}-\d\d-\d\d\.raftpad$/);
+    expect(await shelf.call('backup.inspect', { path: file })).toMatchObject({ clusterName: 'Field team' });
+    expect(await shell.run('backup', path.join(folder, 'Oars.txt'))).toMatchObject(failure(77, '--yes'));
+  });
+
+  it('each subcommand has a help with an example', async () => {
+    const helps = await Promise.all(subcommands.map(({ name }) => shell.output(name, '--help')));
+    for (const [i, { name }] of subcommands.entries())
+      expect(helps[i]).toMatch(new RegExp(`--json[^]*Examples?:[^]*raftpad ${name}`));
+  });
+});
+
+it('finds the app and the member without a window, and does not guess between them', { tags: 'linux' }, async () => {
+  const home = await laptops.folder();
+  const own = new Shell({ HOME: home, XDG_CONFIG_HOME: '', XDG_DATA_HOME: '' });
+  const start = async (folder: string, clusterName: string): Promise<void> => {
+    await mkdir(path.join(home, folder), { recursive: true });
+    const member = await laptops.startIn(path.join(home, folder), { name: 'Ana' });
+    await member.call('create', { clusterName });
+    await writeNote(member, 'Plan', `of ${clusterName}`);
+  };
+  await start('.config/Raftpad/member-2', 'Class');
+  expect(await own.output('cat', 'Plan')).toBe('of Class');
+  expect(await own.run('status')).toMatchObject(failure(1, 'No member'));
+  expect(await own.output('status', '--group', 'class')).toContain('is in the group “Class”');
+
+  await start('.local/share/raftpad/member', 'Home');
+  const { status, stderr } = await own.run('cat', 'Plan');
+  expect([status, stderr]).toEqual([67, expect.stringMatching(/--group[^]*“Home”[^]*“Class”/)]);
+  expect(await own.output('cat', 'Plan', '--group', 'Home')).toBe('of Home');
+  expect(await own.output('status')).toContain('is in the group “Home”');
+});

@@ -1,0 +1,62 @@
+import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
+import { once } from 'node:events';
+import path from 'node:path';
+import type { MemberProcess } from '../../member/support/harness.ts';
+
+export const commandBundle = path.join(import.meta.dirname, '../../../out/command.cjs');
+
+export interface Ended {
+  readonly status: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+/** Runs the built command `raftpad` with some variables. */
+export class Shell {
+  readonly #environment: NodeJS.ProcessEnv;
+
+  constructor(variables: NodeJS.ProcessEnv) {
+    this.#environment = { ...process.env, RAFTPAD_DATA_DIR: '', ...variables };
+  }
+
+  static of({ dataDirectory }: Pick<MemberProcess, 'dataDirectory'>): Shell {
+    return new Shell({ RAFTPAD_DATA_DIR: dataDirectory, XDG_STATE_HOME: `${dataDirectory}.state` });
+  }
+
+  start(...args: string[]): ChildProcessWithoutNullStreams {
+    return spawn(process.execPath, [commandBundle, ...args], { env: this.#environment });
+  }
+
+  run(...args: string[]): Promise<Ended> {
+    return this.feed('', ...args);
+  }
+
+  feed(input: string | Uint8Array, ...args: string[]): Promise<Ended> {
+    const child = this.start(...args);
+    child.stdin.on('error', () => undefined).end(input);
+    return ended(child);
+  }
+
+  /** Returns the standard output. Throws if the command fails. */
+  async output(...args: string[]): Promise<string> {
+    const { status, stdout, stderr } = await this.run(...args);
+    if (status !== 0) throw new Error(`raftpad ${args.join(' ')} ended with ${status}: ${stderr}`);
+    return stdout;
+  }
+
+  /** Runs on a terminal, which `script` of Linux provides. `stdout` has all that the terminal shows. */
+  onTerminal(typed: string, ...args: string[]): Promise<Ended> {
+    const line = [process.execPath, commandBundle, ...args].map((each) => `'${each}'`).join(' ');
+    const child = spawn('script', ['--quiet', '--return', '--command', line, '/dev/null'], { env: this.#environment });
+    child.stdin.write(typed);
+    return ended(child);
+  }
+}
+
+export async function ended(child: ChildProcessWithoutNullStreams): Promise<Ended> {
+  const output = { stdout: '', stderr: '' };
+  for (const name of ['stdout', 'stderr'] as const)
+    child[name].setEncoding('utf8').on('data', (text: string) => (output[name] += text));
+  const [status] = (await once(child, 'close')) as [number | null];
+  return { status, ...output };
+}
