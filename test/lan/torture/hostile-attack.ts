@@ -32,8 +32,10 @@ export interface AttackFigures {
   readonly rounds: number;
   readonly frames: number;
   readonly committed: number;
-  /** From the removal of the hostile member until each honest laptop had committed a line. */
+  /** From the removal of the hostile member until each honest laptop had committed a command. */
   readonly longestWithoutLeaderMs: number;
+  /** The same for a line of the clients. After an election, a line can be in a draft, whose merge waits for a pause in the typing. */
+  readonly longestWithoutLineMs: number;
   /** Rounds in which the removal failed until the hostile member stopped sending. */
   readonly removedAfterSilence: number;
 }
@@ -61,7 +63,8 @@ export async function attackHonestMembers(
 ): Promise<AttackFigures> {
   const random = seededRandom(seed);
   const laptops = new Laptops();
-  let [rounds, frames, committed, longestWithoutLeaderMs, removedAfterSilence] = [0, 0, 0, 0, 0];
+  let [rounds, frames, committed, removedAfterSilence] = [0, 0, 0, 0];
+  let [longestWithoutLeaderMs, longestWithoutLineMs] = [0, 0];
   try {
     const honest = await laptops.cluster('Ana', 'Bo', 'Chen');
     const honestLaptops = honest.map((member) => ({ name: member.options.name, member }));
@@ -85,10 +88,12 @@ export async function attackHonestMembers(
         attack.stopSending();
         if (!(await attack.remove(2 * removalMs))) throw new Error('the hostile member could not be removed');
       }
-      const removedMs = performance.now();
-      await whileHealthy(honest, clients.commitMore(1));
-      const withoutLeaderMs = Math.round(performance.now() - removedMs);
+      const [withoutLeaderMs, withoutLineMs] = await Promise.all([
+        timeWhileHealthy(honest, commitEverywhere(honest)),
+        timeWhileHealthy(honest, clients.commitMore(1)),
+      ]);
       longestWithoutLeaderMs = Math.max(longestWithoutLeaderMs, withoutLeaderMs);
+      longestWithoutLineMs = Math.max(longestWithoutLineMs, withoutLineMs);
       await whileHealthy(honest, delay(afterRemovalMs));
       await attack.end();
       // Every member may add lines.
@@ -100,10 +105,10 @@ export async function attackHonestMembers(
       frames += attack.frames;
       committed += clients.committed;
       log(
-        `round ${rounds}: ${attack.frames} frames, ${attack.drafts} drafts, ${clients.committed} lines, leader after ${withoutLeaderMs} ms`,
+        `round ${rounds}: ${attack.frames} frames, ${attack.drafts} drafts, ${clients.committed} lines, leader after ${withoutLeaderMs} ms, lines after ${withoutLineMs} ms`,
       );
     }
-    return { rounds, frames, committed, longestWithoutLeaderMs, removedAfterSilence };
+    return { rounds, frames, committed, longestWithoutLeaderMs, longestWithoutLineMs, removedAfterSilence };
   } finally {
     await laptops.close();
   }
@@ -141,6 +146,21 @@ async function expectWritable(honest: readonly MemberProcess[], note: string): P
       );
   }
   await expectSameNotes(honest);
+}
+
+async function commitEverywhere(honest: readonly MemberProcess[]): Promise<void> {
+  await Promise.all(
+    honest.map((member) =>
+      member.call('registers.set', { name: 'after the removal', value: '', timeoutMs: removalMs }),
+    ),
+  );
+}
+
+/** Returns the milliseconds that `work` takes. */
+async function timeWhileHealthy(honest: readonly MemberProcess[], work: Promise<unknown>): Promise<number> {
+  const startedMs = performance.now();
+  await whileHealthy(honest, work);
+  return Math.round(performance.now() - startedMs);
 }
 
 /** Waits for `work`. Throws as soon as an honest member exits or leaves the cluster. */

@@ -20,6 +20,8 @@ const repeatedShareLimit = 0.005;
 const pauseLimitMs = 3_000;
 /** For rounds of graceful faults only. */
 const gracefulPauseLimitMs = 2_000;
+/** A merge waits up to 20 s for a pause in the typing, and the clients never pause. */
+const linePauseLimitMs = 20_000 + pauseLimitMs;
 
 const { values } = parseArgs({
   options: {
@@ -79,7 +81,7 @@ async function insideHostile(): Promise<void> {
   const options = { seed, totalMs: minutes * 60_000, roundMs: hostileRoundMs, leaderlessMs: 8_000 };
   const figures = await attackHonestMembers(options, console.log);
   console.log(JSON.stringify(figures, null, 2));
-  if (figures.longestWithoutLeaderMs < pauseLimitMs) return;
-  console.error('The honest members had no leader for too long after the removal of the hostile member.');
+  if (figures.longestWithoutLeaderMs < pauseLimitMs && figures.longestWithoutLineMs < linePauseLimitMs) return;
+  console.error('The honest members committed nothing for too long after the removal of the hostile member.');
   process.exitCode = 1;
 }
