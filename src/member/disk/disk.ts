@@ -15,6 +15,9 @@ const usableAgainBytes = 1024 * 1024;
 /** Polling is cheap: the operating system answers without access to the disk. */
 const pollMs = 10_000;
 const pollFullMs = 1_000;
+/** Other programs change the free space all the time, and each change sends a new status. With this much, it matters little. */
+const ampleBytes = 10 * 1024 ** 3;
+const pollAmpleMs = 60_000;
 
 /** Tracks the free disk space of this laptop, as reported by the log, the outbox and the operating system. */
 export class Disk {
@@ -85,7 +88,12 @@ export class Disk {
     this.#freeBytes = free?.freeBytes ?? null;
     this.#isNearlyFull = free !== null && free.freeBytes < (this.#isNearlyFull ? usableAgainBytes : fullBytes);
     if (!this.hasRoom || before !== JSON.stringify(this.status())) this.changed.emit();
-    this.#wakeIn(this.hasRoom ? pollMs : pollFullMs);
+    this.#wakeIn(this.#pauseMs());
+  }
+
+  #pauseMs(): number {
+    if (!this.hasRoom) return pollFullMs;
+    return (this.#freeBytes ?? 0) >= ampleBytes ? pollAmpleMs : pollMs;
   }
 }
 

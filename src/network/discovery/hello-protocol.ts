@@ -16,6 +16,7 @@ import { networkLimits, protocols } from '../types.ts';
 import type { LocalMember, MembershipStatus, NearbyPeer, PeerListener } from '../types.ts';
 
 export interface HelloListener {
+  ownAddresses(): readonly string[];
   /**
    * @param sent the hello of this laptop in the exchange
    * @param roundTripMs null: the peer sent its hello first
@@ -149,7 +150,7 @@ export class HelloProtocol {
   }
 
   #ownHello(peer: MemberId, membership: MembershipStatus): HelloMessage {
-    const addresses = this.#host.addresses().slice(0, fieldLimits.addresses);
+    const addresses = this.#listener.ownAddresses();
     const admissions = this.#member.admissionsFor(peer).slice(0, fieldLimits.admissions);
     return { info: this.#member.hello(), addresses, admissions, membership };
   }

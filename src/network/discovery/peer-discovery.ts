@@ -70,6 +70,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
   /** On the wall clock, which also runs during sleep. */
   #refreshedAtMs = Date.now();
   #checkedInterfaces: InterfaceWatch['addresses'] | null = null;
+  #ownAddresses: { readonly interfaces: InterfaceWatch['addresses']; readonly list: readonly string[] } | null = null;
   #members: ReadonlyMap<MemberId, readonly string[]> = new Map();
   #reconnector: Reconnector | null = null;
   #mdns: Mdns | null = null;
@@ -130,6 +131,14 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
     const known = [...heard, this.#members.get(peer)];
     const { addresses } = this.#interfaces;
     return new Set(known.flatMap((each) => dialOrder(each ?? [], addresses, this.#host.addresses())));
+  }
+
+  /** Returns the addresses for a hello. Asks the system only after a change of the interfaces, to save energy. */
+  ownAddresses(): readonly string[] {
+    const interfaces = this.#interfaces.addresses;
+    if (this.#ownAddresses?.interfaces !== interfaces)
+      this.#ownAddresses = { interfaces, list: this.#host.addresses().slice(0, fieldLimits.addresses) };
+    return this.#ownAddresses.list;
   }
 
   membershipOf(peer: MemberId): MembershipStatus {
@@ -193,10 +202,11 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
     if (this.#stopped) return;
     this.contacts.helloExchanged(peer, roundTripMs, performance.now());
     this.#greetings.exchanged(peer.peer);
-    this.#told.set(peer.peer, summaryOf(sent));
+    const [told, own] = [summaryOf(sent), this.#ownSummary()];
+    this.#told.set(peer.peer, told);
     this.nearby.helloExchanged(peer, performance.now());
     // Our hello may have changed during the exchange.
-    this.announce();
+    if (told.laptop !== own.laptop || told.cluster !== own.cluster) this.announce();
     if (peer.membership.type === 'removed') this.#options.peers.onRemoved(peer.peer, peer.membership);
     if (roundTripMs === null) this.#reconnector?.onHelloFrom(peer.peer, connection);
   }
@@ -250,9 +260,8 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
    * each of them waits longer in a larger cluster.
    */
   #greetOutdated(nowMs: number): void {
-    const info = this.#options.member.hello();
-    const own = summaryOf({ info, addresses: this.#host.addresses().slice(0, fieldLimits.addresses) });
-    const pauseMs = newsPauseMs * ((info.cluster?.memberCount ?? 1) - 1);
+    const own = this.#ownSummary();
+    const pauseMs = newsPauseMs * ((this.#options.member.hello().cluster?.memberCount ?? 1) - 1);
     for (const peer of this.nearby.connected()) {
       const isMember = this.#members.has(peer);
       // `PeerLink` says hello until the stream is open.
@@ -264,6 +273,10 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
         this.#greetings.request(peer, (this.contacts.of(peer).helloAtMs ?? nowMs) + pauseMs - nowMs);
       }
     }
+  }
+
+  #ownSummary(): HelloSummary {
+    return summaryOf({ info: this.#options.member.hello(), addresses: this.ownAddresses() });
   }
 
   #remember(peer: MemberId, addresses: readonly string[]): void {

@@ -124,6 +124,8 @@ async function startAt({ privateKey, member }: HostOptions, hosts: readonly stri
     connectionEncrypters: [(components) => patchNoise(noise()(components))],
     streamMuxers: [
       yamux({
+        // The pings only keep TCP from closing a silent connection after two minutes. Each one wakes two laptops.
+        keepAliveInterval: 100_000,
         streamOptions: {
           // Yamux extends the window when data arrives, and an unread stream fails at 4 MiB.
           maxStreamWindowSize: 1024 * 1024,

@@ -1,4 +1,5 @@
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
+import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
 import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
 import { descendantsOf } from '../../desktop/support/processes.ts';
 import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
@@ -11,6 +12,9 @@ import { crowd } from './crowd.ts';
 const threeGroups = ['Team', 'Class', 'Club'];
 /** The same as in the benchmark `idle`. A shorter measurement also settles for less time. */
 const settlingSeconds = 100;
+/** A group compares its notes once, this long after the last letter. That is work, so its heartbeats become fast again. */
+const comparisonSeconds = defaultDigestPolicy.everyMs / 1000;
+const fullSeconds = 60;
 
 /** Compares an app with three groups and private notes with an app with one group. Each group has one more laptop. */
 export async function groups(options: BenchOptions): Promise<Report> {
@@ -26,14 +30,15 @@ export async function groups(options: BenchOptions): Promise<Report> {
     await several.type('Dear diary');
     await switchTo(several, 'member');
     const times = await measureTimes(one, several, options.rounds ?? 10);
-    const seconds = options.seconds ?? 60;
+    const seconds = options.seconds ?? fullSeconds;
     await Promise.all([one, several].map(closeWindow));
-    await sleep(Math.min(settlingSeconds, seconds));
+    const settle = (forSeconds: number): Promise<void> => sleep(seconds < fullSeconds ? seconds : forSeconds);
+    await settle(settlingSeconds);
     const [oneMb, severalMb] = [totalOf(one, memoryMb), totalOf(several, memoryMb)];
     const memberMb = descendantsOf(mainOf(several), 'node.mojom.NodeService').map(memoryMb);
     // The members of the other app would be strangers nearby.
     await small.close();
-    await sleep(Math.min(settlingSeconds, seconds));
+    await settle(comparisonSeconds);
     const beforeSeconds = totalOf(several, cpuSeconds);
     await sleep(seconds);
     const figures = {

@@ -117,7 +117,7 @@ function expectAbout(count: number, limit: number): void {
 describe('hellos are answered', () => {
   const admittedOf = async (crowd: Crowd): Promise<number> => {
     const handler = await handlerOf((host) => {
-      const listener = { onHello: () => undefined, onHelloUnsupported: () => undefined };
+      const listener = { ownAddresses: () => [], onHello: () => undefined, onHelloUnsupported: () => undefined };
       return new HelloProtocol(host, localMember('stranger'), { onAdmissions: () => undefined }, notices, listener);
     });
     return await admitted(handler, crowd, ({ status }) => status === 'aborted');
