@@ -102,6 +102,7 @@ function run({ profile, memberArguments }: CommandLine): void {
       },
       summaryChanged: (group, summary) => {
         groupAlerts.of(group).summaryChanged(summary);
+        groupAlerts.of(group).mentioned(summary.mention, settings.current.notifyOfMentions);
         for (const { version, name } of summary.otherVersions) updates.found(version, name);
       },
       listChanged: (list) => window.send('groups', list),

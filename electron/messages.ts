@@ -56,6 +56,8 @@ const english = {
   wantsToJoin: (name: string, others: number) =>
     others === 0 ? `${name} wants to join` : `${name} and ${others} more want to join`,
   wantsToJoinAdvice: 'Open Raftpad to compare the six digits.',
+  mentions: (name: string, title: string) => `${name} mentioned you${title === '' ? '' : ` in “${title}”`}`,
+  mentionsAdvice: 'The page “For me” leads to the line.',
   textWaits: 'Too few laptops have your changes',
   textWaitsAdvice: 'They are saved here, and safe once enough laptops have them. Open Raftpad to see who is missing.',
   notSharing: 'Raftpad has stopped sharing notes',
@@ -120,6 +122,8 @@ const chinese: Messages = {
   privateNotes: '私人笔记',
   wantsToJoin: (name, others) => (others === 0 ? `${name}请求加入` : `${name}和另外 ${others} 人请求加入`),
   wantsToJoinAdvice: '请打开 Raftpad 核对六位数字。',
+  mentions: (name, title) => `${name}${title === '' ? ' ' : ` 在“${title}”中`}提到了你`,
+  mentionsAdvice: '在“与我相关”页面可以跳到那一行。',
   textWaits: '保存了你的修改的电脑还太少',
   textWaitsAdvice: '修改已保存在这里，等足够多的电脑保存之后才算安全。请打开 Raftpad 查看缺少哪些电脑。',
   notSharing: 'Raftpad 已停止共享笔记',

@@ -48,6 +48,7 @@ function withChanges(settings: Settings, changes: Changes): Settings {
     keepRunning: changes.keepRunning ?? settings.keepRunning,
     checkForUpdates: changes.checkForUpdates ?? settings.checkForUpdates,
     checkSpelling: changes.checkSpelling ?? settings.checkSpelling,
+    notifyOfMentions: changes.notifyOfMentions ?? settings.notifyOfMentions,
     ownWords: changes.ownWords ?? settings.ownWords,
   };
 }

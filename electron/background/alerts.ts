@@ -2,7 +2,7 @@ import type { MemberSummary } from '../../src/api/shell/member-summary.ts';
 import type { AvailableUpdate, MemberProcessState } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
 
-export type AlertTopic = 'join' | 'waiting' | 'update' | 'member' | 'window';
+export type AlertTopic = 'join' | 'mention' | 'waiting' | 'update' | 'member' | 'window';
 
 export type AlertFacts = Pick<MemberSummary, 'joinRequests' | 'waitingAtIndex'>;
 
@@ -24,6 +24,7 @@ export class Alerts {
   #joinRequests: MemberSummary['joinRequests'] = [];
   #announcedRequests = new Set<string>();
   #isJoinPaused = false;
+  #mentionAtMs: number | null = null;
   #waitingAtIndex: number | null = null;
   #waitingTimer: NodeJS.Timeout | undefined;
 
@@ -45,6 +46,14 @@ export class Alerts {
       const { textWaits, textWaitsAdvice } = this.#messages();
       this.#notifier.show('waiting', textWaits, textWaitsAdvice);
     }, longWaitMs);
+  }
+
+  /** Each summary repeats the last mention. One that arrives while `isWanted` is false never notifies. */
+  mentioned(mention: MemberSummary['mention'], isWanted: boolean): void {
+    if (mention === undefined || mention.atMs === this.#mentionAtMs) return;
+    this.#mentionAtMs = mention.atMs;
+    const { mentions, mentionsAdvice } = this.#messages();
+    if (isWanted) this.#notifier.show('mention', mentions(mention.by, mention.title), mentionsAdvice);
   }
 
   processChanged({ type }: MemberProcessState): void {

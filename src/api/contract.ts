@@ -37,7 +37,11 @@ export type RpcResponse =
   | {
       readonly jsonrpc: '2.0';
       readonly id: number | string | null;
-      readonly error: { readonly code: number; readonly message: string; readonly data: { readonly code: ErrorCode } };
+      readonly error: {
+        readonly code: number;
+        readonly message: string;
+        readonly data: { readonly code: ErrorCode; readonly limit?: 'notes' };
+      };
     };
 
 /**

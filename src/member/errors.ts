@@ -1,4 +1,5 @@
 import type { ErrorCode } from '../api/contract.ts';
+import { limits } from '../notes/types.ts';
 
 /** A failed API call. The caller can act on `code`, and `message` is a sentence for people. */
 export class ApiError extends Error {
@@ -8,6 +9,17 @@ export class ApiError extends Error {
   constructor(code: ErrorCode, message: string) {
     super(message);
     this.code = code;
+  }
+}
+
+/** Scripts of earlier releases expect `too-large`, so the code stays, and `data.limit` of the answer names the limit. */
+export class NoteLimitError extends ApiError {
+  constructor() {
+    const most = limits.notes.toLocaleString('en');
+    super(
+      'too-large',
+      `A group can have ${most} notes. Nothing was changed. Delete some notes, or move them to another group.`,
+    );
   }
 }
 

@@ -1,6 +1,7 @@
 import type { Events, EventTopic } from '../api/contract.ts';
 import type { InviteKind } from '../network/types.ts';
 import { asMemberId } from '../raft/types.ts';
+import { backgroundDelay } from '../system/clock.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { appendingSplice, requireTextHash, textHashOf } from './cluster/editing/script-edits.ts';
@@ -239,8 +240,8 @@ export function handlersFor(member: Member): Handlers {
       return { version: selection === null ? null : (notes.document(selection.note)?.version ?? null) };
     },
 
-    'tasks.list': ({ mine = false, note = null, limit = defaultAgendaLines }) =>
-      soundParts().agenda.tasks({ mine, note }, limit),
+    'tasks.list': ({ mine = false, others = false, note = null, limit = defaultAgendaLines }) =>
+      soundParts().agenda.tasks({ mine, others, note }, limit),
     'tasks.tick': async ({ note, task, done = true, committed = false, timeoutMs = defaultTimeoutMs }) => ({
       index: await soundParts().agenda.tick(note, task, done, committed ? timeoutMs : null),
     }),
@@ -262,7 +263,9 @@ export function handlersFor(member: Member): Handlers {
     'bin.empty': async ({ timeoutMs = defaultTimeoutMs }) => {
       const cluster = lifecycle.requireNotes();
       const upTo = cluster.parts.consensus.status().appliedIndex;
-      return { index: committedIndex(await cluster.run({ type: 'empty-bin', upTo }, 'Emptying the bin', timeoutMs)) };
+      const index = committedIndex(await cluster.run({ type: 'empty-bin', upTo }, 'Emptying the bin', timeoutMs));
+      await Promise.race([cluster.parts.images.release.settled(), backgroundDelay(cluster.parts.clock, timeoutMs)]);
+      return { index };
     },
     'notes.export': ({ path, ...options }, client) => member.folders.export(client.pathOf(path, 'write'), options),
     'notes.previewImport': ({ path }, client) => member.folders.preview(client.pathOf(path, 'read')),
@@ -310,6 +313,11 @@ export function handlersFor(member: Member): Handlers {
     },
     'files.list': async () => ({ files: (await lifecycle.requireCluster().parts.images.lines()).files }),
     'files.check': checkAttachment,
+    'files.space': () => soundParts().images.space(),
+    'files.stopWaiting': async () => {
+      await lifecycle.requireFullMember().parts.images.release.stopWaiting();
+      return {};
+    },
 
     'registers.set': async ({ name, value, timeoutMs = defaultTimeoutMs }) => ({
       index: committedIndex(

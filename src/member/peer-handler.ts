@@ -119,9 +119,11 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
     return cluster === null ? null : new TraceSender(cluster.parts.consensus.recorder);
   }
 
-  onImagesWanted(): RequestResponder | null {
+  onImagesWanted(from: MemberId): RequestResponder | null {
     const cluster = this.#cluster;
-    return cluster === null ? null : new ImageSender(cluster.parts.attachments);
+    if (cluster === null) return null;
+    const { attachments, images } = cluster.parts;
+    return new ImageSender(attachments, (question) => images.release.answer(from, question));
   }
 
   onRemoved(peer: MemberId, removal: Removed): void {

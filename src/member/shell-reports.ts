@@ -76,6 +76,7 @@ function summaryOf({ recordedCluster, lifecycle, keptCopies }: Member, status: M
     needsPerson: phasesForPerson.includes(phase.type) || wasLeftBehind(status) || foundTexts > 0,
     joinRequests: joinRequests.map(({ member, name }) => ({ member, name })),
     waitingAtIndex: cluster !== null && waitingEdits > 0 ? cluster.commitIndex : null,
+    mention: lifecycle.cluster?.parts.mentionWatch.latest ?? undefined,
     otherVersions: (cluster?.members ?? [])
       .filter(({ appVersion, foreign }) => (appVersion === null ? foreign === 'newer' : appVersion !== self.appVersion))
       .map(({ name, appVersion }) => ({ name, version: appVersion })),

@@ -70,7 +70,7 @@ class LibP2PNetwork implements Network {
     const { requests } = options;
     // A new trace stream repeats the events of the last ten minutes.
     this.#trace = serve({ name: 'trace', streamsPerSecond: 1, respondTo: (peer) => requests.onWatched(peer) });
-    this.#images = serve({ name: 'image', streamsPerSecond: 10, respondTo: () => requests.onImagesWanted() });
+    this.#images = serve({ name: 'image', streamsPerSecond: 10, respondTo: (peer) => requests.onImagesWanted(peer) });
     this.diagnosis = new NetworkDiagnosis({
       host,
       discovery: this.#discovery,

@@ -417,7 +417,7 @@ export interface RequestHandler {
   /** A member begins to watch this one. Null: this laptop has no events. */
   onWatched(from: MemberId): RequestResponder | null;
   /** A member begins to fetch images. Null: this laptop is in no cluster. */
-  onImagesWanted(): RequestResponder | null;
+  onImagesWanted(from: MemberId): RequestResponder | null;
 }
 
 /** Receives messages of other members. */

@@ -37,3 +37,10 @@ it('a burst of join requests causes two notifications', () => {
   lasts(10 * joinPauseMs, { joinRequests: requests });
   expect(titles).toEqual(['Bo wants to join', 'Chen and 2 more want to join']);
 });
+
+it('a mention notifies once, and never if it came while that was switched off', () => {
+  const mention = { atMs: 1, by: 'Bo', title: 'Minutes' };
+  for (const isWanted of [true, true]) alerts.mentioned(mention, isWanted);
+  for (const isWanted of [false, true]) alerts.mentioned({ ...mention, atMs: 2 }, isWanted);
+  expect(titles).toEqual(['Bo mentioned you in “Minutes”']);
+});

@@ -25,6 +25,7 @@ describe('settings', () => {
       keepRunning: null,
       checkForUpdates: true,
       checkSpelling: true,
+      notifyOfMentions: true,
       ownWords: [],
       resolvedLanguage: 'en',
     });
@@ -37,6 +38,7 @@ describe('settings', () => {
       keepRunning: null,
       checkForUpdates: true,
       checkSpelling: true,
+      notifyOfMentions: true,
       ownWords: [],
       resolvedLanguage: 'zh-CN',
     });

@@ -18,12 +18,55 @@ export const fileMethods = {
   'files.list': none,
   /** Like `images.check`, for any attachment. */
   'files.check': z.object({ name: z.string().refine(isAttachmentName, 'the name of an attachment') }).strict(),
+  /** Returns the space that all attachments take on this laptop. The `bin` event announces changes of `freeing`. */
+  'files.space': none,
+  /** Frees the files of emptied notes without waiting for absent laptops. Such a laptop keeps only the files that it has already. */
+  'files.stopWaiting': none,
 } as const;
 
 export interface FileResults {
   'files.add': FileLine | ImageLine;
   'files.list': { files: FileLine[] };
   'files.check': { intact: boolean };
+  /** `freeing` null: no file waits to be freed. */
+  'files.space': {
+    count: number;
+    bytes: number;
+    limitBytes: number;
+    largest: readonly LargeFileLine[];
+    freeing: FreeingStatus | null;
+  };
+  'files.stopWaiting': Record<string, never>;
+}
+
+export interface LargeFileLine {
+  readonly name: string;
+  readonly bytes: number;
+  /** `at`: the position of the link in the local text. Null: only the bin or a history has the file, or nothing does. */
+  readonly shownIn: {
+    readonly note: string;
+    readonly title: string;
+    readonly label: string;
+    readonly at: number;
+  } | null;
+}
+
+/** The files that only emptied notes used, and that this laptop still has. */
+export interface FreeingStatus {
+  readonly count: number;
+  readonly bytes: number;
+  readonly awaited: readonly AwaitedLaptop[];
+}
+
+export interface AwaitedLaptop {
+  readonly member: string;
+  readonly name: string;
+  /**
+   * - `away`: the laptop has not answered.
+   * - `outdated`: its release cannot answer.
+   * - `needs`: a draft, a waiting edit or a window has some of the files. `files.stopWaiting` never frees these.
+   */
+  readonly reason: 'away' | 'outdated' | 'needs';
 }
 
 /** Changes to the result of `files.list`. */

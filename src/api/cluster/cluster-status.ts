@@ -9,6 +9,8 @@ export interface ClusterStatus {
   readonly commitIndex: number;
   readonly appliedIndex: number;
   readonly lastIndex: number;
+  /** The entry that admitted this laptop. Absent on the laptop that created the cluster. */
+  readonly admittedIndex?: number;
   readonly members: readonly MemberLine[];
   /**
    * Members that joined while this laptop was away, as other members name them. They share drafts with this laptop, and move to

@@ -9,9 +9,11 @@ const limit = z.number().int().min(0).max(100_000).optional();
 export const agendaMethods = {
   /**
    * Returns the open tasks: those of this laptop's person first, then by date, then those of the last changed note.
-   * `mine`: only the tasks of this person. `note`: only those of one note.
+   * `mine`: only the tasks of this person. `others`: only the rest. `note`: only those of one note.
    */
-  'tasks.list': z.object({ mine: z.boolean().optional(), note: noteId.optional(), limit }).strict(),
+  'tasks.list': z
+    .object({ mine: z.boolean().optional(), others: z.boolean().optional(), note: noteId.optional(), limit })
+    .strict(),
   /**
    * Ticks a task, or with `done: false` opens it again. Resolves like `notes.edit`. Fails with `unknown-task` if the words
    * of the task have changed.

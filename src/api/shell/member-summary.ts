@@ -13,6 +13,9 @@ export const folderContentsSchema = z.object({
   laptopName: name,
 });
 
+/** `by`: the name of the author. `title`: the title of the note. */
+const newMention = z.object({ atMs: z.number(), by: name, title: name });
+
 export const memberSummarySchema = z.object({
   contents: folderContentsSchema,
   /** True if the notes of a group can be read and written. */
@@ -22,9 +25,13 @@ export const memberSummarySchema = z.object({
   joinRequests: z.array(z.object({ member: z.string().max(200), name })),
   /** The commit index while edits of this laptop wait for a majority. Null: no edit waits. */
   waitingAtIndex: z.number().nullable(),
+  /** The last mention of this laptop's person since the member started. */
+  mention: newMention.optional(),
   /** Members with another version of Raftpad. `version` null: too new to communicate with this laptop. */
   otherVersions: z.array(z.object({ name, version: z.string().max(200).nullable() })),
 });
+
+export type NewMention = z.output<typeof newMention>;
 
 export type FolderContents = z.output<typeof folderContentsSchema>;
 

@@ -43,6 +43,7 @@ export const settingsSchema = (z: Zod) =>
     /** True: the app asks the release page for the newest version once a day. */
     checkForUpdates: z.boolean(),
     checkSpelling: z.boolean(),
+    notifyOfMentions: z.boolean(),
     /** The words that the person has added to the dictionary, the oldest first. */
     ownWords: z.array(z.string().max(100)).max(maxOwnWords).readonly(),
   });
@@ -242,6 +243,7 @@ export const defaultSettings: Settings = {
   keepRunning: null,
   checkForUpdates: true,
   checkSpelling: true,
+  notifyOfMentions: true,
   ownWords: [],
 };
 

@@ -17,6 +17,7 @@ import { MendWatch } from './editing/mend-watch.ts';
 import { NoteListChanges } from './editing/note-list-changes.ts';
 import { Agenda } from './catalog/agenda.ts';
 import type { FormerNames } from './catalog/former-names.ts';
+import { MentionWatch } from './catalog/mention-watch.ts';
 import { NoteList } from './catalog/note-list.ts';
 import { NoteVersions } from './catalog/note-versions.ts';
 import { Presence } from './editing/presence.ts';
@@ -157,6 +158,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const mends = new MendWatch({ clock, self, documents, memberEvents });
   const noteIndex = new NoteIndex({ clock, notes, documents });
   const noteList = new NoteList({ ...shared, documents });
+  const versions = new NoteVersions({ ...shared, documents, mends });
   return {
     ...shared,
     starts,
@@ -181,7 +183,8 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     noteList,
     noteListChanges,
     mends,
-    versions: new NoteVersions({ ...shared, documents, mends }),
+    versions,
+    mentionWatch: new MentionWatch({ ...shared, documents, agenda, noteList, versions }),
     noteIndex,
     noteLinks: new NoteLinks({ clock, notes, documents, noteIndex, consensus }),
     tagEditor: new TagEditor({ clock, random, notes, documents, noteIndex }),
@@ -228,13 +231,22 @@ export function connectParts(parts: ClusterParts): void {
     parts.invitations.changed();
     events.updateStatus();
   });
+  parts.noteListChanges.reported.listen((change) => parts.mentionWatch.notesChanged(change));
   documents.opened.listen((note) => parts.mends.watch(note));
   documents.noteChanged.listen((note) => parts.presence.draftChanged(note));
   parts.noteListChanges.reported.listen((change) => parts.memberEvents.noteListChanged.emit(change));
 }
 
 /** Runs after the committed entries are applied. */
-export function startParts({ noteListChanges, directory, invitations, disk, images }: ClusterParts): void {
+export function startParts({
+  noteListChanges,
+  directory,
+  invitations,
+  disk,
+  images,
+  mentionWatch,
+}: ClusterParts): void {
+  mentionWatch.start();
   noteListChanges.replaced();
   directory.introduceSelf();
   invitations.changed();
@@ -262,7 +274,7 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
     new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),
   );
   for (const part of [invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams]) part.stop();
-  for (const part of [parts.mends, documents, presence, images]) part.stop();
+  for (const part of [parts.mends, parts.mentionWatch, documents, presence, images]) part.stop();
   await snapshots.stop();
   for (const part of [noteListChanges, search, logChanges]) part.stop();
   await parts.inviteAges.stop();

@@ -28,6 +28,7 @@ export function clusterStatus(parts: ClusterParts): ClusterStatus {
     newcomers: newcomerLines(parts),
     full: members.length >= mostMembers(parts.notes.featureLevel),
     reachable: members.filter((member) => member.connected).length,
+    ...(parts.identity.introduction && { admittedIndex: parts.identity.introduction.configurationIndex }),
     firstIndex: raft.firstIndex,
     snapshotIndex: raft.snapshotIndex,
     agreement: divergence.agreement(),

@@ -106,7 +106,10 @@ export class LogApplier implements Replica {
     // The list shows the name of the last author.
     const renamed = isRenamed ? notes.lastChangedBy(command.member) : [];
     const context = { index, member };
-    const applied = notes.apply(command, context);
+    const applied =
+      command.type === 'empty-bin' && isNews
+        ? this.#parts.images.release.during(notes.deletedNotes(), index, () => notes.apply(command, context))
+        : notes.apply(command, context);
     documents.applied(command, context, isNews ? applied : { ...applied, findings: [] });
     if (member === self && isNews) noteLinks.applied(command, applied);
     for (const note of renamed) noteListChanges.changed(note);
@@ -131,6 +134,7 @@ export class LogApplier implements Replica {
         if (isNews) this.#reportReturned(event);
         return;
       case 'roster-changed':
+        this.#parts.images.release.reconsider();
         return streams.update();
       case 'cluster-named':
         return network.announce();
@@ -199,7 +203,9 @@ export class LogApplier implements Replica {
   /** Replaces the notes, and updates everything that shows a part of them or waits for a change. */
   #install(snapshot: SnapshotMetadata): void {
     const { self, notes, snapshots, divergence, consensus, documents, admissions, network } = this.#parts;
-    notes.replaceWith(snapshots.takeReceived(snapshot));
+    this.#parts.images.release.during([...notes.texts(), ...notes.deletedNotes()], snapshot.index, () =>
+      notes.replaceWith(snapshots.takeReceived(snapshot)),
+    );
     notes.configured(membersOf(snapshot.configuration), snapshot.configuration.observers);
     divergence.snapshotInstalled(snapshot.configuration);
     const own = snapshot.sessions.find(([member]) => member === self);

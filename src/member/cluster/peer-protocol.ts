@@ -44,6 +44,7 @@ export class PeerProtocol {
     network.send(peer, conditionFrame(this.#parts));
     presence.connected(peer);
     this.#parts.images.holders.connected(peer);
+    this.#parts.images.release.reconsider();
     consensus.input({ type: 'peer-connected', peer });
     checkLeader(this.#parts);
     this.#parts.draftLinks.streamOpened(peer);

@@ -1,4 +1,4 @@
-import type { Command, NoEffectReason, Outcome } from '../../notes/types.ts';
+import { limits, type Command, type NoEffectReason, type Outcome } from '../../notes/types.ts';
 import type { Sequence } from '../../raft/types.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
 import { encodeCommand, type LogCommand } from './command-codec.ts';
@@ -139,7 +139,10 @@ export function noEffectError(reason: NoEffectReason): ApiError {
     return new ApiError('too-large', 'The note would be longer than a million characters. Nothing was changed.');
   }
   if (reason === 'too-many') {
-    return new ApiError('too-large', 'That is more than this notebook holds. Nothing was changed.');
+    return new ApiError(
+      'too-large',
+      `A limit of the group is reached, such as that of ${limits.notes.toLocaleString('en')} notes. Nothing was changed. Delete what is no longer needed.`,
+    );
   }
   return new ApiError('refused', `Nothing was changed: ${reason.replaceAll('-', ' ')}.`);
 }

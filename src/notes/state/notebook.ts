@@ -281,6 +281,10 @@ export class Notebook {
     return this.#find(id)?.past() ?? null;
   }
 
+  get noteCount(): number {
+    return this.#notes.size;
+  }
+
   lastSequence(id: NoteId, editor: EditorId): number {
     return this.#find(id)?.lastSequence(editor) ?? 0;
   }

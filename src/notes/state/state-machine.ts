@@ -179,6 +179,11 @@ export class NotesState {
     return this.#notebook.deletedNotes();
   }
 
+  /** The number of notes outside the bin. */
+  get noteCount(): number {
+    return this.#notebook.noteCount;
+  }
+
   /** Returns the titles and texts of all notes, last changed first. */
   texts(): { readonly note: NoteId; readonly title: string; readonly text: Text }[] {
     return this.#notebook.texts();

@@ -289,11 +289,22 @@ export declare namespace raftpad {
         name?: string;
         offset?: number;
         size?: number;
+        release?: raftpad.ReleaseRequest;
     }
     namespace ImageRequest {
         const codec: () => Codec<ImageRequest>;
         function encode(obj: Partial<ImageRequest>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<ImageRequest>): ImageRequest;
+    }
+    interface ReleaseRequest {
+        names: string[];
+        index?: number;
+        waivedIndex?: number;
+    }
+    namespace ReleaseRequest {
+        const codec: () => Codec<ReleaseRequest>;
+        function encode(obj: Partial<ReleaseRequest>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<ReleaseRequest>): ReleaseRequest;
     }
     interface Presence {
         note?: string;

@@ -2459,6 +2459,10 @@ export var raftpad;
                         w.uint32(24);
                         w.uint32(obj.size);
                     }
+                    if (obj.release != null) {
+                        w.uint32(34);
+                        raftpad.ReleaseRequest.codec().encode(obj.release, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -2478,6 +2482,12 @@ export var raftpad;
                             }
                             case 3: {
                                 obj.size = reader.uint32();
+                                break;
+                            }
+                            case 4: {
+                                obj.release = raftpad.ReleaseRequest.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.release
+                                });
                                 break;
                             }
                             default: {
@@ -2500,6 +2510,75 @@ export var raftpad;
         }
         ImageRequest.decode = decode;
     })(ImageRequest = raftpad.ImageRequest || (raftpad.ImageRequest = {}));
+    let ReleaseRequest;
+    (function (ReleaseRequest) {
+        let _codec;
+        ReleaseRequest.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.names != null && obj.names.length > 0) {
+                        for (const value of obj.names) {
+                            w.uint32(10);
+                            w.string(value);
+                        }
+                    }
+                    if (obj.index != null) {
+                        w.uint32(16);
+                        w.uint64Number(obj.index);
+                    }
+                    if (obj.waivedIndex != null) {
+                        w.uint32(24);
+                        w.uint64Number(obj.waivedIndex);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        names: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                if (opts.limits?.names != null && obj.names.length === opts.limits.names) {
+                                    throw new MaxLengthError('Decode error - repeated field "names" had too many elements');
+                                }
+                                obj.names.push(reader.string());
+                                break;
+                            }
+                            case 2: {
+                                obj.index = reader.uint64Number();
+                                break;
+                            }
+                            case 3: {
+                                obj.waivedIndex = reader.uint64Number();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, ReleaseRequest.codec());
+        }
+        ReleaseRequest.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, ReleaseRequest.codec(), opts);
+        }
+        ReleaseRequest.decode = decode;
+    })(ReleaseRequest = raftpad.ReleaseRequest || (raftpad.ReleaseRequest = {}));
     let Presence;
     (function (Presence) {
         let _codec;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { dueDateOf } from '../../../src/notes/markdown/agenda/due-date.ts';
-import { GroupNames } from '../../../src/notes/markdown/agenda/mentions.ts';
+import { GroupNames, suggestMentions } from '../../../src/notes/markdown/agenda/mentions.ts';
 import { agendaInSteps, type NoteAgenda } from '../../../src/notes/markdown/agenda/note-agenda.ts';
 
 function agendaOf(text: string): NoteAgenda {
@@ -59,4 +59,15 @@ it('the line of a mention keeps its spaces and loses its comments', () => {
   expect(agendaOf('First\nAsk {==her==}{>>Why @Bo?<<} and @Ana today\nLast').signs).toMatchObject([
     { text: 'Ask her and @Ana today' },
   ]);
+});
+
+it.each<[string, string[] | undefined]>([
+  ['Ask @', ['Ana Lee', 'Bo', '陈明']],
+  ['Ask @le', ['Ana Lee']],
+  ['请＠陈', ['陈明']],
+  ['Ask @Bo', undefined],
+  ['Meet @ ', undefined],
+  ['ana@b', undefined],
+])('%j suggests %j', (typed, names) => {
+  expect(suggestMentions(typed, ['Ana Lee', 'Bo', '陈明'])?.names).toEqual(names);
 });

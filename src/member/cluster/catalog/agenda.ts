@@ -39,6 +39,13 @@ interface FoundTask {
   readonly people: readonly string[];
 }
 
+interface OwnMention {
+  readonly at: number;
+  readonly words: string;
+  /** The author of a comment. */
+  readonly by: string | null;
+}
+
 /** The tasks and mentions of all notes. A text is read at the first question about it, so starting and typing cost nothing. */
 export class Agenda {
   readonly #options: AgendaOptions;
@@ -48,7 +55,10 @@ export class Agenda {
     this.#options = options;
   }
 
-  async tasks(only: { mine: boolean; note: NoteId | null }, limit: number): Promise<AgendaResults['tasks.list']> {
+  async tasks(
+    only: { mine: boolean; others: boolean; note: NoteId | null },
+    limit: number,
+  ): Promise<AgendaResults['tasks.list']> {
     const { name, group } = this.#reader();
     const own: FoundTask[] = [];
     const others: FoundTask[] = [];
@@ -57,8 +67,8 @@ export class Agenda {
       for (const task of tasks) {
         if (task.isDone) continue;
         const people = task.addressed.flatMap((words) => group.mentionedBy(words) ?? []);
-        if (people.includes(name)) own.push({ source, task, people });
-        else if (!only.mine) others.push({ source, task, people });
+        const isOwn = people.includes(name);
+        if (isOwn ? !only.others : !only.mine) (isOwn ? own : others).push({ source, task, people });
       }
     });
     const first = [...byDate(own), ...byDate(others)].slice(0, limit);
@@ -80,6 +90,23 @@ export class Agenda {
     await this.#visit(localTexts(this.#options), (source, agenda) => found.push(mentionLines(source, agenda, reader)));
     const all = found.flat();
     return { mentions: all.slice(0, limit), total: all.length };
+  }
+
+  /** Returns the mentions of this person in each of the texts that has any, also those in tasks that are done. */
+  async ownMentionsIn(texts: readonly Text[]): Promise<Map<Text, OwnMention[]>> {
+    const reader = this.#reader();
+    const found = new Map<Text, OwnMention[]>();
+    const notes = texts.map((text) => ({ note: '', title: '', text }));
+    await this.#visit(notes, (source, agenda) => {
+      const inTasks = agenda.tasks
+        .filter(({ addressed }) => addressed.some((words) => reader.group.mentionedBy(words) === reader.name))
+        .map(({ at, text }) => ({ at, words: text, by: null }));
+      const elsewhere = mentionLines(source, agenda, reader)
+        .filter(({ type }) => type !== 'reply')
+        .map(({ place: [at], text, by }) => ({ at, words: text, by }));
+      if (inTasks.length + elsewhere.length > 0) found.set(source.text, [...inTasks, ...elsewhere]);
+    });
+    return found;
   }
 
   /** Changes only the character in the box, so that the edit merges with any typing. Resolves like `Documents.edit`. */

@@ -4,9 +4,9 @@ import type { LocalEditResult } from '../../../notes/session/document-change.ts'
 import type { NoteSession } from '../../../notes/session/note-session.ts';
 import { isTitle } from '../../../notes/text/names.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
-import type { NoteId } from '../../../notes/types.ts';
+import { limits, type NoteId } from '../../../notes/types.ts';
 import { ownDiskFullError, type Disk } from '../../disk/disk.ts';
-import { ApiError, timeoutError } from '../../errors.ts';
+import { ApiError, NoteLimitError, timeoutError } from '../../errors.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
@@ -58,6 +58,8 @@ export class Documents {
   readonly #options: DocumentsOptions;
   readonly #driver: NotesDriver;
   readonly #local: LocalNotes;
+  /** The number of clients that show each note. Unlike a session, it outlasts the note. */
+  readonly #clients = new Map<NoteId, number>();
   #isRestored = false;
 
   constructor(options: DocumentsOptions) {
@@ -120,6 +122,7 @@ export class Documents {
   /** Opens the local text for a client. The client must call `close`. */
   open(note: NoteId): DocumentState {
     const session = accepted(this.#local.openForClient(note));
+    this.#clients.set(note, (this.#clients.get(note) ?? 0) + 1);
     this.opened.emit(note);
     return { note, title: this.#local.titleOf(note), ...session.state() };
   }
@@ -129,7 +132,15 @@ export class Documents {
     return this.#local.openNotes();
   }
 
+  /** Also true for a note that has left the bin while a client showed it. */
+  hasClient(note: NoteId): boolean {
+    return this.#clients.has(note);
+  }
+
   close(note: NoteId): void {
+    const remaining = (this.#clients.get(note) ?? 0) - 1;
+    if (remaining > 0) this.#clients.set(note, remaining);
+    else this.#clients.delete(note);
     this.#local.close(note);
   }
 
@@ -139,6 +150,7 @@ export class Documents {
 
   create(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
     this.#require(title);
+    this.#requireRoomForNote();
     return this.#changed(accepted(this.#local.create(note, title)), timeoutMs);
   }
 
@@ -167,6 +179,7 @@ export class Documents {
   /** Takes a note out of the bin. */
   undelete(note: NoteId, timeoutMs: number): Promise<number | null> {
     this.#require();
+    if (this.#options.notes.document(note) === null) this.#requireRoomForNote();
     const session = accepted(this.#local.includingBin(note));
     session.restore(this.#options.clock.dateMs());
     this.#options.noteList.binChanged();
@@ -290,6 +303,12 @@ export class Documents {
   #require(title = ''): void {
     if (!this.#options.disk.hasRoom) throw ownDiskFullError();
     if (!isTitle(title)) throw new ApiError('invalid-request', 'A title is one line of at most 200 characters.');
+  }
+
+  /** The log has the last word. This check also answers without a majority, and before anyone writes into the note. */
+  #requireRoomForNote(): void {
+    const { noteCount } = this.#options.notes;
+    if (noteCount >= limits.notes && this.deletedNotes().length === 0) throw new NoteLimitError();
   }
 
   #take(note: NoteId): NoteSession {

@@ -13,6 +13,8 @@ export interface AttachmentMarks {
   readonly isConfirmed: boolean;
   /** The time at which this laptop noticed that nothing refers to the attachment. Null: in use, or not checked yet. */
   readonly unusedSinceMs: number | null;
+  /** The log entry that emptied the last note with the attachment from the bin. See `ImageRelease`. */
+  readonly releasedIndex?: number | undefined;
 }
 
 export interface StoredAttachment extends Attachment, AttachmentMarks {}
@@ -26,6 +28,7 @@ export async function readIndex(folder: string, files: FileLayer): Promise<Map<s
     height: size,
     isConfirmed: z.boolean(),
     unusedSinceMs: z.int().nullable(),
+    releasedIndex: size.optional(),
   });
   try {
     const text = Buffer.from(await readWhole(indexIn(folder), files)).toString('utf8');

@@ -174,7 +174,8 @@ export class AttachmentStore {
     const attachment = described ?? (await identifyImage(content));
     const { name } = attachment;
     await this.#write(async () => {
-      if (this.#entries.has(name) && (await this.check(name))) return this.mark(name, { unusedSinceMs: null });
+      if (this.#entries.has(name) && (await this.check(name)))
+        return this.mark(name, { unusedSinceMs: null, releasedIndex: undefined });
       if (!this.hasRoomFor(content.length, budgets)) throw imagesFullError();
       await makeDirectoryDurably(this.#folder, this.#files);
       await writeFileDurably(join(this.#folder, name), content, this.#files);
@@ -262,5 +263,5 @@ function ifPresent<T>(reading: Promise<T>): Promise<T | null> {
 const imagesFullError = (): ApiError =>
   new ApiError(
     'images-full',
-    'A cluster can have 2 GB in 50,000 images and files. Nothing was added. Delete notes with such files and empty the bin: their space is free a week later.',
+    'A cluster can have 2 GB in 50,000 images and files. Nothing was added. Delete notes with such files and empty the bin.',
   );

@@ -7,18 +7,32 @@ import { raftpad } from '../../../wire/generated/raftpad.js';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { identifyAs, type Attachment } from './identify-image.ts';
+import {
+  encodeReleaseAnswer,
+  releaseQuestionOf,
+  type ReleaseAnswer,
+  type ReleaseQuestion,
+} from './release-question.ts';
+
+type NeedsOfLaptop = (question: ReleaseQuestion) => Promise<ReleaseAnswer>;
 
 /** Answers the requests on one stream. An empty answer means that this laptop does not have the attachment. */
 export class ImageSender implements RequestResponder {
   readonly #store: Pick<AttachmentStore, 'check' | 'readRange'>;
+  readonly #needs: NeedsOfLaptop;
   #verified: string | null = null;
 
-  constructor(store: Pick<AttachmentStore, 'check' | 'readRange'>) {
+  constructor(store: Pick<AttachmentStore, 'check' | 'readRange'>, needs: NeedsOfLaptop = () => Promise.resolve(null)) {
+    this.#needs = needs;
     this.#store = store;
   }
 
   async answer(request: Uint8Array): Promise<Uint8Array> {
     const wire = decoding('image request', () => raftpad.ImageRequest.decode(request));
+    if (wire.release) {
+      const question = releaseQuestionOf(wire.release);
+      return encodeReleaseAnswer(question, await this.#needs(question));
+    }
     const name = required(wire.name, 'name');
     const offset = wholeNumber(wire.offset, 'offset');
     const bytes = wholeNumber(wire.size, 'size');

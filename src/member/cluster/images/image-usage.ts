@@ -30,15 +30,25 @@ export class ImageUsage {
     return collectReferences(this.#options.clock, this.#scanEverything(), new Set(candidates));
   }
 
+  /** Like `used`, without drafts and waiting edits. */
+  committed(candidates: Iterable<string>): Promise<Set<string>> {
+    return collectReferences(this.#options.clock, this.#scanHistory(), new Set(candidates));
+  }
+
   *#scanTexts(): ReferenceScan {
     for (const { text } of localTexts(this.#options)) yield referencesIn(text);
   }
 
   *#scanEverything(): ReferenceScan {
-    const { notes, outbox } = this.#options;
+    const { outbox } = this.#options;
     // The outbox comes first, because its edits move into the notes during the scan.
     for (const edits of [...outbox.entries().values()]) yield attachmentsIn(Buffer.from(edits).toString('latin1'));
     yield* this.#scanTexts();
+    yield* this.#scanHistory();
+  }
+
+  *#scanHistory(): ReferenceScan {
+    const { notes } = this.#options;
     yield* referencesInHistory(notes, [...notes.texts(), ...notes.deletedNotes()]);
   }
 }

@@ -1,5 +1,6 @@
 import { readFile, stat } from 'node:fs/promises';
 import { attachmentLimits, isImageName } from '../../../api/attachments/attachments.ts';
+import type { FileResults } from '../../../api/attachments/files.ts';
 import type { FileLine, ImageLine } from '../../../api/attachments/images.ts';
 import type { Network } from '../../../network/network.ts';
 import { emptyConfiguration, membersOf, quorumOf } from '../../../raft/configuration.ts';
@@ -21,11 +22,14 @@ import { fileError } from '../../shared/file-errors.ts';
 import { ImageCleanup, type ImageCleanupOptions } from './image-cleanup.ts';
 import { ImageFetcher, type ImageFetcherOptions } from './image-fetcher.ts';
 import { ImageHolders } from './image-holders.ts';
+import { ImageRelease, type ImageReleaseOptions } from './image-release.ts';
 import { ImageUsage, type ImageUsageOptions } from './image-usage.ts';
+import { largestFiles } from './largest-files.ts';
 import { MissingImages } from './missing-images.ts';
 
 export type ImagesOptions = ImageFetcherOptions &
   ImageUsageOptions &
+  ImageReleaseOptions &
   ImageCleanupOptions & {
     readonly self: MemberId;
     readonly network: Pick<Network, 'send'>;
@@ -40,6 +44,7 @@ const linesPerReport = 1_000;
 /** Shares the images and other files of a cluster with its members, outside the log. docs/images.md explains the parts. */
 export class Images {
   readonly holders: ImageHolders;
+  readonly release: ImageRelease;
   readonly #options: ImagesOptions;
   readonly #usage: ImageUsage;
   readonly #missing: MissingImages;
@@ -63,6 +68,7 @@ export class Images {
       new ImageFetcher(options, this.holders),
     );
     this.#cleanup = new ImageCleanup(options, this.#usage);
+    this.release = new ImageRelease(options, this.#usage);
     noteListChanges.reported.listen(() => this.#missing.notesChanged());
     for (const source of [attachments, this.holders]) source.changed.listen((name) => this.#lineChanged(name));
   }
@@ -70,16 +76,18 @@ export class Images {
   start(): void {
     void this.#options.attachments.load();
     this.#cleanup.start();
+    this.release.reconsider();
   }
 
   stop(): void {
-    for (const part of [this.holders, this.#missing, this.#cleanup, this.#reporting]) part.stop();
+    for (const part of [this.holders, this.#missing, this.#cleanup, this.release, this.#reporting]) part.stop();
   }
 
   /** Sets the committed configuration. */
   configured(configuration: Configuration): void {
     this.holders.retain(membersOf(configuration));
     this.#configuration = configuration;
+    this.release.reconsider();
     for (const name of this.#names()) this.#lineChanged(name);
   }
 
@@ -99,6 +107,18 @@ export class Images {
   async lines(): Promise<{ images: ImageLine[]; files: FileLine[] }> {
     await this.#options.attachments.load();
     return byKind([...this.#names()].flatMap((name) => this.#line(name) ?? []));
+  }
+
+  async space(): Promise<FileResults['files.space']> {
+    await this.#options.attachments.load();
+    const stored = this.#options.attachments.all();
+    return {
+      count: stored.length,
+      bytes: stored.reduce((sum, { bytes }) => sum + bytes, 0),
+      limitBytes: attachmentLimits.totalBytes,
+      largest: await largestFiles(this.#options, stored),
+      freeing: this.release.status(),
+    };
   }
 
   /**

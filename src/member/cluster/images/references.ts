@@ -43,7 +43,11 @@ export function* referencesInTexts(state: NotesState): ReferenceScan {
 
 /** Scans all versions that some notes have at the first step. */
 export function* referencesInHistory(state: NotesState, notes: readonly { readonly note: NoteId }[]): ReferenceScan {
-  for (const past of notes.flatMap(({ note }) => state.past(note) ?? [])) {
+  yield* referencesInPasts(notes.flatMap(({ note }) => state.past(note) ?? []));
+}
+
+export function* referencesInPasts(pasts: readonly NotePast[]): ReferenceScan {
+  for (const past of pasts) {
     yield referencesIn(past.text);
     yield cache.get(past.revisions) ?? (yield* scanRevisions(past));
   }

@@ -1,5 +1,7 @@
 /** A mention is plain text: `@` and the name of a person. Only the names of the group tell where it ends. */
-import { limits } from '../../types.ts';
+
+const longestName = 80;
+const mostSuggestions = 8;
 
 /** These scripts have no spaces between words. */
 const unspaced = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`;
@@ -18,11 +20,24 @@ export function mentionSignsIn(text: string): number[] {
 
 /** Returns enough of the text behind the sign at `position` to recognise any name, and the end of its word. */
 export function wordsBehindSign(text: string, position: number): string {
-  return nameKey(text.slice(position + 1, position + 1 + limits.nameLength + 2));
+  return nameKey(text.slice(position + 1, position + 1 + longestName + 2));
 }
 
 export function nameKey(name: string): string {
   return name.normalize('NFC').toLowerCase().replaceAll('’', "'").replaceAll('\u00a0', ' ');
+}
+
+/**
+ * Returns the names that complete the mention at the end of `typed`, and the position of its sign. `Ask @le` finds Ana Lee.
+ * Null: no name fits, or the name is complete, so that Enter keeps its usual meaning.
+ */
+export function suggestMentions(typed: string, people: readonly string[]): { from: number; names: string[] } | null {
+  const from = mentionSignsIn(typed).at(-1);
+  if (from === undefined) return null;
+  const begun = nameKey(typed.slice(from + 1));
+  if (begun.startsWith(' ') || people.some((name) => [nameKey(name), `${nameKey(name)} `].includes(begun))) return null;
+  const names = [...new Set(people)].filter((name) => ` ${nameKey(name)}`.includes(` ${begun}`));
+  return names.length === 0 ? null : { from, names: names.slice(0, mostSuggestions) };
 }
 
 /** Decides whom a mention means. */

@@ -92,3 +92,11 @@ it('any number of notes can have waiting edits', async () => {
   expect(documents.waitingCount()).toBe(50);
   documents.stop();
 });
+
+it('a note beyond the limit is refused at once, with the number and advice', () => {
+  const machine = new Machine();
+  for (let number = 1; number <= limits.notes; number += 1)
+    machine.run({ type: 'create-note', note: number.toString(16).padStart(32, '0'), title: '', atMs: 0 }, 'me');
+  const { documents } = documentsOf(machine, () => undefined);
+  expect(() => documents.create('f'.repeat(32), 'One more', 1)).toThrow(/10,000 notes.*Delete some/);
+});

@@ -1,0 +1,43 @@
+/** The question on `/raftpad/image/1` with which a member asks whether another one needs some files. */
+import { isAttachmentName } from '../../../api/attachments/attachments.ts';
+import type { RequestStream } from '../../../network/types.ts';
+import { DecodeError, wholeNumber } from '../../../wire/checks.ts';
+import { raftpad } from '../../../wire/generated/raftpad.js';
+
+export interface ReleaseQuestion {
+  readonly names: readonly string[];
+  /** The log entry that the asked member must have applied. Before it, the bin still needs the files. */
+  readonly index: number;
+  /** A person has decided that the files released up to this entry wait for no absent laptop. */
+  readonly waivedIndex: number;
+}
+
+/** The names that the member needs. Null: it cannot tell yet. */
+export type ReleaseAnswer = ReadonlySet<string> | null;
+
+/** The names fit into one frame. */
+const namesPerRequest = 500;
+
+/** Throws UnreachableError. */
+export async function askAboutRelease(stream: RequestStream, question: ReleaseQuestion): Promise<ReleaseAnswer> {
+  const needed = new Set<string>();
+  const unasked = [...question.names];
+  do {
+    const names = unasked.splice(0, namesPerRequest);
+    const request = raftpad.ImageRequest.encode({ release: { ...question, names } });
+    const [isKnown, ...flags] = await stream.ask(request, (answer) => answer);
+    if (isKnown !== 1 || flags.length !== names.length) return null;
+    for (const [index, name] of names.entries()) if (flags[index] !== 0) needed.add(name);
+  } while (unasked.length > 0);
+  return needed;
+}
+
+/** Throws DecodeError. */
+export function releaseQuestionOf({ names, index, waivedIndex }: raftpad.ReleaseRequest): ReleaseQuestion {
+  if (names.length > namesPerRequest || !names.every(isAttachmentName)) throw new DecodeError('names are invalid');
+  return { names, index: wholeNumber(index, 'index'), waivedIndex: wholeNumber(waivedIndex, 'waivedIndex') };
+}
+
+export function encodeReleaseAnswer({ names }: ReleaseQuestion, needed: ReleaseAnswer): Uint8Array {
+  return Uint8Array.from(needed === null ? [0] : [1, ...names.map((name) => Number(needed.has(name)))]);
+}
