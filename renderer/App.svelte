@@ -38,6 +38,8 @@
   import SearchPalette from './screens/frame/search/SearchPalette.svelte';
   import Settings from './screens/settings/Settings.svelte';
   import Sidebar from './screens/frame/sidebar/Sidebar.svelte';
+  import SidebarRail from './screens/frame/sidebar/SidebarRail.svelte';
+  import ForMe from './screens/notes/for-me/ForMe.svelte';
   import Welcome from './screens/group/welcome/Welcome.svelte';
 
   let { app }: { app: AppState } = $props();
@@ -64,6 +66,17 @@
     void app.notes.selected;
     untrack(() => void removeEmptyNotes(app, (note) => note === app.notes.selected));
   });
+
+  $effect(() => {
+    if (cluster !== null) untrack(() => app.unread.load());
+  });
+
+  const { isNarrow, isShown: hasSidebar } = $derived(app.sidebar);
+  const shownScreen = $derived(app.screen);
+  $effect(() => {
+    void shownScreen;
+    app.sidebar.uncoverPage();
+  });
 </script>
 
 <svelte:window
@@ -75,11 +88,22 @@
   <title>{cluster === null ? 'Raftpad' : `${cluster.name} · Raftpad`}</title>
 </svelte:head>
 
-<div class="window" class:with-sidebar={cluster !== null}>
+<div
+  class="window"
+  class:with-sidebar={cluster !== null && hasSidebar && !isNarrow}
+  class:with-rail={cluster !== null && !hasSidebar && !isNarrow}
+  class:with-strip={cluster !== null && isNarrow}
+>
   {#if cluster !== null}
     <Sidebar {cluster} />
+    {#if isNarrow || !hasSidebar}<SidebarRail groupName={cluster.name} />{/if}
+    {#if isNarrow && hasSidebar}<div
+        class="scrim"
+        role="presentation"
+        onclick={() => app.sidebar.uncoverPage()}
+      ></div>{/if}
   {/if}
-  <div class="content">
+  <div class="content" onfocusin={() => app.sidebar.uncoverPage()}>
     <JoinRequests />
     <ProcessBanner />
     <ConditionBanner />
@@ -124,6 +148,8 @@
       <MissingLaptops {cluster} />
     {:else if app.screen === 'notes'}
       <Notes />
+    {:else if app.screen === 'for-me'}
+      <ForMe />
     {:else if app.screen === 'bin'}
       <Bin />
     {:else if app.screen === 'people'}
@@ -199,9 +225,21 @@
       grid-template-columns: 232px minmax(0, 1fr);
     }
   }
+  .window.with-rail {
+    grid-template-columns: auto minmax(0, 1fr);
+  }
+  .window.with-strip {
+    grid-template-rows: auto minmax(0, 1fr);
+  }
+  .scrim {
+    position: fixed;
+    z-index: 11;
+    inset: 0;
+    background: rgb(0 0 0 / 35%);
+  }
   /* A screen with a single decision, and mostly with a way back. */
   .window:has(> .content > :global(main.solo)) {
-    grid-template-columns: minmax(0, 1fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
   .window:has(> .content > :global(main.solo)) > :global(nav) {
     display: none;

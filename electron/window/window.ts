@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { startPage } from './app-protocol.ts';
 import { readJsonFile, writeJsonFile } from '../json-file.ts';
 
-const minimum = { width: 900, height: 600 };
+const minimum = { width: 480, height: 600 };
 const initial = { width: 1200, height: 780 };
 
 const coordinate = z.number().int().min(-100_000).max(100_000);

@@ -27,8 +27,9 @@ export interface Port {
  * - `disconnected`: the member's process is away; whether the call was carried out is not known.
  * - `page-too-long`: the notes do not fit into one exported or printed document.
  * - `attachment-missing`: a note cannot be copied to another group, because this laptop lacks one of its files.
+ * - `too-many-notes`: `too-large`, because the group has the highest number of notes.
  */
-export type FailureCode = ErrorCode | 'disconnected' | 'page-too-long' | 'attachment-missing';
+export type FailureCode = ErrorCode | 'too-many-notes' | 'disconnected' | 'page-too-long' | 'attachment-missing';
 
 /** A call that the member answered with an error, or could not answer. `message` is English, for logs. */
 export class MemberError extends Error {
@@ -155,7 +156,10 @@ export class MemberConnection implements Member {
     if (call === undefined) return;
     this.#calls.delete(response.id);
     if (response.error === undefined) call.resolve(response.result);
-    else call.reject(new MemberError(response.error.data?.code ?? 'internal', response.error.message ?? ''));
+    else {
+      const { data, message = '' } = response.error;
+      call.reject(new MemberError(data?.limit === 'notes' ? 'too-many-notes' : (data?.code ?? 'internal'), message));
+    }
   }
 }
 
@@ -170,7 +174,10 @@ type Notification<T extends EventTopic = EventTopic> = {
 interface Response {
   readonly id: number;
   readonly result?: unknown;
-  readonly error?: { readonly message?: string; readonly data?: { readonly code?: ErrorCode } };
+  readonly error?: {
+    readonly message?: string;
+    readonly data?: { readonly code?: ErrorCode; readonly limit?: 'notes' };
+  };
 }
 
 const isTopic = (method: unknown): boolean => eventTopics.some((topic) => topic === method);

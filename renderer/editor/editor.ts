@@ -17,6 +17,7 @@ import { onRefusedFormat } from './marks/refusal.ts';
 import { openLinks } from './preview/links.ts';
 import { livePreview } from './preview/live-preview.ts';
 import { noteLanguage } from './syntax/markdown-language.ts';
+import { mentionCompletion } from './commands/mention-completion.ts';
 import { linkCompletion, tagCompletion } from './commands/note-completion.ts';
 import { openNoteLinks, type LinkTargets } from './preview/note-links.ts';
 import { pastedContent, type PasteWords } from './paste/pasted-content.ts';
@@ -111,7 +112,12 @@ function extensionsOf(visit: EditorVisit): Extension {
     Prec.high(textLimit(() => visit.onTooLong())),
     droppedFiles({ ...words.droppedFiles, failures: words.failures, notify: (message) => visit.notify(message) }),
     pastedContent(words.paste, (message) => visit.notify(message)),
-    insertMenu([formatCompletion(formatting, formats), linkCompletion(targets), tagCompletion(targets)]),
+    insertMenu([
+      formatCompletion(formatting, formats),
+      linkCompletion(targets),
+      tagCompletion(targets),
+      mentionCompletion(targets),
+    ]),
     selectionToolbar(textBar(formatting, formats, comment), pictureBar(formatting, comment), formatting.address),
     onRefusedFormat.of(() => visit.notify(formatting.refused)),
     menuStyle,

@@ -108,6 +108,10 @@ class I18n {
     return this.#timeOfDay.format(atMs);
   }
 
+  date(atMs: number): string {
+    return this.#date.format(atMs);
+  }
+
   /** Returns “today”, “yesterday” or the date. */
   day(atMs: number): string {
     const days = dayNumber(atMs) - dayNumber(this.#nowMs);

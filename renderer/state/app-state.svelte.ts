@@ -31,10 +31,13 @@ import { failureCode } from '../client/failure.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import { SearchState } from './notes/search-state.svelte.ts';
 import { SettingsState } from './settings-state.svelte.ts';
+import { SidebarState } from './sidebar-state.svelte.ts';
+import { UnreadNotes } from './notes/unread-notes.svelte.ts';
 import { ToastState } from '../ui/feedback/toast-state.svelte.ts';
 
 /** `missing`: too few laptops are here. `found`: texts that only this laptop has. */
-export type Screen = 'notes' | 'bin' | 'people' | 'cluster' | 'settings' | 'network' | 'missing' | 'found' | 'practice';
+export type Screen =
+  'notes' | 'for-me' | 'bin' | 'people' | 'cluster' | 'settings' | 'network' | 'missing' | 'found' | 'practice';
 
 /** The person opens these from a message, and returns to the screen before. All others return to the notes. */
 const detours: readonly Screen[] = ['network', 'missing', 'found'];
@@ -70,6 +73,8 @@ export class AppState {
   readonly openedFiles: OpenedFilesState;
   readonly practice = new PracticeState(LabThread);
   readonly listFilter = new ListFilter(this.connection);
+  readonly unread: UnreadNotes;
+  readonly sidebar = new SidebarState();
   readonly toast = new ToastState();
   readonly tags = new TagsState(this.connection, this.listFilter, this.toast);
   readonly trail = new NoteTrail((note) => this.notes.find(note) !== null);
@@ -87,7 +92,9 @@ export class AppState {
     this.settings = new SettingsState(shell);
     this.groups = new GroupsState(shell);
     this.member = new MemberState(this.connection, shell);
+    this.unread = new UnreadNotes(this.member);
     this.notes = new NoteListState(this.connection);
+    this.notes.onReplace = (before, after) => this.unread.changing(before, after);
     this.list = new ShownList(this.notes, this.listFilter);
     this.bin = new BinState(this.connection);
     this.search = new SearchState(this.connection, this.notes);
@@ -216,6 +223,7 @@ export class AppState {
   }
 
   async tidyUp(): Promise<void> {
+    this.unread.save();
     const here = this.#here();
     if (here !== null && here.place !== null) savePlace(here.note, here.place);
     await removeEmptyNotes(this, () => false);

@@ -10,13 +10,14 @@ import { nodesAt } from './links.ts';
 import type { Preview } from './preview.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 
-/** The notes and tags of the group. */
+/** The notes, tags and people of the group. */
 export interface LinkTargets {
   /** The last changed note comes first. */
   titles(): readonly string[];
   /** Returns the text of the note that a link with this title opens. Null: there is none. */
   textOf(title: string): Promise<string | null>;
   tags(): Promise<readonly string[]>;
+  people(): readonly string[];
   openLink(link: Pick<NoteLink, 'title' | 'heading'>): void;
   openTag(tag: string): void;
 }

@@ -44,12 +44,13 @@ export const failuresEn = {
   'stale-document': 'This note has changed meanwhile. It opens again.',
   'too-many-waiting': 'Too many changes are waiting on this laptop. Go on when more laptops are here.',
   'too-large': 'This is too long. A note can have a million characters.',
+  'too-many-notes': 'A group can have 10,000 notes. Delete some, or move them to another group.',
   'not-an-image': 'Only PNG, JPEG, GIF and WebP images appear as pictures.',
   'image-too-large': 'This image has too many bytes or pixels. Use a smaller copy.',
   'file-too-large': 'A file can have up to 100 MB. Split or compress it.',
   'laptops-outdated': 'Such a file needs a newer Raftpad on all laptops of the group. Update them, and try again.',
   'images-full':
-    'The group has no space for more images and files (2 GB). Delete notes with such files and empty the bin. The space is free a week later.',
+    'The group has no space for more images and files (2 GB). Delete notes with such files and empty the bin. The settings show the largest files.',
   'images-unsent':
     'Some images or files are still only on this laptop. If you leave now, the others will not get them.',
   'unknown-copy': 'These notes are no longer on this laptop.',

@@ -3,6 +3,7 @@ import { accessEn } from './access.ts';
 import { commentsEn } from './comments.ts';
 import { failuresEn } from './failures.ts';
 import { filesEn } from './files.ts';
+import { forMeEn } from './for-me.ts';
 import { formattingEn } from './formatting.ts';
 import { frameEn } from './frame.ts';
 import { groupEn } from './group.ts';
@@ -28,6 +29,7 @@ export const en = {
   ...groupEn,
   ...filesEn,
   ...settingsEn,
+  ...forMeEn,
   access: accessEn,
   ...writingAidsEn,
   comments: commentsEn,

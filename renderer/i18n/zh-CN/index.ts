@@ -4,6 +4,7 @@ import { accessZhCN } from './access.ts';
 import { commentsZhCN } from './comments.ts';
 import { failuresZhCN } from './failures.ts';
 import { filesZhCN } from './files.ts';
+import { forMeZhCN } from './for-me.ts';
 import { formattingZhCN } from './formatting.ts';
 import { frameZhCN } from './frame.ts';
 import { groupZhCN } from './group.ts';
@@ -29,6 +30,7 @@ export const zhCN: Messages = {
   ...groupZhCN,
   ...filesZhCN,
   ...settingsZhCN,
+  ...forMeZhCN,
   access: accessZhCN,
   ...writingAidsZhCN,
   comments: commentsZhCN,

@@ -22,6 +22,8 @@ import type { IconName } from '../../ui/icons.ts';
 import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';
 import { changeEach, duplicateNote } from '../../state/organizing/note-actions.ts';
 import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
+import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
+import { focusNextPart, toggleSidebar } from './window-parts.ts';
 
 /** `notes`: the notes that a menu belongs to, or else the edited one. */
 interface CommandAction {
@@ -65,6 +67,17 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
       else void closing.switchTo(groups.free, { type: 'start' });
     },
   },
+  'for-me': { icon: 'mention', run: (app) => app.show('for-me') },
+  'mark-read': {
+    icon: 'check',
+    run({ notes, unread }) {
+      unread.seeAll(notes.notes ?? []);
+      for (const line of notes.notes ?? []) seenComments.see(line);
+    },
+  },
+  sidebar: { icon: 'sidebar', isOn: (app) => app.sidebar.isShown, run: toggleSidebar },
+  'next-part': { icon: 'forward', run: (app) => focusNextPart(app, 1) },
+  'previous-part': { icon: 'back', run: (app) => focusNextPart(app, -1) },
   bin: { icon: 'trash', run: (app) => app.show('bin') },
   settings: { icon: 'settings', run: (app) => app.show('settings') },
   history: {
@@ -204,6 +217,8 @@ export function commandOfKey(event: KeyboardEvent): AppCommandId | undefined {
 }
 
 export function runKeyCommand(app: AppState, event: KeyboardEvent): void {
+  const { sidebar } = app;
+  if (isFreeEscape(event) && sidebar.isNarrow && sidebar.isShown) return void toggleSidebar(app);
   if (isFreeEscape(event) && !event.repeat && app.back()) return event.preventDefault();
   const id = commandOfKey(event);
   // The editor comes first: on a German keyboard, its Ctrl+Shift+7 is also Ctrl+/.

@@ -97,4 +97,14 @@
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
   }
+  /* The bar needs a second row. */
+  @media (max-width: 899px) {
+    main {
+      grid-template-rows: auto minmax(0, 1fr);
+    }
+    main > :global(header) {
+      flex-wrap: wrap;
+      padding-block: 8px;
+    }
+  }
 </style>

@@ -1,5 +1,6 @@
 <!-- The deleted notes, which everyone in the group can restore. -->
 <script lang="ts">
+  import { onDestroy } from 'svelte';
   import type { BinLine } from '../../../src/api/contract.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import Face from '../../ui/people/Face.svelte';
@@ -8,6 +9,8 @@
   import { oneTabStop } from '../../ui/input/list-keys.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { FileSpace } from '../../state/files/file-space.ts';
+  import AwaitedLaptops from '../shared/AwaitedLaptops.svelte';
   import { plainPreview } from './plain-preview.ts';
 
   const app = useApp();
@@ -15,6 +18,9 @@
   const notes = $derived(app.bin.answer);
   const emptying = new Action();
   let isAsked = $state(false);
+
+  const space = new FileSpace(app.connection);
+  onDestroy(() => space.stop());
 
   $effect(() => void app.bin.load());
 
@@ -33,6 +39,7 @@
     <div>
       <h1 class="title">{t.window.bin.title}</h1>
       <p class="lead">{app.groups.isPrivate ? t.groups.privateBin : t.window.bin.lead}</p>
+      <AwaitedLaptops {space} />
       {#if notes === null && app.bin.failure !== null}
         <p class="error" role="alert">{t.failures[app.bin.failure]}</p>
         <button type="button" class="button" onclick={() => void app.bin.load()}>{t.app.tryAgain}</button>

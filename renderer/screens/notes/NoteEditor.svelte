@@ -72,7 +72,11 @@
   });
 
   $effect(() => {
-    if (line !== null && phase.type === 'open') untrack(() => seenComments.see(line));
+    if (line !== null && phase.type === 'open')
+      untrack(() => {
+        seenComments.see(line);
+        app.unread.see(line);
+      });
   });
 
   // The editor and its session live outside Svelte's reactivity: a keystroke touches neither markup nor state.
@@ -346,6 +350,11 @@
   .text:has(:global(.comment-margin)) {
     --start: max(40px, min((100% - 670px) / 2, 100% - 976px));
     --end: max(296px, (100% - 690px) / 2);
+  }
+  @media (max-width: 719px) {
+    .text {
+      --start: 32px;
+    }
   }
   .heading {
     position: absolute;

@@ -31,6 +31,13 @@
       testId="start-at-login"
       save={setStartAtLogin}
     />
+    <Choice
+      label={t.forMe.notify}
+      hint={t.forMe.notifyHint}
+      isOn={settings.current?.notifyOfMentions === true}
+      testId="notify-of-mentions"
+      save={(notifyOfMentions: boolean) => settings.change({ notifyOfMentions })}
+    />
     {#if settings.releasePage !== null}
       <Choice
         label={t.update.check}

@@ -8,6 +8,7 @@
   import About from './About.svelte';
   import Background from './Background.svelte';
   import Laptop from './Laptop.svelte';
+  import Space from './Space.svelte';
   import Spelling from './Spelling.svelte';
   import Technical from './Technical.svelte';
   import WindowSettings from './WindowSettings.svelte';
@@ -28,6 +29,7 @@
       <Spelling />
       <Background />
       <FileSettings />
+      <Space />
       <section>
         <h2>{t.backup.title}</h2>
         <p class="hint">{t.backup.hint}</p>

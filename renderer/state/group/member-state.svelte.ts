@@ -85,6 +85,12 @@ export class MemberState {
     }));
   }
 
+  /** The names for `@`. The own one comes last. */
+  get mentionable(): readonly string[] {
+    const others = this.laptops.filter(({ member, name }) => member !== this.self && name !== '');
+    return [...others.map(({ name }) => name), ...(this.status === null ? [] : [this.status.self.name])];
+  }
+
   /** The name of a member for people; of one that is no longer in the cluster, its id shortened. */
   nameOf(member: string): string {
     const line = this.laptops.find((each) => each.member === member);

@@ -18,6 +18,8 @@ export class NoteListState {
   /** The notes that this window created and has not renamed, with the title and text that they were given. */
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- no screen shows it
   readonly unnamed = new Map<string, { readonly title: string; readonly text: string }>();
+  /** Learns of each line that a change replaces. */
+  onReplace: (before: NoteLine, after: NoteLine) => void = () => undefined;
   #unkept = $state.raw<readonly string[]>([]);
   /** Drawing a list of new rows four times a second would take as long as the import that brings them. */
   #heldBack: ListChange[] = [];
@@ -129,6 +131,11 @@ export class NoteListState {
 
   #changed(change: ListChange): void {
     if (this.#notes === null) return;
+    const changed = Object.fromEntries(change.notes.map((line) => [line.note, line]));
+    for (const line of this.#notes) {
+      const next = changed[line.note];
+      if (next !== undefined) this.onReplace(line, next);
+    }
     this.#heldBack.push(change);
     const isUrgent = !isBulk(change) || change.notes.some(({ note }) => note === this.#selected);
     if (isUrgent || this.#holding === null) this.#showHeldBack();

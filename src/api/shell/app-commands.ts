@@ -34,6 +34,12 @@ const declared = {
     menu: 'file',
   },
   search: { name: { en: 'Search notes', 'zh-CN': '搜索笔记' }, keys: ['Mod-k'], menu: 'view', inPalette: false },
+  'for-me': {
+    name: { en: 'For me', 'zh-CN': '与我相关' },
+    keywords: 'tasks todo mentions replies inbox 任务 待办 提及 回复',
+    needs: 'group',
+    menu: 'view',
+  },
   people: {
     name: { en: 'People and invites', 'zh-CN': '成员和邀请' },
     keywords: 'group members invite 小组 加入',
@@ -85,6 +91,30 @@ const declared = {
     keywords: 'lab lessons learn simulation Raft election 实验 课程 学习 模拟 选举',
   },
   recording: { name: { en: 'Open a recording…', 'zh-CN': '打开记录…' } },
+  'mark-read': {
+    name: { en: 'Mark all as read', 'zh-CN': '全部标为已读' },
+    keywords: 'unread new seen 未读',
+    needs: 'group',
+  },
+  sidebar: {
+    name: { en: 'Show the sidebar', 'zh-CN': '显示侧边栏' },
+    nameWhenOn: { en: 'Hide the sidebar', 'zh-CN': '隐藏侧边栏' },
+    keywords: 'small narrow window 小 窄 窗口',
+    keys: ['Mod-\\', 'F9'],
+    needs: 'group',
+  },
+  'next-part': {
+    name: { en: 'Go to the sidebar, the list or the text', 'zh-CN': '转到侧边栏、列表或正文' },
+    keys: ['F6'],
+    needs: 'group',
+    inPalette: false,
+  },
+  'previous-part': {
+    name: { en: 'Go to the previous of these parts', 'zh-CN': '转到上一个区域' },
+    keys: ['Shift-F6'],
+    needs: 'group',
+    inPalette: false,
+  },
   scheme: {
     name: { en: 'Dark colours', 'zh-CN': '深色' },
     nameWhenOn: { en: 'Light colours', 'zh-CN': '浅色' },

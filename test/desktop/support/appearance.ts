@@ -6,11 +6,16 @@ import type { DesktopApp } from './desktop.ts';
 /** Checks every combination of size, language and colour scheme. Too slow for each change. */
 const isThorough = process.env['RAFTPAD_SCREENS'] === 'all';
 
-/** Besides the present size of the window: the smallest one, a large screen, and the size of the design. */
+/** Besides the present size of the window: a small one with the sidebar, a large screen, the smallest one, and the size of the design. */
 const otherSizes: readonly (readonly [number, number])[] = [
   [900, 600],
   [1920, 1080],
-  ...(isThorough ? [[1280, 800] as const] : []),
+  ...(isThorough
+    ? ([
+        [480, 600],
+        [1280, 800],
+      ] as const)
+    : []),
 ];
 
 type Appearance = readonly [Language, 'light' | 'dark'];
@@ -86,7 +91,7 @@ const alignment = 14;
 const controlsInEditor = '.cm-panels, .cm-version-choice, [data-testid=picture]';
 
 /** Expects that no element is wider than its place, unless it scrolls or ends with an ellipsis. */
-async function expectToFit(app: DesktopApp, name: string): Promise<void> {
+export async function expectToFit(app: DesktopApp, name: string): Promise<void> {
   const tooWide = await app.page.evaluate<string[]>(`[...document.querySelectorAll('#app *')]
     .filter((element) => {
       const { display, overflowX } = getComputedStyle(element);

@@ -30,6 +30,7 @@
   {/if}
   <Menu label={t.list.menu} testId="list-menu">
     <CommandItem id="from-template" data-testid="from-template" />
+    <CommandItem id="mark-read" data-testid="mark-read" />
     {#if app.tags.canUndo}
       <button type="button" role="menuitem" data-testid="undo-tags" onclick={() => void app.tags.undo()}
         ><Icon name="again" />{t.tags.undo}</button

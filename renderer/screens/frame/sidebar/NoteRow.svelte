@@ -34,7 +34,12 @@
   {...attributes}
 >
   <strong dir="auto"
-    ><MarkedText
+    >{#if !isOpen && app.unread.has(line)}<i
+        role="img"
+        aria-label={t.forMe.unread}
+        title={t.forMe.unread}
+        data-testid="unread"
+      ></i>{/if}<MarkedText
       text={line.title || t.notes.untitled}
       matches={hit?.line.title === line.title ? hit.titleMatches : []}
     /></strong
@@ -96,6 +101,15 @@
   }
   strong {
     font-weight: 600;
+  }
+  i {
+    display: inline-block;
+    width: 7px;
+    height: 7px;
+    margin-block-end: 1px;
+    margin-inline-end: 6px;
+    border-radius: 50%;
+    background: var(--accent);
   }
   b {
     color: var(--accent);

@@ -1,5 +1,6 @@
 <!-- The group and its people, search, the notes, and the way to all other screens. -->
 <script lang="ts">
+  import { on } from 'svelte/events';
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
   import Faces from '../../../ui/people/Faces.svelte';
   import Icon from '../../../ui/Icon.svelte';
@@ -18,9 +19,25 @@
   const search = $derived(command(app, 'search'));
   const people = $derived(command(app, 'people'));
   const current = (screen: Screen): 'page' | undefined => (app.screen === screen ? 'page' : undefined);
+  const forMe = $derived(command(app, 'for-me'));
+
+  /** A sidebar that covers the page gives way to the page that the person has chosen. */
+  function closeAfterChoice(nav: HTMLElement): () => void {
+    return on(nav, 'click', ({ target, shiftKey, ctrlKey, metaKey }) => {
+      const isChoice = target instanceof Element && target.closest('[data-note], [aria-current="page"]') !== null;
+      if (isChoice && !shiftKey && !ctrlKey && !metaKey) app.sidebar.uncoverPage();
+    });
+  }
 </script>
 
-<nav aria-label={t.app.navigation} data-testid="sidebar">
+<nav
+  id="sidebar"
+  class:hidden={!app.sidebar.isShown}
+  class:covering={app.sidebar.isNarrow}
+  {@attach closeAfterChoice}
+  aria-label={t.app.navigation}
+  data-testid="sidebar"
+>
   <div class="head">
     <button
       type="button"
@@ -52,6 +69,17 @@
       disabled={app.notes.creating.busy}
     />
   </div>
+  <div class="personal">
+    <button
+      id="sidebar-start"
+      type="button"
+      class="button quiet for-me"
+      aria-current={current('for-me')}
+      data-testid="nav-for-me"
+      onclick={forMe.run}><Icon name="mention" />{forMe.label}</button
+    >
+    <CommandButton id="sidebar" data-testid="hide-sidebar" />
+  </div>
   <TagTree />
   <NoteList />
   <footer>
@@ -72,6 +100,30 @@
     min-width: 0;
     min-height: 0;
     background: var(--paper-2);
+  }
+  .hidden {
+    display: none;
+  }
+  .covering {
+    position: fixed;
+    z-index: 12;
+    inset-block: 0;
+    width: 300px;
+  }
+  .personal {
+    display: flex;
+    gap: 6px;
+    margin-top: -4px;
+    padding: 0 12px 2px;
+  }
+  .for-me {
+    flex: 1;
+    justify-content: start;
+    padding-inline: 8px;
+  }
+  .for-me[aria-current] {
+    background: var(--accent-soft);
+    color: var(--accent);
   }
   .head {
     display: flex;

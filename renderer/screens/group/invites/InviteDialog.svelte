@@ -331,4 +331,15 @@
     justify-content: flex-end;
     margin-top: 16px;
   }
+  @media (max-width: 719px) {
+    .make {
+      flex-wrap: wrap;
+    }
+    .made {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .made > :global(:first-child) {
+      max-width: 250px;
+    }
+  }
 </style>

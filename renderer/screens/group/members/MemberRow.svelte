@@ -173,4 +173,17 @@
     height: 100%;
     background: var(--accent);
   }
+  @media (max-width: 899px) {
+    li {
+      grid-template-columns: auto minmax(0, 1fr);
+      row-gap: 2px;
+    }
+    li > :global(:nth-child(n + 3)) {
+      grid-column: 2;
+    }
+    .actions {
+      flex-wrap: wrap;
+      justify-content: flex-start;
+    }
+  }
 </style>

@@ -207,4 +207,10 @@
     font-size: 12.5px;
     white-space: pre-line;
   }
+  @media (max-width: 719px) {
+    .invite {
+      grid-template-columns: 120px minmax(0, 1fr);
+      gap: 16px;
+    }
+  }
 </style>

@@ -1,6 +1,9 @@
 <!-- The field for a comment, which grows with its text, and its buttons. Enter sends, and Shift+Enter begins a new line. -->
 <script lang="ts">
+  import { suggestMentions } from '../../../../src/notes/markdown/agenda/mentions.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import PeopleSuggestions from './PeopleSuggestions.svelte';
 
   interface Props {
     text: string;
@@ -13,8 +16,39 @@
     onescape: () => void;
   }
   let { text, label, action, oninput, onsend, oncancel, onescape }: Props = $props();
+  const app = useApp();
+  const id = $props.id();
+  let field: HTMLTextAreaElement;
+  let suggested = $state.raw<ReturnType<typeof suggestMentions>>(null);
+  let chosen = $state(0);
+
+  function input(): void {
+    suggested = suggestMentions(field.value.slice(0, field.selectionEnd), app.member.mentionable);
+    chosen = 0;
+    oninput(field.value);
+  }
+
+  function mention(name: string): void {
+    if (suggested !== null) field.setRangeText(`@${name} `, suggested.from, field.selectionEnd, 'end');
+    suggested = null;
+    oninput(field.value);
+  }
+
+  /** Returns true if the suggestions have used the key. */
+  function chooseByKey({ key, shiftKey }: KeyboardEvent, names: readonly string[]): boolean {
+    if (key === 'ArrowDown' || key === 'ArrowUp')
+      chosen = (chosen + (key === 'ArrowUp' ? names.length - 1 : 1)) % names.length;
+    else if ((key === 'Enter' || key === 'Tab') && !shiftKey) mention(names[chosen] ?? '');
+    else {
+      // Typing suggests again, but a moved cursor does not.
+      if (key.length > 1 && key !== 'Shift') suggested = null;
+      return key === 'Escape';
+    }
+    return true;
+  }
 
   function keydown(event: KeyboardEvent): void {
+    if (suggested !== null && !event.isComposing && chooseByKey(event, suggested.names)) return event.preventDefault();
     const sends = event.key === 'Enter' && !event.shiftKey;
     if (event.isComposing || (!sends && event.key !== 'Escape')) return;
     event.preventDefault();
@@ -33,9 +67,15 @@
     placeholder={label}
     data-testid="comment-field"
     value={text}
-    oninput={({ currentTarget }) => oninput(currentTarget.value)}
+    aria-controls={suggested === null ? undefined : id}
+    aria-activedescendant={suggested === null ? undefined : `${id}-${chosen}`}
+    bind:this={field}
+    oninput={input}
+    onblur={() => (suggested = null)}
+    onpointerdown={() => (suggested = null)}
     onkeydown={keydown}></textarea>
 </div>
+{#if suggested !== null}<PeopleSuggestions {id} names={suggested.names} {chosen} onchoose={mention} />{/if}
 {#if action !== null}
   <div class="actions">
     <button type="button" class="button quiet" onclick={oncancel}>{i18n.messages.app.cancel}</button>

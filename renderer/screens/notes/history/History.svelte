@@ -226,4 +226,17 @@
     margin-bottom: 4px;
     padding-block: 0;
   }
+  @media (max-width: 719px) {
+    .history {
+      grid-area: 2 / 1;
+      grid-template-rows: 44px minmax(0, 1fr) auto;
+      width: auto;
+      height: 50vh;
+      border-inline-start: 0;
+      border-top: 1px solid var(--line);
+    }
+    footer {
+      padding-bottom: 8px;
+    }
+  }
 </style>

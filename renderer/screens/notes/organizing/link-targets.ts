@@ -16,6 +16,7 @@ export function linkTargets(app: AppState, note: string): LinkTargets {
         ({ tags }) => tags.map(({ tag }) => tag),
         () => [],
       ),
+    people: () => app.member.mentionable,
     openLink: (link) => void app.toasting(() => openLink(app, note, link)),
     openTag: (tag) => app.tags.show(tag),
   };

@@ -1,0 +1,58 @@
+/** Moves the focus between the sidebar, the list of notes and the page. */
+import { tick } from 'svelte';
+import type { AppState } from '../../state/app-state.svelte.ts';
+
+const parts = ['sidebar', 'list', 'page'] as const;
+type WindowPart = (typeof parts)[number];
+
+const controls = ':is(button, a[href], input, select, textarea, summary):not(:disabled, [tabindex="-1"])';
+const find = (selector: string): HTMLElement | null => document.querySelector<HTMLElement>(selector);
+
+/** Skips a part without a control, such as an empty list. A hidden sidebar appears. */
+export async function focusNextPart(app: AppState, step: 1 | -1): Promise<void> {
+  const start = parts.indexOf(focusedPart());
+  for (const distance of [1, 2]) {
+    const part = parts[(start + step * distance + parts.length) % parts.length] ?? 'page';
+    if (part !== 'page') app.sidebar.isShown = true;
+    await tick();
+    if (focusPart(app, part)) return;
+  }
+}
+
+/** Keeps the focus in sight. */
+export async function toggleSidebar(app: AppState): Promise<void> {
+  const { sidebar } = app;
+  const wasOnPage = focusedPart() === 'page';
+  sidebar.isShown = !sidebar.isShown;
+  await tick();
+  if (!sidebar.isShown && !wasOnPage) focusPart(app, 'page');
+  else if (sidebar.isShown && (sidebar.isNarrow || !wasOnPage))
+    void (focusPart(app, 'list') || focusPart(app, 'sidebar'));
+}
+
+function focusedPart(): WindowPart {
+  const focused = document.activeElement;
+  if (focused?.closest('#sidebar, #sidebar-rail') == null) return 'page';
+  return focused.matches('[data-note]') ? 'list' : 'sidebar';
+}
+
+function focusPart({ edited, notes }: AppState, part: WindowPart): boolean {
+  if (part === 'page' && edited?.view && !notes.showsHistory) {
+    edited.view.focus();
+    return true;
+  }
+  const target = targetIn(part);
+  target?.focus();
+  return target !== null && document.activeElement === target;
+}
+
+function targetIn(part: WindowPart): HTMLElement | null {
+  if (part === 'sidebar') return find('#sidebar-start');
+  if (part === 'list') return find('#sidebar [data-note][tabindex="0"]');
+  const shown = [...document.querySelectorAll<HTMLElement>(`main ${controls}`)].find((each) =>
+    each.checkVisibility({ checkVisibilityCSS: true }),
+  );
+  const page = find('main');
+  if (shown === undefined) page?.setAttribute('tabindex', '-1');
+  return shown ?? page;
+}

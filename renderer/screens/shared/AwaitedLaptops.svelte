@@ -1,0 +1,62 @@
+<!-- Says why the files of emptied notes still take space, and lets the person decide not to wait. -->
+<script lang="ts">
+  import type { AwaitedLaptop } from '../../../src/api/attachments/files.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import type { FileSpace } from '../../state/files/file-space.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+
+  let { space }: { space: FileSpace } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages.space);
+  const freeing = $derived(space.answer?.freeing ?? null);
+  const stopping = new Action();
+  let isAsked = $state(false);
+
+  const namesOf = (...reasons: AwaitedLaptop['reason'][]): string[] =>
+    freeing?.awaited.filter(({ reason }) => reasons.includes(reason)).map(({ name }) => name) ?? [];
+  const silent = $derived(namesOf('away', 'outdated'));
+
+  async function stopWaiting(): Promise<void> {
+    if (await stopping.run(() => app.connection.call('files.stopWaiting', {}).then(() => space.load())))
+      isAsked = false;
+  }
+</script>
+
+{#if freeing !== null && freeing.awaited.length > 0}
+  <div class="card" role="status" data-testid="awaited-laptops">
+    <p>
+      <strong>{t.freeing(i18n.bytes(freeing.bytes))}</strong>
+      {#each ['away', 'outdated', 'needs'] as const as reason (reason)}
+        {#if namesOf(reason).length > 0}<br />{t[reason](i18n.list(namesOf(reason)))}{/if}
+      {/each}
+    </p>
+    {#if silent.length > 0}
+      <button type="button" class="button" data-testid="stop-waiting" onclick={() => (isAsked = true)}
+        >{t.stopWaiting}</button
+      >
+    {/if}
+  </div>
+{/if}
+
+{#if isAsked}
+  <ConfirmDialog
+    title={t.stopTitle}
+    confirmLabel={t.stopAction}
+    action={stopping}
+    onconfirm={() => void stopWaiting()}
+    onclose={() => (isAsked = false)}
+  >
+    <p>{t.stopWarning(i18n.list(silent))}</p>
+  </ConfirmDialog>
+{/if}
+
+<style>
+  .card {
+    display: grid;
+    justify-items: start;
+    gap: 10px;
+    margin-bottom: 12px;
+  }
+</style>

@@ -1,0 +1,89 @@
+import { SvelteMap } from 'svelte/reactivity';
+import type { ClusterStatus, NoteLine } from '../../../src/api/contract.ts';
+import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
+
+/** The log entry and the time of a change. A draft has a new time, and gets its entry later. */
+type ChangeMark = readonly [index: number, atMs: number];
+
+export interface UnreadSource {
+  readonly self: string | null;
+  readonly cluster: Pick<ClusterStatus, 'id' | 'appliedIndex' | 'admittedIndex'> | null;
+}
+
+/** Stays unread, because the person has changed the note from outside, for example by a tick, without seeing the rest. */
+const unseen: ChangeMark = [-1, -1];
+const saveDelayMs = 1_000;
+
+/** Remembers on this laptop which changes of other people the person has seen. */
+export class UnreadNotes {
+  readonly #place: UnreadSource;
+  readonly #seen = new SvelteMap<string, ChangeMark>();
+  #key = $state<string | null>(null);
+  /** No committed change up to this entry is new. */
+  #readIndex = $state(0);
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(place: UnreadSource) {
+    this.#place = place;
+  }
+
+  /** Call this when the group is known. At the first time, all that the group has written so far counts as read. */
+  load(): void {
+    const { cluster } = this.#place;
+    const key = cluster === null ? null : groupKey(`read.${cluster.id}`);
+    if (cluster === null || key === null || key === this.#key) return;
+    this.#seen.clear();
+    this.#key = key;
+    const saved = remembered(key);
+    const [readIndex, marks] = Array.isArray(saved) ? (saved as unknown[]) : [];
+    const start = typeof readIndex === 'number' ? readIndex : cluster.appliedIndex;
+    this.#readIndex = Math.max(start, cluster.admittedIndex ?? 0);
+    for (const [note, mark] of Object.entries(marks ?? {})) if (isChangeMark(mark)) this.#seen.set(note, mark);
+    if (typeof readIndex !== 'number') this.save();
+  }
+
+  has(line: NoteLine): boolean {
+    const seen = this.#seen.get(line.note);
+    const [index, atMs] = seen ?? [0, null];
+    if (index === unseen[0]) return true;
+    if (this.#key === null || line.dated === true || line.changedByMember === this.#place.self) return false;
+    if (line.changedAtMs === atMs) return false;
+    return line.draftHolders !== null || line.changedIndex > Math.max(index, this.#readIndex);
+  }
+
+  see(line: NoteLine): void {
+    if (this.has(line)) this.#set(line.note, markOf(line));
+  }
+
+  /** Call this before a line replaces its earlier version. */
+  changing(before: NoteLine, after: NoteLine): void {
+    if (after.changedByMember === this.#place.self && this.has(before)) this.#set(after.note, unseen);
+  }
+
+  seeAll(lines: readonly NoteLine[]): void {
+    this.#seen.clear();
+    this.#readIndex = lines.reduce(
+      (highest, line) => (line.waiting ? highest : Math.max(highest, line.changedIndex)),
+      this.#readIndex,
+    );
+    for (const line of lines) if (line.waiting) this.#seen.set(line.note, markOf(line));
+    this.save();
+  }
+
+  save(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (this.#key !== null) remember(this.#key, [this.#readIndex, Object.fromEntries(this.#seen)]);
+  }
+
+  #set(note: string, mark: ChangeMark): void {
+    this.#seen.set(note, mark);
+    this.#timer ??= setTimeout(() => this.save(), saveDelayMs);
+  }
+}
+
+const markOf = ({ changedIndex, changedAtMs }: NoteLine): ChangeMark => [changedIndex, changedAtMs];
+
+function isChangeMark(value: unknown): value is ChangeMark {
+  return Array.isArray(value) && value.length === 2 && value.every((each) => typeof each === 'number');
+}
