@@ -32,7 +32,7 @@ export async function toggleSidebar(app: AppState): Promise<void> {
 
 function focusedPart(): WindowPart {
   const focused = document.activeElement;
-  if (focused?.closest('#sidebar, #sidebar-rail') == null) return 'page';
+  if (focused === null || !focused.matches('#sidebar *, #sidebar-rail *')) return 'page';
   return focused.matches('[data-note]') ? 'list' : 'sidebar';
 }
 

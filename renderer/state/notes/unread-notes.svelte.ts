@@ -5,7 +5,7 @@ import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 /** The log entry and the time of a change. A draft has a new time, and gets its entry later. */
 type ChangeMark = readonly [index: number, atMs: number];
 
-export interface UnreadSource {
+interface UnreadSource {
   readonly self: string | null;
   readonly cluster: Pick<ClusterStatus, 'id' | 'appliedIndex' | 'admittedIndex'> | null;
 }

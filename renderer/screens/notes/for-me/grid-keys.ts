@@ -8,7 +8,8 @@ export function gridKeys(list: HTMLElement): () => void {
   const markStop = (): void => {
     const controls = controlsOf(list);
     current =
-      controls.find((each) => each === document.activeElement) ?? (current?.isConnected ? current : controls[0]);
+      controls.find((each) => each === document.activeElement) ??
+      (current?.isConnected === true ? current : controls[0]);
     for (const control of controls) control.tabIndex = control === current ? 0 : -1;
   };
   const move = (event: KeyboardEvent): void => {

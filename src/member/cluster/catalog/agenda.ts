@@ -26,7 +26,7 @@ export interface AgendaOptions extends TextSources {
 }
 
 /** The person of this laptop among the others. */
-interface Reader {
+interface OwnPerson {
   readonly name: string;
   readonly group: GroupNames;
   /** The keys of all names with which this person has signed comments. */
@@ -121,7 +121,7 @@ export class Agenda {
     return await documents.edit(note, [{ from: at + 1, to: at + 2, insert: isDone ? 'x' : ' ' }], commitTimeoutMs);
   }
 
-  #reader(): Reader {
+  #reader(): OwnPerson {
     const { directory, formerNames } = this.#options;
     const present = directory.members().map(({ name }) => name);
     const [name = ''] = present;
@@ -179,7 +179,7 @@ function taskLine({ source, task: { id, at, text, due }, people }: FoundTask, ow
   return { ...placeIn(source, at, at + '[ ]'.length), task: id, text, due, people: [...new Set(people)], mine };
 }
 
-function mentionLines(source: SearchableNote, { signs, threads }: NoteAgenda, reader: Reader): MentionLine[] {
+function mentionLines(source: SearchableNote, { signs, threads }: NoteAgenda, reader: OwnPerson): MentionLine[] {
   const meansReader = (words: string): boolean => reader.group.mentionedBy(words) === reader.name;
   const isOwn = ({ by }: AgendaComment): boolean => by !== null && reader.signatures.has(nameKey(by));
   const lines: MentionLine[] = [];

@@ -26,6 +26,8 @@ const budgetsForCopies = 2;
 export class AttachmentStore {
   /** Emits the name of an attachment that was loaded, added or removed. */
   readonly changed = new Emitter<string>();
+  /** Emits the name of an attachment that was added although the store had it. A text is about to refer to it. */
+  readonly addedAgain = new Emitter<string>();
   readonly #folder: string;
   readonly #files: FileLayer;
   readonly #clock: LaptopClock;
@@ -174,8 +176,10 @@ export class AttachmentStore {
     const attachment = described ?? (await identifyImage(content));
     const { name } = attachment;
     await this.#write(async () => {
-      if (this.#entries.has(name) && (await this.check(name)))
-        return this.mark(name, { unusedSinceMs: null, releasedIndex: undefined });
+      if (this.#entries.has(name) && (await this.check(name))) {
+        this.mark(name, { unusedSinceMs: null, releasedIndex: undefined });
+        return this.addedAgain.emit(name);
+      }
       if (!this.hasRoomFor(content.length, budgets)) throw imagesFullError();
       await makeDirectoryDurably(this.#folder, this.#files);
       await writeFileDurably(join(this.#folder, name), content, this.#files);

@@ -77,12 +77,16 @@ export class ImageRelease {
     for (const { note, past } of gone)
       if (past !== null && documents.hasClient(note)) this.#shown.set(note, referencesIn(past.text));
     if (gone.length === 0) return result;
+    const addedAgain = new Set<string>();
+    const stopListening = attachments.addedAgain.listen((name) => addedAgain.add(name));
     this.#enqueue(async () => {
       await attachments.load();
       const stored = new Set(attachments.all().map(({ name }) => name));
       const names = await collectReferences(clock, referencesInPasts(gone.flatMap(({ past }) => past ?? [])), stored);
       const kept = await this.#usage.committed(names);
-      for (const name of names) if (!kept.has(name)) attachments.mark(name, { releasedIndex: index });
+      stopListening();
+      for (const name of names)
+        if (!kept.has(name) && !addedAgain.has(name)) attachments.mark(name, { releasedIndex: index });
       this.#retryMs = firstRetryMs;
       await this.#round();
     });

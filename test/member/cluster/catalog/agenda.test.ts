@@ -56,7 +56,7 @@ it('Bo gives Ana a task without a majority, she ticks it, and he sees the tick',
   const note = await writeNote(bo, 'Minutes', 'Monday\n\n');
   await expect.poll(async () => (await ana.call('notes.read', { note })).text).toBe('Monday\n\n');
   await Promise.all(away.map((member) => member.end('SIGKILL')));
-  await bo.until('the majority is lost', ({ cluster }) => cluster?.lostMajority != null);
+  await bo.until('the majority is lost', ({ cluster }) => cluster !== null && cluster.lostMajority !== null);
 
   await bo.call('notes.edit', { note, splices: [{ from: 8, to: 8, insert: '- [ ] @Ana books the room' }] });
   await expect.poll(() => tasksOf(ana, true)).toEqual(['@Ana books the room']);
