@@ -59,7 +59,7 @@
     if (event.isComposing) return;
     if (event.key === 'ArrowDown') void select((selected + 1) % count);
     else if (event.key === 'ArrowUp') void select((selected + count - 1) % count);
-    else if (isShortcut(event, allHitsKey)) showAllHits();
+    else if (isShortcut(event, allHitsKey)) void showAllHits();
     else if (event.key === 'Enter') void runSoon(() => selected);
     else if (event.key === 'Escape') app.search.close();
     else if (commandOfKey(event) === 'new-note' && app.member.cluster !== null)
@@ -69,12 +69,15 @@
     event.stopPropagation();
   }
 
-  function showAllHits(): void {
+  async function showAllHits(): Promise<void> {
     const text = input.value.trim();
     if (text === '' || app.member.cluster === null) return;
     app.search.close();
     app.listFilter.set({ type: 'search', text });
     app.show('notes');
+    // Closing returns the focus to the page, which would hide the sidebar of a narrow window again.
+    await tick();
+    app.sidebar.isShown = true;
   }
 
   async function select(index: number): Promise<void> {
@@ -244,7 +247,7 @@
     <span><kbd>↑ ↓</kbd>{t.search.choose}</span>
     <span><kbd>Enter</kbd>{t.search.open}</span>
     {#if isQuery && answer.hits.length > 0}
-      <button type="button" class="link" data-testid="all-hits" onclick={showAllHits}
+      <button type="button" class="link" data-testid="all-hits" onclick={() => void showAllHits()}
         ><kbd>{shortcutName(allHitsKey)}</kbd>{t.list.allHits}</button
       >
     {:else}

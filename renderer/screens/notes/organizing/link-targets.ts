@@ -18,7 +18,10 @@ export function linkTargets(app: AppState, note: string): LinkTargets {
       ),
     people: () => app.member.mentionable,
     openLink: (link) => void app.toasting(() => openLink(app, note, link)),
-    openTag: (tag) => app.tags.show(tag),
+    openTag(tag) {
+      app.tags.show(tag);
+      app.sidebar.isShown = true;
+    },
   };
 }
 
