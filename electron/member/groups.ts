@@ -7,7 +7,7 @@ import {
   type GroupLine,
   type GroupList,
 } from '../../src/api/shell/groups.ts';
-import type { MemberSummary } from '../../src/api/shell/member-summary.ts';
+import type { MemberSummary, Siblings } from '../../src/api/shell/member-summary.ts';
 import type { MemberProcessState } from '../../src/api/shell/shell.ts';
 import type { GroupFolders } from './group-folders.ts';
 import type { MemberProcess, MemberProcessListener } from './member-process.ts';
@@ -159,19 +159,22 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
   }
 
   #summaryChanged(folder: GroupFolder, summary: MemberSummary): void {
+    const isNewMember = this.#summaries.get(folder)?.member !== summary.member;
     this.#summaries.set(folder, summary);
-    if (this.folders.update(folder, summary.contents)) {
+    const hasNewContents = this.folders.update(folder, summary.contents);
+    if (isNewMember || hasNewContents)
       for (const [each, process] of this.#processes) process.setSiblings(this.#siblingsOf(each));
-      this.#startAndStop();
-    }
+    if (hasNewContents) this.#startAndStop();
     this.#options.listener.summaryChanged(folder, summary);
     this.#reportList();
   }
 
-  #siblingsOf(folder: GroupFolder): string[] {
-    return sharedFolders.flatMap((other) =>
-      other === folder ? [] : (this.folders.contentsOf(other)?.clusterId ?? []),
-    );
+  #siblingsOf(folder: GroupFolder): Siblings {
+    const others = sharedFolders.filter((other) => other !== folder);
+    return {
+      members: others.flatMap((other) => this.#summaries.get(other)?.member ?? []),
+      clusterIds: others.flatMap((other) => this.folders.contentsOf(other)?.clusterId ?? []),
+    };
   }
 
   #lineOf(folder: GroupFolder): GroupLine | null {

@@ -8,7 +8,7 @@ import { MessageChannelMain, utilityProcess, type UtilityProcess, type WebConten
 import { z } from 'zod';
 import type { Method, RpcRequest, RpcResponse } from '../../src/api/contract.ts';
 import type { GroupFolder } from '../../src/api/shell/groups.ts';
-import { memberSummarySchema, type MemberSummary } from '../../src/api/shell/member-summary.ts';
+import { memberSummarySchema, type MemberSummary, type Siblings } from '../../src/api/shell/member-summary.ts';
 import { newerVersionSchema } from '../../src/api/shell/newer-version.ts';
 import type { MemberProcessState } from '../../src/api/shell/shell.ts';
 import { channels } from '../channels.ts';
@@ -64,7 +64,7 @@ export class MemberProcess {
   readonly #diagnosticsReaders: ((diagnostics: unknown) => void)[] = [];
   /** The page that gets a new port after each restart of the member. */
   #page: WebContents | null = null;
-  #siblings: readonly string[] = [];
+  #siblings: Siblings = { members: [], clusterIds: [] };
   /** The calls that wait for the end of the state `starting`. */
   readonly #startWaiters: (() => void)[] = [];
 
@@ -125,7 +125,7 @@ export class MemberProcess {
           return;
         case 'ready':
           if (this.#state.type === 'outdated') return;
-          child.postMessage({ type: 'siblings', clusterIds: this.#siblings });
+          child.postMessage({ type: 'siblings', ...this.#siblings });
           this.#setState({ type: 'running' });
           this.#sendPorts();
           return;
@@ -160,9 +160,9 @@ export class MemberProcess {
   }
 
   /** Tells the member the clusters of the app's other members, now and after each restart. */
-  setSiblings(clusterIds: readonly string[]): void {
-    this.#siblings = clusterIds;
-    if (this.#state.type === 'running') this.#child?.postMessage({ type: 'siblings', clusterIds });
+  setSiblings(siblings: Siblings): void {
+    this.#siblings = siblings;
+    if (this.#state.type === 'running') this.#child?.postMessage({ type: 'siblings', ...siblings });
   }
 
   /** Calls a method as an ordinary client, on a port of its own. Null: the member does not run, or has ended meanwhile. */

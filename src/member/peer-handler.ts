@@ -69,6 +69,10 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
     return cluster.parts.admissions.membershipOf(peer, claimed);
   }
 
+  isSibling(peer: MemberId): boolean {
+    return this.#lifecycle?.joining.siblings.hasMember(peer) ?? false;
+  }
+
   admissionsFor(peer: MemberId): ReturnType<Cluster['parts']['admissions']['proofFor']> {
     return this.#cluster?.parts.admissions.proofFor(peer) ?? [];
   }

@@ -66,6 +66,7 @@ function summaryOf({ recordedCluster, lifecycle, keptCopies }: Member, status: M
   const { self, phase, cluster, joinRequests, waitingEdits, foundTexts } = status;
   const wantedName = 'clusterName' in phase && phase.type !== 'removed' ? phase.clusterName : null;
   return {
+    member: self.member,
     contents: {
       clusterId: recordedCluster?.id ?? lifecycle.joining.clusterId,
       groupName: cluster?.name ?? recordedCluster?.name ?? wantedName,

@@ -390,6 +390,8 @@ export interface LocalMember {
   hello(): HelloInfo;
   /** Called for each hello and each stream. `cluster`: the cluster that the peer named last. Absent: none yet. */
   membershipOf(peer: MemberId, cluster?: HelloInfo['cluster']): MembershipStatus;
+  /** True for the member of another group in the same app. The two have nothing to tell each other. */
+  isSibling(peer: MemberId): boolean;
   /** Proofs that this laptop was admitted, for a member that may not know it yet. */
   admissionsFor(peer: MemberId): readonly SignedAdmission[];
 }

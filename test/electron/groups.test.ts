@@ -6,7 +6,7 @@ import { Groups, headStartMs, longestHeadStartMs, type GroupProcess } from '../.
 import { networkArguments } from '../../electron/member/member-arguments.ts';
 import type { MemberProcessListener } from '../../electron/member/member-process.ts';
 import { sharedFolders, type GroupFolder } from '../../src/api/shell/groups.ts';
-import type { MemberSummary } from '../../src/api/shell/member-summary.ts';
+import type { MemberSummary, Siblings } from '../../src/api/shell/member-summary.ts';
 import type { MemberProcessState } from '../../src/api/shell/shell.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
@@ -15,7 +15,7 @@ class ScriptedProcess implements GroupProcess {
   state: MemberProcessState = { type: 'starting' };
   life: 'new' | 'started' | 'stopping' = 'new';
   isAsleep = false;
-  siblings: readonly string[] = [];
+  siblings: Siblings = { members: [], clusterIds: [] };
   exit = (): void => undefined;
   readonly #folder: string;
   readonly #listener: MemberProcessListener;
@@ -38,7 +38,7 @@ class ScriptedProcess implements GroupProcess {
   killNow = (): void => this.exit();
   sleep = (): void => void (this.isAsleep = true);
   wake = (): void => void (this.isAsleep = false);
-  setSiblings = (clusterIds: readonly string[]): void => void (this.siblings = clusterIds);
+  setSiblings = (siblings: Siblings): void => void (this.siblings = siblings);
 
   becomes(state: MemberProcessState): void {
     this.state = state;
@@ -48,7 +48,13 @@ class ScriptedProcess implements GroupProcess {
   reports(groupName: string | null, formerGroups: string[] = [], more: Partial<MemberSummary> = {}): void {
     const contents = { clusterId: groupName && `id of ${groupName}`, groupName, formerGroups, laptopName: 'Mira' };
     const quiet = { needsPerson: false, joinRequests: [], waitingAtIndex: null, otherVersions: [] };
-    this.#listener.onSummary({ contents, hasNotes: groupName !== null, ...quiet, ...more });
+    this.#listener.onSummary({
+      member: `member in ${groupName}`,
+      contents,
+      hasNotes: groupName !== null,
+      ...quiet,
+      ...more,
+    });
     this.becomes({ type: 'running' });
   }
 }
@@ -86,10 +92,12 @@ describe('the groups of an app', () => {
     appWith(profile, 'Team', 'Class');
     const groups = startApp(profile);
     expect(running(groups)).toEqual(['member-2']);
-    expect(groups.shownMember.siblings).toEqual(['id of Team']);
+    expect(groups.shownMember.siblings.clusterIds).toEqual(['id of Team']);
     groups.shownMember.reports('Class');
     vi.advanceTimersByTime(headStartMs);
     expect(running(groups)).toEqual(['member', 'member-2']);
+    groups.running.get('member')!.reports('Team');
+    expect(groups.shownMember.siblings.members).toEqual(['member in Team']);
   });
 
   it('all start if the list is damaged, even if the shown one hangs', () => {
@@ -123,7 +131,7 @@ describe('the groups of an app', () => {
     const removed = groups.running.get('member')!;
     removed.reports(null, ['Team'], { needsPerson: true });
     expect(removed.life).toBe('stopping');
-    expect(groups.shownMember.siblings).toEqual([]);
+    expect(groups.shownMember.siblings.clusterIds).toEqual([]);
     expect(groups.list).toMatchObject({
       free: 'member',
       lines: [{ name: 'Team', state: 'former', needsPerson: true }, {}],

@@ -17,6 +17,7 @@ export const folderContentsSchema = z.object({
 const newMention = z.object({ atMs: z.number(), by: name, title: name });
 
 export const memberSummarySchema = z.object({
+  member: z.string().max(200),
   contents: folderContentsSchema,
   /** True if the notes of a group can be read and written. */
   hasNotes: z.boolean(),
@@ -33,6 +34,10 @@ export const memberSummarySchema = z.object({
 
 export type NewMention = z.output<typeof newMention>;
 
+/** The other members of the same app, and their clusters. */
+export const siblingsSchema = z.object({ members: z.array(z.string()), clusterIds: z.array(z.string()) });
+
+export type Siblings = z.output<typeof siblingsSchema>;
 export type FolderContents = z.output<typeof folderContentsSchema>;
 
 /** The part of a member's status that the main process needs for the list of groups and for notifications. */

@@ -296,6 +296,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
   }
 
   async #greet(peer: MemberId, signal: AbortSignal): Promise<boolean> {
+    if (this.#options.member.isSibling(peer)) return true;
     const timed = timeout(signal, 2 * networkLimits.helloTimeoutMs);
     try {
       const connection = await this.#host.connect(peer, this.addressesOf(peer), timed.signal);

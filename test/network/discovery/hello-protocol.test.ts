@@ -46,6 +46,20 @@ test('an announced change of name reaches the peers nearby before the next regul
   }
 });
 
+test('a member says no hello to the member of another group in the same app', async () => {
+  const [a, sibling] = await startPair();
+  const stranger = await startApp();
+  for (const other of [sibling, stranger]) await a.network.hello(other.network.addresses()[0]!, never);
+  const before = a.info.name;
+  a.siblings.add(sibling.self);
+  for (const name of ['second name', 'third name']) {
+    a.info = { ...a.info, name };
+    a.network.announce();
+    await stranger.until(() => stranger.nearby[0]?.name === name, 'the new name arrived');
+  }
+  expect(sibling.nearby[0]?.name).toBe(before);
+});
+
 test('an app that stops disappears from the peers nearby after a few seconds', async () => {
   const [a, b] = await startPair();
   await a.network.hello(b.network.addresses()[0]!, never);

@@ -22,6 +22,7 @@ const network = await createNetwork({
   member: {
     hello: () => ({ appVersion: '1.0.0', name, cluster: null }),
     membershipOf: () => ({ type: 'member' }),
+    isSibling: () => false,
     admissionsFor: () => [],
   },
   peers: {

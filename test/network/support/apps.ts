@@ -34,6 +34,7 @@ export interface App {
   readonly disconnected: MemberId[];
   readonly frames: { readonly from: MemberId; readonly frame: PeerFrame }[];
   readonly notices: Parameters<NetworkObserver['onNotice']>[0][];
+  readonly siblings: Set<MemberId>;
   ownAdmissions: readonly SignedAdmission[];
   readonly admissions: { readonly peer: MemberId; readonly admissions: readonly SignedAdmission[] }[];
   readonly removals: { readonly peer: MemberId; readonly removal: Removed }[];
@@ -78,6 +79,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     disconnected: [],
     frames: [],
     notices: [],
+    siblings: new Set(),
     ownAdmissions: [],
     admissions: [],
     removals: [],
@@ -104,6 +106,7 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
     member: {
       hello: () => app.info,
       membershipOf: (peer) => app.memberships.get(peer) ?? { type: 'stranger' },
+      isSibling: (peer) => app.siblings.has(peer),
       admissionsFor: () => app.ownAdmissions,
     },
     ...(options.invites === undefined ? {} : { invites: options.invites }),

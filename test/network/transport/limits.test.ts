@@ -69,6 +69,7 @@ const never = <T>(): Promise<T> => new Promise(() => undefined);
 const localMember = (membership: 'stranger' | 'member'): LocalMember => ({
   hello: () => ({ appVersion: '1', name: 'Ana', cluster: null }),
   membershipOf: () => ({ type: membership }),
+  isSibling: () => false,
   admissionsFor: () => [],
 });
 

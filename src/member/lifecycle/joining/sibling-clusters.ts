@@ -1,22 +1,24 @@
-import { z } from 'zod';
+import { siblingsSchema, type Siblings } from '../../../api/shell/member-summary.ts';
 import { ApiError } from '../../errors.ts';
-
-const shellMessage = z.object({ clusterIds: z.array(z.string()) });
 
 /**
  * The clusters in which this laptop has another member, from another folder of the app. Joining one of them would put two
  * votes on one disk, so that the loss of one laptop could lose committed edits.
  */
 export class SiblingClusters {
-  #clusterIds: readonly string[] = [];
+  #siblings: Siblings = { members: [], clusterIds: [] };
 
   /** Handles the shell's message with the present list. */
   replace(message: unknown): void {
-    this.#clusterIds = shellMessage.parse(message).clusterIds;
+    this.#siblings = siblingsSchema.parse(message);
+  }
+
+  hasMember(member: string): boolean {
+    return this.#siblings.members.includes(member);
   }
 
   has(clusterId: string | undefined): boolean {
-    return clusterId !== undefined && this.#clusterIds.includes(clusterId);
+    return clusterId !== undefined && this.#siblings.clusterIds.includes(clusterId);
   }
 
   /** Throws ApiError `already-joined`. */
