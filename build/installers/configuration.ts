@@ -12,6 +12,7 @@ const appId = 'app.raftpad.desktop';
 export const fileTypes = [
   { extension: 'raftpad', mimeType: 'application/x-raftpad-backup', name: 'Raftpad backup' },
   { extension: 'raftrec', mimeType: 'application/x-raftpad-recording', name: 'Raftpad recording' },
+  { extension: 'raftrun', mimeType: 'application/x-raftpad-run', name: 'Raftpad run' },
 ] as const;
 
 /** The scheme of invite links. */
