@@ -54,5 +54,4 @@ async function notesIn(scope: ListScope, connection: MemberConnection): Promise<
   return hits && byNote(hits.map((hit) => [hit.line.note, hit]));
 }
 
-// eslint-disable-next-line svelte/prefer-svelte-reactivity -- an answer never changes
 const byNote = (entries: readonly (readonly [string, SearchHit | null])[]): ScopedNotes => new Map(entries);

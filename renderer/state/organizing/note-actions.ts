@@ -11,7 +11,7 @@ interface DuplicateSources {
   readonly openNotes: Pick<OpenNotes, 'sessionOf'>;
 }
 
-/** So many changes share one write to the disk, and keystrokes do not queue behind more. */
+/** These changes share one write to the disk. Keystrokes would have to queue behind more. */
 const notesAtOnce = 16;
 
 /** Returns the ID of the copy, which is then open. The copy has a title of its own, so links stay with the original. */

@@ -93,7 +93,7 @@
         maxlength="200"
         autocomplete="off"
         data-testid="title-from-template"
-        bind:value={() => title, (value) => (typed = value)}
+        bind:value={() => title, (value: string) => (typed = value)}
       />
     </div>
     <p class="hint">{t.templates.hint}</p>

@@ -162,16 +162,16 @@
               tabindex={note === tabStop ? 0 : -1}
               aria-pressed={isChoosing ? shown.chosen.has(note) : undefined}
               draggable="true"
-              ondragstart={(event) => dragNotes(event, meant(note))}
+              ondragstart={(event: DragEvent) => dragNotes(event, meant(note))}
               onfocus={() => (focused = note)}
               onblur={() => (focused = isChoosing ? note : null)}
-              onkeydown={(event) => keydown(event, note)}
+              onkeydown={(event: KeyboardEvent & { currentTarget: HTMLElement }) => keydown(event, note)}
               onkeyup={keyup}
-              oncontextmenu={(event) => {
+              oncontextmenu={(event: MouseEvent & { currentTarget: HTMLElement }) => {
                 event.preventDefault();
                 menu = { notes: meant(note), owner: event.currentTarget, x: event.clientX, y: event.clientY };
               }}
-              onclick={(event) => click(event, note)}
+              onclick={(event: MouseEvent) => click(event, note)}
             />
           </li>
         {/each}
