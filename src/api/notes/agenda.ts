@@ -52,7 +52,7 @@ interface AgendaLine {
 export interface TaskLine extends AgendaLine {
   /** Names the task within its note. Stays the same until the words of the task change. */
   readonly task: string;
-  /** As `2026-03-14`. */
+  /** A date such as `2026-03-14`. */
   readonly due: string | null;
   /** The present names of the people whom the task mentions. */
   readonly people: readonly string[];

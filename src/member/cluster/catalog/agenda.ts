@@ -191,7 +191,8 @@ function mentionLines(source: SearchableNote, { signs, threads }: NoteAgenda, re
   for (const { from, to, comments } of threads) {
     let hasWritten = false;
     for (const comment of comments) {
-      const { by, atMs, text, addressed } = comment;
+      const { by, time, text, addressed } = comment;
+      const atMs = Date.parse(time ?? '') || null;
       const type = addressed.some(meansReader) ? 'comment' : 'reply';
       if (isOwn(comment)) hasWritten = true;
       else if (type === 'comment' || hasWritten) lines.push({ ...placeIn(source, from, to), type, text, by, atMs });

@@ -26,6 +26,8 @@ export function dueDateOf(task: string): string | null {
 }
 
 function isInCalendar(date: string): boolean {
-  const atMs = Date.parse(date);
-  return !Number.isNaN(atMs) && new Date(atMs).toISOString().startsWith(date);
+  const [year = 0, month = 0, day = 0] = date.split('-').map(Number);
+  const isLeapYear = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
+  const days = [31, isLeapYear ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1] ?? 0;
+  return day >= 1 && day <= days;
 }

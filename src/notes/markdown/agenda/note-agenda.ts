@@ -1,5 +1,5 @@
 /** Finds what may need a person in one note: tasks, mentions and threads. The result does not depend on the names of the group. */
-import crc32 from 'crc-32';
+import { Hasher, hashToHex } from '../../encoding/hash128.ts';
 import { numbering, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarkAt, withoutCriticMarks, type CriticMark } from '../../text/critic-marks.ts';
 import { wholePairsLength } from '../../text/unicode.ts';
@@ -48,13 +48,15 @@ interface AgendaThread {
 export interface AgendaComment {
   /** Null: another app has written the comment. */
   readonly by: string | null;
-  readonly atMs: number | null;
+  /** See `CommentSignature`. */
+  readonly time: string | null;
   readonly text: string;
   readonly addressed: readonly string[];
 }
 
 export const emptyAgenda: NoteAgenda = { isTemplate: false, tasks: [], signs: [], threads: [] };
 
+const idDigits = 8;
 const longestText = 400;
 const contextBeforeSign = 120;
 const markerLength = '[ ]'.length;
@@ -79,7 +81,7 @@ export function* agendaInSteps(text: string): Generator<void, NoteAgenda> {
     const words = inOneLine(text.slice(from + markerLength, to));
     if (words === '') continue;
     tasks.push({
-      id: numbered(crc32.str(words).toString(36).replace('-', '_')).replace(' ', '.'),
+      id: numbered(hashToHex(new Hasher().text(words).finish()).slice(0, idDigits)).replace(' ', '.'),
       at: from,
       isDone: text[from + 1] !== ' ',
       text: shortened(words),
@@ -136,7 +138,7 @@ function agendaThreads(marks: readonly CriticMark[]): AgendaThread[] {
     to,
     comments: comments.map(({ signature, text }) => ({
       by: signature?.name ?? null,
-      atMs: Date.parse(signature?.time ?? '') || null,
+      time: signature?.time ?? null,
       text: shortened(text.replace(/\s+/g, ' ')),
       addressed: mentionSignsIn(text).map((at) => wordsBehindSign(text, at)),
     })),
