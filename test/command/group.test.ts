@@ -47,7 +47,7 @@ describe('a member without a window', () => {
 
     await step('Ana goes on alone', async () => {
       expect(await Shell.of(ana).run('recover', '--yes')).toMatchObject(failure(77, 'has a majority'));
-      await shelf.end('SIGTERM');
+      await shelf.end('SIGKILL');
       await expect.poll(() => ana.output).toContain('The group has no majority without Shelf');
       expect(await Shell.of(ana).run('status', '--check')).toMatchObject(unhealthy('raftpad recover'));
       expect(await Shell.of(ana).run('recover')).toMatchObject(failure(77, 'without Shelf'));

@@ -29,7 +29,7 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
   ],
 ];
 
-interface OpenCall {
+interface AwaitedAnswer {
   resolve(result: unknown): void;
   reject(failure: CommandFailure): void;
 }
@@ -38,7 +38,7 @@ interface OpenCall {
 export class RunningMember {
   readonly dataDirectory: string;
   readonly #socket: Socket;
-  readonly #calls = new Map<RpcResponse['id'], OpenCall>();
+  readonly #calls = new Map<RpcResponse['id'], AwaitedAnswer>();
   #lastId = 0;
   #onStatus: ((status: MemberStatus) => void) | null = null;
 
