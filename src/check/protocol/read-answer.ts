@@ -52,7 +52,7 @@ const request = z.discriminatedUnion(
       }),
     }),
   ],
-  { error: 'the rpc "RequestVote" or "AppendEntries"' },
+  { error: '"RequestVote" or "AppendEntries"' },
 );
 
 const answerFields = z.object({
@@ -83,16 +83,16 @@ const voteReply = z.object({ reply: object({ term: whole, voteGranted: trueOrFal
 const appendReply = z.object({ reply: object({ term: whole, success: trueOrFalse }) });
 
 /** Throws a `ProgramError` that names the wrong field. */
-export function readAnswer(line: unknown, event: ProgramEvent, servers: number): ProgramAnswer {
+export function readAnswer(line: unknown, event: ProgramEvent, servers: readonly number[]): ProgramAnswer {
   const { error, reply = null } = parse(envelope, line);
   if (error) throw new ProgramError(`Your program failed: ${lastLine(error)}`);
   const { state, save, send, apply, resetElectionTimer } = parse(answerFields, line);
 
   const votedFor = voteOf(state.votedFor);
-  if (votedFor !== null && votedFor >= servers)
-    throw wrongField('state.votedFor', `a server below ${servers}`, votedFor);
-  const stray = send.find(({ to }) => to >= servers || to === event.me);
-  if (stray !== undefined) throw wrongField('"to" in send', `another of the ${servers} servers`, stray.to);
+  if (votedFor !== null && votedFor >= servers.length)
+    throw wrongField('state.votedFor', `a server below ${servers.length}`, votedFor);
+  const stray = send.find(({ to }) => to >= servers.length || to === event.me);
+  if (stray !== undefined) throw wrongField('"to" in send', `another of the ${servers.length} servers`, stray.to);
 
   // Go and Rust walk through a map in random order, and a seed must always give the same run.
   const requests = send.sort((a, b) => a.to - b.to).map((each) => ({ to: each.to, message: requestOf(each) }));
@@ -128,10 +128,12 @@ function replyTo(event: ProgramEvent, line: unknown): { to: number; message: Rpc
 }
 
 /** A list of another length does not say which server an item belongs to, so it counts as not reported. */
-function byServer(given: z.infer<typeof indexes>, servers: number): (number | null)[] | undefined {
-  if (given === null || given === undefined || (Array.isArray(given) && given.length !== servers)) return undefined;
-  return Array.from({ length: servers }, (_, server) => {
-    const value = (Array.isArray(given) ? given[server] : given[String(server)]) ?? -1;
+function byServer(given: z.infer<typeof indexes>, servers: readonly number[]): (number | null)[] | undefined {
+  if (given === null || given === undefined || (Array.isArray(given) && given.length !== servers.length))
+    return undefined;
+  const byKey: Readonly<Record<number, number | null>> = given;
+  return servers.map((server) => {
+    const value = byKey[server] ?? -1;
     return value < 0 ? null : value;
   });
 }

@@ -46,7 +46,10 @@ export function* candidateRules(step: Transition, facts: ClusterFacts): BrokenRu
   if (after.role === 'candidate' && before.role !== 'candidate' && term === before.currentTerm)
     yield ['candidates-1', `${name} campaigns without raising currentTerm.`];
   if (event.event === 'electionTimeout' && after.role !== 'leader' && !step.resetsTimer)
-    yield ['candidates-1', `The election timer of ${name} has ended, and ${name} does not reset it.`];
+    yield [
+      'candidates-1',
+      `The election timer of ${name} ends, but ${name} does not ${term === before.currentTerm ? 'campaign' : 'reset it'}.`,
+    ];
 
   for (const { message } of step.sent) {
     if (message.event !== 'RequestVote') continue;

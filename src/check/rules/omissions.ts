@@ -107,7 +107,8 @@ export function adviceFor(step: Transition): string | null {
     return resetsTimer
       ? 'A refused vote resets the election timer. Reset it only for a granted vote, or elections take longer.'
       : 'A granted vote does not reset the election timer. Reset it, or the voter competes with its candidate.';
-  if (event.event === 'AppendEntries' && resetsTimer !== event.args.term >= before.currentTerm)
+  const isFromCurrentLeader = 'args' in event && event.args.term >= before.currentTerm;
+  if (event.event === 'AppendEntries' && resetsTimer !== isFromCurrentLeader)
     return resetsTimer
       ? 'A leader of an older term resets the election timer. Reset it only for the current leader.'
       : 'An AppendEntries of the current leader does not reset the election timer. Reset it even if you refuse.';

@@ -2,7 +2,8 @@
 import type { Figure2Rule } from '../../api/checked-run/rules.ts';
 import { Random } from '../../simulation/shared/random.ts';
 import { nameOf } from '../protocol/protocol.ts';
-import type { Transition } from '../rules/cluster-facts.ts';
+import type { ClusterFacts, Transition } from '../rules/cluster-facts.ts';
+import { lastTerm } from '../rules/logs.ts';
 import { omissions } from '../rules/omissions.ts';
 import { someOf } from './storm.ts';
 import type { Trial, TrialMove } from './trial.ts';
@@ -14,6 +15,7 @@ const electionMs = { min: 180, max: 360 };
 const retryMs = 500;
 const deadlineMs = 10_000;
 const maxSteps = 10_000;
+const minOmissions = 3;
 
 /** The progress under the leader of one term. */
 interface Reign {
@@ -42,9 +44,19 @@ export class Calm {
     const { ids, majority } = trial.facts;
     this.#trial = trial;
     this.#random = new Random(seed);
-    this.#side = someOf(ids, this.#random.pick([majority, ids.length]), this.#random);
+    const included = rivals(trial.facts);
+    const size = included.length > 0 ? majority : this.#random.pick([majority, ids.length]);
+    const others = someOf(
+      ids.filter((id) => !included.includes(id)),
+      size - included.length,
+      this.#random,
+    );
+    this.#side = ids.filter((id) => included.includes(id) || others.includes(id));
     this.#lastStep = trial.steps.length + maxSteps;
-    for (const id of this.#side) this.#timersMs.set(id, trial.facts.leads(id) ? 0 : this.#electionTimeoutMs());
+    // Timers that end together split the votes, which random timers rarely do.
+    const splitsVotes = this.#random.chance(0.25);
+    for (const id of this.#side)
+      this.#timersMs.set(id, splitsVotes || trial.facts.leads(id) ? 0 : this.#electionTimeoutMs());
     trial.calm = { afterStep: trial.steps.length, servers: [...this.#side], seed };
   }
 
@@ -53,8 +65,9 @@ export class Calm {
       const problem = this.#followReign() ?? this.#missedDeadline();
       if (problem !== null) return this.#fail(problem);
       if (this.#nowMs > (this.#reign?.settledAtMs ?? Infinity) + electionMs.max + heartbeatMs) return;
-      const transition = await this.#trial.perform(this.#nextMove());
-      if (transition === null) return;
+      const move = this.#nextMove();
+      const transition = move === null ? null : await this.#trial.perform(move);
+      if (transition === null) continue;
       this.#schedule(transition);
       this.#noteProgress(transition);
       this.#noteOmissions(transition);
@@ -92,7 +105,8 @@ export class Calm {
     return this.#side.filter((id) => !reached.has(id) || (this.#trial.hasCommands && !command?.appliers.has(id)));
   }
 
-  #nextMove(): TrialMove {
+  /** Advances the time. Returns null if no timer runs and no message flies. */
+  #nextMove(): TrialMove | null {
     if (this.#reign !== null && this.#needsCommand(this.#reign)) return { type: 'command', me: this.#reign.leader };
     const [me, timerMs] = [...this.#timersMs].reduce((first, other) => (other[1] < first[1] ? other : first));
     const [arrival] = this.#flying;
@@ -102,6 +116,7 @@ export class Calm {
       return arrival.move;
     }
     this.#nowMs = timerMs;
+    if (timerMs === Infinity) return null;
     return { type: this.#trial.facts.leads(me) ? 'heartbeatTimeout' : 'electionTimeout', me };
   }
 
@@ -120,7 +135,7 @@ export class Calm {
       if (before.role !== 'leader' || event.event === 'heartbeatTimeout')
         this.#timersMs.set(me, this.#nowMs + heartbeatMs);
     } else if (resetsTimer || before.role === 'leader') this.#timersMs.set(me, this.#nowMs + this.#electionTimeoutMs());
-    else if (event.event === 'electionTimeout') this.#timersMs.set(me, this.#nowMs + deadlineMs);
+    else if (event.event === 'electionTimeout') this.#timersMs.set(me, Infinity);
   }
 
   #noteProgress({ me, event, reply, applied }: Transition): void {
@@ -139,11 +154,11 @@ export class Calm {
     }
   }
 
-  /** Blames the duty that was left undone most often. */
+  /** Blames the duty that was left undone most often. A rare omission explains nothing, because a program may act later. */
   #fail(text: string): void {
     this.#trial.damage = { kind: 'progress', step: this.#trial.steps.length, text };
     const [mostFrequent] = [...this.#omissions].sort(([, a], [, b]) => b.count - a.count);
-    if (mostFrequent === undefined) return;
+    if (mostFrequent === undefined || mostFrequent[1].count < minOmissions) return;
     const [rule, first] = mostFrequent;
     this.#trial.breach ??= { rule, step: first.step, text: first.text };
   }
@@ -151,4 +166,14 @@ export class Calm {
   #electionTimeoutMs(): number {
     return this.#random.between(electionMs.min, electionMs.max);
   }
+}
+
+/** Returns two servers without office, one with the newer log and one with the longer log, or none. Their election is the hardest. */
+export function rivals(facts: ClusterFacts): number[] {
+  const logs = facts.ids.filter((id) => !facts.leads(id)).map((id) => ({ id, log: facts.server(id).state.log }));
+  for (const newer of logs) {
+    const longer = logs.find(({ log }) => log.length > newer.log.length && lastTerm(log) < lastTerm(newer.log));
+    if (longer !== undefined) return [newer.id, longer.id];
+  }
+  return [];
 }

@@ -1,6 +1,7 @@
 /** The part of a run with faults. It needs no clock: any timer may end, and any message may arrive, at any moment. */
 import type { Random } from '../../simulation/shared/random.ts';
 import type { Transition } from '../rules/cluster-facts.ts';
+import { containsAfter } from '../rules/logs.ts';
 import type { Letter, Trial, TrialMove } from './trial.ts';
 
 /** Longer logs only make the answers slower. */
@@ -11,7 +12,7 @@ export class Storm {
   readonly #trial: Trial;
   readonly #random: Random;
   /** Each run draws its own probabilities, because all faults at once hide the mistakes that need some progress. */
-  readonly #chances: Readonly<Record<'crash' | 'lateLetter' | 'timeout' | 'command' | 'aim', number>>;
+  readonly #chances: Readonly<Record<'crash' | 'lateLetter' | 'timeout' | 'heartbeat' | 'command' | 'aim', number>>;
   #side: readonly number[] = [];
   /** Letters with a lower id are lost, unless they arrive late. */
   #firstFreshLetter = 0;
@@ -23,15 +24,14 @@ export class Storm {
       crash: trial.facts.hasCrashes ? random.pick([0, 0.03, 0.1]) : 0,
       lateLetter: random.pick([0, 0.05, 0.2]),
       timeout: random.pick([0, 0.03, 0.15]),
+      heartbeat: random.pick([0, 0, 0.1]),
       command: random.pick([0, 0.05, 0.15]),
       aim: random.pick([0.2, 0.6, 0.6]),
     };
     this.#partition();
   }
 
-  /** Stops early at damage, or at a broken rule if `until` says so. */
-  async blow(moves: number, until: 'breach' | 'damage'): Promise<void> {
-    const isOver = () => (until === 'breach' ? this.#trial.hasFailed : this.#trial.damage !== null);
+  async blow(moves: number, isOver: () => boolean): Promise<void> {
     for (let count = 0; count < moves && !isOver(); count += 1) {
       if (this.#random.chance(0.04)) this.#partition();
       const transition = await this.#trial.perform(this.#nextMove());
@@ -61,6 +61,9 @@ export class Storm {
     if (leaders.length > 0 && this.#takesCommands() && random.chance(this.#chances.command))
       return { type: 'command', me: random.pick(leaders) };
 
+    if (leaders.length > 0 && random.chance(this.#chances.heartbeat))
+      return { type: 'heartbeatTimeout', me: random.pick(leaders) };
+
     const fresh = this.#freshLetters();
     if (fresh.length > 0) return { type: 'deliver', letter: random.pick(fresh) };
     if (leaders.length > 0 && random.chance(0.7)) return { type: 'heartbeatTimeout', me: random.pick(leaders) };
@@ -84,7 +87,21 @@ export class Storm {
     if (isElected && this.#random.chance(this.#chances.aim)) {
       if (this.#takesCommands()) yield { type: 'command', me };
       this.#cutOff(me);
-    } else if (hasCommitted && this.#random.chance(1.5 * this.#chances.aim)) this.#cutOff(me);
+    } else if (hasCommitted) {
+      if (this.#random.chance(1.5 * this.#chances.aim)) this.#cutOff(me);
+      else yield* this.#meetStaleLog(me);
+    }
+  }
+
+  /** Connects a leader that has just committed with a server whose log has entries that must go. */
+  *#meetStaleLog(leader: number): Generator<TrialMove> {
+    const { facts, letters } = this.#trial;
+    const logOf = (id: number) => facts.server(id).state.log;
+    const stale = facts.ids.filter((id) => !containsAfter(logOf(leader), 0, logOf(id)));
+    if (stale.length === 0) return;
+    this.#side = [leader, this.#random.pick(stale)];
+    this.#firstFreshLetter = letters.length;
+    yield { type: 'heartbeatTimeout', me: leader };
   }
 
   /** Hands a server a reply from one of its earlier terms. */

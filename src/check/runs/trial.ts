@@ -107,7 +107,7 @@ export class Trial {
     if (move.type === 'deliver') move.letter.isDelivered = true;
     let transition: Transition | null = null;
     try {
-      transition = this.facts.record(event, readAnswer(await this.#program.ask(event), event, this.setUp.servers));
+      transition = this.facts.record(event, readAnswer(await this.#program.ask(event), event, this.facts.ids));
       this.#judge(transition, position);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;

@@ -1,18 +1,12 @@
 /** Runs the stages in order, until a run fails. */
-import { checkStages, type CheckedRun, type CheckStage } from '../../api/checked-run/checked-run.ts';
+import type { CheckedRun, CheckStage } from '../../api/checked-run/checked-run.ts';
 import { Random } from '../../simulation/shared/random.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Calm } from '../runs/calm.ts';
 import { replay } from '../runs/replay.ts';
-import { Storm } from '../runs/storm.ts';
 import { Trial, type TrialStep } from '../runs/trial.ts';
 import { explain } from './explain.ts';
 import { recordOf } from './record.ts';
-
-const usualRuns: Readonly<Record<CheckStage, number>> = { elections: 60, replication: 300, persistence: 300 };
-
-/** The sizes of consecutive runs. Some wrong majorities show only with an even number of servers. */
-const sizes = [3, 3, 3, 5, 3, 4, 3, 5];
+import { searchStage, usualRuns } from './search-stage.ts';
 
 export interface CheckPlan {
   readonly seed: number;
@@ -56,37 +50,22 @@ export async function checkProgram(
   const stages = plan.stages.map((stage): StageOutcome => ({ stage, result: 'not run', runs: 0 }));
   const advice = new Set<string>();
 
-  const failed = await withProgram(launch, async (program) => {
+  const shown = await withProgram(launch, async (program) => {
     for (const [position, stage] of plan.stages.entries()) {
-      // A stage has the same runs with and without the earlier stages.
-      const random = new Random(seed * checkStages.length + checkStages.indexOf(stage));
       const planned = plan.runs ?? usualRuns[stage];
-      let trial: Trial;
-      let runs = 0;
-      do {
-        observer?.running(stage, runs + 1, planned);
-        trial = await playRun(program, stage, runs, random.fork());
+      const { runs, failed } = await searchStage(program, { stage, seed, runs: planned }, (trial, run) => {
+        observer?.running(stage, run, planned);
         trial.advice.forEach((each) => advice.add(each));
-        runs += 1;
-      } while (runs < planned && !trial.hasFailed);
-
-      stages[position] = { stage, result: trial.hasFailed ? 'failed' : 'passed', runs };
+      });
+      stages[position] = { stage, result: failed === null ? 'passed' : 'failed', runs };
       observer?.finished(stages[position]);
-      if (trial.hasFailed) return await explain(program, trial, random);
+      if (failed !== null) return await explain(program, failed, new Random(seed));
     }
     return null;
   });
 
-  const failure = failed && { run: recordOf(failed, seed), differsAtStep: await firstDifference(launch, failed) };
+  const failure = shown && { run: recordOf(shown, seed), differsAtStep: await firstDifference(launch, shown) };
   return { seed, stages, advice: [...advice], failure };
-}
-
-async function playRun(program: RaftProgram, stage: CheckStage, number: number, random: Random): Promise<Trial> {
-  const servers = sizes[number % sizes.length] ?? 3;
-  const trial = await Trial.begin(program, { stage, servers });
-  await new Storm(trial, random).blow(servers === 5 ? 240 : 120, 'breach');
-  if (number % 3 === 0 && !trial.hasFailed) await new Calm(trial, random.below(2 ** 32)).pass();
-  return trial;
 }
 
 /** Replays a trial in a new process. A program with a clock, random numbers or global variables answers differently. */

@@ -39,7 +39,7 @@ async function seekDamage(program: RaftProgram, broken: Trial, number: number, r
   const servers = continues || number % 10 === 1 ? broken.setUp.servers : 3;
   const trial = await Trial.begin(program, { ...broken.setUp, servers });
   if (continues) await replay(trial, broken.steps, { until: 'damage', hasStandIns: false });
-  await new Storm(trial, random).blow(continues ? 60 : 120, 'damage');
+  await new Storm(trial, random).blow(continues ? 60 : 120, () => trial.damage !== null);
   if (number % 10 === 9) await new Calm(trial, number).pass();
   return trial;
 }

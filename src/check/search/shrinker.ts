@@ -39,12 +39,12 @@ export class Shrinker {
       const key = rest.map(({ label }) => label).join();
       if (rest.length === this.#steps.length || this.#tried.has(key)) continue;
       this.#tried.add(key);
-      const { isShorter, standIns } = await this.#attempt(rest, true);
-      if (!isShorter && standIns > 0) await this.#attempt(rest, false);
+      const { isKept, standIns } = await this.#attempt(rest, true);
+      if (!isKept && standIns > 0) await this.#attempt(rest, false);
     }
   }
 
-  async #attempt(steps: readonly TrialStep[], hasStandIns: boolean): Promise<{ isShorter: boolean; standIns: number }> {
+  async #attempt(steps: readonly TrialStep[], hasStandIns: boolean): Promise<{ isKept: boolean; standIns: number }> {
     const { setUp, damage, breach, calm } = this.#best;
     const trial = await Trial.begin(this.#program, setUp);
     const standIns = await replay(trial, steps, { until: damage === null ? 'breach' : 'damage', hasStandIns });
@@ -52,9 +52,9 @@ export class Shrinker {
     this.#eventsLeft = trial.hasProgramEnded ? 0 : this.#eventsLeft - trial.starts.length - trial.steps.length;
 
     const failsAlike = trial.damage?.kind === damage?.kind && trial.breach?.rule === breach?.rule;
-    const isShorter = failsAlike && !trial.hasProgramEnded;
-    if (isShorter) this.#best = trial;
-    return { isShorter, standIns };
+    const isKept = failsAlike && !trial.hasProgramEnded;
+    if (isKept) this.#best = trial;
+    return { isKept, standIns };
   }
 }
 

@@ -1,4 +1,4 @@
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { checkStages, type CheckedRun } from '../../api/checked-run/checked-run.ts';
 import { encodeRunFile, runFileExtension } from '../../api/checked-run/run-link.ts';
@@ -6,7 +6,7 @@ import { checkProgram, type CheckPlan } from '../../check/search/check-program.t
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
 import { subcommand, type Invocation, type Subcommand } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
-import { ProgramProcess } from './program-process.ts';
+import { launchProgram } from './program-process.ts';
 import { csvHeader, csvRow, linkTo, reportJson, reportLines, stageLine } from './report.ts';
 import { starterLanguages, writeStarter } from './starters/starters.ts';
 
@@ -74,7 +74,7 @@ async function runCheck(
 }
 
 async function checkOne(file: string, { command, plan, patienceMs, terminal }: Job): Promise<ExitReason> {
-  const launch = () => new ProgramProcess({ command, folder: '.', patienceMs, limitMs: Infinity });
+  const launch = () => launchProgram({ command, folder: '.', patienceMs, limitMs: Infinity });
   const verdict = await checkProgram(launch, plan, {
     running: (stage, run, runs) => terminal.progress(`${stage.padEnd(12)} run ${run} of ${runs}`),
     finished(outcome) {
@@ -97,7 +97,7 @@ async function checkEach(paths: readonly string[], { command, plan, patienceMs, 
   let result: ExitReason = 'done';
   if (!terminal.isJson) terminal.result(null, [csvHeader(plan.stages)]);
   for (const [position, folder] of folders.entries()) {
-    const launch = () => new ProgramProcess({ command, folder, patienceMs, limitMs: patienceMs * limitFactor });
+    const launch = () => launchProgram({ command, folder, patienceMs, limitMs: patienceMs * limitFactor });
     const verdict = await checkProgram(launch, plan, {
       running: (stage, run, runs) =>
         terminal.progress(`${position + 1} of ${folders.length}, ${folder}: ${stage}, run ${run} of ${runs}`),
@@ -114,10 +114,9 @@ async function checkEach(paths: readonly string[], { command, plan, patienceMs, 
 function existingFolders(paths: readonly string[], terminal: Terminal): string[] {
   const folders: string[] = [];
   for (const each of paths) {
-    const found = statSync(each, { throwIfNoEntry: false });
-    if (found === undefined)
+    if (!existsSync(each))
       throw new CommandFailure('notFound', `The folder “${each}” does not exist. Nothing was checked.`);
-    if (found.isDirectory()) folders.push(each);
+    if (statSync(each).isDirectory()) folders.push(each);
     else terminal.remark(`Skipped “${each}”, which is no folder.`);
   }
   if (folders.length === 0) throw mistake('--each needs at least one folder before --.');

@@ -27,9 +27,30 @@ interface Question {
   reject(error: ProgramEndedError): void;
 }
 
-export class ProgramProcess implements RaftProgram {
+export function launchProgram(options: ProcessOptions): RaftProgram {
+  const [file = '', ...args] = options.command;
+  const prints = new PrintsFile();
+  try {
+    const child = spawn(file, args, {
+      cwd: options.folder,
+      stdio: ['pipe', 'pipe', prints.descriptor],
+      // With a process group of its own, the children of the program can be killed too.
+      detached: process.platform !== 'win32',
+      // Python otherwise walks through a set of strings in another order at each start.
+      env: { ...process.env, PYTHONHASHSEED: '0' },
+    });
+    return new ProgramProcess(child, prints, options);
+  } catch (error) {
+    // Node reports only the usual failures as an event.
+    prints.remove();
+    const failure = new ProgramEndedError(startFailure(file, error as NodeJS.ErrnoException));
+    return { ask: () => Promise.reject(failure), takePrints: () => '', close: () => Promise.resolve() };
+  }
+}
+
+class ProgramProcess implements RaftProgram {
   readonly #options: ProcessOptions;
-  readonly #prints = new PrintsFile();
+  readonly #prints: PrintsFile;
   readonly #child: ChildProcess;
   readonly #exited: Promise<unknown>;
   readonly #startedAtMs = performance.now();
@@ -40,19 +61,12 @@ export class ProgramProcess implements RaftProgram {
   #failure: ProgramEndedError | null = null;
   #isKilled = false;
 
-  constructor(options: ProcessOptions) {
-    const [file = '', ...args] = options.command;
+  constructor(child: ChildProcess, prints: PrintsFile, options: ProcessOptions) {
+    this.#child = child;
+    this.#prints = prints;
     this.#options = options;
-    this.#child = spawn(file, args, {
-      cwd: options.folder,
-      stdio: ['pipe', 'pipe', this.#prints.descriptor],
-      // A process group of its own lets `#kill` reach the children of the program too.
-      detached: process.platform !== 'win32',
-      // Python otherwise walks through a set of strings in another order at each start.
-      env: { ...process.env, PYTHONHASHSEED: '0' },
-    });
     this.#exited = new Promise((resolve) => this.#child.once('exit', resolve).once('error', resolve));
-    this.#child.on('error', (error: NodeJS.ErrnoException) => this.#fail(startFailure(file, error)));
+    this.#child.on('error', (error: NodeJS.ErrnoException) => this.#fail(startFailure(child.spawnfile, error)));
     // A child of the program would keep the pipes open.
     this.#child.on('exit', () => this.#kill());
     this.#child.on('close', (status, signal) => this.#fail(exitFailure(status, signal)));

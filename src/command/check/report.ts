@@ -33,20 +33,25 @@ export function reportLines({ seed, advice, failure }: CheckVerdict, { link, fil
   const adviceLines = advice.map((each) => `Advice: ${each}`);
   if (failure === null) return [...adviceLines, `No fault found with seed ${seed}.`];
   const { run } = failure;
-  const names = Array.from({ length: run.servers }, (_, id) => `${nameOf(id)} is ${id}`).join(', ');
   return [
     ...adviceLines,
     '',
-    `Servers: ${names}. Each row shows a server after its event. Messages without a row are lost.`,
-    '',
-    ...runTable(run),
-    '',
+    ...runLines(run),
     ...findingLines(failure),
     '',
-    `Repeat this check with --stage ${run.stage} --seed ${seed}.`,
+    ...(run.stage === 'elections'
+      ? []
+      : [`To skip the earlier stages, add --stage ${run.stage}. The seed was ${seed}.`]),
     ...(file === null ? [] : [`See the run in the lab: raftpad ${/\s/.test(file) ? `"${file}"` : file}`]),
     ...(link === null ? [] : [`Link to the run: ${link}`]),
   ];
+}
+
+function runLines(run: CheckedRun): string[] {
+  if (run.steps.length === 0 && run.starts.every(({ state, prints }) => state === null && prints === '')) return [];
+  const names = Array.from({ length: run.servers }, (_, id) => `${nameOf(id)} is ${id}`).join(', ');
+  const legend = `Servers: ${names}. Each row shows a server after its event. Messages without a row are lost.`;
+  return [legend, '', ...runTable(run), ''];
 }
 
 function findingLines({ run: { breach, damage, omittedSteps }, differsAtStep }: FailedRun): string[] {

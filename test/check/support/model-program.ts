@@ -21,7 +21,7 @@ export function modelProgram(
   };
 }
 
-export const usualPlan: CheckPlan = { seed: 1, stages: checkStages, runs: null };
+const usualPlan: CheckPlan = { seed: 1, stages: checkStages, runs: null };
 
 export function checkStyles(styles: readonly Style[], plan: Partial<CheckPlan> = {}): Promise<CheckVerdict> {
   return checkProgram(() => modelProgram(styles), { ...usualPlan, ...plan });

@@ -106,7 +106,7 @@ export class ModelServer {
     this.#role = 'candidate';
     this.#term += 1;
     this.#votedFor = this.#has('does not vote for itself') ? null : this.#me;
-    this.#votes = [this.#me];
+    if (this.#votes.length === 0 || !this.#has('keeps the votes of its last campaign')) this.#votes = [this.#me];
     const lastLogIndex = this.#log.length;
     const isMisdated = this.#has('sends currentTerm as lastLogTerm') && lastLogIndex > 0;
     const lastLogTerm = isMisdated ? this.#term : this.#termAt(lastLogIndex);
@@ -128,12 +128,14 @@ export class ModelServer {
     const newerBy = lastLogTerm - this.#termAt(this.#log.length)!;
     if (this.#has('compares only the length of logs')) return longerBy >= 0;
     if (this.#has('compares only the last term of logs')) return newerBy >= 0;
+    if (this.#has('wants a newer and a longer log')) return newerBy >= 0 && longerBy >= 0;
+    if (this.#has('wants a newer or a longer log')) return newerBy > 0 || longerBy >= 0;
     if (newerBy !== 0) return newerBy > 0;
     return this.#has('wants a better log than its own') ? longerBy > 0 : longerBy >= 0;
   }
 
   #countVote(from: number, args: VoteArgs, isGranted: boolean): void {
-    if (this.#role !== 'candidate' && !(this.#has('wins as a follower') && this.#role === 'follower')) return;
+    if (this.#role !== 'candidate') return;
     if (args.term !== this.#term && !this.#has('counts old votes')) return;
     if (!isGranted && !this.#has('counts refusals')) return;
     if (!this.#votes.includes(from) || this.#has('counts a vote twice')) this.#votes.push(from);
@@ -195,6 +197,8 @@ export class ModelServer {
     if (this.#has('notes the leader as its vote')) this.#votedFor = args.leaderId;
     this.#resetsTimer = !this.#has('does not reset the timer at a heartbeat');
     if (!this.#matches(args)) {
+      if (this.#has('commits at a refusal'))
+        this.#commitIndex = Math.max(this.#commitIndex, Math.min(args.leaderCommit, this.#log.length));
       if (this.#has('deletes at a refusal')) this.#log.splice(args.prevLogIndex - 1);
       return false;
     }
@@ -224,6 +228,7 @@ export class ModelServer {
 
   #followCommit({ prevLogIndex, entries, leaderCommit }: AppendArgs): void {
     if (leaderCommit <= this.#commitIndex || this.#has('never commits as a follower')) return;
+    if (entries.length === 0 && this.#has('commits only with new entries')) return;
     const confirmed = this.#has('commits to the end of its log') ? this.#log.length : prevLogIndex + entries.length;
     const index = this.#has('takes leaderCommit as it is') ? leaderCommit : Math.min(leaderCommit, confirmed);
     this.#commitIndex = this.#has('falling commitIndex') ? index : Math.max(index, this.#commitIndex);
@@ -239,12 +244,14 @@ export class ModelServer {
       const match = takesOwnLength
         ? this.#log.length
         : Math.min(args.prevLogIndex + args.entries.length, this.#log.length);
-      this.#matchIndex[from] = Math.max(this.#matchIndex[from]!, match);
+      const added = this.#has('adds each success to matchIndex') ? args.entries.length : 0;
+      this.#matchIndex[from] = Math.max(this.#matchIndex[from]! + added, match);
       this.#nextIndex[from] = Math.max(this.#nextIndex[from]!, match + 1);
       this.#advanceCommit();
     } else if (this.#has('never lowers nextIndex')) return;
     else this.#nextIndex[from] = Math.max(1, this.#has('fast backtracking') ? reply.retryAt! : args.prevLogIndex);
-    if (this.#nextIndex[from] <= this.#log.length) this.#replicate([from]);
+    const staysSilent = reply.success && this.#has('never repeats lost entries');
+    if (this.#nextIndex[from] <= this.#log.length && !staysSilent) this.#replicate([from]);
   }
 
   #advanceCommit(): void {
@@ -255,7 +262,9 @@ export class ModelServer {
       const needed = this.#has('commits only what all have') ? size : Math.floor(size / 2) + 1;
       const isEnough = copies >= (this.#has('commits without a majority') ? needed - 1 : needed);
       const ignoresTerm = this.#has('commits old entries') || this.#has('commits old entries, with no-ops');
-      const isSafe = this.#termAt(index) === this.#term || (this.#has('commits what all have') && copies === size);
+      const checkedIndex = this.#has('checks the term of its last entry') ? this.#log.length : index;
+      const isSafe =
+        this.#termAt(checkedIndex) === this.#term || (this.#has('commits what all have') && copies === size);
       if (isEnough && (isSafe || ignoresTerm)) this.#commitIndex = index;
     }
   }

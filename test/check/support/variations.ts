@@ -1,3 +1,4 @@
+import type { CheckStage } from '../../../src/api/checked-run/checked-run.ts';
 import type { Figure2Rule } from '../../../src/api/checked-run/rules.ts';
 
 /** Legal ways to write Raft. `ModelServer` can combine them. */
@@ -39,71 +40,90 @@ export const correctPrograms: Readonly<Record<string, readonly Style[]>> = {
 };
 
 interface PlantedMistake {
-  /** The check must name one of these. */
-  readonly rules: readonly Figure2Rule[];
+  readonly rule: Figure2Rule;
   /** Some mistakes only matter in a certain style. */
   readonly styles?: readonly Style[];
 }
 
-export const mistakes = {
-  'votes twice': { rules: ['request-vote-2'] },
-  'grants old requests': { rules: ['request-vote-1'] },
-  'does not note its vote': { rules: ['voted-for'] },
-  'keeps its vote in a new term': { rules: ['voted-for'] },
-  'forgets its vote at a heartbeat': { rules: ['voted-for'] },
-  'does not vote for itself': { rules: ['candidates-1'] },
-  'does not reset the timer to campaign': { rules: ['candidates-1'] },
-  'campaigns only once': { rules: ['candidates-1'] },
-  'counts a vote twice': { rules: ['candidates-2'] },
-  'counts old votes': { rules: ['candidates-2'] },
-  'counts refusals': { rules: ['candidates-2'] },
-  'wins with half of the votes': { rules: ['candidates-2'] },
-  'wins as a follower': { rules: ['candidates-2'] },
-  'needs all votes': { rules: ['candidates-2'] },
-  'stays candidate under a leader': { rules: ['candidates-3'] },
-  'stays leader in a higher term': { rules: ['all-servers-2'] },
-  'misses the term of a reply': { rules: ['all-servers-2'] },
-  'echoes the term of the request': { rules: ['append-entries-results'] },
-  'sends no heartbeats': { rules: ['leaders-1'] },
-  'does not reset the timer at a heartbeat': { rules: ['followers'] },
-  'compares only the length of logs': { rules: ['request-vote-2'] },
-  'compares only the last term of logs': { rules: ['request-vote-2'] },
-  'wants a better log than its own': { rules: ['request-vote-2'] },
-  'sends currentTerm as lastLogTerm': { rules: ['request-vote-arguments'] },
-  'accepts an old leader': { rules: ['append-entries-1'] },
-  'does not compare prevLogTerm': { rules: ['append-entries-2'] },
-  'does not check the log at a heartbeat': { rules: ['append-entries-2'] },
-  'always truncates': { rules: ['append-entries-3'] },
-  'never truncates': { rules: ['append-entries-3'] },
-  'overwrites without truncating': { rules: ['append-entries-3'] },
-  'appends entries twice': { rules: ['append-entries-4'] },
-  'commits to the end of its log': { rules: ['append-entries-5'], styles: ['single entries'] },
-  'takes leaderCommit as it is': { rules: ['append-entries-5'], styles: ['empty heartbeats'] },
-  'never commits as a follower': { rules: ['append-entries-5'] },
-  'sends currentTerm as prevLogTerm': { rules: ['append-entries-arguments'] },
-  'never lowers nextIndex': { rules: ['leaders-3'] },
-  'trusts old replies': { rules: ['leaders-3'] },
-  'takes matchIndex from its own log': { rules: ['leaders-3'] },
-  'takes matchIndex from its own log, unseen': { rules: ['leaders-4'], styles: ['hides its indexes'] },
-  'keeps matchIndex after an election': { rules: ['match-index'] },
-  'commits without a majority': { rules: ['leaders-4'] },
-  'commits only what all have': { rules: ['leaders-4'] },
-  'commits old entries': { rules: ['leaders-4-term'] },
-  'commits old entries, with no-ops': { rules: ['leaders-4-term'], styles: ['no-op', 'single entries'] },
-  'applies only the newest entry': { rules: ['all-servers-1'] },
-  'applies before it commits': { rules: ['all-servers-1'] },
-  'never applies': { rules: ['all-servers-1'] },
-  'does not save its term': { rules: ['persistent-state'] },
-  'does not save its vote': { rules: ['persistent-state'] },
-  'saves the log only when it grows': { rules: ['persistent-state'] },
-  'does not save as a leader': { rules: ['persistent-state'] },
-  'does not load its vote': { rules: ['persistent-state'] },
-  'saves lastApplied': { rules: ['all-servers-1'] },
+const electionMistakes = {
+  'votes twice': { rule: 'request-vote-2' },
+  'grants old requests': { rule: 'request-vote-1' },
+  'does not note its vote': { rule: 'voted-for' },
+  'keeps its vote in a new term': { rule: 'voted-for' },
+  'forgets its vote at a heartbeat': { rule: 'voted-for' },
+  'does not vote for itself': { rule: 'candidates-1' },
+  'does not reset the timer to campaign': { rule: 'candidates-1' },
+  'counts a vote twice': { rule: 'candidates-2' },
+  'counts old votes': { rule: 'candidates-2' },
+  'counts refusals': { rule: 'candidates-2' },
+  'wins with half of the votes': { rule: 'candidates-2' },
+  'keeps the votes of its last campaign': { rule: 'candidates-2' },
+  'needs all votes': { rule: 'candidates-2' },
+  'stays candidate under a leader': { rule: 'candidates-3' },
+  'stays leader in a higher term': { rule: 'all-servers-2' },
+  'echoes the term of the request': { rule: 'append-entries-results' },
+  'sends no heartbeats': { rule: 'leaders-1' },
+  'does not reset the timer at a heartbeat': { rule: 'followers' },
 } as const satisfies Record<string, PlantedMistake>;
 
+const replicationMistakes = {
+  'campaigns only once': { rule: 'candidates-1' },
+  'misses the term of a reply': { rule: 'all-servers-2' },
+  'compares only the length of logs': { rule: 'request-vote-2' },
+  'compares only the last term of logs': { rule: 'request-vote-2' },
+  'wants a newer and a longer log': { rule: 'request-vote-2' },
+  'wants a newer or a longer log': { rule: 'request-vote-2' },
+  'wants a better log than its own': { rule: 'request-vote-2' },
+  'sends currentTerm as lastLogTerm': { rule: 'request-vote-arguments' },
+  'accepts an old leader': { rule: 'append-entries-1' },
+  'does not compare prevLogTerm': { rule: 'append-entries-2' },
+  'does not check the log at a heartbeat': { rule: 'append-entries-2' },
+  'always truncates': { rule: 'append-entries-3' },
+  'never truncates': { rule: 'append-entries-3' },
+  'overwrites without truncating': { rule: 'append-entries-3' },
+  'appends entries twice': { rule: 'append-entries-4' },
+  'commits to the end of its log': { rule: 'append-entries-5', styles: ['empty heartbeats'] },
+  'commits at a refusal': { rule: 'append-entries-5' },
+  'commits only with new entries': { rule: 'append-entries-5' },
+  'takes leaderCommit as it is': { rule: 'append-entries-5', styles: ['empty heartbeats'] },
+  'never commits as a follower': { rule: 'append-entries-5' },
+  'sends currentTerm as prevLogTerm': { rule: 'append-entries-arguments' },
+  'never lowers nextIndex': { rule: 'leaders-3' },
+  'never repeats lost entries': { rule: 'leaders-3', styles: ['empty heartbeats'] },
+  'adds each success to matchIndex': { rule: 'leaders-3' },
+  'trusts old replies': { rule: 'leaders-3' },
+  'takes matchIndex from its own log': { rule: 'leaders-3' },
+  'takes matchIndex from its own log, unseen': { rule: 'leaders-4', styles: ['hides its indexes'] },
+  'keeps matchIndex after an election': { rule: 'match-index' },
+  'commits without a majority': { rule: 'leaders-4' },
+  'commits only what all have': { rule: 'leaders-4' },
+  'commits old entries': { rule: 'leaders-4-term' },
+  'commits old entries, with no-ops': { rule: 'leaders-4-term', styles: ['no-op', 'single entries'] },
+  'checks the term of its last entry': { rule: 'leaders-4-term', styles: ['single entries'] },
+  'applies only the newest entry': { rule: 'all-servers-1' },
+  'applies before it commits': { rule: 'all-servers-1' },
+  'never applies': { rule: 'all-servers-1' },
+} as const satisfies Record<string, PlantedMistake>;
+
+const persistenceMistakes = {
+  'does not save its term': { rule: 'persistent-state' },
+  'does not save its vote': { rule: 'persistent-state' },
+  'saves the log only when it grows': { rule: 'persistent-state' },
+  'does not save as a leader': { rule: 'persistent-state' },
+  'does not load its vote': { rule: 'persistent-state' },
+  'saves lastApplied': { rule: 'all-servers-1' },
+} as const satisfies Record<string, PlantedMistake>;
+
+export const mistakes = { ...electionMistakes, ...replicationMistakes, ...persistenceMistakes };
 export type Mistake = keyof typeof mistakes;
 
 export function stylesOf(mistake: Mistake): readonly Style[] {
   const planted: PlantedMistake = mistakes[mistake];
   return planted.styles ?? [];
+}
+
+/** Returns the stage that must find the mistake. An earlier one may find it too. */
+export function stageOf(mistake: Mistake): CheckStage {
+  if (mistake in electionMistakes) return 'elections';
+  return mistake in replicationMistakes ? 'replication' : 'persistence';
 }

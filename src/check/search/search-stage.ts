@@ -1,0 +1,39 @@
+import { checkStages, type CheckStage } from '../../api/checked-run/checked-run.ts';
+import { Random } from '../../simulation/shared/random.ts';
+import type { RaftProgram } from '../protocol/protocol.ts';
+import { Calm, rivals } from '../runs/calm.ts';
+import { Storm } from '../runs/storm.ts';
+import { Trial } from '../runs/trial.ts';
+
+export const usualRuns: Readonly<Record<CheckStage, number>> = { elections: 60, replication: 300, persistence: 300 };
+
+/** The sizes of consecutive runs. Some wrong majorities show only with an even number of servers. */
+const sizes = [3, 3, 3, 5, 3, 4, 3, 5];
+
+/** Plays runs until one fails. A stage has the same runs with and without the earlier stages. */
+export async function searchStage(
+  program: RaftProgram,
+  { stage, seed, runs }: { readonly stage: CheckStage; readonly seed: number; readonly runs: number },
+  onRun?: (trial: Trial, run: number) => void,
+): Promise<{ runs: number; failed: Trial | null }> {
+  const random = new Random(seed * checkStages.length + checkStages.indexOf(stage));
+  for (let number = 0; number < runs; number += 1) {
+    const trial = await playRun(program, stage, number, random.fork());
+    onRun?.(trial, number + 1);
+    if (trial.hasFailed) return { runs: number + 1, failed: trial };
+  }
+  return { runs, failed: null };
+}
+
+/** In every third run, the faults stop at a random step or before a hard election, and the servers must recover. */
+async function playRun(program: RaftProgram, stage: CheckStage, number: number, random: Random): Promise<Trial> {
+  const servers = sizes[number % sizes.length] ?? 3;
+  const moves = servers === 5 ? 240 : 120;
+  const endsCalmly = number % 3 === 0;
+  const trial = await Trial.begin(program, { stage, servers });
+  const awaitsRivals = endsCalmly && trial.hasCommands && random.chance(0.5);
+  const isOver = () => trial.hasFailed || (awaitsRivals && rivals(trial.facts).length > 0);
+  await new Storm(trial, random).blow(endsCalmly && !awaitsRivals ? random.below(moves) : moves, isOver);
+  if (endsCalmly && !trial.hasFailed) await new Calm(trial, random.below(2 ** 32)).pass();
+  return trial;
+}
