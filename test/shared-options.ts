@@ -1,4 +1,5 @@
 /** The options that all configurations of Vitest share. */
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import type { Reporter, TestModule } from 'vitest/node';
@@ -6,6 +7,9 @@ import { addToReport } from '../build/test-runs/report.ts';
 import { reportSkipped } from '../build/test-runs/skipped.ts';
 
 const isLinux = process.platform === 'linux';
+const isOnPath = (program: string): boolean =>
+  process.platform !== 'win32' &&
+  (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(path.join(folder, program)));
 
 /**
  * A test names its needs as tags: `it('…', { tags: 'posix' }, …)`, or in a comment at the top of its file. It is skipped on a
@@ -18,6 +22,8 @@ const needs = [
   // On macOS, the system gives the keys of the menu to the app, and simulated keys do not pass the system.
   { name: 'no-mac', isMet: process.platform !== 'darwin', what: 'the keys of the menu, which macOS does not simulate' },
   { name: 'browser', isMet: process.env['RAFTPAD_BROWSER'] !== undefined, what: 'Chromium or Chrome' },
+  { name: 'python', isMet: isOnPath('python3'), what: 'python3 on the PATH, outside Windows' },
+  { name: 'go', isMet: isOnPath('go'), what: 'go on the PATH, outside Windows' },
 ];
 export const unmetNeeds = needs.filter(({ isMet }) => !isMet);
 

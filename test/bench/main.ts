@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { run } from '../../build/project.ts';
 import { inOwnNetwork, requireOwnNetwork } from '../namespace.ts';
+import { check } from './check.ts';
 import { classParts, wholeClass } from './class/class.ts';
 import { commit } from './commit.ts';
 import { failover } from './failover.ts';
@@ -38,6 +39,7 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   groups,
   practice,
   recording,
+  check,
   search,
   notes,
   organize,

@@ -1,0 +1,47 @@
+import { spawnSync } from 'node:child_process';
+import { devNull } from 'node:os';
+import { join } from 'node:path';
+import { buildIfNeeded } from '../../build/build.ts';
+import { outputDirectory } from '../../build/project.ts';
+import { quantile, rounded } from './figures.ts';
+import type { BenchOptions, Report } from './types.ts';
+
+const reference = join(import.meta.dirname, '..', 'check', 'support', 'reference.py');
+
+/** Measures `raftpad check` on a Raft in Python, without and with the mistake of figure 8. */
+export async function check({ rounds }: BenchOptions): Promise<Report> {
+  await buildIfNeeded(['command']);
+  const seeds = Array.from({ length: rounds ?? 3 }, (_, round) => round + 1);
+  const passes = seeds.map((seed) => timedCheck(seed, []));
+  const failures = seeds.map((seed) => timedCheck(seed, ['figure-8']));
+  if (passes.some(({ failure }) => failure !== null)) throw new Error('The correct program did not pass.');
+  if (failures.some(({ failure }) => failure?.damage?.kind !== 'leader-completeness'))
+    throw new Error('The check did not show the damage of figure 8.');
+
+  const median = (results: readonly TimedCheck[]) =>
+    quantile(
+      results.map(({ seconds }) => seconds),
+      0.5,
+    );
+  return {
+    figures: {
+      'check.pass.seconds': rounded(median(passes)),
+      'check.figure8.seconds': rounded(median(failures)),
+      'check.figure8.slowestSeconds': rounded(Math.max(...failures.map(({ seconds }) => seconds))),
+      'check.figure8.mostSteps': Math.max(...failures.map(({ failure }) => failure?.damage?.step ?? 0)),
+    },
+  };
+}
+
+interface TimedCheck {
+  readonly seconds: number;
+  readonly failure: { readonly damage: { readonly kind: string; readonly step: number } | null } | null;
+}
+
+function timedCheck(seed: number, programArgs: readonly string[]): TimedCheck {
+  const options = ['--json', '--seed', String(seed), '--out', devNull];
+  const args = [join(outputDirectory, 'command.cjs'), 'check', ...options, '--', 'python3', reference, ...programArgs];
+  const startedAtMs = performance.now();
+  const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  return { seconds: (performance.now() - startedAtMs) / 1000, failure: JSON.parse(stdout).failure };
+}

@@ -1,0 +1,148 @@
+/** `raftpad check` with real processes. */
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { outputDirectory } from '../../build/project.ts';
+import { decodeRunFile } from '../../src/api/checked-run/run-link.ts';
+
+const node = process.execPath;
+const command = [join(outputDirectory, 'command.cjs'), 'check'];
+const model = join(import.meta.dirname, 'support', 'model-process.ts');
+
+let folder: string;
+beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'raftpad-student-'))));
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+function check(...args: string[]): Promise<{ status: unknown; stdout: string; stderr: string }> {
+  return new Promise((resolve) =>
+    execFile(node, [...command, ...args], { cwd: folder }, (error, stdout, stderr) =>
+      resolve({ status: error?.code ?? 0, stdout, stderr }),
+    ),
+  );
+}
+
+/** A killed process whose parent has ended stays a zombie in a container without an init process. */
+function isRunning(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return process.platform !== 'linux' || !readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z ');
+  } catch {
+    return false;
+  }
+}
+
+it('passes a correct program, and writes no file', async () => {
+  const { status, stdout } = await check('--runs', '2', '--', node, model);
+  expect(stdout.replace(/ +/g, ' ')).toBe(
+    'elections passed 2 runs\nreplication passed 2 runs\npersistence passed 2 runs\nNo fault found with seed 1.\n',
+  );
+  expect([status, readdirSync(folder)]).toEqual([0, []]);
+});
+
+it('reports a mistake with its rule, its damage and the prints, the same each time, and saves the run', async () => {
+  const first = await check('--seed', '7', '--', node, model, 'votes twice');
+  expect(first.status).toBe(1);
+  expect(first.stdout).toMatch(/electionTimeout +candidate .*\n +\| \\x1b\[31m\d campaigns\n/);
+  expect(first.stdout).toMatch(/step \d: RequestVote 2\n {2}\w+ votes for both \w+ and \w+ in term 1/);
+  expect(first.stdout).toMatch(/Election Safety[^]*raftpad failed\.raftrun\n.*raftpad:\/\/practice#run;/);
+  expect(await check('--seed', '7', '--', node, model, 'votes twice')).toEqual(first);
+
+  const report = JSON.parse((await check('--seed', '7', '--json', '--', node, model, 'votes twice')).stdout);
+  expect(report).toMatchObject({ passed: false, seed: 7, failure: { rule: { title: 'RequestVote 2' } } });
+  expect(report.failure.run).toEqual(decodeRunFile(readFileSync(join(folder, 'failed.raftrun'), 'utf8')));
+});
+
+it.each([
+  [['python3', 'raft.py'], 'after --'],
+  [['--stage', 'snapshots', '--', node], '--stage must be one of'],
+  [['--seed', '1.5', '--', node], '--seed must be a whole number'],
+  [['--each', '--', node], 'at least one folder'],
+  [['--start', 'cobol'], 'Choose python, javascript, go'],
+])('explains the wrong arguments %j', async (args, sentence) => {
+  expect(await check(...args)).toEqual({ status: 64, stdout: '', stderr: expect.stringContaining(sentence) });
+});
+
+describe('a starter', () => {
+  async function expectFirstFailure(language: string, ...program: string[]): Promise<void> {
+    expect((await check('--start', language)).status).toBe(0);
+    const { failure } = JSON.parse((await check('--json', '--patience', '50', '--', ...program)).stdout);
+    expect(failure).toMatchObject({ rule: { title: 'Candidates 1' }, differsAtStep: null });
+  }
+
+  it('in JavaScript speaks the protocol', () => expectFirstFailure('javascript', node, 'raft.mjs'));
+  it('in Go speaks the protocol', { tags: 'go' }, () => expectFirstFailure('go', 'go', 'run', 'raft.go'));
+
+  it('in Python passes once its handlers are filled in', { tags: 'python' }, async () => {
+    const reference = join(import.meta.dirname, 'support', 'reference.py');
+    expect(await check('--runs', '8', '--', 'python3', reference)).toMatchObject({ status: 0 });
+  });
+
+  it('never replaces a file', async () => {
+    writeFileSync(join(folder, 'raft.py'), 'my work');
+    expect(await check('--start', 'python')).toMatchObject({ status: 73, stderr: expect.stringContaining('was kept') });
+    expect(readFileSync(join(folder, 'raft.py'), 'utf8')).toBe('my work');
+  });
+});
+
+describe('a bad program', { tags: 'posix' }, () => {
+  const leavesChild = 'sleep 600 & echo $! > pid';
+  const pidIn = (name: string) => Number(readFileSync(join(folder, name, 'pid'), 'utf8'));
+
+  function submit(name: string, script: string): void {
+    mkdirSync(join(folder, name));
+    writeFileSync(join(folder, name, 'run'), `#!/bin/sh\n${leavesChild}\n${script}\n`, { mode: 0o755 });
+  }
+
+  it('gets its sentence, leaves no process, and does not stop the grading', async () => {
+    const scripts = {
+      exits: ['exit 3', 'ended with status 3'],
+      '=chats': ['echo "Hello, world"; wait', 'wrote "Hello, world" to stdout'],
+      miscounts: [`echo '{"id":0}'; wait`, 'has another id'],
+      floods: ['yes | tr -d "\\n"', 'more than 1 MB to stdout'],
+      shouts: ['yes >&2', 'printed more than 10 MB'],
+      works: [`exec "${node}" "${model}"`, ''],
+    };
+    for (const [name, [script]] of Object.entries(scripts)) submit(name, script!);
+    for (const name of ['empty', 'loops']) mkdirSync(join(folder, name));
+    symlinkSync('run', join(folder, 'loops', 'run'));
+
+    const names = ['empty', 'loops', ...Object.keys(scripts)];
+    const { status, stdout } = await check('--each', ...names, '--runs', '1', '--', './run');
+    const rows = parse<Record<string, string>>(stdout, { columns: true });
+    const sentences = ['no such program', 'Cannot start', ...Object.values(scripts).map(([, sentence]) => sentence!)];
+    expect(rows.map((row) => row['explanation'])).toEqual(sentences.map((each) => expect.stringContaining(each)));
+    expect(rows[3]).toMatchObject({ folder: "'=chats", elections: 'failed', replication: 'not run' });
+    expect(rows.at(-1)).toMatchObject({ folder: 'works', persistence: 'passed', rule: '', link: '' });
+    expect(status).toBe(1);
+    await expect.poll(() => Object.keys(scripts).map(pidIn).filter(isRunning)).toEqual([]);
+  });
+
+  it('that is silent is ended, and its prints are shown', async () => {
+    submit('silent', 'echo thinking >&2; wait');
+    const { stdout } = await check('--patience', '1', '--', 'sh', '-c', 'cd silent; ./run');
+    expect(stdout).toMatch(/\| thinking[^]*No answer for 3 s/);
+    await expect.poll(() => isRunning(pidIn('silent'))).toBe(false);
+  });
+
+  it('is ended by Ctrl+C too', async () => {
+    submit('silent', 'touch ready; wait');
+    const checker = spawn(node, [...command, '--each', 'silent', '--', './run'], { cwd: folder, stdio: 'ignore' });
+    await expect.poll(() => existsSync(join(folder, 'silent', 'ready'))).toBe(true);
+    checker.kill('SIGINT');
+    expect(await once(checker, 'exit')).toEqual([null, 'SIGINT']);
+    await expect.poll(() => isRunning(pidIn('silent'))).toBe(false);
+  });
+});
