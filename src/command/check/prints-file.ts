@@ -17,7 +17,7 @@ export class PrintsFile {
     return fstatSync(this.descriptor).size - this.#position;
   }
 
-  /** Of long prints, keeps the start and the end: Go puts the message of a failure first, and Python puts it last. */
+  /** Keeps the start and the end of long prints: Go puts the message of a failure first, and Python puts it last. */
   take(): string {
     const length = this.unreadBytes();
     if (length === 0) return '';
