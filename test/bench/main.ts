@@ -9,6 +9,7 @@ import { run } from '../../build/project.ts';
 import { inOwnNetwork, requireOwnNetwork } from '../namespace.ts';
 import { check } from './check.ts';
 import { classParts, wholeClass } from './class/class.ts';
+import { command } from './command.ts';
 import { commit } from './commit.ts';
 import { failover } from './failover.ts';
 import { table } from './figures.ts';
@@ -41,6 +42,7 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   recording,
   check,
   search,
+  command,
   notes,
   organize,
   snapshot,
@@ -93,7 +95,7 @@ const options = {
 };
 
 if (process.env[insideKey] === undefined) {
-  const build = [join(import.meta.dirname, '../../build/build.ts'), '--if-needed'];
+  const build = [join(import.meta.dirname, '../../build/build.ts'), '--if-needed', '--command'];
   const itself = [process.execPath, fileURLToPath(import.meta.url), ...process.argv.slice(2)];
   // Only the result goes to stdout.
   const built = await run(process.execPath, build, { stdio: ['ignore', 2, 2] });
