@@ -14,7 +14,7 @@ import {
   type LineMarks,
 } from '../marks/line-marks.ts';
 import { isInCode, nodeAround } from '../marks/nodes.ts';
-import { outsideOfPairs, pairsAt, textOf } from '../marks/pairs.ts';
+import { isSummary, outsideOfPairs, pairsAround, pairsAt, textOf } from '../marks/pairs.ts';
 import { isJustTyped } from '../marks/typing-state.ts';
 
 /**
@@ -30,7 +30,7 @@ const newLine =
     if (state.readOnly) return false;
     const { main } = state.selection;
     const marks = lineMarksAt(state, main.from);
-    const from = Math.max(marks.textFrom, main.empty ? outsideOfPairs(state, main.from) : main.from);
+    const from = Math.max(marks.textFrom, main.empty ? placeOfBreak(state, main.from) : main.from);
     const range = { from, to: Math.max(from, main.to) };
     const frameName = frameAt(state, from)?.name;
     // A line break would end a table, so the selection only goes.
@@ -39,6 +39,14 @@ const newLine =
     const ofMarks = main.empty ? enterAtMarks(state, marks, from, isSoft) : null;
     return ofMarks === null ? breakLineOfText(view, marks, range, isSoft) : change(view, ofMarks);
   };
+
+/**
+ * In the summary of a folded section, Enter begins the text of the section.
+ *
+ *     '<details>⏎<summary>a‸ b</summary>⏎</details>' Enter → '<details>⏎<summary>a b</summary>⏎‸⏎</details>'
+ */
+const placeOfBreak = (state: EditorState, cursor: number): number =>
+  pairsAround(state, cursor).find(isSummary)?.to ?? outsideOfPairs(state, cursor);
 
 /**
  * Code keeps its indentation, and its dashes begin no list.

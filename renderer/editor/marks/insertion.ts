@@ -3,8 +3,10 @@ import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { cellsOf } from './table-cells.ts';
 import { contentOf, frameAt, textsOfLine, type Frame } from './frames.ts';
+import { endsWithHardBreak } from './hard-breaks.ts';
 import { asIndentation, continuationOf, isBlank, itemStart, lineMarksAt, type LineMarks } from './line-marks.ts';
 import { clamp, nodeAround } from './nodes.ts';
+import { isSummary, pairsAround } from './pairs.ts';
 
 export interface Insertion {
   readonly at: number;
@@ -22,9 +24,21 @@ export function insertionOf(state: EditorState, at: number, text: string, isPast
   if (frame?.name === 'Table') return intoTable(state, frame, at, text);
   if (frame !== null) return intoFrame(state, frame, at, isPasted ? indented(text, continuationOf(marks)) : text);
   if (!isPasted) return typedMarker(state, marks, at, text) ?? { at, text };
+  if (pairsAround(state, at).some(isSummary)) return { at, text: inOneLine(text) };
   const isCode = nodeAround(state, at, -1, /Code/) !== null;
-  return (isCode ? null : pastedMarker(marks, at, text)) ?? { at, text: indented(text, continuationOf(marks)) };
+  const withMarker = isCode ? null : pastedMarker(marks, at, text);
+  return withMarker ?? { at: beforeHardBreak(state, at), text: indented(text, continuationOf(marks)) };
 }
+
+const inOneLine = (text: string): string => (text.includes('\n') ? text.trim().replace(/\s*\n\s*/g, ' ') : text);
+
+/**
+ * The hidden backslash at the end of a line would escape the first pasted mark, and keep two pairs from joining.
+ *
+ *     '**a**\‸⏎c' Paste:"**b**" → '**ab**‸\⏎c'
+ */
+const beforeHardBreak = (state: EditorState, at: number): number =>
+  at === state.doc.lineAt(at).to && endsWithHardBreak(state, at) ? at - 1 : at;
 
 /**
  * A bar would begin a new cell, and a line break would end the table.
@@ -40,7 +54,7 @@ function intoTable(state: EditorState, frame: Frame, at: number, text: string): 
   const isWritingRow =
     at === line.to && (text === '|' || cell === undefined || cells.length < cellsOf(state, frame.first).length);
   if (cell === undefined || isWritingRow) return { at, text };
-  const oneLine = text.includes('\n') ? text.trim().replace(/\s*\n\s*/g, ' ') : text;
+  const oneLine = inOneLine(text);
   const isInCell = at >= cell.between.from && at <= cell.between.to;
   const isEscaped = text === '|' && state.sliceDoc(at - 1, at) === '\\';
   return { at: isInCell ? at : clamp(at, cell), text: isEscaped ? text : oneLine.replace(/(?<!\\)\|/g, '\\|') };

@@ -30,7 +30,7 @@ import { editOf, hasLineBreak, type KeyEdit } from './key-edit.ts';
 import { keepIndentation, keepParagraph } from './leading-spaces.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { clamp, contains, continuesWord, without } from './nodes.ts';
-import { addressOf, adjoiningPairsAt, marksOf, pairsAround, textOf, type Pair } from './pairs.ts';
+import { addressOf, adjoiningPairsAt, isSummary, marksOf, pairsAround, textOf, type Pair } from './pairs.ts';
 import { removalOf } from './removal.ts';
 import { Rewrite } from './rewrite.ts';
 import { brokenLabel, isEditOfSource } from './source-edits.ts';
@@ -221,7 +221,7 @@ function pairsWithMarkIn(pairs: readonly Pair[], parts: readonly SourceRange[]):
 function outsideOfMarks(pairs: readonly Pair[], { at, text }: Insertion): number {
   for (const pair of pairs) {
     if (at <= pair.from || at >= pair.to) continue;
-    at = hasLineBreak(text) && pair.kind === 'unit' ? pair.to : clamp(at, textOf(pair));
+    at = hasLineBreak(text) && (pair.kind === 'unit' || isSummary(pair)) ? pair.to : clamp(at, textOf(pair));
   }
   return at;
 }

@@ -67,6 +67,9 @@ export function marksOf(pair: Pair): [SourceRange, SourceRange] {
 export const styleOf = ({ kind, open }: Pair): string | null =>
   kind === 'style' || open === '$' ? open.replaceAll('_', '*') : null;
 
+/** A section has only one summary, so a line break must not split it. */
+export const isSummary = ({ open }: Pair): boolean => /^<summary/i.test(open);
+
 /** Returns the pairs that touch a range, the outer ones first. */
 export const pairsAt = (state: EditorState, range: SourceRange): Pair[] => pairsIn(parsedNoteOf(state), range);
 

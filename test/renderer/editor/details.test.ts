@@ -31,3 +31,14 @@ it.each([
 ])('in %j, %s keeps the tags whole', (before, key, after) => {
   expect(Keyboard.at(before).press(key).text).toBe(after);
 });
+
+it.each([
+  ['‸ab', 'Enter', 'ab</summary>\n‸'],
+  ['a‸b', 'Shift-Enter', 'ab</summary>\n‸'],
+  ['**a‸b**', 'Enter', '**ab**</summary>\n‸'],
+  ['a‸b‸c', 'Enter', 'ac</summary>\n‸'],
+  ['a‸b', 'Paste:"c\nd"', 'ac d‸b</summary>'],
+])('in the summary %j, %j makes no second summary', (summary, key, after) => {
+  const [start, end] = ['<details>\n<summary>', '\n\ntext\n\n</details>'];
+  expect(Keyboard.at(`${start}${summary}</summary>${end}`).press(key).text).toBe(start + after + end);
+});
