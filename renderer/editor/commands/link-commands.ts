@@ -2,6 +2,7 @@ import { syntaxTree } from '@codemirror/language';
 import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { escapeAddress, isAddress } from '../syntax/addresses.ts';
 import { isInCode } from '../marks/nodes.ts';
@@ -15,12 +16,12 @@ export function addressToEdit(state: EditorState): string {
   return isAddress(text) || selectedAddress(state) !== null ? text : '';
 }
 
-/** False in code, and for a selection without text. */
+/** False in code, for a selection without text, and at an attached file, whose address nobody could type again. */
 export function canLink(state: EditorState): boolean {
   const { main } = state.selection;
-  return main.empty
-    ? !isInCode(state, main.head)
-    : linkable(state, main) !== undefined || selectedAddress(state) !== null;
+  const address = selectedAddress(state);
+  if (address !== null) return attachmentAt(state.sliceDoc(address.from, address.to)) === null;
+  return main.empty ? !isInCode(state, main.head) : linkable(state, main) !== undefined;
 }
 
 /**

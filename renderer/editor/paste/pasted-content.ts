@@ -3,7 +3,7 @@ import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAddress } from '../../../src/api/attachments/attachments.ts';
-import { linkTo } from '../commands/link-commands.ts';
+import { canLink, linkTo } from '../commands/link-commands.ts';
 import { dropSelection } from '../marks/refusal.ts';
 import { attachmentHost } from '../preview/attachments.ts';
 import { completeAddress, isAddress } from '../syntax/addresses.ts';
@@ -79,7 +79,7 @@ async function stored(state: EditorState, bytes: Uint8Array<ArrayBuffer>): Promi
 function canBecomeLink(state: EditorState): boolean {
   const { from, to } = state.selection.main;
   const text = state.sliceDoc(from, to);
-  return text.trim() !== '' && !text.includes('\n') && !isAddress(text);
+  return text.trim() !== '' && !text.includes('\n') && !isAddress(text) && canLink(state);
 }
 
 function isInCode(state: EditorState): boolean {

@@ -1,6 +1,7 @@
 import { CompletionContext, type CompletionSource } from '@codemirror/autocomplete';
 import { StateEffect } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
+import { canLink } from '../../../renderer/editor/commands/link-commands.ts';
 import { onRefusedFormat } from '../../../renderer/editor/marks/refusal.ts';
 import { textLimit } from '../../../renderer/editor/text-limit.ts';
 import { formattingEn } from '../../../renderer/i18n/en/formatting.ts';
@@ -209,4 +210,9 @@ it('a picture gets its usual size back, and stays selected', () => {
   const keys = Keyboard.at(`‸![plan|300x200](${picture})‸`);
   resetPictureSize(keys.view);
   expect(keys.text).toBe(`‸![plan](${picture})‸`);
+});
+
+it.each(['‸[Offer](file)', '[Of‸fer](file)', '‸[Offer](file)‸'])('no link replaces the attached file in %j', (text) => {
+  expect(canLink(Keyboard.at(text.replace('file', `attachments/${'a'.repeat(64)}.pdf`)).state)).toBe(false);
+  expect(canLink(Keyboard.at(text.replace('file', 'x.org')).state)).toBe(true);
 });
