@@ -3,7 +3,7 @@ import { Decoration, EditorView, keymap, showPanel } from '@codemirror/view';
 import type { Panel } from '@codemirror/view';
 import { mount, unmount } from 'svelte';
 import { within } from '../marks/nodes.ts';
-import { closeFind, findField, findNext, findPrevious, openFind, queryOf, setOpen } from './find-commands.ts';
+import { findField, findKeys, queryOf, setOpen } from './find-commands.ts';
 import FindBar from './FindBar.svelte';
 import { hitsNear } from './hits.ts';
 
@@ -45,17 +45,10 @@ const markedHits = EditorView.decorations.of(({ state, visibleRanges }) => {
   return Decoration.set(marks, true);
 });
 
-const scope = 'editor search-panel';
-
 export const findBar: Extension = [
   findField,
   showPanel.from(findField, ({ isOpen }) => (isOpen ? createPanel : null)),
   markedHits,
-  keymap.of([
-    { key: 'Mod-f', run: openFind, scope },
-    { key: 'F3', run: findNext, shift: findPrevious, scope, preventDefault: true },
-    { key: 'Mod-g', run: findNext, shift: findPrevious, scope, preventDefault: true },
-    { key: 'Escape', run: closeFind, scope },
-  ]),
+  keymap.of(findKeys),
   EditorView.theme({ '.cm-selectionMatch': { background: 'var(--paper-3)' } }),
 ];

@@ -3,7 +3,7 @@ import { isolateHistory } from '@codemirror/commands';
 import { SearchQuery } from '@codemirror/search';
 import { StateEffect, StateField } from '@codemirror/state';
 import type { ChangeSet, EditorState, StateEffectType } from '@codemirror/state';
-import { EditorView, type Command } from '@codemirror/view';
+import { EditorView, type Command, type KeyBinding } from '@codemirror/view';
 import { hiddenTextAt, isChosen, replacementEvent } from '../marks/hidden-text.ts';
 import { hitsOf, shownTextIn, whollyParsed, type FindHit } from './hits.ts';
 import { replacementOf } from './replacement.ts';
@@ -70,6 +70,15 @@ export const findPrevious: Command = (view) => {
   }
   return select(view, previous);
 };
+
+const scope = 'editor search-panel';
+
+export const findKeys: readonly KeyBinding[] = [
+  { key: 'Mod-f', run: openFind, scope },
+  { key: 'F3', run: findNext, shift: findPrevious, scope, preventDefault: true },
+  { key: 'Mod-g', run: findNext, shift: findPrevious, scope, preventDefault: true },
+  { key: 'Escape', run: closeFind, scope },
+];
 
 /** Replaces the selected hit, and selects the next one. Without a selected hit, it only selects. */
 export const replaceNext: Command = (view) => {

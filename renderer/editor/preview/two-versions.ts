@@ -83,13 +83,13 @@ class Buttons extends WidgetType {
       button.className = 'button';
       button.textContent = this.#words[choice];
       button.dataset['testid'] = `keep-${choice}`;
-      button.addEventListener('click', () => keep(view, view.posAtDOM(group), choice));
+      button.addEventListener('click', () => keepVersionAt(view, view.posAtDOM(group), choice));
     }
     return group;
   }
 }
 
-function keep(view: EditorView, position: number, choice: VersionChoice): void {
+export function keepVersionAt(view: EditorView, position: number, choice: VersionChoice): void {
   const { doc, readOnly } = view.state;
   const versions = versionsAt(doc, doc.lineAt(position));
   if (versions === null || readOnly) return;

@@ -2,59 +2,16 @@
 import { isolateHistory } from '@codemirror/commands';
 import { foldedRanges } from '@codemirror/language';
 import { Transaction } from '@codemirror/state';
-import { keymap, type Command } from '@codemirror/view';
+import { keymap } from '@codemirror/view';
 import { expect, it } from 'vitest';
-import { linkTo } from '../../../renderer/editor/commands/link-commands.ts';
-import { threadAt } from '../../../renderer/editor/comments/threads.ts';
-import { toggleAllFolds } from '../../../renderer/editor/outline/folding.ts';
-import { insertText } from '../../../renderer/editor/paste/insertion.ts';
-import { runTableCommand } from '../../../renderer/editor/tables/table-commands.ts';
-import { formattingEn } from '../../../renderer/i18n/en/formatting.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { fixedSeed } from '../../seeded-random.ts';
-import { begin, resolve, say } from './support/commenting.ts';
-import { formatsOf, resetPictureSize } from './support/formats.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
-import { commonKeys, editAtRandom, type EditorUnderTest, type Sight } from './support/random-editing.ts';
+import { commands, FullKeyboard } from './support/every-command.ts';
+import type { Sight } from './support/hidden-text-faults.ts';
+import { stopTheClock } from './support/keyboard.ts';
+import { commonKeys, editAtRandom, type EditorUnderTest } from './support/random-editing.ts';
 
 stopTheClock();
-
-const tableCommands = [
-  'addRowAbove',
-  'addRow',
-  'addColumnBefore',
-  'addColumn',
-  'removeRow',
-  'removeColumn',
-  'removeTable',
-] as const;
-
-const run =
-  (command: Command) =>
-  ({ view }: Keyboard): unknown =>
-    command(view);
-
-/** The others open a dialog or a field first. `link` and `drop` below are their second halves. */
-const formats = formatsOf(formattingEn).filter(({ id }) => !['image', 'file', 'link'].includes(id));
-
-/** The commands without a key. */
-const commands: Readonly<Record<string, (keyboard: Keyboard) => unknown>> = {
-  ...Object.fromEntries(formats.map((format) => [format.id, run(format.run)])),
-  resetPictureSize: run(resetPictureSize),
-  link: ({ view }) => linkTo(view, 'x.org'),
-  foldAll: ({ view }) => toggleAllFolds(view),
-  ...Object.fromEntries(tableCommands.map((name) => [name, run((view) => runTableCommand(view, name))])),
-  comment(keyboard) {
-    const key = begin(keyboard, () => 0.5);
-    if (key !== null) say(keyboard, key, 'Why?');
-  },
-  resolve(keyboard) {
-    const thread = threadAt(keyboard.state, keyboard.state.selection.main.head);
-    if (thread !== undefined) resolve(keyboard, thread.key);
-  },
-  drop: ({ view }) => insertText(view, '\n![plan](plan.png)\n', 'input.drop'),
-  dragToTop: (keyboard) => keyboard.drag(keyboard.state.doc.line(1).to),
-};
 
 class EditorWithoutWindow implements EditorUnderTest {
   readonly keys = [
@@ -63,13 +20,15 @@ class EditorWithoutWindow implements EditorUnderTest {
     ...commonKeys,
     ...['"*"', '"[["', '"[] "', '"%%"', '"`"', '"$"', '"=="', '"~~"'],
     ...['Mod-b', 'Mod-i', 'Mod-u', 'Mod-e', 'Mod-Shift-x', 'Mod-Alt-2', 'Mod-Shift-7', 'Mod-Shift-8', 'Mod-Shift-9'],
-    ...['Mod-a', 'Mod-Home', 'Mod-End', 'Escape'],
+    ...['Mod-a', 'Mod-Home', 'Mod-End', 'Mod-Shift-Home', 'Mod-Shift-End', 'Escape', 'Copy', 'Shift-Backspace'],
+    ...['Alt-Backspace', 'Alt-Delete', 'Mod-f', 'F3', 'Shift-F3', 'Mod-g', 'Mod-Shift-g'],
+    ...['Mod-Alt-j', 'Mod-Alt-k', 'Mod-Shift-Enter', 'Mod-Shift-k', 'Alt-Enter', 'Shift-Alt-Enter'],
     ...Object.keys(commands),
   ];
-  #keyboard = new Keyboard('');
+  #keyboard = new FullKeyboard('');
 
   async open(text: string): Promise<void> {
-    this.#keyboard = Object.assign(new Keyboard(text), { clipboard: 'a\nb' });
+    this.#keyboard = Object.assign(new FullKeyboard(text), { clipboard: 'a\nb' });
   }
 
   async look(): Promise<Sight> {
@@ -90,15 +49,15 @@ class EditorWithoutWindow implements EditorUnderTest {
   async press(key: string): Promise<void> {
     const command = commands[key];
     if (command === undefined) this.#keyboard.press(key);
-    else command(this.#keyboard);
+    else await command(this.#keyboard);
   }
 
   async compose(word: string): Promise<void> {
     this.#keyboard.press(`Compose:"${word}"`);
   }
 
-  async replaceAll(search: string, replacement: string): Promise<void> {
-    this.#keyboard.press(`Find:"${search}"`, `ReplaceAll:"${replacement}"`);
+  async replace(hits: 'one' | 'all', search: string, replacement: string): Promise<void> {
+    this.#keyboard.press(`Find:"${search}"`, `${hits === 'all' ? 'ReplaceAll' : 'Replace'}:"${replacement}"`);
   }
 
   async colleagueInserts(from: number, insert: string): Promise<void> {
@@ -114,8 +73,14 @@ it('hidden text changes only if it is chosen, an input method equals typing, and
 });
 
 it('the random person presses each key of the editor, except those that need the layout of a window', () => {
-  const bound = new Keyboard('').state.facet(keymap).flatMap((keys) => keys.flatMap(({ key }) => key ?? []));
-  const pressed = [...new EditorWithoutWindow().keys.map((key) => key.replace('Word-', 'Mod-')), 'Mod-z'];
-  const needLayout = ['ArrowDown', 'ArrowUp', 'Mod-ArrowLeft', 'Mod-ArrowRight', 'PageDown', 'PageUp'];
-  expect([...new Set(bound)].filter((key) => !pressed.includes(key)).sort()).toEqual(needLayout);
+  const bindings = new FullKeyboard('').state.facet(keymap).flat();
+  const bound = bindings.flatMap(({ key, shift }) => (key === undefined ? [] : shift ? [key, `Shift-${key}`] : key));
+  const pressed = [...new EditorWithoutWindow().keys, 'Mod-z', 'Mod-Shift-z'].map((key) =>
+    key.replace('Word-', 'Mod-'),
+  );
+  const needsLayout = /^(?:Shift-)?(?:Arrow(?:Up|Down)|Page(?:Up|Down)|Mod-Arrow(?:Left|Right))$|^Alt-F10$/;
+  const missing = bound.filter(
+    (key) => !needsLayout.test(key) && !pressed.includes(key.replace('Shift-Mod', 'Mod-Shift')),
+  );
+  expect(missing).toEqual([]);
 });

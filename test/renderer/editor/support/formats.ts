@@ -1,7 +1,9 @@
 /** The tests are checked without the types of a browser, which these modules need. So the compiler must not follow the imports. */
 import type { CompletionSource } from '@codemirror/autocomplete';
-import type { Command } from '@codemirror/view';
+import type { Extension } from '@codemirror/state';
+import type { Command, EditorView } from '@codemirror/view';
 import type { formattingEn } from '../../../../renderer/i18n/en/formatting.ts';
+import type { VersionChoice } from '../../../../src/notes/text/second-version.ts';
 
 interface Format {
   readonly id: string;
@@ -23,7 +25,31 @@ export const { formatsOf, textBar } = (await load('formats.ts')) as {
 export const { formatCompletion } = (await load('insert-menu.ts')) as {
   formatCompletion: (words: Words, formats: Format[]) => CompletionSource;
 };
-export const { linkCompletion } = (await load('commands/note-completion.ts')) as {
+export const { beginTag, linkCompletion } = (await load('commands/note-completion.ts')) as {
+  beginTag: (view: EditorView) => void;
   linkCompletion: (targets: { titles(): string[]; textOf(title: string): Promise<string | null> }) => CompletionSource;
 };
 export const { resetPictureSize } = (await load('preview/picture-size.ts')) as { resetPictureSize: Command };
+export const { toggleTask } = (await load('preview/list-items.ts')) as {
+  toggleTask: (view: EditorView, position: number) => boolean;
+};
+export const { keepVersionAt } = (await load('preview/two-versions.ts')) as {
+  keepVersionAt: (view: EditorView, position: number, choice: VersionChoice) => void;
+};
+
+/** Returns the keys for pictures, files, links and the bar at a selection. They open nothing. */
+export async function keysOfPreview(): Promise<Extension> {
+  const ignore = (): void => undefined;
+  const extensionOf = async (file: string, name: string, ...parameters: unknown[]): Promise<Extension> => {
+    const exported = ((await load(file)) as Record<string, Extension | ((...all: unknown[]) => Extension)>)[name]!;
+    return typeof exported === 'function' ? exported(...parameters) : exported;
+  };
+  return Promise.all([
+    extensionOf('preview/attachments.ts', 'attachments', { act: ignore }),
+    extensionOf('preview/file-chips.ts', 'fileChips'),
+    extensionOf('preview/picture-size.ts', 'pictureSizes', ignore),
+    extensionOf('preview/note-links.ts', 'openNoteLinks', { openLink: ignore, openTag: ignore }),
+    extensionOf('preview/links.ts', 'openLinks', ignore),
+    extensionOf('commands/selection-toolbar.ts', 'selectionToolbar'),
+  ]);
+}

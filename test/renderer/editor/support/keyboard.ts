@@ -35,8 +35,8 @@ export class Keyboard {
   /** All changes so far. */
   changes: ChangeSet;
 
-  constructor(doc: string, anchor = 0, head = anchor) {
-    this.state = EditorState.create({ doc, selection: { anchor, head }, extensions });
+  constructor(doc: string, anchor = 0, head = anchor, more: Extension = []) {
+    this.state = EditorState.create({ doc, selection: { anchor, head }, extensions: [more, extensions] });
     this.changes = this.state.changes();
   }
 

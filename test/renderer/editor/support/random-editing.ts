@@ -1,17 +1,12 @@
 /**
- * A person folds, selects, presses keys, composes words and replaces text in a random note, while a colleague writes. The checks know
- * nothing of the editor's rules. They follow each address, file and comment by its unique text, and each fold by its letters.
+ * A person folds, selects, presses keys, composes words and replaces text in a random note, while a colleague writes.
  */
 import { ParsedNote, type SourceRange } from '../../../../src/notes/markdown/parsed-note.ts';
 import { ShownText } from '../../../../src/notes/markdown/shown-text.ts';
+import { quoteVersion } from '../../../../src/notes/text/second-version.ts';
 import { seededRandom } from '../../../seeded-random.ts';
+import { faultOf, hiddenTextsOf, pictureOf, type Sight } from './hidden-text-faults.ts';
 import { NotesToEdit } from './notes-to-edit.ts';
-
-export interface Sight {
-  readonly text: string;
-  readonly selection: SourceRange & { readonly anchor: number; readonly head: number };
-  readonly folds: readonly SourceRange[];
-}
 
 /** An editor with or without a window. */
 export interface EditorUnderTest {
@@ -24,7 +19,7 @@ export interface EditorUnderTest {
   /** Also knows `Fold`, `Mod-z`, and text in quotation marks. */
   press(key: string): Promise<void>;
   compose(word: string): Promise<void>;
-  replaceAll(search: string, replacement: string): Promise<void>;
+  replace(hits: 'one' | 'all', search: string, replacement: string): Promise<void>;
   colleagueInserts(at: number, text: string): Promise<void>;
 }
 
@@ -57,8 +52,20 @@ export async function editAtRandom(editor: EditorUnderTest, seed: number, steps:
   return null;
 }
 
+const links = /!?\[[^[\]\n]*\](?:\([^)\n]*\)|\[\w*\])/g;
+
+/** These keys would hardly ever meet their target by chance. */
+const targets: readonly (readonly [keys: RegExp, target: RegExp])[] = [
+  [/^(?:Mod-Alt-[jk]|Mod-Shift-Enter|resetPictureSize)$/, /!\[[^[\]\n]*\]\(attachments[^)\n]*\)/g],
+  [/^(?:link|Mod-Shift-k|(?:Shift-)?Alt-Enter)$/, links],
+  [/^suggestion$/, /\[\[[^[\]\n]*\]\]/g],
+  [/^(?:add|remove)(?:Row|Column|Table)/, /(?<=\| )[^|\n-]+(?= \|)/g],
+];
+
 interface Action {
   readonly name: string;
+  /** Matches the things at which the action has an effect. */
+  readonly target?: RegExp | undefined;
   run(): Promise<void>;
 }
 
@@ -81,16 +88,12 @@ class Person {
     const editor = this.#editor;
     if (this.#random() < 0.3) await this.#fold();
     if (this.#random() < 0.15) await this.#letColleagueWrite();
-    await this.#select();
-    const before = await editor.look();
     const action = this.#action();
+    await this.#select(action.target);
+    const before = await editor.look();
     await action.run();
     const after = await editor.look();
-    const fault =
-      faultOfLetter(action.name, after) ??
-      faultOfFolds(action.name, before, after) ??
-      faultOfHiddenText(action.name, before, after) ??
-      (await this.#faultOfUndo(action, before, after));
+    const fault = faultOf(action.name, before, after) ?? (await this.#faultOfUndo(action, before, after));
     return fault && `${fault}\n${action.name} in\n${pictureOf(before)}\ngave\n${pictureOf(after)}`;
   }
 
@@ -104,10 +107,15 @@ class Person {
     if (chance < 0.22) {
       const search = this.#notes.pick(['20', '0', 'a', 'org', 'tea', 'Bo', 'budget', 'o map', 'tea 20']);
       const replacement = this.#notes.pick(['25', 'x', 'new words', '']);
-      return { name: `Replace ${search} by "${replacement}"`, run: () => editor.replaceAll(search, replacement) };
+      const hits = this.#notes.pick(['one', 'all'] as const);
+      return {
+        name: `Replace ${hits} ${search} by "${replacement}"`,
+        run: () => editor.replace(hits, search, replacement),
+      };
     }
     const key = this.#notes.pick(editor.keys);
-    return { name: key, run: () => editor.press(key) };
+    const target = targets.find(([keys]) => keys.test(key))?.[1] ?? (this.#random() < 0.15 ? links : undefined);
+    return { name: key, target, run: () => editor.press(key) };
   }
 
   async #fold(): Promise<void> {
@@ -124,9 +132,11 @@ class Person {
   }
 
   /** Most selections are at the edge of something hidden. */
-  async #select(): Promise<void> {
+  async #select(target: RegExp | undefined): Promise<void> {
     const sight = await this.#editor.look();
     const places = placesOf(sight);
+    const found = target === undefined ? [] : rangesOf(target, sight);
+    if (found.length > 0) return this.#selectAt(this.#notes.pick(found), places);
     const atFolds = sight.folds.flatMap(({ from, to }) => [
       sight.text.lastIndexOf('\n', from - 1) + 1,
       from,
@@ -139,6 +149,18 @@ class Person {
     const index = places.indexOf(anchor);
     const head = this.#random() < 0.65 ? anchor : this.#notes.pick(places.slice(Math.max(0, index - 15), index + 15));
     await this.#editor.select(anchor, head);
+  }
+
+  /** Selects all of a range, as a click on a picture does, or puts the cursor beside it or into its text. */
+  #selectAt({ from, to }: SourceRange, places: readonly number[]): Promise<void> {
+    if (this.#random() < 0.25) return this.#editor.select(from, to);
+    const cursor = this.#notes.pick([
+      from,
+      to,
+      to,
+      ...places.filter((place) => from < place && place < to).slice(0, 4),
+    ]);
+    return this.#editor.select(cursor, cursor);
   }
 
   /** Undoes the action, sometimes after a colleague's letter, and then does it again. The word of an input method is typed instead. */
@@ -181,6 +203,7 @@ function noteWithHiddenText(notes: NotesToEdit): string {
     () => `tea ![](${file('png')}) 20`,
     () => '```mermaid\ngraph TD\n  a --> b20\n```',
     () => '<details>\n<summary>tea 20</summary>\n\no map\n\n</details>',
+    () => ['tea map', ...quoteVersion(['budget'], { name: 'Bo', time: '2026-03-20 09:20' }, 1)].join('\n').trim(),
     () => '1. tea 20\n   - o map\n2. budget',
   ];
   const section = (heading: string): string => `${heading}\n\n${notes.note()}\n\n${notes.pick(extras)()}`;
@@ -195,17 +218,11 @@ function noteWithHiddenText(notes: NotesToEdit): string {
   );
 }
 
-type HiddenPiece = SourceRange & { readonly text: string };
-
-function hiddenTextsOf(text: string): HiddenPiece[] {
-  const pattern =
-    /attachments\/\w{64}\.\w{3}|https:\/\/example\.org\/20a\d{3}|\{>>Bo · 2026-03-20T09:20:00Z · \w{6}: tea 20<<\}/g;
-  return [...text.matchAll(pattern)].map(({ 0: found, index }) => ({
-    text: found,
-    from: index,
-    to: index + found.length,
-  }));
-}
+/** Leaves out the matches in folds. */
+const rangesOf = (pattern: RegExp, { text, folds }: Sight): SourceRange[] =>
+  [...text.matchAll(pattern)]
+    .map(({ 0: found, index }) => ({ from: index, to: index + found.length }))
+    .filter((range) => folds.every(({ from, to }) => range.to <= from || range.from > to));
 
 /** The mouse reaches both sides of each shown letter and both ends of each line, outside of folds. */
 function placesOf({ text, folds }: Sight): number[] {
@@ -217,75 +234,4 @@ function placesOf({ text, folds }: Sight): number[] {
   return [...places]
     .filter((place) => folds.every(({ from, to }) => place <= from || place > to))
     .sort((a, b) => a - b);
-}
-
-/** Leaves out the numbers and boxes of lists, which follow their item. */
-const lettersOf = (text: string): string => text.replace(/^[\s>]*\d+[.)] |\[x\]|[^\p{L}\p{N}]/gmu, '');
-
-/** The rule must never refuse a typed letter. */
-const faultOfLetter = (action: string, after: Sight): string | null =>
-  action === '"ж"' && !after.text.slice(0, after.selection.to).endsWith('ж') ? 'the letter is not at the cursor' : null;
-
-function faultOfFolds(action: string, before: Sight, after: Sight): string | null {
-  const { from, to } = before.selection;
-  const isSelected = (fold: SourceRange, { selection }: Sight): boolean =>
-    selection.from <= fold.from && fold.to <= selection.to;
-  if (
-    after.folds.some(
-      (fold) => fold.from < after.selection.to && after.selection.to <= fold.to && !isSelected(fold, after),
-    )
-  )
-    return 'the selection ends in a fold';
-  if (/^(?:Shift-)?End$/.test(action) && from === to && after.text.slice(to, after.selection.to).includes('\n'))
-    return 'End has left its line';
-  const letters = lettersOf(after.text);
-  for (const fold of before.folds.filter((each) => !isSelected(each, before))) {
-    const hidden = lettersOf(before.text.slice(fold.from, fold.to));
-    if (action.startsWith('Replace')) continue;
-    if (!letters.includes(hidden)) return 'folded text has changed';
-    const isOnlyLine = fold.from >= to && !before.text.slice(from, fold.from).includes('\n');
-    const withHeading = lettersOf(before.text.slice(before.text.lastIndexOf('\n', fold.from - 1) + 1, fold.to));
-    if (action.startsWith('Alt-') && isOnlyLine && !letters.includes(withHeading)) return 'a fold has lost its heading';
-  }
-  // Replace counts the hits in folds, and opens these folds.
-  const lettersBefore = lettersOf(before.text);
-  const changed = after.folds.find((fold) => !lettersBefore.includes(lettersOf(after.text.slice(fold.from, fold.to))));
-  return changed === undefined ? null : 'text has changed in a closed fold';
-}
-
-function faultOfHiddenText(action: string, before: Sight, after: Sight): string | null {
-  const { text: shown } = new ShownText(ParsedNote.of(before.text));
-  const [earlier, later] = [hiddenTextsOf(before.text), hiddenTextsOf(after.text)];
-  // A key may have made code of a line, and code shows everything.
-  if (earlier.some(({ text }) => shown.includes(text))) return null;
-  const gone = earlier.filter(({ text }) => !after.text.includes(text));
-  if (action.startsWith('Replace')) {
-    // A link goes with the last of its text: if the replacement is empty, or one word replaces two.
-    const removesWords = /""$|^Replace \w+ \w+ by "\w+"$/.test(action);
-    const [lost] = gone.filter(({ text }) => !(removesWords && text.startsWith('https')));
-    if (lost !== undefined) return `Replace has changed ${lost.text}`;
-  }
-  const { from, to } = before.selection;
-  const isShown = (piece: HiddenPiece): boolean =>
-    piece.text.startsWith('https') &&
-    from <= piece.to + '/a.png)'.length &&
-    before.text.lastIndexOf('[', piece.from) <= to;
-  if (earlier.some(isShown)) return null;
-  const remnants = (text: string, whole: readonly HiddenPiece[]): number =>
-    whole
-      .reduce((rest, piece) => rest.replace(piece.text, ''), text)
-      .split(/attachments\/|\/20a|20202020|\{>>Bo|tea 20<<\}/).length;
-  return remnants(after.text, later) > remnants(before.text, earlier) ? 'a part of a hidden text has changed' : null;
-}
-
-/** Writes the selection as `‸`, and folds as `⟦…⟧`. */
-function pictureOf({ text, selection, folds }: Sight): string {
-  const signs: [number, string][] = [
-    ...[...new Set([selection.from, selection.to])].map((at): [number, string] => [at, '‸']),
-    ...folds.flatMap(({ from, to }): [number, string][] => [
-      [from, '⟦'],
-      [to, '⟧'],
-    ]),
-  ];
-  return signs.sort((a, b) => b[0] - a[0]).reduce((all, [at, sign]) => all.slice(0, at) + sign + all.slice(at), text);
 }
