@@ -203,6 +203,14 @@ describe('keys, clicks and input methods in a window', () => {
     await app.untilText('1. 帐篷\n2. 绳子\n2. 地图和水');
   });
 
+  it('a click beside the buttons of the bar leaves the focus in the text', async () => {
+    await editor.open('Start\n\nWe launch on Monday.');
+    await editor.select(10, 16);
+    await app.page.locator('.cm-toolbar').click({ position: { x: 1, y: 16 } });
+    await editor.press('"sail"');
+    await app.untilText('Start\n\nWe sail on Monday.');
+  });
+
   it('the first tap places the cursor', async () => {
     await editor.open('First line\n\nLast line');
     await editor.press('Mod-Home');

@@ -36,6 +36,8 @@ export function formatBar(
 ): TooltipView {
   dom.setAttribute('role', 'toolbar');
   dom.setAttribute('aria-label', label);
+  // A press between two buttons would take the focus and the selection from the text.
+  dom.addEventListener('mousedown', (event) => event.preventDefault());
   dom.addEventListener('keydown', (event) => moveInBar(view, dom, event));
   const elements = buttons.map((each) => buttonFor(view, each));
   const [opener, list] = menu === undefined ? [] : menuFor(view, menu);
@@ -70,7 +72,6 @@ function menuFor(view: EditorView, { label, columns }: BarMenu): [HTMLElement, H
   list.setAttribute('role', 'menu');
   list.setAttribute('aria-label', label);
   list.append(...columns.map(({ title, entries }) => columnFor(view, title, entries)));
-  list.addEventListener('mousedown', (event) => event.preventDefault());
   list.addEventListener('click', () => list.matches(':popover-open') && list.hidePopover());
   list.addEventListener('keydown', (event) => moveInMenu(event, list));
 
