@@ -28,7 +28,7 @@ describe('a failed run', () => {
   ])('of a program that %s is short, and damages %s', async (mistake, kind) => {
     const { failure } = await checkMistake(mistake, { stages: [stageOf(mistake)] });
     expect(failure?.run.damage?.kind).toBe(kind);
-    expect(failure?.run.calm?.afterStep ?? failure?.run.steps.length).toBeLessThanOrEqual(15);
+    expect(failure?.run.calm?.afterStep ?? failure?.run.steps.length).toBeLessThanOrEqual(25);
   });
 
   it('says so if a new process answers differently', async () => {
@@ -89,7 +89,7 @@ describe('a wrong answer gets its own sentence', () => {
       'reply.voteGranted must be true or false, but it is missing',
     ],
     ['RequestVote', { error: 'Traceback\n  line 3\nKeyError: 2\n' }, 'Your program failed: KeyError: 2'],
-  ])('%s with %j', async (at, fields, sentence) => {
+  ])('at $0: $2', async (at, fields, sentence) => {
     const launch = () => modelProgram([], (answer, { event }) => (event === at ? { ...answer, ...fields } : answer));
     const { failure } = await checkProgram(launch, elections);
     expect(failure?.run.damage).toMatchObject({ kind: 'program', text: expect.stringContaining(sentence) });

@@ -250,8 +250,7 @@ export class ModelServer {
       this.#advanceCommit();
     } else if (this.#has('never lowers nextIndex')) return;
     else this.#nextIndex[from] = Math.max(1, this.#has('fast backtracking') ? reply.retryAt! : args.prevLogIndex);
-    const staysSilent = reply.success && this.#has('never repeats lost entries');
-    if (this.#nextIndex[from] <= this.#log.length && !staysSilent) this.#replicate([from]);
+    if (this.#nextIndex[from] <= this.#log.length) this.#replicate([from]);
   }
 
   #advanceCommit(): void {

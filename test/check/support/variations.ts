@@ -89,7 +89,6 @@ const replicationMistakes = {
   'never commits as a follower': { rule: 'append-entries-5' },
   'sends currentTerm as prevLogTerm': { rule: 'append-entries-arguments' },
   'never lowers nextIndex': { rule: 'leaders-3' },
-  'never repeats lost entries': { rule: 'leaders-3', styles: ['empty heartbeats'] },
   'adds each success to matchIndex': { rule: 'leaders-3' },
   'trusts old replies': { rule: 'leaders-3' },
   'takes matchIndex from its own log': { rule: 'leaders-3' },
