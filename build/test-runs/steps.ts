@@ -44,6 +44,7 @@ const slowUnitPaths = [
   'test/member/monitoring/',
   'test/network/peers/',
   'test/notes/laptop/years',
+  'test/renderer/lab/lessons/',
   'test/simulation/simulation',
   'test/virtual/',
 ];

@@ -27,7 +27,7 @@ export const checkedEn = {
   damage: (guarantee: string): string => `Damage: ${guarantee}`,
   started: 'All servers have started.',
   hint: 'Click a server or a dot to see what your program reported',
-  sentIn: (step: number): string => `Sent in step ${step}.`,
+  sentIn: (step: number): string => `The message left in step ${step}.`,
   calm: (servers: readonly string[]): string => `From here on, no message between ${fullList(servers)} gets lost.`,
   omitted: (steps: number): string =>
     `The record leaves out ${count(steps, 'more step', 'more steps')}. A finding above may belong to one of them.`,

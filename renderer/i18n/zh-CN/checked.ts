@@ -52,7 +52,7 @@ export const checkedZhCN: typeof checkedEn = {
   damage: (guarantee) => `损害：${guarantee}`,
   started: '所有服务器都已启动。',
   hint: '点击服务器或圆点，查看你的程序报告的内容',
-  sentIn: (step) => `发送于第 ${step} 步。`,
+  sentIn: (step) => `这条消息发送于第 ${step} 步。`,
   calm: (servers) => `从这里起，${servers.join('、')} 之间的消息不再丢失。`,
   omitted: (steps) => `记录省略了之后的 ${steps} 步。上面的问题可能出在其中某一步。`,
   sentences: (first, second) => first + second,

@@ -21,12 +21,14 @@ export class RunReplay {
   constructor(run: CheckedRun) {
     this.run = run;
     this.steps = replayedSteps(run);
-    for (let server = 0; server < run.servers; server += 1)
-      this.#members.setMember(0, server, unstartedMember(run.servers));
+    const unstarted = unstartedMember(run.servers);
     for (const step of this.steps) {
-      const member = this.#members.latest[step.me];
-      if (member !== undefined) this.#members.setMember(step.number * stepMs, step.me, memberAfter(member, step));
+      const member = this.#members.members[step.me]?.last ?? unstarted;
+      this.#members.setMember(step.number * stepMs, step.me, memberAfter(member, step));
     }
+    // A program that fails at one start gets no further one.
+    for (let server = run.starts.length; server < run.servers; server += 1)
+      this.#members.setMember(0, server, unstarted);
     this.#messages = flightsOf(this.steps, run.steps.length);
     this.#cuts = cutsOf(run);
     const commitsMs = this.steps.filter(isCommitOfLeader).map(({ number }) => number * stepMs);

@@ -42,6 +42,8 @@
   const valueWidth = $derived(hasWords ? (width < 420 ? 54 : 66) : 0);
   const logsWidth = $derived(width - nameWidth - valueWidth);
   const rowHeight = $derived(Math.max(isGrouped ? 36 : 24, Math.min(64, (height - rulerHeight - 1) / rows.length)));
+  /** Otherwise no vertical scrollbar may appear, because two scrollbars keep each other on the screen. */
+  const isTooTall = $derived(rulerHeight + rowHeight * rows.length > height);
   const boxHeight = $derived(Math.round(Math.min(46, rowHeight - (rowHeight < 36 ? 8 : 11))));
 
   const longest = $derived(Math.max(0, ...members.map(({ lastIndex }) => lastIndex)));
@@ -95,6 +97,7 @@
     tabindex="0"
     data-testid="lab-logs"
     style:--hidden="{(latestOrigin - first) * cellWidth}px"
+    style:overflow-y={isTooTall ? 'auto' : 'hidden'}
     bind:this={scroller}
     bind:clientWidth={width}
     bind:clientHeight={height}
