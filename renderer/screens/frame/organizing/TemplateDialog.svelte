@@ -1,6 +1,6 @@
 <!-- Begins a note from a template. A group without templates is offered one for minutes. -->
 <script lang="ts">
-  import { onDestroy } from 'svelte';
+  import { onDestroy, tick } from 'svelte';
   import { templateTag } from '../../../../src/notes/markdown/tags/tag-names.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -52,6 +52,8 @@
     const note = await app.notes.create(values.title, text);
     await app.listFilter.active?.query.load();
     app.isChoosingTemplate = false;
+    // The text can take the focus only after the dialog has gone.
+    await tick();
     app.openNote(note);
   }
 
