@@ -172,9 +172,12 @@ export function handlersFor(member: Member): Handlers {
     },
     log: ({ limit = logLinesInEvents }) => ({ entries: lifecycle.requireCluster().log(limit) }),
 
-    'notes.list': async ({ linearizable, timeoutMs }) => {
+    'notes.list': async ({ linearizable, named, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);
-      return { notes: member.noteLines() };
+      const notes = member.noteLines();
+      return {
+        notes: named === undefined ? notes : notes.filter(({ note, title }) => note === named || title === named),
+      };
     },
     'notes.create': async ({ title, note = member.newNoteId(), timeoutMs = defaultTimeoutMs }) => ({
       note,

@@ -15,7 +15,8 @@ const documentUpdate = z.object({
 });
 
 export const noteMethods = {
-  'notes.list': z.object({ linearizable, ...wait }).strict(),
+  /** `named`: only the notes with exactly this title or ID. */
+  'notes.list': z.object({ linearizable, named: z.string().optional(), ...wait }).strict(),
   'notes.create': z.object({ title, note: noteId.optional(), ...wait }).strict(),
   /** Also updates the links to the note, unless another note has the new title. */
   'notes.rename': z.object({ note: noteId, title, ...wait }).strict(),

@@ -14,7 +14,7 @@ const maxSuggestions = 10;
 export async function findNote(member: RunningMember, wanted: string): Promise<string> {
   // An unset variable of the shell must not choose the note without a title.
   if (wanted.trim() === '') throw new CommandFailure('usage', 'The title is empty. Name a note without one by its ID.');
-  const { notes } = await member.call('notes.list', {});
+  const notes = await candidatesFor(member, wanted);
   const rules: readonly ((line: NoteLine) => boolean)[] = [
     ({ note }) => note === wanted,
     ({ title }) => title === wanted,
@@ -29,6 +29,13 @@ export async function findNote(member: RunningMember, wanted: string): Promise<s
   const similar = notes.filter(({ title }) => plainName(title).includes(plainName(wanted))).slice(0, maxSuggestions);
   const advice = similar.length === 0 ? '“raftpad list” prints all notes.' : 'These have a similar title:';
   throw withCandidates('notFound', `No note has the title or ID “${wanted}”. ${advice}`, similar);
+}
+
+/** Asks for all notes only if no title or ID fits exactly, because thousands of them are slow to send. */
+async function candidatesFor(member: RunningMember, wanted: string): Promise<readonly NoteLine[]> {
+  // A member of an earlier release refuses the parameter.
+  const exact = await member.call('notes.list', { named: wanted }).catch(() => ({ notes: [] }));
+  return exact.notes.length > 0 ? exact.notes : (await member.call('notes.list', {})).notes;
 }
 
 function withCandidates(
