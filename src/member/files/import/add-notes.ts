@@ -142,10 +142,12 @@ class NoteAdder {
     const text = await incoming.text();
     if (text === null) return;
     const insert = this.#finalText(incoming, text);
-    const note = target.empty ?? (await this.#create(target.title, incoming.dateMs));
+    // Each imported note is dated, also a fresh one, because windows mark no such note as unread.
+    const dateMs = incoming.dateMs ?? Date.now();
+    const note = target.empty ?? (await this.#create(target.title, dateMs));
     if (insert !== '') {
       const { documents } = this.#cluster.parts;
-      await documents.edit(note, [{ from: 0, to: 0, insert }], this.#options.timeoutMs, incoming.dateMs);
+      await documents.edit(note, [{ from: 0, to: 0, insert }], this.#options.timeoutMs, dateMs);
     }
     incoming.created?.(target.title, insert !== text);
     this.#count('imported');
@@ -159,10 +161,9 @@ class NoteAdder {
     return linked.length > limits.noteLength ? text : linked;
   }
 
-  async #create(title: string, dateMs?: number): Promise<NoteId> {
+  async #create(title: string, dateMs: number): Promise<NoteId> {
     const note = randomBytes(16).toString('hex');
-    const time = dateMs === undefined ? { atMs: Date.now() } : ({ atMs: dateMs, dated: true } as const);
-    const command = { type: 'create-note', note, title, ...time } as const;
+    const command = { type: 'create-note', note, title, atMs: dateMs, dated: true } as const;
     committedIndex(await this.#cluster.run(command, 'A note', this.#options.timeoutMs));
     return note;
   }
