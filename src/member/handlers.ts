@@ -174,10 +174,7 @@ export function handlersFor(member: Member): Handlers {
 
     'notes.list': async ({ linearizable, named, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);
-      const notes = member.noteLines();
-      return {
-        notes: named === undefined ? notes : notes.filter(({ note, title }) => note === named || title === named),
-      };
+      return { notes: member.noteLines(named) };
     },
     'notes.create': async ({ title, note = member.newNoteId(), timeoutMs = defaultTimeoutMs }) => ({
       note,

@@ -12,6 +12,7 @@ import { shutdownLimitMs, type ShutdownResult } from './cluster/graceful-shutdow
 import { nearbyStatus } from './cluster/nearby-status.ts';
 import { NetworkReports } from './monitoring/network/network-reports.ts';
 import { noteLine } from './cluster/catalog/note-list.ts';
+import type { NoteFilter } from './cluster/catalog/note-list.ts';
 import { ApiError, messageOf } from './errors.ts';
 import { FileWork } from './files/shared/file-work.ts';
 import { MarkdownFolders } from './files/markdown-folders.ts';
@@ -210,12 +211,16 @@ export class Member {
   }
 
   /** Lists the same notes as `notes()`, with the pending changes of this laptop. Throws ApiError. */
-  noteLines(): NoteLine[] {
+  noteLines(named?: string): NoteLine[] {
+    const isWanted: NoteFilter = ({ note, title }) => named === undefined || note === named || title === named;
     const { readOnly } = this.lifecycle;
-    if (readOnly === null) return this.lifecycle.requireNotes().parts.noteList.lines();
+    if (readOnly === null) return this.lifecycle.requireNotes().parts.noteList.lines(isWanted);
     const { notes } = readOnly.source();
     const nameOf = (member: string): string => notes.member(member)?.name ?? fingerprint(asMemberId(member));
-    return notes.notes().map((summary) => noteLine(summary, nameOf, false));
+    return notes
+      .notes()
+      .filter(isWanted)
+      .map((summary) => noteLine(summary, nameOf, false));
   }
 
   status(): MemberStatus {

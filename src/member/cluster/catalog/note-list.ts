@@ -11,6 +11,8 @@ import type { Consensus } from '../../raft/consensus.ts';
 import { commentHashes } from './comment-hashes.ts';
 import type { Documents } from '../editing/documents.ts';
 
+export type NoteFilter = (note: Pick<NoteLine, 'note' | 'title'>) => boolean;
+
 export interface NoteListOptions {
   readonly clock: LaptopClock;
   readonly self: MemberId;
@@ -28,11 +30,17 @@ export class NoteList {
     this.#options = options;
   }
 
-  /** The last changed note comes first. */
-  lines(): NoteLine[] {
+  /** The last changed note comes first. `isWanted` saves the work for all other notes. */
+  lines(isWanted: NoteFilter = () => true): NoteLine[] {
     const { notes, documents } = this.#options;
-    const arriving = documents.arrivingNotes().map((note) => this.line(note));
-    const others = notes.notes().map((summary) => this.line(summary.note, summary));
+    const arriving = documents
+      .arrivingNotes()
+      .map((note) => this.line(note))
+      .filter((line) => line !== null && isWanted(line));
+    const others = notes
+      .notes()
+      .filter(({ note, title }) => isWanted({ note, title: documents.local(note)?.title ?? title }))
+      .map((summary) => this.line(summary.note, summary));
     return inListOrder([...arriving.reverse(), ...others].filter((line) => line !== null));
   }
 
