@@ -30,6 +30,9 @@ interface Question {
 export function launchProgram(options: ProcessOptions): RaftProgram {
   const [file = '', ...args] = options.command;
   const prints = new PrintsFile();
+  // Without a listener, Ctrl+C would end this process after the program has started, but before `ProgramProcess` listens.
+  const holdBack = (): void => undefined;
+  for (const signal of endingSignals) process.on(signal, holdBack);
   try {
     const child = spawn(file, args, {
       cwd: options.folder,
@@ -45,6 +48,8 @@ export function launchProgram(options: ProcessOptions): RaftProgram {
     prints.remove();
     const failure = new ProgramEndedError(startFailure(file, error as NodeJS.ErrnoException));
     return { ask: () => Promise.reject(failure), takePrints: () => '', close: () => Promise.resolve() };
+  } finally {
+    for (const signal of endingSignals) process.off(signal, holdBack);
   }
 }
 

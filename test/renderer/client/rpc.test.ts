@@ -63,7 +63,19 @@ describe('the connection to the member', () => {
     expect(port.sent[0]).toMatchObject({
       method: 'subscribe',
       params: {
-        topics: ['status', 'nearby', 'notes', 'bin', 'document', 'presence', 'images', 'files', 'notice', 'peerTest'],
+        topics: [
+          'status',
+          'nearby',
+          'notes',
+          'bin',
+          'document',
+          'presence',
+          'images',
+          'files',
+          'retagging',
+          'notice',
+          'peerTest',
+        ],
       },
     });
   });
