@@ -62,7 +62,7 @@ export class ShownList {
     const scoped = active.query.answer;
     if (scoped === null) return null;
     if (active.scope.type === 'tag') return notes.filter(({ note }) => scoped.has(note));
-    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- only used here
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- a lookup table that never changes
     const lines = new Map(notes.map((line) => [line.note, line]));
     return [...scoped.keys()].flatMap((note) => lines.get(note) ?? []);
   }
