@@ -3,6 +3,7 @@ import { copyFile, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { step, story } from '../story.ts';
 import { Debian, InstalledApp, type Account } from './support/debian.ts';
 
 interface Format {
@@ -61,7 +62,6 @@ const formats: readonly Format[] = [
 /** The paths of the packages by format: the present version, and an older one. */
 const packages = JSON.parse(process.env['RAFTPAD_PACKAGES'] ?? '{}') as Record<string, { new: string; old: string }>;
 
-/** Each test continues where the last one ended. */
 describe.each(formats.filter(({ name }) => name in packages))('Raftpad from the $name', (format) => {
   const laptops = new Laptops();
   let debian: Debian;
@@ -87,72 +87,74 @@ describe.each(formats.filter(({ name }) => name in packages))('Raftpad from the 
 
   const open = (target: string): Promise<string> => debian.run('ana', `${format.open.join(' ')} '${target}'`);
 
-  it('is installed, and allowed in the firewall if root installs it', async () => {
-    await install('old');
-    const rules = await debian.run('root', 'ufw show added');
-    expect(rules.includes('ufw allow Raftpad')).toBe(format.account === 'root');
-  });
+  it('works from its installation to its removal', story, async () => {
+    await step('is installed, and allowed in the firewall if root installs it', async () => {
+      await install('old');
+      const rules = await debian.run('root', 'ufw show added');
+      expect(rules.includes('ufw allow Raftpad')).toBe(format.account === 'root');
+    });
 
-  it('starts for an ordinary person, with its sandbox', async () => {
-    await app.start();
-    await app.get('welcome').waitFor();
-    const window = processes().find((command) => command.includes('--type=renderer'));
-    expect(processes().filter((command) => command.includes('--no-sandbox'))).toEqual([]);
-    const pid = window?.split(' ')[0] ?? '';
-    const status = await readFile(`/proc/${pid}/status`, 'utf8');
-    // The page runs in another PID namespace, and may use only a few system calls.
-    expect(/^NSpid:\s+\d+\s+\d+/m.test(status)).toBe(true);
-    expect(/^Seccomp:\s+2$/m.test(status)).toBe(true);
-  });
+    await step('starts for an ordinary person, with its sandbox', async () => {
+      await app.start();
+      await app.get('welcome').waitFor();
+      const window = processes().find((command) => command.includes('--type=renderer'));
+      expect(processes().filter((command) => command.includes('--no-sandbox'))).toEqual([]);
+      const pid = window?.split(' ')[0] ?? '';
+      const status = await readFile(`/proc/${pid}/status`, 'utf8');
+      // The page runs in another PID namespace, and may use only a few system calls.
+      expect(/^NSpid:\s+\d+\s+\d+/m.test(status)).toBe(true);
+      expect(/^Seccomp:\s+2$/m.test(status)).toBe(true);
+    });
 
-  it('opens an invite link, and joins the cluster', async () => {
-    const { link } = await bo.call('createInvite', {});
-    await open(link);
-    await app.get('invited-laptop-name').fill('Ana');
-    await app.get('confirm-button').click();
-    await app.get('sidebar').waitFor();
-    await app.createNote('Camp');
-    await app.openNote('Camp');
-    await app.type('two tents');
-    await app.untilSaved();
-    await bo.until('Ana is a member', ({ cluster }) => cluster?.members.length === 2);
-  });
+    await step('opens an invite link, and joins the cluster', async () => {
+      const { link } = await bo.call('createInvite', {});
+      await open(link);
+      await app.get('invited-laptop-name').fill('Ana');
+      await app.get('confirm-button').click();
+      await app.get('sidebar').waitFor();
+      await app.createNote('Camp');
+      await app.openNote('Camp');
+      await app.type('two tents');
+      await app.untilSaved();
+      await bo.until('Ana is a member', ({ cluster }) => cluster?.members.length === 2);
+    });
 
-  it('opens a backup from the file manager', async () => {
-    const file = path.join(debian.root, 'tmp', 'my camp.raftpad');
-    await bo.call('backup.save', { path: file });
-    execFileSync('chmod', ['a+r', file]);
-    await open('/tmp/my camp.raftpad');
-    await app.get('backup-facts').filter({ hasText: 'Field team' }).waitFor();
-    await app.get('cancel-button').click();
-  });
+    await step('opens a backup from the file manager', async () => {
+      const file = path.join(debian.root, 'tmp', 'my camp.raftpad');
+      await bo.call('backup.save', { path: file });
+      execFileSync('chmod', ['a+r', file]);
+      await open('/tmp/my camp.raftpad');
+      await app.get('backup-facts').filter({ hasText: 'Field team' }).waitFor();
+      await app.get('cancel-button').click();
+    });
 
-  it('lists its licences, and can start at login', async () => {
-    await app.get('nav-settings').click();
-    // Nothing could remove the entry of an AppImage.
-    if (format.name !== 'AppImage') {
-      await app.get('start-at-login').click();
-      await expect.poll(() => debian.run('ana', 'cat .config/autostart/Raftpad.desktop')).toContain('--hidden');
-    }
-    await app.get('show-licences').click();
-    await app.get('licence').first().waitFor();
-  });
+    await step('lists its licences, and can start at login', async () => {
+      await app.get('nav-settings').click();
+      // Nothing could remove the entry of an AppImage.
+      if (format.name !== 'AppImage') {
+        await app.get('start-at-login').click();
+        await expect.poll(() => debian.run('ana', 'cat .config/autostart/Raftpad.desktop')).toContain('--hidden');
+      }
+      await app.get('show-licences').click();
+      await app.get('licence').first().waitFor();
+    });
 
-  it('keeps the notes when it is updated', async () => {
-    await app.close();
-    await install('new');
-    await app.start();
-    await app.openNote('Camp');
-    await app.untilText('two tents');
-    await app.close();
-  });
+    await step('keeps the notes when it is updated', async () => {
+      await app.close();
+      await install('new');
+      await app.start();
+      await app.openNote('Camp');
+      await app.untilText('two tents');
+      await app.close();
+    });
 
-  it('leaves only the notes when it is removed, and names their folder unless it is an AppImage', async () => {
-    const output = await debian.run(format.account, format.remove);
-    if (format.name !== 'AppImage') expect(output).toContain('still in /home/ana/.config/Raftpad');
-    const left = await debian.newFiles('raftpad');
-    expect(left.some((file) => file.startsWith('/home/ana/.config/Raftpad/member/log/'))).toBe(true);
-    expect(left.filter((file) => !allowedFiles.some((pattern) => pattern.test(file)))).toEqual([]);
+    await step('leaves only the notes when it is removed, and names their folder', async () => {
+      const output = await debian.run(format.account, format.remove);
+      if (format.name !== 'AppImage') expect(output).toContain('still in /home/ana/.config/Raftpad');
+      const left = await debian.newFiles('raftpad');
+      expect(left.some((file) => file.startsWith('/home/ana/.config/Raftpad/member/log/'))).toBe(true);
+      expect(left.filter((file) => !allowedFiles.some((pattern) => pattern.test(file)))).toEqual([]);
+    });
   });
 });
 

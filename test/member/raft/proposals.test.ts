@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ApiError } from '../../../src/member/errors.ts';
 import { Proposals, type AppliedCommand } from '../../../src/member/raft/proposals.ts';
 import { asSequence } from '../../../src/raft/types.ts';
-import { systemClock } from '../../../src/system/clock.ts';
+import { systemClock, type LaptopClock, type Timer } from '../../../src/system/clock.ts';
 
 const command = { type: 'name-cluster', name: 'Room 4' } as const;
 const applied: AppliedCommand = { index: 7, outcome: { type: 'applied' } };
@@ -10,11 +10,32 @@ const applied: AppliedCommand = { index: 7, outcome: { type: 'applied' } };
 let proposals: Proposals;
 let outcomes: string[];
 
+/** Vitest would also count a timer that the libraries of an earlier test file begin meanwhile. */
+const waitingTimers = new Set<Timer>();
+const countingClock: LaptopClock = {
+  ...systemClock,
+  after(delayMs, run) {
+    const inner = systemClock.after(delayMs, () => {
+      waitingTimers.delete(timer);
+      run();
+    });
+    const timer: Timer = {
+      unref: () => timer,
+      cancel() {
+        waitingTimers.delete(timer);
+        inner.cancel();
+      },
+    };
+    waitingTimers.add(timer);
+    return timer;
+  },
+};
+
 beforeEach(() => {
   vi.useFakeTimers();
   let sequence = 0;
   outcomes = [];
-  proposals = new Proposals(systemClock, () => asSequence(++sequence));
+  proposals = new Proposals(countingClock, () => asSequence(++sequence));
 });
 afterEach(() => {
   proposals.stop(new ApiError('not-a-member', 'stopped'));
@@ -43,7 +64,7 @@ it('each command has its own timeout, in any order', async () => {
   expect(outcomes.at(-1)).toBe('middle timeout');
   await vi.advanceTimersByTimeAsync(100);
   expect(outcomes.at(-1)).toBe('long timeout');
-  expect(vi.getTimerCount()).toBe(0);
+  expect(waitingTimers.size).toBe(0);
 });
 
 it('applied commands, and commands without a timeout, do not time out', async () => {
@@ -59,7 +80,7 @@ it('applied commands, and commands without a timeout, do not time out', async ()
 
 it('all waiting commands share one timer', () => {
   for (let count = 0; count < 1_000; count += 1) run(`${count}`, 10_000);
-  expect(vi.getTimerCount()).toBe(1);
+  expect(waitingTimers.size).toBe(1);
 });
 
 it('all waiting commands fail when the member stops, and no timer remains', async () => {
@@ -68,7 +89,7 @@ it('all waiting commands fail when the member stops, and no timer remains', asyn
   proposals.stop(new ApiError('storage-failed', 'the disk is full'));
   await vi.advanceTimersByTimeAsync(0);
   expect(outcomes).toEqual(['first storage-failed', 'second storage-failed']);
-  expect(vi.getTimerCount()).toBe(0);
+  expect(waitingTimers.size).toBe(0);
 });
 
 it('a snapshot ends only the commands that it covers', async () => {
