@@ -7,9 +7,10 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { commandBundle } from '../command/support/shell.ts';
+import { commandBundle, Shell } from '../command/support/shell.ts';
 import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { appendText, notesOf, readText, writeNote } from '../member/support/notes.ts';
+import { appendText, notesOf, patiently, readText, writeNote } from '../member/support/notes.ts';
+import { step, story } from '../story.ts';
 import { wineEnvironment } from './support/windows-node.ts';
 
 const folder = process.env['RAFTPAD_WINDOWS_NODE'] ?? '';
@@ -23,7 +24,12 @@ function onWindows(environment: Readonly<Record<string, string | undefined>> = {
   return ['env', ...settings, 'wine', path.join(folder, 'node.exe'), startScript];
 }
 
-/** Each test continues where the last one ended. */
+/** Returns the command `raftpad` on the Windows API, for the member in a folder. It resolves with its output. */
+function commandFor(data: string): (...args: string[]) => Promise<string> {
+  const [program = '', ...start] = onWindows({ RAFTPAD_DATA_DIR: data });
+  return async (...args) => (await promisify(execFile)(program, [...start, 'node', commandBundle, ...args])).stdout;
+}
+
 describe('a member on Windows', () => {
   const laptops = new Laptops();
   let data: string;
@@ -44,94 +50,146 @@ describe('a member on Windows', () => {
   });
   afterAll(() => laptops.close());
 
-  it('creates a cluster and writes', async () => {
-    await start();
-    expect(windows.status.self.addresses).not.toEqual([]);
-    await windows.call('create', { clusterName: 'Field team' });
-    note = await writeNote(windows, 'Camp', 'two tents');
-  });
-
-  it('has all notes after it was killed, although its lock file remains', async () => {
-    await windows.end('SIGKILL');
-    expect(await readFile(path.join(data, 'lock'), 'utf8')).toContain('"pid"');
-    await start();
-    expect(await notesOf(windows)).toEqual([['Camp', 'two tents']]);
-  });
-
-  it('starts if another process has the PID in the lock file', async () => {
-    await windows.end('SIGKILL');
-    // This process runs during the start of the member.
-    const other = await openInOtherProcess(startScript, 'r');
-    try {
-      const lock = JSON.parse(await readFile(path.join(data, 'lock'), 'utf8')) as Record<string, unknown>;
-      await writeFile(path.join(data, 'lock'), JSON.stringify({ ...lock, pid: other.pid }));
+  it('keeps its notes through crashes, and works with Linux', story, async () => {
+    await step('creates a cluster and writes', async () => {
       await start();
-    } finally {
-      await other.close();
-    }
-    expect(await notesOf(windows)).toEqual([['Camp', 'two tents']]);
-  });
+      expect(windows.status.self.addresses).not.toEqual([]);
+      await windows.call('create', { clusterName: 'Field team' });
+      note = await writeNote(windows, 'Camp', 'two tents');
+    });
 
-  it('does not start twice with the same folder', async () => {
-    const within = onWindows({ RAFTPAD_CONTROL_PORT: '47999' });
-    await expect(laptops.startIn(data, { name: 'Twice', within, controlPort: 47_999 })).rejects.toThrow(/is in use by/);
-  });
+    await step('has all notes after it was killed, although its lock file remains', async () => {
+      await windows.end('SIGKILL');
+      expect(await readFile(path.join(data, 'lock'), 'utf8')).toContain('"pid"');
+      await start();
+      expect(await notesOf(windows)).toEqual([['Camp', 'two tents']]);
+    });
 
-  it('renames a file although another program has it open for a moment', async () => {
-    const other = await openInOtherProcess(path.join(data, 'member.json'), 'exclusively');
-    // Changing the name replaces member.json.
-    const renamed = windows.call('setName', { name: 'Windows laptop' });
-    const first = await Promise.race([renamed.then(() => 'renamed'), other.closeSoon().then(() => 'closed')]);
-    expect(first).toBe('closed');
-    await renamed;
-    expect(await readFile(path.join(data, 'member.json'), 'utf8')).toContain('Windows laptop');
-  });
+    await step('starts if another process has the PID in the lock file', async () => {
+      await windows.end('SIGKILL');
+      // This process runs during the start of the member.
+      const other = await openInOtherProcess(startScript, 'r');
+      try {
+        const lock = JSON.parse(await readFile(path.join(data, 'lock'), 'utf8')) as Record<string, unknown>;
+        await writeFile(path.join(data, 'lock'), JSON.stringify({ ...lock, pid: other.pid }));
+        await start();
+      } finally {
+        await other.close();
+      }
+      expect(await notesOf(windows)).toEqual([['Camp', 'two tents']]);
+    });
 
-  it('forms a cluster with a member on Linux', async () => {
-    const linux = await laptops.start({ name: 'Linux' });
-    await joinAt(windows, linux);
-    await everyoneVotes([windows, linux]);
-    await appendText(linux, note, ' and pegs');
-    expect(await readText(windows, note)).toBe('two tents and pegs');
-    await appendText(windows, note, ' and a rope');
-    expect(await readText(linux, note)).toBe('two tents and pegs and a rope');
-  });
+    await step('does not start twice with the same folder', async () => {
+      const within = onWindows({ RAFTPAD_CONTROL_PORT: '47999' });
+      await expect(laptops.startIn(data, { name: 'Twice', within, controlPort: 47_999 })).rejects.toThrow(
+        /is in use by/,
+      );
+    });
 
-  it('answers the command raftpad, which reads and writes its notes', async () => {
-    const files = await laptops.folder();
-    const raftpad = async (...args: string[]): Promise<string> => {
-      const [program = '', ...start] = onWindows({ RAFTPAD_DATA_DIR: data });
-      return (await promisify(execFile)(program, [...start, 'node', commandBundle, ...args])).stdout;
-    };
-    const id = (await raftpad('new', 'Für 雨', '- [ ] Buy pegs')).trim();
-    await raftpad('append', 'für 雨', '--committed', '-4 °C');
-    const folder = (await raftpad('export', files, '--note', id)).trim();
-    const [text, list, hits, tasks, imported, backup, called, status] = await Promise.all([
-      raftpad('cat', id),
-      raftpad('list', '--group', 'Field team'),
-      raftpad('search', 'buy'),
-      raftpad('tasks'),
-      raftpad('import', folder),
-      raftpad('backup', files),
-      raftpad('call', 'notes.read', JSON.stringify({ note: id })),
-      raftpad('status', '--check'),
-    ]);
-    expect(text).toBe('- [ ] Buy pegs\n-4 °C\n');
-    for (const output of [list, hits, tasks, called]) expect(output).toContain('Für 雨');
-    expect(imported).toContain('The group had 1 already.');
-    expect(backup).toMatch(/^Z:\\.*\\Field team [-0-9]+\.raftpad\n$/);
-    expect(status).toContain('is in the group “Field team”');
-    await expect(raftpad('cat', 'Nothing')).rejects.toMatchObject({ code: 66 });
-  });
+    await step('renames a file although another program has it open for a moment', async () => {
+      const other = await openInOtherProcess(path.join(data, 'member.json'), 'exclusively');
+      // Changing the name replaces member.json.
+      const renamed = windows.call('setName', { name: 'Windows laptop' });
+      const first = await Promise.race([renamed.then(() => 'renamed'), other.closeSoon().then(() => 'closed')]);
+      expect(first).toBe('closed');
+      await renamed;
+      expect(await readFile(path.join(data, 'member.json'), 'utf8')).toContain('Windows laptop');
+    });
 
-  it('joins a cluster that a member on Linux has created', async () => {
-    const [linux] = (await laptops.cluster('Linux')) as [MemberProcess];
-    const plan = await writeNote(linux, 'Plan', 'leave at nine');
-    const within = onWindows({ RAFTPAD_CONTROL_PORT: '47998' });
-    const newcomer = await laptops.start({ name: 'Newcomer', within, controlPort: 47_998 });
-    await joinAt(linux, newcomer);
-    await everyoneVotes([linux, newcomer]);
-    expect(await readText(newcomer, plan)).toBe('leave at nine');
+    await step('forms a cluster with a member on Linux', async () => {
+      const linux = await laptops.start({ name: 'Linux' });
+      await joinAt(windows, linux);
+      await everyoneVotes([windows, linux]);
+      await appendText(linux, note, ' and pegs');
+      expect(await readText(windows, note)).toBe('two tents and pegs');
+      await appendText(windows, note, ' and a rope');
+      expect(await readText(linux, note)).toBe('two tents and pegs and a rope');
+    });
+
+    await step('answers the command raftpad, which reads and writes its notes', async () => {
+      const files = await laptops.folder();
+      const raftpad = commandFor(data);
+      const id = (await raftpad('new', 'Für 雨', '- [ ] Buy pegs')).trim();
+      await raftpad('append', 'für 雨', '--committed', '-4 °C');
+      const folder = (await raftpad('export', files, '--note', id)).trim();
+      const [text, list, hits, tasks, imported, backup, called, status] = await Promise.all([
+        raftpad('cat', id),
+        raftpad('list', '--group', 'Field team'),
+        raftpad('search', 'buy'),
+        raftpad('tasks'),
+        raftpad('import', folder),
+        raftpad('backup', files),
+        raftpad('call', 'notes.read', JSON.stringify({ note: id })),
+        raftpad('status', '--check'),
+      ]);
+      expect(text).toBe('- [ ] Buy pegs\n-4 °C\n');
+      for (const output of [list, hits, tasks, called]) expect(output).toContain('Für 雨');
+      expect(imported).toContain('The group had 1 already.');
+      expect(backup).toMatch(/^Z:\\.*\\Field team [-0-9]+\.raftpad\n$/);
+      expect(status).toContain('is in the group “Field team”');
+      await expect(raftpad('cat', 'Nothing')).rejects.toMatchObject({ code: 66 });
+    });
+
+    await step('joins a cluster that a member on Linux has created', async () => {
+      const [linux] = (await laptops.cluster('Linux')) as [MemberProcess];
+      const plan = await writeNote(linux, 'Plan', 'leave at nine');
+      const within = onWindows({ RAFTPAD_CONTROL_PORT: '47998' });
+      const newcomer = await laptops.start({ name: 'Newcomer', within, controlPort: 47_998 });
+      await joinAt(linux, newcomer);
+      await everyoneVotes([linux, newcomer]);
+      expect(await readText(newcomer, plan)).toBe('leave at nine');
+    });
+  });
+});
+
+it('the command on Windows keeps a member in its group', story, async ({ onTestFinished }) => {
+  const laptops = new Laptops();
+  onTestFinished(() => laptops.close());
+  const [data, files] = await Promise.all([laptops.folder(), laptops.folder()]);
+  const raftpad = commandFor(data);
+  const start = (controlPort: number): Promise<MemberProcess> => {
+    const within = onWindows({ RAFTPAD_CONTROL_PORT: String(controlPort) });
+    return laptops.startIn(data, { name: 'Shelf', within, controlPort, listen: '127.0.0.1:47140' });
+  };
+  const [ana] = (await laptops.clusterOf([{ name: 'Ana', votes: 'keep' }])) as [MemberProcess];
+  let shelf = await start(47_810);
+  let backup = '';
+
+  await step('join', async () => {
+    await writeNote(ana, 'Early', 'before the loss');
+    const { link } = await ana.call('createInvite', patiently);
+    expect(await raftpad('join', link)).toContain('Shelf is in the group “Field team”');
+    await everyoneVotes([ana, shelf]);
+    await shelf.call('notes.list', { linearizable: true, ...patiently });
+    backup = (await raftpad('backup', files)).trim();
+  });
+  await step('rejoin', async () => {
+    await shelf.end('SIGKILL');
+    await expect.poll(() => ana.output).toContain('The group has no majority');
+    await Shell.of(ana).output('recover', '--yes');
+    await writeNote(ana, 'Later', 'after the loss');
+    shelf = await start(47_811);
+    await shelf.until('it has heard of Ana', ({ cluster }) => cluster?.elsewhere.length === 1);
+    await raftpad('rejoin', '--yes');
+    await everyoneVotes([ana, shelf]);
+    expect(await readText(shelf, await writeNote(ana, 'Together', 'again'))).toBe('again');
+  });
+  await step('recover', async () => {
+    await ana.end('SIGKILL');
+    await expect.poll(() => shelf.output).toContain('The group has no majority');
+    await raftpad('recover', '--yes');
+    expect(await notesOf(shelf)).toContainEqual(['Later', 'after the loss']);
+  });
+  await step('invite and remove', async () => {
+    const chen = await laptops.start({ name: 'Chen' });
+    await chen.call('joinByInvite', { link: (await raftpad('invite')).trim() });
+    await everyoneVotes([shelf, chen]);
+    await raftpad('remove', 'Chen', '--yes');
+    await chen.until('it is removed', ({ phase }) => phase.type === 'removed');
+  });
+  await step('restore', async () => {
+    expect(await raftpad('restore', backup, '--name', 'Camp', '--yes')).toContain('is in the group “Camp”');
+    expect(await notesOf(shelf)).toEqual([['Early', 'before the loss']]);
   });
 });
 
