@@ -212,9 +212,10 @@ export class Notebook {
     return applied(...this.#purged(notes));
   }
 
-  /** Returns all notes, last changed first. */
-  summaries(): NoteSummary[] {
+  /** Returns the wanted notes, last changed first. */
+  summaries(isWanted: (note: NoteId, title: string) => boolean): NoteSummary[] {
     return [...this.#notes.values()]
+      .filter(({ id, title }) => isWanted(id, title))
       .map((note) => note.summary())
       .sort((a, b) => b.changedIndex - a.changedIndex || (a.note < b.note ? -1 : 1));
   }

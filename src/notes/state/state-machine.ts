@@ -143,9 +143,9 @@ export class NotesState {
     }
   }
 
-  /** Returns all notes, last changed first. */
-  notes(): NoteSummary[] {
-    return this.#notebook.summaries();
+  /** Returns the notes, last changed first. `isWanted` saves the previews of all other notes. */
+  notes(isWanted: (note: NoteId, title: string) => boolean = () => true): NoteSummary[] {
+    return this.#notebook.summaries(isWanted);
   }
 
   summary(id: NoteId): NoteSummary | null {

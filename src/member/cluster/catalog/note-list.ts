@@ -38,8 +38,7 @@ export class NoteList {
       .map((note) => this.line(note))
       .filter((line) => line !== null && isWanted(line));
     const others = notes
-      .notes()
-      .filter(({ note, title }) => isWanted({ note, title: documents.local(note)?.title ?? title }))
+      .notes((note, title) => isWanted({ note, title: documents.local(note)?.title ?? title }))
       .map((summary) => this.line(summary.note, summary));
     return inListOrder([...arriving.reverse(), ...others].filter((line) => line !== null));
   }
