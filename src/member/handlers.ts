@@ -240,12 +240,13 @@ export function handlersFor(member: Member): Handlers {
       return { version: selection === null ? null : (notes.document(selection.note)?.version ?? null) };
     },
 
-    'tasks.list': ({ mine = false, others = false, note = null, limit = defaultAgendaLines }) =>
-      soundParts().agenda.tasks({ mine, others, note }, limit),
+    'tasks.list': ({ mine = false, others = false, note = null, limit = defaultAgendaLines, withinMs = Infinity }) =>
+      soundParts().agenda.tasks({ mine, others, note }, { limit, withinMs }),
     'tasks.tick': async ({ note, task, done = true, committed = false, timeoutMs = defaultTimeoutMs }) => ({
       index: await soundParts().agenda.tick(note, task, done, committed ? timeoutMs : null),
     }),
-    'mentions.list': ({ limit = defaultAgendaLines }) => soundParts().agenda.mentions(limit),
+    'mentions.list': ({ limit = defaultAgendaLines, withinMs = Infinity }) =>
+      soundParts().agenda.mentions({ limit, withinMs }),
 
     'history.list': async ({ note, local = false }) => ({ versions: await soundParts().versions.list(note, local) }),
     'history.read': async ({ note, index, local = false }) => ({

@@ -46,18 +46,19 @@ async function measureStartAndRest(app: DesktopApp): Promise<number> {
 async function measureSteps(app: DesktopApp): Promise<Figures> {
   await app.close();
   await app.start();
-  const [firstTree, completeTree] = [timeOfTree(app), timeOfTree(app, '[aria-busy=false]')];
+  await app.page.evaluate(recordAppearances);
   const member = await memberOf(app);
   try {
     await untilShown(app, 'editor');
     const reading = await whileProbing(member, async () => ({
-      'organize.tree.firstMs': await firstTree,
-      'organize.tree.completeMs': await completeTree,
-      'organize.forMe.firstMs': await timeOfForMe(app),
+      'organize.tree.firstMs': await timeOfTree(app, 'tree'),
+      'organize.tree.completeMs': await timeOfTree(app, 'completeTree'),
+      ...(await timesOfFirstForMe(app)),
     }));
+    await app.page.addInitScript(recordAppearances);
     await app.reload();
     const later = {
-      'organize.tree.laterMs': await timeOfTree(app),
+      'organize.tree.laterMs': await timeOfTree(app, 'tree'),
       'organize.forMe.laterMs': await timeOfForMe(app),
     };
     const searching = await whileProbing(member, async () => ({
@@ -94,10 +95,29 @@ function timeBetween(app: DesktopApp, start: string, end: string): Promise<numbe
   })()`);
 }
 
+/** Runs in the window, and keeps the time of the first frame with each part. If the note is there already, the first paint counts. */
+const recordAppearances = `window.appeared = (() => {
+  const firstFrameWith = async (selector) => {
+    while (!document.querySelector(selector)) await new Promise(requestAnimationFrame);
+    return performance.now();
+  };
+  const firstPaint = ${elementOf('editor')} && performance.getEntriesByType('paint')[0];
+  return {
+    note: firstPaint?.startTime ?? firstFrameWith('[data-testid=editor]'),
+    tree: firstFrameWith('[data-testid=tag-tree]'),
+    completeTree: firstFrameWith('[data-testid=tag-tree][aria-busy=false]'),
+  };
+})(), undefined`;
+
 /** The window asks for the tree when it shows the open note. */
-function timeOfTree(app: DesktopApp, state = '*'): Promise<number> {
-  const isShown = `${elementOf('tag-tree')}?.matches('${state}')`;
-  return timeBetween(app, untilFrameWith(elementOf('editor')), untilFrameWith(isShown));
+function timeOfTree(app: DesktopApp, part: 'tree' | 'completeTree'): Promise<number> {
+  return app.page.evaluate(`(async () => (await appeared.${part}) - (await appeared.note))()`);
+}
+
+async function timesOfFirstForMe(app: DesktopApp): Promise<Figures> {
+  const firstMs = await timeOfForMe(app);
+  const restMs = await timeBetween(app, 'null', untilFrameWith(`${elementOf('for-me')}.ariaBusy === 'false'`));
+  return { 'organize.forMe.firstMs': firstMs, 'organize.forMe.completeMs': firstMs + restMs };
 }
 
 async function timeOfForMe(app: DesktopApp): Promise<number> {

@@ -5,6 +5,7 @@ export const forMeEn = {
     mine: 'My tasks',
     mentions: 'Mentions and replies',
     others: 'Other open tasks',
+    reading: 'Reading the older notes…',
     empty: 'Nothing needs you now.',
     emptyHint: (name: string) => `Open tasks of all notes appear here, and so does each line with @${name}.`,
     more: (hidden: string) => `Show more (${hidden})`,

@@ -5,6 +5,7 @@ export const forMeZhCN: typeof forMeEn = {
     mine: '我的任务',
     mentions: '提及和回复',
     others: '其他未完成的任务',
+    reading: '正在读取较早的笔记…',
     empty: '现在没有需要你处理的事。',
     emptyHint: (name) => `所有笔记中未完成的任务，以及写有 @${name} 的行，都会显示在这里。`,
     more: (hidden) => `显示更多（${hidden}）`,

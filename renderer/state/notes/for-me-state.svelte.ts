@@ -11,16 +11,22 @@ interface ForMeLists {
   readonly mine: PartialList<TaskLine>;
   readonly mentions: PartialList<MentionLine>;
   readonly others: PartialList<TaskLine>;
+  /** False: the member is still reading older notes. */
+  readonly isComplete: boolean;
 }
 
 const firstLines = 25;
 const moreLines = 200;
+/** The times for the first answers: one for reading notes, and one for the lists that use what was read. */
+const firstReadingMs = 500;
+const firstListingMs = 60;
 
 /** The lists of the page "For me". Each begins with a few lines, so that thousands of tasks do not delay the page. */
 export class ForMeState {
   readonly query: NoteQuery<ForMeLists>;
   readonly #connection: MemberConnection;
   readonly #limits = { mine: firstLines, mentions: firstLines, others: firstLines };
+  #hasAsked = false;
 
   constructor(connection: MemberConnection) {
     this.#connection = connection;
@@ -36,17 +42,22 @@ export class ForMeState {
     await this.#connection.call('tasks.tick', { note, task, done }).finally(() => this.query.load());
   }
 
-  /** One call after the other, because the first one reads the texts for all. */
+  /** The first call reads the texts for all three. With thousands of unread texts, the lines of the latest ones appear first. */
   async #ask(): Promise<ForMeLists> {
-    const mine = await this.#connection.call('tasks.list', { mine: true, limit: this.#limits.mine });
+    const reading = this.#hasAsked ? {} : { withinMs: firstReadingMs };
+    this.#hasAsked = true;
+    const mine = await this.#connection.call('tasks.list', { mine: true, limit: this.#limits.mine, ...reading });
+    const listing = mine.isComplete ? {} : { withinMs: firstListingMs };
     const [others, mentions] = await Promise.all([
-      this.#connection.call('tasks.list', { others: true, limit: this.#limits.others }),
-      this.#connection.call('mentions.list', { limit: this.#limits.mentions }),
+      this.#connection.call('tasks.list', { others: true, limit: this.#limits.others, ...listing }),
+      this.#connection.call('mentions.list', { limit: this.#limits.mentions, ...listing }),
     ]);
+    if (!mine.isComplete) setTimeout(() => void this.query.load());
     return {
       mine: { lines: mine.tasks, total: mine.total },
       mentions: { lines: mentions.mentions, total: mentions.total },
       others: { lines: others.tasks, total: others.total },
+      isComplete: mine.isComplete,
     };
   }
 }

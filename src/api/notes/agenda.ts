@@ -1,6 +1,6 @@
 /** Tasks and mentions. Both exist only in the texts, including drafts and waiting edits. Templates have neither. */
 import { z } from 'zod';
-import { noteId, wait } from '../shared/parameters.ts';
+import { noteId, wait, withinMs } from '../shared/parameters.ts';
 import type { MatchRange } from './notes.ts';
 
 /** 1,000 by default. */
@@ -12,7 +12,7 @@ export const agendaMethods = {
    * `mine`: only the tasks of this person. `others`: only the rest. `note`: only those of one note.
    */
   'tasks.list': z
-    .object({ mine: z.boolean().optional(), others: z.boolean().optional(), note: noteId.optional(), limit })
+    .object({ mine: z.boolean().optional(), others: z.boolean().optional(), note: noteId.optional(), limit, withinMs })
     .strict(),
   /**
    * Ticks a task, or with `done: false` opens it again. Resolves like `notes.edit`. Fails with `unknown-task` if the words
@@ -28,14 +28,14 @@ export const agendaMethods = {
     })
     .strict(),
   /** Returns the mentions of this laptop's person outside tasks, and the replies to their comments. Last changed notes come first. */
-  'mentions.list': z.object({ limit }).strict(),
+  'mentions.list': z.object({ limit, withinMs }).strict(),
 } as const;
 
 export interface AgendaResults {
   /** `total`, here and below: the number without the limit. */
-  'tasks.list': { tasks: readonly TaskLine[]; total: number };
+  'tasks.list': { tasks: readonly TaskLine[]; total: number; isComplete: boolean };
   'tasks.tick': { index: number | null };
-  'mentions.list': { mentions: readonly MentionLine[]; total: number };
+  'mentions.list': { mentions: readonly MentionLine[]; total: number; isComplete: boolean };
 }
 
 interface AgendaLine {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { none, noteId } from '../shared/parameters.ts';
+import { none, noteId, withinMs } from '../shared/parameters.ts';
 
 /** Without `#`. Case does not matter. */
 const tag = z.string().max(400);
@@ -12,8 +12,8 @@ const notes = z.array(noteId).max(100_000);
 export const tagMethods = {
   /** Returns up to 1,000 tags, the most used first. */
   'tags.list': none,
-  /** Returns all tags with their children. `withinMs`: answers after this time, with the tags of the notes that are read by then. */
-  'tags.tree': z.object({ withinMs: z.number().int().min(0).max(600_000).optional() }).strict(),
+  /** Returns all tags with their children. */
+  'tags.tree': z.object({ withinMs }).strict(),
   /** Returns the notes with a tag, last changed first. Null: the notes without any tag. */
   'tags.notes': z.object({ tag: tag.nullable() }).strict(),
   'tags.add': z.object({ tag, notes }).strict(),

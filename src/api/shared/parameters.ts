@@ -9,6 +9,9 @@ export const none = z.object({}).strict();
  */
 export const wait = { timeoutMs: z.number().int().min(1).max(600_000).optional() };
 
+/** Answers after this time with what the last changed notes contain. The result says whether it `isComplete`. */
+export const withinMs = z.number().int().min(0).max(600_000).optional();
+
 export const linearizable = z.boolean().optional();
 
 export const memberId = z

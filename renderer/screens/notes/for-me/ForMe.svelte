@@ -43,7 +43,7 @@
   {/each}
 {/snippet}
 
-<main class="screen" data-testid="for-me">
+<main class="screen" data-testid="for-me" aria-busy={lists?.isComplete !== true}>
   <div class="sheet">
     <div>
       <h1 class="title">{command(app, 'for-me').label}</h1>
@@ -52,9 +52,10 @@
         <button type="button" class="button" onclick={() => void page.query.load()}>{t.app.tryAgain}</button>
       {:else if lists === null}
         <Spinner label={t.app.loadingShort} />
-      {:else if lists.mine.total + lists.mentions.total + lists.others.total === 0}
+      {:else if lists.isComplete && lists.mine.total + lists.mentions.total + lists.others.total === 0}
         <p class="lead">{t.forMe.empty} {t.forMe.emptyHint(app.member.status?.self.name ?? '')}</p>
       {:else}
+        {#if !lists.isComplete}<Spinner label={t.forMe.reading} />{/if}
         <AgendaList title={t.forMe.mine} list={lists.mine} testId="my-tasks" onmore={() => page.showMore('mine')}>
           {@render taskRows(lists.mine.lines)}
         </AgendaList>

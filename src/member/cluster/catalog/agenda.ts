@@ -17,12 +17,19 @@ import type { Documents } from '../editing/documents.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { FormerNames } from './former-names.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
+import { TimedNotes } from './timed-notes.ts';
 
 export interface AgendaOptions extends TextSources {
   readonly clock: LaptopClock;
   readonly documents: TextSources['documents'] & Pick<Documents, 'use' | 'edit'>;
   readonly directory: Pick<MemberDirectory, 'members'>;
   readonly formerNames: Pick<FormerNames, 'names'>;
+}
+
+interface ListBounds {
+  /** The number of lines. */
+  readonly limit: number;
+  readonly withinMs: number;
 }
 
 /** The person of this laptop among the others. */
@@ -57,12 +64,13 @@ export class Agenda {
 
   async tasks(
     only: { mine: boolean; others: boolean; note: NoteId | null },
-    limit: number,
+    { limit, withinMs }: ListBounds,
   ): Promise<AgendaResults['tasks.list']> {
     const { name, group } = this.#reader();
     const own: FoundTask[] = [];
     const others: FoundTask[] = [];
-    const notes = localTexts(this.#options).filter(({ note }) => (only.note ?? note) === note);
+    const wanted = localTexts(this.#options).filter(({ note }) => (only.note ?? note) === note);
+    const notes = new TimedNotes(this.#options.clock, wanted, withinMs);
     await this.#visit(notes, (source, { tasks }) => {
       for (const task of tasks) {
         if (task.isDone) continue;
@@ -72,7 +80,8 @@ export class Agenda {
       }
     });
     const first = [...byDate(own), ...byDate(others)].slice(0, limit);
-    return { tasks: first.map((found) => taskLine(found, name)), total: own.length + others.length };
+    const tasks = first.map((found) => taskLine(found, name));
+    return { tasks, total: own.length + others.length, isComplete: notes.isComplete };
   }
 
   /** Returns those of the notes that have an open task. */
@@ -84,12 +93,13 @@ export class Agenda {
     return found;
   }
 
-  async mentions(limit: number): Promise<AgendaResults['mentions.list']> {
+  async mentions({ limit, withinMs }: ListBounds): Promise<AgendaResults['mentions.list']> {
     const reader = this.#reader();
     const found: MentionLine[][] = [];
-    await this.#visit(localTexts(this.#options), (source, agenda) => found.push(mentionLines(source, agenda, reader)));
+    const notes = new TimedNotes(this.#options.clock, localTexts(this.#options), withinMs);
+    await this.#visit(notes, (source, agenda) => found.push(mentionLines(source, agenda, reader)));
     const all = found.flat();
-    return { mentions: all.slice(0, limit), total: all.length };
+    return { mentions: all.slice(0, limit), total: all.length, isComplete: notes.isComplete };
   }
 
   /** Returns the mentions of this person in each of the texts that has any, also those in tasks that are done. */
@@ -135,14 +145,14 @@ export class Agenda {
   }
 
   async #visit(
-    notes: readonly SearchableNote[],
+    notes: Iterable<SearchableNote>,
     visit: (note: SearchableNote, agenda: NoteAgenda) => void,
   ): Promise<void> {
     await runInSlices(this.#options.clock, this.#visitInSteps(notes, visit), sliceMs, {});
   }
 
   *#visitInSteps(
-    notes: readonly SearchableNote[],
+    notes: Iterable<SearchableNote>,
     visit: (note: SearchableNote, agenda: NoteAgenda) => void,
   ): Generator<void, void> {
     for (const note of notes) {

@@ -8,6 +8,7 @@ import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
+import { TimedNotes } from './timed-notes.ts';
 
 interface IndexEntry {
   /** The spelling of each tag by its key. Includes the parents of nested tags. */
@@ -24,8 +25,7 @@ interface CountedTag extends TagBranch {
 
 interface TagTally {
   readonly branches: ReadonlyMap<string, CountedTag>;
-  /** Numbers of notes. */
-  readonly counted: number;
+  /** A number of notes. */
   readonly untagged: number;
 }
 
@@ -56,16 +56,14 @@ export class NoteIndex {
 
   /** Reads the last changed notes first, and begins no further note after `withinMs`. */
   async tree(withinMs: number): Promise<TagResults['tags.tree']> {
-    const { clock } = this.#options;
-    const endMs = clock.awakeMs() + withinMs;
-    const notes = localTexts(this.#options);
-    const { branches, untagged, counted } = await this.#countTags(takeWhile(notes, () => clock.awakeMs() < endMs));
+    const notes = new TimedNotes(this.#options.clock, localTexts(this.#options), withinMs);
+    const { branches, untagged } = await this.#countTags(notes);
     const tags: TagBranch[] = [];
     for (const branch of branches.values()) {
       const parent = branch.tag.slice(0, Math.max(0, branch.tag.lastIndexOf('/')));
       (branches.get(parent)?.children ?? tags).push(branch);
     }
-    return { tags, untagged, isComplete: counted === notes.length };
+    return { tags, untagged, isComplete: notes.isComplete };
   }
 
   /** `tag` null: returns the notes without any tag. */
@@ -99,9 +97,8 @@ export class NoteIndex {
 
   async #countTags(notes: Iterable<SearchableNote>): Promise<TagTally> {
     const branches = new Map<string, CountedTag>();
-    let [counted, untagged] = [0, 0];
+    let untagged = 0;
     await this.#visit((_note, { tags }) => {
-      counted += 1;
       if (tags.size === 0) untagged += 1;
       for (const [tag, name] of tags) {
         const branch = branches.get(tag) ?? { tag, name, notes: 0, children: [] };
@@ -111,7 +108,7 @@ export class NoteIndex {
         if (name < branch.name) branch.name = name;
       }
     }, notes);
-    return { branches, counted, untagged };
+    return { branches, untagged };
   }
 
   async #visit(visit: NoteVisitor, notes: Iterable<SearchableNote> = localTexts(this.#options)): Promise<void> {
@@ -125,13 +122,6 @@ export class NoteIndex {
       visit(note, entry);
       yield;
     }
-  }
-}
-
-function* takeWhile<Item>(items: readonly Item[], holds: () => boolean): Generator<Item> {
-  for (const item of items) {
-    if (!holds()) return;
-    yield item;
   }
 }
 

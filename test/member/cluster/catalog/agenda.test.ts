@@ -27,6 +27,9 @@ it('my tasks come first and by date, templates have none, and a tick finds a tas
   expect(await tasksOf(ana)).toEqual(['@Ana 📅 2026-04-01', '@Ana 2026-05-01', '@Ana', 'soon 2026-01-01']);
   const { tasks, total } = await ana.call('tasks.list', { limit: 1 });
   expect([tasks.map(({ line }) => line), total]).toEqual([[4], 4]);
+  expect(await ana.call('tasks.list', { withinMs: 0 })).toEqual({ tasks: [], total: 0, isComplete: false });
+  expect(await ana.call('mentions.list', { withinMs: 0 })).toMatchObject({ isComplete: false });
+  expect(await ana.call('tasks.list', { withinMs: 60_000 })).toMatchObject({ total: 4, isComplete: true });
 
   await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Monday\n\n' }] });
   await ana.call('tasks.tick', { note, task: tasks[0]!.task, committed: true });

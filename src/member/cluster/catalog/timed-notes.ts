@@ -1,0 +1,27 @@
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+
+/** Hands out notes until a time is over. After a start, thousands of notes take seconds to read, and a window shows the first ones meanwhile. */
+export class TimedNotes implements Iterable<SearchableNote> {
+  readonly #notes: readonly SearchableNote[];
+  readonly #isLate: () => boolean;
+  #handedOut = 0;
+
+  constructor(clock: LaptopClock, notes: readonly SearchableNote[], withinMs: number) {
+    const endMs = clock.awakeMs() + withinMs;
+    this.#notes = notes;
+    this.#isLate = () => clock.awakeMs() >= endMs;
+  }
+
+  get isComplete(): boolean {
+    return this.#handedOut === this.#notes.length;
+  }
+
+  *[Symbol.iterator](): Iterator<SearchableNote> {
+    for (const note of this.#notes) {
+      if (this.#isLate()) return;
+      this.#handedOut += 1;
+      yield note;
+    }
+  }
+}
