@@ -77,6 +77,7 @@ module.exports = {
       types: '^src/raft/types\\.ts$',
       packages: '.*',
     }),
+    onlyImports('visit', { own: '^src/(visit|api)/', packages: '@chainsafe/libp2p-noise|@libp2p/' }),
     onlyImports('simulation', { own: '^src/(simulation|raft|notes)/', packages: '$' }),
     onlyImports('check', { own: '^src/(check/|api/checked-run/|simulation/shared/random\\.ts$)', packages: 'zod' }),
     onlyImports('api', { own: `^src/(api/|${smallCluster})`, packages: 'zod|chardet|crc-32' }),
@@ -114,7 +115,7 @@ module.exports = {
       to: {
         path: '^(src|electron|build|test)/',
         pathNot: [
-          '^src/(api/|simulation/lab/|notes/markdown/|notes/text/(rebase|names|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads)\\.ts$)',
+          '^src/(api/|visit/|simulation/lab/|notes/markdown/|notes/text/(rebase|names|own-text|mends|selections|text-diff|second-version|tags-and-links|critic-marks|comment-threads)\\.ts$)',
           `^src/${smallCluster}`,
         ],
       },
@@ -193,7 +194,7 @@ function folderOrder(module, levels) {
 
 /** A module of src may import files in `own`, the type definitions in `types`, some packages, and Node unless it is pure. */
 function onlyImports(name, { own, types, packages }) {
-  const pure = ['wire', 'notes', 'api', 'simulation', 'check'].includes(name);
+  const pure = ['wire', 'notes', 'api', 'visit', 'simulation', 'check'].includes(name);
   return {
     name: `${name}-imports`,
     comment: `src/${name} may import only ${own}${types === undefined ? '' : `, ${types}`} and its packages.`,

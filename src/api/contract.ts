@@ -22,6 +22,7 @@ export * from './cluster/log.ts';
 export type * from './cluster/trace.ts';
 export type * from './cluster/metrics.ts';
 export type * from './import-export/folders.ts';
+export type * from './visits/visits.ts';
 export * from './events.ts';
 export * from './errors.ts';
 

@@ -40,6 +40,9 @@ export const errorCodes = [
   'already-asking', // this laptop is already joining a cluster; cancel that first
   'stale-document', // open the note again
   'text-changed', // the text has another hash than `ifTextHash`; nothing was changed
+  'shares-more', // a link for visitors would share more notes; nothing was changed
+  'tags-protected', // a visitor's edit would have changed which notes are shared, or made a template
+  'not-for-visitors', // the link of this visitor does not allow the call
   'too-many-waiting',
   'too-large',
   'not-an-image', // only PNG, JPEG, GIF and WebP are accepted

@@ -7,6 +7,7 @@ import type { Change, DocumentState, NoteLine } from './notes/notes.ts';
 import type { PersonLine } from './notes/presence.ts';
 import type { TagProgress } from './notes/tags.ts';
 import type { TraceBatch } from './cluster/trace.ts';
+import type { VisitList } from './visits/visits.ts';
 import { typed, type TypesOf } from './shared/typed.ts';
 
 /** The events that a client receives after `subscribe`, by topic. */
@@ -61,6 +62,8 @@ const events = {
   files: typed<FileChanges>(),
   /** The progress of a change of tags that this client has asked for. */
   retagging: typed<TagProgress>(),
+  /** The new result of `visits.list`, at most four times a second. */
+  visits: typed<VisitList>(),
   /** The newest log entries, after entries were appended, committed or truncated. */
   log: typed<{ readonly entries: readonly LogLine[] }>(),
   notice: typed<Notice>(),

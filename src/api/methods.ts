@@ -13,6 +13,7 @@ import { noteMethods, type NoteResults } from './notes/notes.ts';
 import { presenceMethods, type PresenceResults } from './notes/presence.ts';
 import { registerMethods, type RegisterResults } from './notes/registers.ts';
 import { tagMethods, type TagResults } from './notes/tags.ts';
+import { visitMethods, type VisitResults } from './visits/visits.ts';
 
 /** The methods of the API, with the schemas of their parameters. Each area declares its methods and results in one file. */
 export const methods = {
@@ -30,6 +31,7 @@ export const methods = {
   ...presenceMethods,
   ...registerMethods,
   ...tagMethods,
+  ...visitMethods,
 } as const;
 
 export type Results = AgendaResults &
@@ -45,7 +47,8 @@ export type Results = AgendaResults &
   NoteResults &
   PresenceResults &
   RegisterResults &
-  TagResults;
+  TagResults &
+  VisitResults;
 
 export type Method = keyof typeof methods;
 

@@ -314,6 +314,11 @@ export function handlersFor(member: Member): Handlers {
     },
     'files.list': async () => ({ files: (await lifecycle.requireCluster().parts.images.lines()).files }),
     'files.check': checkAttachment,
+    'files.read': unserved,
+    'visits.create': unserved,
+    'visits.list': () => ({ visits: [], port: null }),
+    'visits.end': () => ({}),
+    'visits.previewRename': () => ({ notes: [], visits: [] }),
     'files.space': () => soundParts().images.space(),
     'files.stopWaiting': async () => {
       await lifecycle.requireFullMember().parts.images.release.stopWaiting();
@@ -393,6 +398,10 @@ function presenceFor({ lifecycle }: Member, client: Client): Events['presence'] 
   return {
     people: cluster?.parts.divergence.hasDiverged === false ? cluster.parts.presence.people(client.openNotes) : [],
   };
+}
+
+function unserved(): never {
+  throw new ApiError('refused', 'This member serves no visitors.');
 }
 
 function inviteKind(room: boolean, guestsVote: boolean): InviteKind {

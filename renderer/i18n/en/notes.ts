@@ -94,6 +94,7 @@ export const notesEn = {
     follow: (name: string) => `Follow ${name}`,
     following: (name: string) => `Following ${name}`,
     stop: 'Stop',
+    visitor: (name: string) => `${name} (visitor)`,
     writtenBy: (name: string) => `New from ${name}`,
   },
 

@@ -4,6 +4,7 @@ import type { FileLine, ImageLine } from './images.ts';
 import { none, path } from '../shared/parameters.ts';
 
 const fileName = z.string().max(1_024);
+const attachmentName = z.string().refine(isAttachmentName, 'the name of an attachment');
 
 export const fileMethods = {
   /**
@@ -17,7 +18,9 @@ export const fileMethods = {
   /** Like `images.list`, for all attachments that are no images. */
   'files.list': none,
   /** Like `images.check`, for any attachment. */
-  'files.check': z.object({ name: z.string().refine(isAttachmentName, 'the name of an attachment') }).strict(),
+  'files.check': z.object({ name: attachmentName }).strict(),
+  /** Returns up to 192 KiB of any attachment, from the byte `offset` on. Fails with `file-unreadable` if this laptop lacks the file. */
+  'files.read': z.object({ name: attachmentName, offset: z.number().int().min(0).optional() }).strict(),
   /** Returns the space that all attachments take on this laptop. The `bin` event announces changes of `freeing`. */
   'files.space': none,
   /** Frees the files of emptied notes without waiting for absent laptops. Such a laptop keeps only the files that it has already. */
@@ -28,6 +31,8 @@ export interface FileResults {
   'files.add': FileLine | ImageLine;
   'files.list': { files: FileLine[] };
   'files.check': { intact: boolean };
+  /** `content`: in base64. `bytes`: the size of the whole file. */
+  'files.read': { content: string; bytes: number };
   /** `freeing` null: no file waits to be freed. */
   'files.space': {
     count: number;

@@ -98,8 +98,8 @@ export interface NoteResults {
   'notes.edit': { index: number | null };
   'notes.append': { index: number | null };
   'notes.open': DocumentState;
-  /** `refused`: the note became too long, so the member reverted some of the updates. */
-  'notes.push': { refused: 'too-large' | null };
+  /** `refused`: the member reverted some of the updates, because the note became too long, or a visitor changed a protected tag. */
+  'notes.push': { refused: 'too-large' | 'tags-protected' | null };
   'notes.close': Record<string, never>;
   'bin.list': { notes: BinLine[] };
   'bin.restore': { index: number | null };

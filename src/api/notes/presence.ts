@@ -35,7 +35,10 @@ export type NoteSelection = z.output<typeof noteSelection>;
 
 /** Another person who looks at a note. */
 export interface PersonLine {
+  /** For a visitor: the member that serves the visit. */
   readonly member: string;
+  /** Present for a person in a browser. The ID is unique within `member`. Nothing proves the name. */
+  readonly visitor?: { readonly id: string; readonly name: string };
   readonly note: string;
   /** Refers to `version` of the local text. The cursor is at `head`. Null: this client does not have the note open. */
   readonly selection: Omit<NoteSelection, 'note'> | null;

@@ -1,8 +1,6 @@
 import { z } from 'zod';
-import { none, noteId, withinMs } from '../shared/parameters.ts';
+import { none, noteId, tag, withinMs } from '../shared/parameters.ts';
 
-/** Without `#`. Case does not matter. */
-const tag = z.string().max(400);
 const notes = z.array(noteId).max(100_000);
 
 /**
@@ -17,8 +15,11 @@ export const tagMethods = {
   /** Returns the notes with a tag, last changed first. Null: the notes without any tag. */
   'tags.notes': z.object({ tag: tag.nullable() }).strict(),
   'tags.add': z.object({ tag, notes }).strict(),
-  /** Renames a tag and its children in all notes. If `to` exists, the two are merged. */
-  'tags.rename': z.object({ tag, to: tag }).strict(),
+  /**
+   * Renames a tag and its children in all notes. If `to` exists, the two are merged. Fails with `shares-more` if a link for visitors
+   * would then share more notes (`visits.previewRename`), unless `shareMore` is true.
+   */
+  'tags.rename': z.object({ tag, to: tag, shareMore: z.boolean().optional() }).strict(),
   /** Removes a tag and its children from all notes. */
   'tags.remove': z.object({ tag }).strict(),
   /** Takes back one of the last ten changes of tags since this member started. Keeps what people have typed since. */

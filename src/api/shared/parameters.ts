@@ -26,6 +26,9 @@ export const name = z.string().trim().min(1).max(80);
 
 export const title = z.string().max(200);
 
+/** Without `#`. Case does not matter. */
+export const tag = z.string().max(400);
+
 /** An absolute path. In the app's window: the ticket that the shell returned for a file that a person chose. */
 export const path = z.string().min(1).max(4_096);
 

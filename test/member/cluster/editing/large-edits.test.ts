@@ -31,7 +31,7 @@ class Window {
   }
 
   /** Pushes successive changes in one call, and opens the note again. */
-  async push(...changes: readonly ChangeSet[]): Promise<'too-large' | null> {
+  async push(...changes: readonly ChangeSet[]): Promise<string | null> {
     const updates = changes.map((each) => ({
       ...{ clientId: 'window', changes: each.toJSON() as Change, continues: false },
     }));

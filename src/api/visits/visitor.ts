@@ -1,0 +1,70 @@
+/**
+ * The visitor's side of a visit. A visitor is a client of the API with few rights: see `visitorRights` in the member. The messages
+ * below travel through the encrypted channel of `src/visit/`.
+ */
+import type { RpcNotification, RpcResponse } from '../contract.ts';
+import type { VisitAccess } from './visits.ts';
+
+export const visitLimits = {
+  /** For all links of a member together. */
+  visitors: 40,
+  /** Further calls wait. A visitor with over `waitingCalls` unanswered calls is disconnected. */
+  callsPerSecond: 20,
+  waitingCalls: 100,
+  /** The size of one call, as JSON in UTF-8. */
+  callBytes: 1024 * 1024,
+  /** A visitor that has not read this much is disconnected. */
+  unreadBytes: 4 * 1024 * 1024,
+  openNotes: 8,
+  /** The member shortens a longer name. */
+  nameLength: 40,
+} as const;
+
+/** The member sends a batch at least this often, even an empty one. A longer silence means that the connection is dead. */
+export const visitHeartbeatMs = 2_000;
+
+/** The first message of a visitor. Each later one is an `RpcRequest`. */
+export interface VisitorGreeting {
+  readonly name: string;
+  /**
+   * 32 random hex digits that the browser keeps. Other people never learn them. A new connection of a device replaces the old one, and
+   * finds its own edits in `DocumentState.received`.
+   */
+  readonly device: string;
+}
+
+/** The first message of the member. Each later one is a `VisitorBatch`. */
+export interface VisitorWelcome {
+  /** The ID of this visitor in `PersonLine`. */
+  readonly visitor: string;
+  /** The name after cleaning. */
+  readonly name: string;
+  /** The name of the laptop that serves the visit. */
+  readonly hostName: string;
+  readonly scope:
+    | { readonly type: 'note'; readonly note: string }
+    | { readonly type: 'tag'; readonly tag: string }
+    | { readonly type: 'all' };
+  readonly access: VisitAccess;
+  readonly expiresInMs: number;
+}
+
+export type VisitorBatch = readonly (RpcResponse | RpcNotification)[];
+
+/** The reasons why a member closes a connection, with their WebSocket close codes. */
+export const visitRefusals = {
+  /** The link has ended or has never existed, or the secret is wrong. */
+  ended: 4001,
+  /** The member has the highest number of visitors. */
+  full: 4002,
+  /** The same device has connected again, for example in another tab. */
+  replaced: 4003,
+  'too-fast': 4004,
+  'too-large': 4005,
+  /** The visitor does not read, or does not greet in time. */
+  'too-slow': 4006,
+  /** A message breaks the protocol. */
+  invalid: 4007,
+} as const;
+
+export type VisitRefusal = keyof typeof visitRefusals;

@@ -1,0 +1,196 @@
+/**
+ * The encrypted channel between a member and a visitor: JSON messages over Noise over a WebSocket. Both sides know both keys from the
+ * secret of the link, so the handshake succeeds only if the other side has the secret too.
+ */
+import { noise } from '@chainsafe/libp2p-noise';
+import type { Logger, MessageStream, Upgrader } from '@libp2p/interface';
+import { peerIdFromPrivateKey } from '@libp2p/peer-id';
+import { AbstractMessageStream, LengthPrefixedDecoder, type SendResult } from '@libp2p/utils';
+import { visitLimits, visitRefusals, type VisitRefusal } from '../api/visits/visitor.ts';
+import type { LinkKeys } from './link-keys.ts';
+
+/** The path of the WebSocket. The ID of the link follows. */
+export const channelPath = '/visit/1/';
+/** The size of one WebSocket message. A longer message of the channel takes several. */
+export const maxPieceBytes = 64 * 1024;
+
+/** The common part of the WebSockets of browsers and of `ws`. */
+export interface VisitSocket {
+  binaryType: string;
+  readonly readyState: number;
+  send(data: Uint8Array<ArrayBuffer>): void;
+  close(code?: number): void;
+  addEventListener(type: 'open' | 'error', listener: () => void): void;
+  addEventListener(type: 'message', listener: (event: { readonly data: unknown }) => void): void;
+  addEventListener(type: 'close', listener: (event: { readonly code: number }) => void): void;
+}
+
+/** `lost`: the connection has ended without a reason. A later attempt may succeed. */
+export type ChannelEnd = VisitRefusal | 'lost';
+
+export class ChannelEndedError extends Error {
+  override readonly name = 'ChannelEndedError';
+  readonly reason: ChannelEnd;
+
+  constructor(reason: ChannelEnd) {
+    super(`The visit has no connection: ${reason}.`);
+    this.reason = reason;
+  }
+}
+
+type Side = 'host' | 'visitor';
+
+/** The member trusts no visitor. A page accepts the longest note, also if JSON escapes each character. */
+const maxIncomingBytes: Record<Side, number> = { host: visitLimits.callBytes, visitor: 64 * 1024 * 1024 };
+const headerBytes = 4;
+const normalClosure = 1000;
+const socketIsConnecting = 0;
+
+export class Channel {
+  /** Resolves as soon as either side has closed the channel. */
+  readonly ended: Promise<ChannelEnd>;
+  readonly #socket: VisitSocket;
+  readonly #side: Side;
+  readonly #raw: SocketStream;
+  #encrypted: MessageStream | null = null;
+  #end: ChannelEnd | null = null;
+  #reportEnd: (end: ChannelEnd) => void = () => undefined;
+  #take: (message: unknown, bytes: number) => void = () => undefined;
+
+  /** Takes a socket that is open or still connects. Call `secure` next. */
+  constructor(socket: VisitSocket, side: Side) {
+    this.#socket = socket;
+    this.#side = side;
+    this.#raw = new SocketStream(socket);
+    this.ended = new Promise((resolve) => (this.#reportEnd = resolve));
+    socket.binaryType = 'arraybuffer';
+    socket.addEventListener('message', ({ data }) => {
+      if (data instanceof ArrayBuffer) this.#raw.onData(new Uint8Array(data));
+      else this.close('invalid');
+    });
+    socket.addEventListener('close', ({ code }) => this.#finish(endOf(code)));
+    socket.addEventListener('error', () => this.#finish('lost'));
+  }
+
+  /** Runs the handshake. Call `listen` first. Rejects with ChannelEndedError. */
+  async secure(keys: LinkKeys): Promise<void> {
+    const handshake = this.#shakeHands(keys).catch(() => this.close(this.#side === 'host' ? 'ended' : 'lost'));
+    await Promise.race([handshake, this.ended]);
+    if (this.#end !== null) throw new ChannelEndedError(this.#end);
+  }
+
+  /** Replaces the earlier listener. `bytes`: the size of the message. */
+  listen(take: (message: unknown, bytes: number) => void): void {
+    this.#take = take;
+  }
+
+  /** Does nothing after the end. */
+  send(message: unknown): void {
+    if (this.#end !== null) return;
+    const json = new TextEncoder().encode(JSON.stringify(message));
+    const frame = new Uint8Array(headerBytes + json.length);
+    new DataView(frame.buffer).setUint32(0, json.length);
+    frame.set(json, headerBytes);
+    this.#encrypted?.send(frame);
+  }
+
+  close(reason: ChannelEnd = 'lost'): void {
+    if (this.#end !== null) return;
+    this.#finish(reason);
+    this.#socket.close(reason === 'lost' ? normalClosure : visitRefusals[reason]);
+  }
+
+  #finish(end: ChannelEnd): void {
+    if (this.#end !== null) return;
+    this.#end = end;
+    this.#raw.abort(new ChannelEndedError(end));
+    this.#reportEnd(end);
+  }
+
+  async #shakeHands(keys: LinkKeys): Promise<void> {
+    if (this.#socket.readyState === socketIsConnecting)
+      await new Promise<void>((resolve) => this.#socket.addEventListener('open', () => resolve()));
+    const isHost = this.#side === 'host';
+    const [own, other] = isHost ? [keys.host, keys.visitor] : [keys.visitor, keys.host];
+    const encrypter = noise()({
+      privateKey: own,
+      peerId: peerIdFromPrivateKey(own),
+      logger: { forComponent: () => silence },
+      upgrader: {} as Upgrader, // Noise needs it only to negotiate a multiplexer
+    });
+    const options = { remotePeer: peerIdFromPrivateKey(other), skipStreamMuxerNegotiation: true };
+    const { connection } = await (isHost
+      ? encrypter.secureInbound(this.#raw, options)
+      : encrypter.secureOutbound(this.#raw, options));
+    this.#encrypted = connection;
+    this.#readMessages(connection);
+  }
+
+  #readMessages(stream: MessageStream): void {
+    const maxDataLength = maxIncomingBytes[this.#side];
+    const frames = new LengthPrefixedDecoder({
+      maxDataLength,
+      maxBufferSize: maxDataLength + 2 * maxPieceBytes,
+      lengthDecoder: (data) => new DataView(data.slice(0, headerBytes).buffer).getUint32(0),
+      encodingLength: () => headerBytes,
+    });
+    // Noise ends its stream if a piece was altered.
+    stream.addEventListener('close', () => this.close('invalid'));
+    stream.addEventListener('message', ({ data }) => {
+      for (const { message, bytes } of this.#decode(frames, data.subarray())) {
+        if (this.#end === null) this.#take(message, bytes);
+      }
+    });
+  }
+
+  #decode(frames: LengthPrefixedDecoder, data: Uint8Array): { message: unknown; bytes: number }[] {
+    try {
+      return Array.from(frames.decode(data), (frame) => ({
+        message: JSON.parse(new TextDecoder().decode(frame.subarray())) as unknown,
+        bytes: frame.byteLength,
+      }));
+    } catch (error) {
+      this.close(error instanceof SyntaxError ? 'invalid' : 'too-large');
+      return [];
+    }
+  }
+}
+
+function endOf(code: number): ChannelEnd {
+  const refusals = Object.keys(visitRefusals) as VisitRefusal[];
+  return refusals.find((refusal) => visitRefusals[refusal] === code) ?? 'lost';
+}
+
+/** Presents a WebSocket as the stream that Noise expects. `Channel` feeds it, and closes the socket. */
+class SocketStream extends AbstractMessageStream {
+  readonly #socket: VisitSocket;
+
+  constructor(socket: VisitSocket) {
+    super({ log: silence, maxMessageSize: maxPieceBytes });
+    this.#socket = socket;
+  }
+
+  sendData(data: Parameters<AbstractMessageStream['sendData']>[0]): SendResult {
+    this.#socket.send(new Uint8Array(data.subarray()));
+    return { sentBytes: data.byteLength, canSendMore: true };
+  }
+
+  sendReset = ignore;
+  sendPause = ignore;
+  sendResume = ignore;
+
+  close(): Promise<void> {
+    return Promise.resolve();
+  }
+}
+
+function ignore(): void {
+  // A WebSocket has no flow control, and the log of Noise would contain keys.
+}
+
+const silence: Logger = Object.assign(() => undefined, {
+  error: ignore,
+  trace: ignore,
+  enabled: false,
+  newScope: () => silence,
+});

@@ -1,0 +1,64 @@
+/** The visitor's end of the channel, for the page and for scripts. */
+import type { RpcRequest } from '../api/contract.ts';
+import {
+  visitHeartbeatMs,
+  type VisitorBatch,
+  type VisitorGreeting,
+  type VisitorWelcome,
+} from '../api/visits/visitor.ts';
+import { Channel, ChannelEndedError, channelPath, type ChannelEnd, type VisitSocket } from './channel.ts';
+import type { LinkKeys } from './link-keys.ts';
+
+/** A connection to the member. It fits `Port` of the window's client. */
+export interface EnteredVisit {
+  readonly welcome: VisitorWelcome;
+  readonly ended: Promise<ChannelEnd>;
+  /** Passes each response and event on. The member sends none before the first call. */
+  listen(take: (message: VisitorBatch[number]) => void): void;
+  send(request: Omit<RpcRequest, 'id'>): void;
+  close(): void;
+}
+
+/** `host`: the address and the port of the page. */
+export function channelUrl(host: string, keys: LinkKeys): string {
+  return `ws://${host}${channelPath}${keys.id}`;
+}
+
+/**
+ * Greets the member through a new socket to `channelUrl`. Rejects with ChannelEndedError.
+ *
+ * @param silenceLimitMs The connection ends as `lost` if no byte arrives for this long.
+ */
+export async function enterVisit(
+  socket: VisitSocket,
+  keys: LinkKeys,
+  greeting: VisitorGreeting,
+  silenceLimitMs = 3 * visitHeartbeatMs,
+): Promise<EnteredVisit> {
+  const channel = new Channel(socket, 'visitor');
+  closeAfterSilence(channel, socket, silenceLimitMs);
+  const welcomed = new Promise<VisitorWelcome>((resolve) => {
+    channel.listen((message) => resolve(message as VisitorWelcome));
+  });
+  await channel.secure(keys);
+  channel.send(greeting);
+  const welcome = await Promise.race([welcomed, channel.ended]);
+  if (typeof welcome === 'string') throw new ChannelEndedError(welcome);
+  return {
+    welcome,
+    ended: channel.ended,
+    listen: (take) => channel.listen((batch) => (batch as VisitorBatch).forEach((message) => take(message))),
+    send: (request) => channel.send(request),
+    close: () => channel.close(),
+  };
+}
+
+/** Counts pieces instead of messages, because a long note takes many seconds on a slow network. */
+function closeAfterSilence(channel: Channel, socket: VisitSocket, limitMs: number): void {
+  let timer = setTimeout(() => channel.close(), limitMs);
+  socket.addEventListener('message', () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => channel.close(), limitMs);
+  });
+  void channel.ended.then(() => clearTimeout(timer));
+}
