@@ -1,6 +1,7 @@
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/inter/wght-italic.css';
 import { mount } from 'svelte';
+import './i18n/all-languages.ts';
 import App from './App.svelte';
 import './app.css';
 import { AppState } from './state/app-state.svelte.ts';

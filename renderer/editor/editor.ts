@@ -11,7 +11,7 @@ import { directTyping } from './direct-typing.ts';
 import { droppedFiles, type DroppedFileWords } from './paste/dropped-files.ts';
 import { foundText } from './found-text.ts';
 import { editing } from './editing.ts';
-import { formatsOf, pictureBar, textBar, type FormatWords } from './formats.ts';
+import { formatsOf, pictureBar, textBar, type Format, type FormatWords } from './formats.ts';
 import { formatCompletion, insertMenu } from './insert-menu.ts';
 import { onRefusedFormat } from './marks/refusal.ts';
 import { openLinks } from './preview/links.ts';
@@ -51,8 +51,10 @@ export interface EditorVisit {
   readonly parent: HTMLElement;
   readonly words: EditorWords;
   readonly targets: LinkTargets;
-  /** The button that begins a comment. */
-  readonly comment: BarButton;
+  /** The button that begins a comment, in the bar at a selection. Null: there is no such bar, as a phone shows its own menu there. */
+  readonly comment: BarButton | null;
+  /** Absent: all formats. */
+  readonly formats?: readonly Format[];
   onLocalChange(): void;
   /** An input method has finished a word. */
   onCompositionEnd(): void;
@@ -106,7 +108,8 @@ const writeProtection = new Compartment();
 function extensionsOf(visit: EditorVisit): Extension {
   const { words, targets, comment } = visit;
   const { formatting } = words;
-  const formats = formatsOf(formatting);
+  const formats = visit.formats ?? formatsOf(formatting);
+  const bars = comment && { text: textBar(formatting, formats, comment), picture: pictureBar(formatting, comment) };
   return [
     // Filters with a higher precedence run later, so this one sees the final change.
     Prec.high(textLimit(() => visit.onTooLong())),
@@ -118,7 +121,7 @@ function extensionsOf(visit: EditorVisit): Extension {
       tagCompletion(targets),
       mentionCompletion(targets),
     ]),
-    selectionToolbar(textBar(formatting, formats, comment), pictureBar(formatting, comment), formatting.address),
+    selectionToolbar(bars, formatting.address),
     onRefusedFormat.of(() => visit.notify(formatting.refused)),
     menuStyle,
     tableControls(words.table),

@@ -19,9 +19,9 @@ interface Progress {
   readonly unconfirmed: readonly Edit[];
 }
 
-/** Makes an editor whose text is the member's at `version`. */
-export function synchronization(version: number): Extension {
-  return [field.init(() => ({ version, unconfirmed: [], ownText: OwnText.empty })), insertionsOfOthers];
+/** Makes an editor whose text is the member's at `version`, with the changes `unconfirmed`. */
+export function synchronization(version: number, unconfirmed: readonly Edit[] = []): Extension {
+  return [field.init(() => ({ version, unconfirmed, ownText: OwnText.empty })), insertionsOfOthers];
 }
 
 export function progressOf(state: EditorState): Progress {

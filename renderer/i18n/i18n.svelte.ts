@@ -1,18 +1,11 @@
 import type { Language } from '../../src/api/shell/languages.ts';
 import type { Settings } from '../../src/api/shell/shell.ts';
 import * as grammarEn from './en/grammar.ts';
-import { en } from './en/index.ts';
 import type { Messages } from './en/index.ts';
-import { raftTerms } from './terms/index.ts';
 import * as grammarZhCN from './zh-CN/grammar.ts';
-import { zhCN } from './zh-CN/index.ts';
 import { withTerms } from './vocabulary.ts';
 
-const plain: { readonly [L in Language]: Messages } = { en, 'zh-CN': zhCN };
-const catalogues: { readonly [W in Settings['words']]: typeof plain } = {
-  plain,
-  raft: { en: withTerms(en, raftTerms.en), 'zh-CN': withTerms(zhCN, raftTerms['zh-CN']) },
-};
+const catalogues: Record<Settings['words'], Partial<Record<Language, Messages>>> = { plain: {}, raft: {} };
 const grammars: { readonly [L in Language]: typeof grammarZhCN } = { en: grammarEn, 'zh-CN': grammarZhCN };
 
 const minuteMs = 60_000;
@@ -27,6 +20,7 @@ class I18n {
   #missing = $state.raw<readonly string[]>([]);
   readonly #messages = $derived.by((): Messages => {
     const messages = catalogues[this.#words][this.#language];
+    if (messages === undefined) throw new Error(`The texts of ${this.#language} are not loaded.`);
     if (this.#missing.length === 0) return messages;
     return withTerms(messages, { failures: { 'no-majority': messages.recovery.needsMajority(this.#missing) } });
   });
@@ -75,6 +69,11 @@ class I18n {
   /** True if the window shows the terms of Raft, and details that only they explain. */
   get isTechnical(): boolean {
     return this.#words === 'raft';
+  }
+
+  /** Provides texts for `use`. The page of a visitor loads only one language. */
+  learn(language: Language, words: Settings['words'], messages: Messages): void {
+    catalogues[words][language] = messages;
   }
 
   use(language: Language, words: Settings['words']): void {

@@ -1,5 +1,6 @@
 import '@fontsource-variable/inter/index.css';
 import { mount } from 'svelte';
+import '../i18n/all-languages.ts';
 import '../app.css';
 import LabPage from './LabPage.svelte';
 

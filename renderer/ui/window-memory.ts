@@ -1,4 +1,12 @@
+export type TextStorage = Pick<Storage, 'getItem' | 'setItem'>;
+
 let groupPrefix = '';
+let replacement: TextStorage | null = null;
+
+/** Makes `remember` use another storage than `localStorage`. */
+export function rememberIn(storage: TextStorage): void {
+  replacement = storage;
+}
 
 /** Chooses the group of `groupKey`. Null: the first group, whose keys have no prefix, as in earlier releases. */
 export function useMemoryOf(group: string | null): void {
@@ -13,7 +21,7 @@ export function groupKey(key: string): string {
 /** Small things that the window remembers between two starts, such as the last note. */
 export function remember(key: string, value: unknown): void {
   try {
-    localStorage.setItem(key, JSON.stringify(value));
+    (replacement ?? localStorage).setItem(key, JSON.stringify(value));
   } catch {
     // Without disk space, the next start begins elsewhere.
   }
@@ -22,7 +30,7 @@ export function remember(key: string, value: unknown): void {
 /** Returns null if nothing is remembered or the value is damaged. */
 export function remembered(key: string): unknown {
   try {
-    return JSON.parse(localStorage.getItem(key) ?? 'null') as unknown;
+    return JSON.parse((replacement ?? localStorage).getItem(key) ?? 'null') as unknown;
   } catch {
     return null;
   }

@@ -97,13 +97,12 @@ const tick: Command = (view) => {
   return true;
 };
 
+export const indentLines: Command = (view) => indent(view) || insertSpaces(view);
+export const outdentLines: Command = (view) => outdent(view) || removeSpaces(view);
+
 export const listKeys: readonly KeyBinding[] = [
   { key: editorKeys.tick, run: tick, preventDefault: true },
-  {
-    key: editorKeys.indent,
-    run: (view) => indent(view) || insertSpaces(view),
-    shift: (view) => outdent(view) || removeSpaces(view),
-  },
+  { key: editorKeys.indent, run: indentLines, shift: outdentLines },
 ];
 
 /** Moves the selected list items with their sub-items. Returns false if the selection has no item. */

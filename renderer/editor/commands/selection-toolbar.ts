@@ -13,17 +13,21 @@ import { addressToEdit, canLink, linkTo } from './link-commands.ts';
 const show = StateEffect.define<Tooltip | null>();
 const linkTarget = Decoration.mark({ class: 'cm-link-target' });
 
-/** `addressLabel`: the name of the field for a link. */
-export function selectionToolbar(forText: BarContents, forPicture: BarContents, addressLabel: string): Extension {
+/** `bars`: null for the field alone. `addressLabel`: the name of that field. */
+export function selectionToolbar(
+  bars: Readonly<Record<'text' | 'picture', BarContents>> | null,
+  addressLabel: string,
+): Extension {
   // CodeMirror keeps the elements of a tooltip as long as its function is the same.
-  const textBar = (view: EditorView): TooltipView => formatBar(view, emptyBar(view), forText);
-  const pictureBar = (view: EditorView): TooltipView => formatBar(view, emptyBar(view), forPicture);
+  const textBar = bars && ((view: EditorView): TooltipView => formatBar(view, emptyBar(view), bars.text));
+  const pictureBar = bars && ((view: EditorView): TooltipView => formatBar(view, emptyBar(view), bars.picture));
   const isBar = (shown: Tooltip): boolean => shown.create === textBar || shown.create === pictureBar;
 
   const buttonsFor = (state: EditorState): Tooltip | null => {
     const { empty, from } = state.selection.main;
     if (empty || state.readOnly) return null;
-    return { pos: from, above: true, create: isPictureSelected(state) ? pictureBar : textBar };
+    const create = isPictureSelected(state) ? pictureBar : textBar;
+    return create && { pos: from, above: true, create };
   };
   const focusBar: Command = (view) => {
     view.dispatch({ effects: show.of(buttonsFor(view.state)) });

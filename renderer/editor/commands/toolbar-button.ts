@@ -2,7 +2,9 @@ import type { Command, EditorView } from '@codemirror/view';
 import { iconPaths } from '../../ui/icons.ts';
 
 /** Paths in a square of 20 units, as in `Icon.svelte`. */
-const paths = {
+export const toolbarPaths = {
+  undo: 'M7.5 4.5L4 8l3.5 3.5M4 8h8.3a3.7 3.7 0 0 1 0 7.4H9',
+  redo: 'M12.5 4.5L16 8l-3.5 3.5M16 8H7.7a3.7 3.7 0 0 0 0 7.4H11',
   heading: 'M5.5 4.5v11M14.5 4.5v11M5.5 10h9',
   bold: 'M6.5 4.5h4.3a2.7 2.7 0 0 1 0 5.4H6.5zM6.5 9.9h5a2.8 2.8 0 0 1 0 5.6h-5z',
   italic: 'M8.5 4.5h5M6.5 15.5h5M11.3 4.5l-2.6 11',
@@ -27,7 +29,7 @@ const paths = {
   removeColumn: 'M3.5 3.5H9v13H3.5zM3.5 10H9M12.5 8l4 4M16.5 8l-4 4',
 } as const;
 
-export type ToolbarIcon = keyof typeof paths;
+export type ToolbarIcon = keyof typeof toolbarPaths;
 
 /** `run`: null for a button that opens a menu. */
 export function toolbarButton(
@@ -60,7 +62,7 @@ function drawIcon(name: ToolbarIcon): SVGElement {
   icon.setAttribute('viewBox', '0 0 20 20');
   icon.setAttribute('aria-hidden', 'true');
   const path = document.createElementNS(namespace, 'path');
-  path.setAttribute('d', paths[name]);
+  path.setAttribute('d', toolbarPaths[name]);
   icon.append(path);
   return icon;
 }

@@ -1,4 +1,3 @@
-import { diagramAddress } from '../../../src/api/shell/diagram-address.ts';
 import { descriptionOf, problemSentence, type DiagramWords } from './diagram-words.ts';
 import type { DiagramPicture, DiagramRequest, Drawing } from './drawing.ts';
 import { painter } from './window-painter.ts';
@@ -8,10 +7,16 @@ const typingPauseMs = 300;
 /** A wider diagram scrolls, because smaller letters cannot be read. */
 const smallestScale = 0.55;
 
+export interface DiagramHost {
+  words(): DiagramWords;
+  /** Returns the address of an image that shows the SVG of a `DiagramPicture`. */
+  addressOf(encodedSvg: string): string;
+}
+
 /** The element of a diagram in the editor. It keeps its picture until the next one is ready, so that the text does not jump. */
 export class DiagramBox {
   readonly dom = element('span', 'cm-diagram');
-  readonly #words: DiagramWords;
+  readonly #host: DiagramHost;
   readonly #onResize: () => void;
   readonly #darkScheme = matchMedia('(prefers-color-scheme: dark)');
   readonly #repeat = (): void => this.#request(0);
@@ -20,11 +25,11 @@ export class DiagramBox {
   #picture: HTMLElement | null = null;
   #pending = new AbortController();
 
-  constructor(words: DiagramWords, onResize: () => void) {
-    this.#words = words;
+  constructor(host: DiagramHost, onResize: () => void) {
+    this.#host = host;
     this.#onResize = onResize;
     this.#darkScheme.addEventListener('change', this.#repeat);
-    this.dom.append(element('span', 'cm-diagram-wait', words.drawing));
+    this.dom.append(element('span', 'cm-diagram-wait', host.words().drawing));
   }
 
   show(source: string, isBelowSource: boolean): void {
@@ -61,7 +66,7 @@ export class DiagramBox {
       this.#picture = this.#imageOf(drawing);
       return this.dom.replaceChildren(this.#picture);
     }
-    const message = element('span', 'cm-diagram-problem', problemSentence(drawing, this.#words));
+    const message = element('span', 'cm-diagram-problem', problemSentence(drawing, this.#host.words()));
     // Without a picture, readers get the source.
     const rest = this.#isBelowSource ? this.#picture : element('span', 'cm-diagram-source', this.#source);
     this.dom.replaceChildren(message, rest ?? '');
@@ -69,11 +74,11 @@ export class DiagramBox {
 
   #imageOf({ encodedSvg, width, height, background }: DiagramPicture): HTMLImageElement {
     const image = new Image(width, height);
-    image.alt = descriptionOf(this.#source, this.#words);
+    image.alt = descriptionOf(this.#source, this.#host.words());
     image.draggable = false;
     Object.assign(image.style, { background, minWidth: `${width * smallestScale}px` });
     image.addEventListener('error', () => image.isConnected && this.#display({ type: 'failed' }));
-    image.src = diagramAddress(encodedSvg);
+    image.src = this.#host.addressOf(encodedSvg);
     return image;
   }
 }

@@ -2,16 +2,19 @@
 import { Facet, type Extension } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
+import { diagramAddress } from '../../../src/api/shell/diagram-address.ts';
 import { diagramSourceOf } from '../../../src/notes/markdown/diagrams.ts';
-import { DiagramBox } from '../diagrams/diagram-box.ts';
+import { DiagramBox, type DiagramHost } from '../diagrams/diagram-box.ts';
 import type { DiagramWords } from '../diagrams/diagram-words.ts';
 import { isTooLarge } from '../diagrams/drawing.ts';
 import { drawInsteadOf } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
 
-const diagramWords = Facet.define<() => DiagramWords>();
+const diagramHost = Facet.define<DiagramHost>();
 
-export const diagrams = (words: () => DiagramWords): Extension => [diagramWords.of(words), look];
+export function diagrams(words: () => DiagramWords, addressOf = diagramAddress): Extension {
+  return [diagramHost.of({ words, addressOf }), look];
+}
 
 /** Returns true if a diagram has taken the place of the block of code. */
 export function decorateDiagram({ from, to, node }: SyntaxNodeRef, preview: Preview): boolean {
@@ -45,9 +48,9 @@ class Diagram extends WidgetType {
   }
 
   toDOM(view: EditorView): HTMLElement {
-    const [words] = view.state.facet(diagramWords);
-    if (words === undefined) throw new Error('The editor lacks the extension `diagrams`.');
-    const box = new DiagramBox(words(), () => view.requestMeasure());
+    const [host] = view.state.facet(diagramHost);
+    if (host === undefined) throw new Error('The editor lacks the extension `diagrams`.');
+    const box = new DiagramBox(host, () => view.requestMeasure());
     box.show(this.#source, this.#isBelowSource);
     box.dom.addEventListener('mousedown', (event) => {
       const isAtScrollbar = event.target === box.dom && event.offsetY >= box.dom.clientHeight;

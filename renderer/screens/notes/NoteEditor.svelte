@@ -10,7 +10,8 @@
   import { failureCode } from '../../client/failure.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { Steady } from '../../ui/steady.svelte.ts';
-  import type { DocumentSession, SessionState } from '../../state/sync/document-session.ts';
+  import type { DocumentSession } from '../../state/sync/document-session.ts';
+  import type { SessionState } from '../../state/sync/session-view.ts';
   import { closeEditor, makeEditor, resumeEditor, setReadOnly, type EditorVisit } from '../../editor/editor.ts';
   import { findBar } from '../../editor/find/find-bar.ts';
   import { formattedCopy } from '../../editor/formatted-copy.ts';
@@ -21,7 +22,7 @@
   import CommandButton from '../commands/CommandButton.svelte';
   import CommandItem from '../commands/CommandItem.svelte';
   import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
-  import { commentButton } from './comments/comment-button.ts';
+  import { commentButton, commentHost } from './comments/app-comments.ts';
   import Comments from './comments/Comments.svelte';
   import { noteImages } from './images/note-images.ts';
   import Backlinks from './organizing/Backlinks.svelte';
@@ -233,7 +234,11 @@
     <SavedState {line} />
     <PeopleHere {note} />
     {#if phase.type === 'open'}<Backlinks {note} {title} />{/if}
-    {#if view !== null}{#key view}<Comments {view} isReadOnly={phase.type === 'deleted'} />{/key}{/if}
+    {#if view !== null}{#key view}<Comments
+          {view}
+          host={commentHost(app)}
+          isReadOnly={phase.type === 'deleted'}
+        />{/key}{/if}
     {#if view !== null}<Outline bind:this={outline} {view} />{/if}
     <CommandButton id="history" aria-expanded={app.notes.showsHistory} data-testid="history-button" />
     {#if phase.type !== 'deleted'}

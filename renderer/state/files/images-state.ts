@@ -1,7 +1,9 @@
 import { SvelteMap } from 'svelte/reactivity';
-import { isImageName } from '../../../src/api/attachments/attachments.ts';
+import { attachmentAddress, isImageName } from '../../../src/api/attachments/attachments.ts';
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
+
+export type PictureSource = Pick<ImagesState, 'find' | 'addressOf' | 'check'>;
 
 /** All images and files of the group. The sizes are known before a note opens, so that its text does not jump. */
 export class ImagesState {
@@ -22,6 +24,11 @@ export class ImagesState {
   find(name: string): ImageLine | null {
     const line = this.stateOf(name);
     return line !== null && 'width' in line ? line : null;
+  }
+
+  /** Returns the address from which the window loads an image. Null: the image has not arrived. */
+  addressOf(name: string): string | null {
+    return this.find(name)?.here === true ? attachmentAddress(name) : null;
   }
 
   /** Like `find`, for any attachment. */

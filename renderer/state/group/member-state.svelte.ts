@@ -8,7 +8,7 @@ import type { MemberConnection } from '../../client/rpc.ts';
 /** The latest state of this laptop's member and its cluster. */
 export class MemberState {
   readonly #connection: MemberConnection;
-  readonly #shell: Shell;
+  readonly #shell: Shell | null;
   #process = $state.raw<MemberProcessState>({ type: 'starting' });
   #connected = $state(false);
   #status = $state.raw<MemberStatus | null>(null);
@@ -19,7 +19,8 @@ export class MemberState {
   #delivery = $state.raw(noDelivery);
   readonly #deliveryWatch = new DeliveryWatch((delivery) => (this.#delivery = delivery));
 
-  constructor(connection: MemberConnection, shell: Shell) {
+  /** `shell`: null on the page of a visitor, which does not run the member. */
+  constructor(connection: MemberConnection, shell: Shell | null) {
     this.#connection = connection;
     this.#shell = shell;
     connection.on('status', (status) => this.#takeStatus(status));
@@ -109,19 +110,20 @@ export class MemberState {
   }
 
   async start(): Promise<void> {
+    if (this.#shell === null) return;
     this.#shell.onMemberState((state) => this.#takeProcess(state));
     await this.#shell.connectMember();
     this.#takeProcess(await this.#shell.memberState());
   }
 
-  restart(): Promise<void> {
-    return this.#shell.restartMember();
+  async restart(): Promise<void> {
+    await this.#shell?.restartMember();
   }
 
   async #readAll(): Promise<void> {
     try {
       this.#takeStatus(await this.#connection.call('status', {}));
-      this.#nearby = await this.#connection.call('nearby', {});
+      if (this.#shell !== null) this.#nearby = await this.#connection.call('nearby', {});
     } catch {
       // The connection broke at once; the next one reads again.
     }

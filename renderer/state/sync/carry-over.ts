@@ -45,10 +45,13 @@ function placeOfNext([next]: readonly Edit[], endOfOwnText: number | null): numb
   return next.continues ? (insertionsOf(next.changes)[0] ?? null) : null;
 }
 
-function notHeld({ synced, unconfirmed, reversals, held }: LocalEdits): { text: Text; unconfirmed: readonly Edit[] } {
+/** Returns the edits that the member does not hold, and the text that they were made on. */
+export function notHeld({ synced, unconfirmed, reversals, held }: Omit<LocalEdits, 'endOfOwnText'>): {
+  text: Text;
+  unconfirmed: readonly Edit[];
+} {
   if (held >= 0) {
-    const text = unconfirmed.slice(0, held).reduce((sum, { changes }) => changes.apply(sum), synced);
-    return { text, unconfirmed: unconfirmed.slice(held) };
+    return { text: textAfter(unconfirmed.slice(0, held), synced), unconfirmed: unconfirmed.slice(held) };
   }
   let text = synced;
   let reversed = ChangeSet.empty(synced.length);
@@ -60,6 +63,10 @@ function notHeld({ synced, unconfirmed, reversals, held }: LocalEdits): { text: 
     reversed = reversed.compose(reversal);
   }
   return { text, unconfirmed: [...lost, ...unconfirmed] };
+}
+
+export function textAfter(edits: readonly Edit[], text: Text): Text {
+  return edits.reduce((sum, { changes }) => changes.apply(sum), text);
 }
 
 /** The difference if the letter before `place` is known to be the one before `end`. */

@@ -3,18 +3,21 @@
  * collaborative editing: local changes go to it one batch at a time and count as confirmed when they come back in an
  * event, between the changes of everyone else. Typing never waits for any of it.
  */
-import { ChangeSet, EditorState, Text } from '@codemirror/state';
-import type { Extension, Transaction } from '@codemirror/state';
+import { ChangeSet, Text } from '@codemirror/state';
+import type { Transaction } from '@codemirror/state';
 import type { DocumentState, Events, NoteSelection } from '../../../src/api/contract.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
+import { diffText } from '../../../src/notes/text/text-diff.ts';
 import type { TextSelection } from '../../../src/notes/text/selections.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, Member } from '../../client/rpc.ts';
 import { nextBatch, toChange } from './batches.ts';
-import { carryOver } from './carry-over.ts';
+import { carryOver, textAfter } from './carry-over.ts';
 import { pendingInEditor, revealRange, selectionAtMember, selectionInEditor, type Range } from './editor-positions.ts';
 import { EventQueue, type QueuedEvent } from './event-queue.ts';
+import { noView, type Editor, type SessionState, type SessionView } from './session-view.ts';
 import { SyncedText } from './synced-text.ts';
+import { unsentEdits, type UnsentEdits } from './unsent-edits.ts';
 import {
   confirmOwn,
   endOfOwnText,
@@ -25,29 +28,6 @@ import {
 } from '../../editor/synchronization.ts';
 import { undoOnce } from '../../editor/undo-once.ts';
 
-/** The part of an `EditorView` that the session needs. */
-export interface Editor {
-  readonly state: EditorState;
-  /** An input method is composing a word at the cursor. */
-  readonly composing?: boolean;
-  update(transactions: readonly Transaction[]): void;
-  focus?(): void;
-}
-
-export type SessionState =
-  | { readonly type: 'opening' }
-  /** `unkept`: why the last changes could not be kept on this disk yet; they are tried again. */
-  | {
-      readonly type: 'open';
-      readonly unkept: FailureCode | null;
-      /** Why the last changes were undone: they are neither here nor in the note. */
-      readonly refused: FailureCode | null;
-    }
-  /** The member is away, or the note must be opened again. Typed text waits in the editor. */
-  | { readonly type: 'reopening' }
-  | { readonly type: 'failed'; readonly code: FailureCode }
-  | { readonly type: 'deleted' };
-
 export interface SessionOptions {
   readonly member: Member;
   readonly note: string;
@@ -55,24 +35,19 @@ export interface SessionOptions {
   readonly clientId: string;
   /** The member has persisted all typed text. */
   onSettled(): void;
-}
-
-export interface SessionView {
-  /** Makes the editor with the text as it was opened; `synchronization` belongs to its extensions. */
-  makeEditor(text: string, synchronization: Extension): Editor;
-  /** Makes an editor with the state of an earlier one. */
-  resumeEditor(state: EditorState): Editor;
-  /** The ranges that are not on a majority yet, in the editor's own positions. */
-  showPending(ranges: readonly Range[]): void;
-  onState(state: SessionState): void;
-  /** Calls back when the window has time for more text of other people. Absent: it always has. */
-  whenIdle?(callback: () => void): void;
+  /**
+   * The member has forgotten this editor, so nobody knows if these edits have arrived. The session drops them. Absent: it sends
+   * them again.
+   */
+  readonly onDoubt?: ((unsent: UnsentEdits) => void) | undefined;
 }
 
 export class DocumentSession {
   readonly #options: SessionOptions;
   #view: SessionView;
   #editor: Editor | null = null;
+  /** The editor is from `resume`, and lacks the extensions of a view. */
+  #isBare = false;
   #isResting = false;
   #wasEdited = false;
   #state: SessionState = { type: 'opening' };
@@ -111,6 +86,11 @@ export class DocumentSession {
     return this.#editor === null || (this.#unanswered === 0 && progressOf(this.#editor.state).unconfirmed.length === 0);
   }
 
+  get unsent(): UnsentEdits | null {
+    if (this.#editor === null) return null;
+    return unsentEdits(this.#options.clientId, this.#synced, progressOf(this.#editor.state).unconfirmed);
+  }
+
   /** True if the editor has sent a change, and so has an undo history. */
   get wasEdited(): boolean {
     return this.#wasEdited;
@@ -137,9 +117,26 @@ export class DocumentSession {
     return selectionInEditor(this.#editor.state, selection);
   }
 
+  /** Continues an earlier session with the same `clientId`. Call it first, and then `open`. */
+  resume({ count, text, edits }: UnsentEdits): void {
+    this.#synced = new SyncedText(text, count);
+    this.#editor = noView.makeEditor(textAfter(edits, text).toString(), synchronization(0, edits));
+    this.#isBare = true;
+    this.#state = { type: 'reopening' };
+  }
+
   attach(view: SessionView): void {
+    if (this.#editor !== null && this.#isBare) {
+      const { state } = this.#editor;
+      const { version, unconfirmed } = progressOf(state);
+      this.#editor = view.makeEditor(state.doc.toString(), synchronization(version, unconfirmed));
+      this.#isBare = false;
+    } else if (this.#editor !== null) this.#editor = view.resumeEditor(this.#editor.state);
+    this.#useView(view);
+  }
+
+  #useView(view: SessionView): void {
     this.#view = view;
-    if (this.#editor !== null) this.#editor = view.resumeEditor(this.#editor.state);
     view.onState(this.#state);
     this.#showPending(this.#pending);
     // A view that is gone does not report the end of its composition.
@@ -148,13 +145,8 @@ export class DocumentSession {
 
   /** Removes the view. The session continues to send typed text. */
   detach(onState: (state: SessionState) => void): void {
-    this.attach({
-      makeEditor: (text, synchronization) =>
-        new EditorWithoutView(EditorState.create({ doc: text, extensions: [synchronization] })),
-      resumeEditor: (state) => new EditorWithoutView(state),
-      showPending: () => undefined,
-      onState,
-    });
+    if (this.#editor !== null) this.#editor = noView.resumeEditor(this.#editor.state);
+    this.#useView({ ...noView, onState });
   }
 
   /** Opens the note, or opens it again and carries over the edits that the member lacks. */
@@ -396,8 +388,13 @@ export class DocumentSession {
   #takeDocument({ epoch, version, text, pending, received }: DocumentState): void {
     const synced = Text.of(text.split('\n'));
     const { count = 0, end = 0 } = received.find(({ clientId }) => clientId === this.#options.clientId) ?? {};
+    const doubtful = count === 0 ? this.#doubtful(synced) : null;
     if (this.#editor === null) this.#editor = this.#view.makeEditor(text, synchronization(version));
-    else {
+    else if (doubtful !== null) {
+      const { state } = this.#editor;
+      this.#editor.update([restart(state, { version, unconfirmed: [], difference: diffText(state.doc, synced) })]);
+      this.#options.onDoubt?.(doubtful);
+    } else {
       const { unconfirmed } = progressOf(this.#editor.state);
       const local = {
         synced: this.#synced.text,
@@ -417,6 +414,12 @@ export class DocumentSession {
     this.#reveal();
     this.send();
     this.#tellIfSettled();
+  }
+
+  /** Returns the edits for `onDoubt` when the member counts none of this editor. An unchanged text proves that they have not arrived. */
+  #doubtful(current: Text): UnsentEdits | null {
+    const unsent = this.#options.onDoubt === undefined ? null : this.unsent;
+    return unsent !== null && unsent.count > 0 && !unsent.text.eq(current) ? unsent : null;
   }
 
   /** `ranges` refer to the member's text. */
@@ -442,19 +445,6 @@ export class DocumentSession {
 
   #tellIfSettled(): void {
     if (this.isSettled) this.#options.onSettled();
-  }
-}
-
-/** Holds the state of an editor that is not shown. */
-class EditorWithoutView implements Editor {
-  state: EditorState;
-
-  constructor(state: EditorState) {
-    this.state = state;
-  }
-
-  update(transactions: readonly Transaction[]): void {
-    this.state = transactions.at(-1)?.state ?? this.state;
   }
 }
 

@@ -1,7 +1,10 @@
 import type { NoticesState } from '../notices-state.svelte.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
-import { DocumentSession, type SessionState, type SessionView } from './document-session.ts';
+import { randomId } from '../../client/random-id.ts';
+import { DocumentSession } from './document-session.ts';
 import type { Range } from './editor-positions.ts';
+import { noView, type SessionState, type SessionView } from './session-view.ts';
+import type { UnsentEdits } from './unsent-edits.ts';
 
 /** The part of the connection to the member that `OpenNotes` needs. */
 export type SessionConnection = Pick<MemberConnection, 'call' | 'on' | 'onConnected' | 'onDisconnected'>;
@@ -12,6 +15,8 @@ export interface OpenNotesOptions {
   readonly titleOf: (note: string) => string;
   /** Receives the notes whose last changes could not be persisted. */
   readonly unkeptChanged: (notes: ReadonlySet<string>) => void;
+  /** See `SessionOptions.onDoubt`. */
+  readonly onDoubt?: (note: string, unsent: UnsentEdits) => void;
 }
 
 /**
@@ -86,10 +91,18 @@ export class OpenNotes {
     return session;
   }
 
-  #newSession(note: string, view: SessionView): DocumentSession {
-    const clientId = crypto.randomUUID();
-    const member = this.#options.connection;
-    return new DocumentSession({ member, note, clientId, onSettled: () => this.#settled(note) }, view);
+  #newSession(note: string, view: SessionView, clientId = randomId()): DocumentSession {
+    const { connection: member, onDoubt } = this.#options;
+    const onSettled = (): void => this.#settled(note);
+    return new DocumentSession({ member, note, clientId, onSettled, onDoubt: onDoubt?.bind(null, note) }, view);
+  }
+
+  /** Takes over the edits of an earlier page. The next connection sends those that the member lacks. */
+  resume(note: string, unsent: UnsentEdits): void {
+    const session = this.#newSession(note, noView, unsent.clientId);
+    session.resume(unsent);
+    this.#sessions.set(note, session);
+    this.leave(note);
   }
 
   /** Detaches the editor. The note stays open until all typed text is persisted. */
@@ -111,6 +124,11 @@ export class OpenNotes {
       if (session.isSettled || isOver(session.state)) return [];
       return [{ note, title: this.#left.get(note) ?? this.#options.titleOf(note), text: session.text ?? '' }];
     });
+  }
+
+  /** The edits that the member may lack, by note. */
+  unsent(): readonly (readonly [note: string, UnsentEdits])[] {
+    return [...this.#sessions].flatMap(([note, { unsent }]) => (unsent === null ? [] : [[note, unsent] as const]));
   }
 
   /** Resolves when all changes are persisted, or after `limitMs`. */

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { suggestMentions } from '../../../../src/notes/markdown/agenda/mentions.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { useCommentHost } from './comment-host.ts';
   import PeopleSuggestions from './PeopleSuggestions.svelte';
 
   interface Props {
@@ -16,14 +16,14 @@
     onescape: () => void;
   }
   let { text, label, action, oninput, onsend, oncancel, onescape }: Props = $props();
-  const app = useApp();
+  const host = useCommentHost();
   const id = $props.id();
   let field: HTMLTextAreaElement;
   let suggested = $state.raw<ReturnType<typeof suggestMentions>>(null);
   let chosen = $state(0);
 
   function input(): void {
-    suggested = suggestMentions(field.value.slice(0, field.selectionEnd), app.member.mentionable);
+    suggested = suggestMentions(field.value.slice(0, field.selectionEnd), host.mentionable);
     chosen = 0;
     oninput(field.value);
   }

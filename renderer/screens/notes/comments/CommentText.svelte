@@ -2,14 +2,14 @@
 <script lang="ts">
   import { partsOfComment } from '../../../../src/notes/markdown/note-comments.ts';
   import { completeAddress } from '../../../editor/syntax/addresses.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { useCommentHost } from './comment-host.ts';
 
   let { text, isShortened }: { text: string; isShortened: boolean } = $props();
-  const app = useApp();
+  const host = useCommentHost();
 
   function open(event: MouseEvent, address: string): void {
     event.preventDefault();
-    void app.shell.openLink(address);
+    host.openLink(address);
   }
 </script>
 

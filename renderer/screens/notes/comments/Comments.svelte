@@ -6,26 +6,25 @@
   import { EditorView, type ViewUpdate } from '@codemirror/view';
   import { onMount, tick, untrack } from 'svelte';
   import { on } from 'svelte/events';
+  import { nextComment } from '../../../editor/comments/commands.ts';
   import { watchCards } from '../../../editor/comments/look.ts';
   import { activate, activeField, cardsOf, mayHaveCards, type CommentCard } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
-  import { command } from '../../commands/commands.ts';
   import { topsInMargin } from './card-layout.ts';
+  import { provideCommentHost, type CommentHost } from './comment-host.ts';
   import Thread from './Thread.svelte';
   import ThreadBubble from './ThreadBubble.svelte';
 
-  let { view, isReadOnly }: { view: EditorView; isReadOnly: boolean } = $props();
+  let { view, isReadOnly, host }: { view: EditorView; isReadOnly: boolean; host: CommentHost } = $props();
+  provideCommentHost(untrack(() => host));
 
   /** In pixels. From this width on, the cards fit if the text moves aside. The window has it at its first size. */
   const leastWidthForMargin = 900;
   /** From this width on, the cards fit beside the centred text. */
   const widthWithFreeMargin = 1300;
 
-  const app = useApp();
   const t = $derived(i18n.messages.comments);
-  const next = $derived(command(app, 'next-comment'));
   let count = $state(0);
   /** Only the cards near the screen exist. */
   let cards = $state.raw<readonly CommentCard[]>([]);
@@ -136,10 +135,10 @@
   <button
     type="button"
     class="button quiet next"
-    aria-label="{t.count(count)} {next.label}"
-    title="{next.label} ({next.shortcut})"
+    aria-label="{t.count(count)} {host.next.label}"
+    title={host.next.title}
     data-testid="next-comment"
-    onclick={next.run}><Icon name="comment" />{i18n.number(count)}</button
+    onclick={() => nextComment(view)}><Icon name="comment" />{i18n.number(count)}</button
   >
 {/if}
 

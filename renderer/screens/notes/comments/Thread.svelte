@@ -4,14 +4,12 @@
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
   import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
-  import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { deleteComment, editDraft, resolveThread, saveEdit, sendDraft } from '../../../editor/comments/commands.ts';
   import { activate, dropDraft, type CommentCard, type CommentEdit } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import type { IconName } from '../../../ui/icons.ts';
-  import { shortcutName } from '../../../ui/input/shortcuts.ts';
+  import { useCommentHost } from './comment-host.ts';
   import CommentAuthor from './CommentAuthor.svelte';
   import CommentField from './CommentField.svelte';
   import CommentText from './CommentText.svelte';
@@ -24,10 +22,8 @@
   }
   let { view, card, isActive, isReadOnly }: Props = $props();
 
-  const app = useApp();
+  const host = useCommentHost();
   const t = $derived(i18n.messages.comments);
-  const undoKey = shortcutName(editorKeys.undo);
-  const ownName = $derived(app.member.nameOf(app.member.self ?? ''));
   const hasField = $derived(isActive && !isReadOnly);
   const unsent = $derived(card.edit?.text ?? card.draft);
   /** A comment stays in its field if someone else changes or deletes it meanwhile. */
@@ -53,7 +49,7 @@
 
   function send(): void {
     const time = new Date().toISOString().replace(/\.\d+/, '');
-    if (written(sendDraft(view.state, card.key, { name: ownName, time }))) discard();
+    if (written(sendDraft(view.state, card.key, { name: host.ownName, time }))) discard();
   }
 
   function discard(): void {
@@ -82,10 +78,10 @@
     view.focus();
   }
 
-  function remove(change: TransactionSpec, message: string): void {
+  function remove(change: TransactionSpec, removal: 'deleted' | 'resolved'): void {
     view.dispatch(change);
     view.focus();
-    app.toast.show(message);
+    host.announce(removal);
   }
 
   /** An empty field for a new comment closes when the person turns away, but not when the window loses the focus. */
@@ -129,17 +125,17 @@
         {/if}
         {#if !isReadOnly && card.status === 'open' && card.edit === null}
           <span class="buttons">
-            {#if signature?.name === ownName}
+            {#if signature?.name === host.ownName}
               <span class="own">
                 {@render button('pen', t.edit, 'edit-comment', () => beginEdit(comment))}
                 {@render button('trash', t.delete, 'delete-comment', () =>
-                  remove(deleteComment(view.state, card.key, comment), t.deleted(undoKey)),
+                  remove(deleteComment(view.state, card.key, comment), 'deleted'),
                 )}
               </span>
             {/if}
             {#if index === 0}
               {@render button('check', t.resolve, 'resolve-comment', () =>
-                remove(resolveThread(view.state, card.key), t.resolved(undoKey)),
+                remove(resolveThread(view.state, card.key), 'resolved'),
               )}
             {/if}
           </span>

@@ -1,7 +1,6 @@
 <!-- A picture as large as the window. A click on a picture with more pixels shows all of them, and any other click closes it. -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
@@ -9,14 +8,14 @@
   import { isShortcut } from '../../../ui/input/shortcuts.ts';
 
   interface Props {
-    name: string;
+    address: string;
     label: string;
     /** In pixels of the file. */
     width: number;
     height: number;
     onclose: () => void;
   }
-  let { name, label, width, height, onclose }: Props = $props();
+  let { address, label, width, height, onclose }: Props = $props();
 
   /** A small picture gets blurred beyond this factor. */
   const mostScale = 3;
@@ -74,7 +73,7 @@
     bind:offsetHeight={roomHeight}
   >
     <img
-      src={attachmentAddress(name)}
+      src={address}
       alt={title}
       draggable="false"
       style:width="{Math.floor(width * (isZoomed && canZoom ? 1 : fit))}px"

@@ -1,13 +1,13 @@
 <!-- An image in a note. The frame has its final size before the file has arrived. -->
 <script lang="ts">
-  import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
-  import type { AppState } from '../../../state/app-state.svelte.ts';
+  import type { PictureSource } from '../../../state/files/images-state.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
-  let { app, name }: { app: AppState; name: string } = $props();
+  let { images, name }: { images: PictureSource; name: string } = $props();
   const t = $derived(i18n.messages.images);
-  const line = $derived(app.images.find(name));
-  const isHere = $derived(line?.here === true);
+  const line = $derived(images.find(name));
+  const address = $derived(images.addressOf(name));
+  const isHere = $derived(address !== null);
   /** Also false after an error, until the file arrives again. */
   let isShown = $derived(isHere);
 
@@ -24,13 +24,13 @@
 
   function failed(): void {
     isShown = false;
-    app.images.check(name);
+    images.check(name);
   }
 </script>
 
 <span class="frame" data-testid="picture" style:width="{width}px" style:aspect-ratio={ratio ?? 4}>
   {#if isShown}
-    <img src={attachmentAddress(name)} alt={t.image} draggable="false" decoding="async" onerror={failed} />
+    <img src={address} alt={t.image} draggable="false" decoding="async" onerror={failed} />
     <span class="cm-picture-handle" title={i18n.messages.formatting.picture.handle} data-testid="picture-handle"></span>
   {:else}
     <span class="absent">{isHere ? t.broken : line === null ? t.missing : t.arriving}</span>

@@ -7,7 +7,7 @@ import { pictureSizes } from '../../../editor/preview/picture-size.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import Icon from '../../../ui/Icon.svelte';
-import EnlargedPicture from './EnlargedPicture.svelte';
+import { enlarge } from './enlarge.ts';
 import { actOnFile } from './file-actions.ts';
 import FileDetails from './FileDetails.svelte';
 import Picture from './Picture.svelte';
@@ -23,15 +23,10 @@ export function noteImages(app: AppState): Extension {
       return () => void unmount(component);
     },
   });
-  return [host, pictureStyle, pictureSizes((name, label) => enlarge(app, name, label)), fileChips];
-}
-
-function enlarge(app: AppState, name: string, label: string): void {
-  const line = app.images.find(name);
-  if (line?.here !== true) return app.toast.show(i18n.messages.images.missing);
-  const { width, height } = line;
-  const onclose = (): void => void unmount(dialog);
-  const dialog = mount(EnlargedPicture, { target: document.body, props: { name, label, width, height, onclose } });
+  const sizes = pictureSizes((name, label) => {
+    if (!enlarge(app.images, name, label)) app.toast.show(i18n.messages.images.missing);
+  });
+  return [host, pictureStyle, sizes, fileChips];
 }
 
 function mountPart(
@@ -41,5 +36,6 @@ function mountPart(
 ): ReturnType<typeof mount> {
   if (part === 'icon') return mount(Icon, { target, props: { name: 'attachment', size: 16 } });
   if (part === 'file') return mount(FileDetails, { target, props: { app, name, label } });
-  return mount(part === 'picture' ? Picture : PictureState, { target, props: { app, name } });
+  if (part === 'picture') return mount(Picture, { target, props: { images: app.images, name } });
+  return mount(PictureState, { target, props: { app, name } });
 }

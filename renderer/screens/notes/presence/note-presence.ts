@@ -4,11 +4,12 @@ import type { Shell } from '../../../../src/api/shell/shell.ts';
 import type { NoteSelection } from '../../../../src/api/contract.ts';
 import { newText, showNewText } from '../../../editor/people/new-text.ts';
 import { otherPeople } from '../../../editor/people/people-layer.ts';
-import { peopleOf, showPeople, type PersonCursor } from '../../../editor/people/people.ts';
+import type { PersonCursor } from '../../../editor/people/people.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { Member } from '../../../client/rpc.ts';
 import type { DocumentSession } from '../../../state/sync/document-session.ts';
 import { LastVisits } from './last-visits.ts';
+import { showCursors } from './show-cursors.ts';
 import type { PresenceState } from '../../../state/notes/presence-state.svelte.ts';
 
 export interface NotePresenceOptions {
@@ -119,15 +120,8 @@ class NotePresence {
 
   #showPeople(): void {
     const { note, session, presence } = this.#options;
-    const cursors: PersonCursor[] = [];
-    for (const { member, selection, ...line } of presence.lines) {
-      if (line.note !== note || selection === null) continue;
-      const shown = session.toEditor(selection);
-      if (shown === null) return; // the editor has another version, and the next update tries again
-      cursors.push({ ...presence.person(member), ...shown });
-    }
-    if (!isSame(cursors, peopleOf(this.#view.state))) this.#view.dispatch({ effects: showPeople.of(cursors) });
-    this.#scrollToFollowed(cursors);
+    const cursors = showCursors(this.#view, note, session, presence);
+    if (cursors !== null) this.#scrollToFollowed(cursors);
   }
 
   #scrollToFollowed(cursors: readonly PersonCursor[]): void {
@@ -138,21 +132,4 @@ class NotePresence {
     }
     this.#followed = place;
   }
-}
-
-function isSame(a: readonly PersonCursor[], b: readonly PersonCursor[]): boolean {
-  return (
-    a.length === b.length &&
-    a.every(({ member, name, color, initials, anchor, head }, i) => {
-      const other = b[i];
-      return (
-        member === other?.member &&
-        name === other.name &&
-        color === other.color &&
-        initials === other.initials &&
-        anchor === other.anchor &&
-        head === other.head
-      );
-    })
-  );
 }

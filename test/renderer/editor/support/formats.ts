@@ -50,6 +50,6 @@ export async function keysOfPreview(): Promise<Extension> {
     extensionOf('preview/picture-size.ts', 'pictureSizes', ignore),
     extensionOf('preview/note-links.ts', 'openNoteLinks', { openLink: ignore, openTag: ignore }),
     extensionOf('preview/links.ts', 'openLinks', ignore),
-    extensionOf('commands/selection-toolbar.ts', 'selectionToolbar'),
+    extensionOf('commands/selection-toolbar.ts', 'selectionToolbar', {}),
   ]);
 }

@@ -5,7 +5,7 @@ import type { FailureCode, Member } from '../../../../renderer/client/rpc.ts';
 import { MemberError } from '../../../../renderer/client/rpc.ts';
 import { DocumentSession } from '../../../../renderer/state/sync/document-session.ts';
 import type { Range } from '../../../../renderer/state/sync/editor-positions.ts';
-import type { Editor, SessionState, SessionView } from '../../../../renderer/state/sync/document-session.ts';
+import type { Editor, SessionState, SessionView } from '../../../../renderer/state/sync/session-view.ts';
 import { LocalDocument as MemberText } from '../../../../src/notes/session/local-document.ts';
 import type { LocalUpdate } from '../../../../src/notes/session/local-document.ts';
 
@@ -88,6 +88,11 @@ export class LocalDocument {
     this.epoch++;
     this.#member = new MemberText(`${this.epoch}`, this.text);
     for (const client of this.#clients) client.disconnect();
+  }
+
+  /** Simulates a member that has dropped the counts of old editors. */
+  forgetEditors(): void {
+    this.#received.clear();
   }
 
   #sendUpdates(accepted: readonly LocalUpdate[]): void {

@@ -3,6 +3,12 @@ import type { Events } from '../../../../src/api/contract.ts';
 import type { WindowNotice } from '../../../../renderer/state/notices-state.svelte.ts';
 import type { DocumentSession } from '../../../../renderer/state/sync/document-session.ts';
 import { OpenNotes, type SessionConnection } from '../../../../renderer/state/sync/open-notes.ts';
+import {
+  unsentFromJson,
+  unsentLines,
+  unsentToJson,
+  type UnsentJson,
+} from '../../../../renderer/state/sync/unsent-edits.ts';
 import { LocalDocument, note, type Client } from './local-document.ts';
 
 /** Simulates a window that opens and closes one note. */
@@ -10,11 +16,12 @@ class Window {
   readonly client: Client;
   readonly notes: OpenNotes;
   readonly notices: WindowNotice[] = [];
+  readonly doubtful: string[] = [];
   unkept: string[] = [];
   session: DocumentSession | null = null;
   readonly #connected: (() => void)[] = [];
 
-  constructor(document: LocalDocument) {
+  constructor(document: LocalDocument, isVisitor = false) {
     this.client = document.connect('window');
     const connection = {
       call: this.client.call.bind(this.client),
@@ -30,6 +37,7 @@ class Window {
       notices: { add: (notice) => void this.notices.push(notice) },
       titleOf: () => 'Camp',
       unkeptChanged: (unkept) => (this.unkept = [...unkept]),
+      ...(isVisitor && { onDoubt: (_note, unsent) => void this.doubtful.push(unsentLines(unsent)) }),
     });
   }
 
@@ -177,5 +185,81 @@ describe('a closing window', () => {
     await vi.advanceTimersByTimeAsync(1_000);
     await window.client.settle();
     expect(resolved).toEqual(['a second', 'a minute']);
+  });
+});
+
+describe('the edits of a closed tab', () => {
+  /** Types `Bring rope` in two batches, of which the member has persisted the first. */
+  async function startTyping(): Promise<{ document: LocalDocument; tab: Window }> {
+    const document = new LocalDocument('Camp\n');
+    const tab = new Window(document, true);
+    await tab.open();
+    tab.type(5, 'Bring');
+    await tab.client.settle();
+    tab.type(10, ' rope');
+    return { document, tab };
+  }
+
+  function closeAndReopen(document: LocalDocument, tab: Window): Window {
+    tab.client.disconnect();
+    tab.type(tab.client.text.length, ' and tea');
+    const stored = JSON.stringify(unsentToJson(tab.session!.unsent!));
+    const next = new Window(document, true);
+    next.notes.resume(note, unsentFromJson(JSON.parse(stored) as UnsentJson));
+    return next;
+  }
+
+  test.each([
+    ['the call was lost', 0],
+    ['the event and the answer were lost', 1],
+    ['the answer was lost', 2],
+  ])('arrive once if %s', async (_case, messages) => {
+    const { document, tab } = await startTyping();
+    if (messages > 0) await tab.client.memberReceives();
+    if (messages > 1) await tab.client.editorReceives();
+    const next = closeAndReopen(document, tab);
+    document.edit(0, 0, 'Our ');
+    next.reconnect();
+    await next.client.settle();
+    expect(document.text.toString()).toBe('Our Camp\nBring rope and tea');
+    expect([next.notes.unsent(), next.doubtful]).toEqual([[], []]);
+  });
+
+  test('appear in an editor that opens before they are sent', async () => {
+    const { document, tab } = await startTyping();
+    const next = closeAndReopen(document, tab);
+    await next.open();
+    next.type(next.client.text.length, '!');
+    next.reconnect();
+    await next.client.settle();
+    expect([document.text.toString(), next.client.text]).toEqual(Array(2).fill('Camp\nBring rope and tea!'));
+  });
+
+  test('are given back, and not sent twice, if the member has forgotten the editor', async () => {
+    const { document, tab } = await startTyping();
+    await tab.client.memberReceives();
+    const next = closeAndReopen(document, tab);
+    document.forgetEditors();
+    next.reconnect();
+    await next.client.settle();
+    expect(document.text.toString()).toBe('Camp\nBring rope');
+    expect([next.notes.unsent(), next.doubtful]).toEqual([[], ['Bring rope and tea']]);
+  });
+
+  test('are sent to a member that has forgotten the editor if its text lacks them for certain', async () => {
+    const { document, tab } = await startTyping();
+    const next = closeAndReopen(document, tab);
+    document.forgetEditors();
+    next.reconnect();
+    await next.client.settle();
+    expect([document.text.toString(), next.doubtful]).toEqual(['Camp\nBring rope and tea', []]);
+  });
+
+  test('are shown as whole lines, without the old lines beside them', async () => {
+    const tab = new Window(new LocalDocument('one\ntwo\nthree\nfour'), true);
+    await tab.open();
+    tab.type(18, 'teen');
+    tab.type(3, '\nnew\n\nnewer');
+    expect(unsentLines(tab.session!.unsent!)).toBe('new\n\nnewer\nfourteen');
   });
 });

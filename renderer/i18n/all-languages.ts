@@ -1,0 +1,14 @@
+/** Gives `i18n` both languages, with plain words and with the terms of Raft. A page imports this file first. */
+import { languages } from '../../src/api/shell/languages.ts';
+import { en } from './en/index.ts';
+import { i18n } from './i18n.svelte.ts';
+import { raftTerms } from './terms/index.ts';
+import { withTerms } from './vocabulary.ts';
+import { zhCN } from './zh-CN/index.ts';
+
+const plain = { en, 'zh-CN': zhCN };
+
+for (const language of languages) {
+  i18n.learn(language, 'plain', plain[language]);
+  i18n.learn(language, 'raft', withTerms(plain[language], raftTerms[language]));
+}

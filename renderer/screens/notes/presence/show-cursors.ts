@@ -1,0 +1,39 @@
+import type { EditorView } from '@codemirror/view';
+import { peopleOf, showPeople, type PersonCursor } from '../../../editor/people/people.ts';
+import type { PresenceState } from '../../../state/notes/presence-state.svelte.ts';
+import type { DocumentSession } from '../../../state/sync/document-session.ts';
+
+/** Shows the cursors of the other people in a note, and returns them. Null: the editor has another version, so try again later. */
+export function showCursors(
+  view: EditorView,
+  note: string,
+  session: Pick<DocumentSession, 'toEditor'>,
+  presence: PresenceState,
+): readonly PersonCursor[] | null {
+  const cursors: PersonCursor[] = [];
+  for (const { member, selection, ...line } of presence.lines) {
+    if (line.note !== note || selection === null) continue;
+    const shown = session.toEditor(selection);
+    if (shown === null) return null;
+    cursors.push({ ...presence.person(member), ...shown });
+  }
+  if (!isSame(cursors, peopleOf(view.state))) view.dispatch({ effects: showPeople.of(cursors) });
+  return cursors;
+}
+
+function isSame(a: readonly PersonCursor[], b: readonly PersonCursor[]): boolean {
+  return (
+    a.length === b.length &&
+    a.every(({ member, name, color, initials, anchor, head }, i) => {
+      const other = b[i];
+      return (
+        member === other?.member &&
+        name === other.name &&
+        color === other.color &&
+        initials === other.initials &&
+        anchor === other.anchor &&
+        head === other.head
+      );
+    })
+  );
+}

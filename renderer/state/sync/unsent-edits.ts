@@ -1,0 +1,61 @@
+/** The edits of an editor that the member may lack. A visitor's page keeps them when its tab closes. */
+import { ChangeSet, Text } from '@codemirror/state';
+import type { Change } from '../../../src/api/contract.ts';
+import type { Edit } from '../../../src/notes/text/rebase.ts';
+import { toChange } from './batches.ts';
+import { notHeld } from './carry-over.ts';
+import type { SyncedText } from './synced-text.ts';
+
+export interface UnsentEdits {
+  readonly clientId: string;
+  /** The number of earlier edits of this editor. The member has persisted these. */
+  readonly count: number;
+  /** The text that `edits` were made on. */
+  readonly text: Text;
+  readonly edits: readonly Edit[];
+}
+
+export interface UnsentJson extends Pick<UnsentEdits, 'clientId' | 'count'> {
+  readonly text: string[];
+  readonly edits: readonly { readonly changes: Change; readonly continues: boolean }[];
+}
+
+/** An edit that has come back counts too until it is persisted, because a crash of the member would lose it. */
+export function unsentEdits(clientId: string, synced: SyncedText, unconfirmed: readonly Edit[]): UnsentEdits | null {
+  const reversals = synced.reversals();
+  const { text, unconfirmed: edits } = notHeld({
+    synced: synced.text,
+    unconfirmed,
+    reversals,
+    held: -reversals.length,
+  });
+  return edits.length === 0 ? null : { clientId, count: synced.confirmed - reversals.length, text, edits };
+}
+
+export function unsentToJson({ text, edits, ...editor }: UnsentEdits): UnsentJson {
+  const listed = edits.map(({ changes, continues }) => ({ changes: toChange(changes), continues }));
+  return { ...editor, text: text.toJSON(), edits: listed };
+}
+
+export function unsentFromJson({ text, edits, ...editor }: UnsentJson): UnsentEdits {
+  const parsed = edits.map(({ changes, continues }) => ({ changes: ChangeSet.fromJSON(changes), continues }));
+  return { ...editor, text: Text.of(text), edits: parsed };
+}
+
+/** Returns the whole lines that have new text, for a person to copy. */
+export function unsentLines({ text, edits }: UnsentEdits): string {
+  const changes = edits.reduce((all, edit) => all.compose(edit.changes), ChangeSet.empty(text.length));
+  const written = changes.apply(text);
+  const numbers = new Set<number>();
+  changes.iterChanges((_fromA, _toA, from, _toB, inserted) => {
+    const first = written.lineAt(from).number;
+    for (const [index, line] of inserted.toJSON().entries()) {
+      // A line break at either end of the insertion adds nothing to the old line there.
+      const isEdge = index === 0 || index === inserted.lines - 1;
+      if (line !== '' || !isEdge) numbers.add(first + index);
+    }
+  });
+  return Array.from(numbers, (number) => written.line(number).text)
+    .join('\n')
+    .trim();
+}
