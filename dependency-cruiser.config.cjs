@@ -34,7 +34,7 @@ const layers = {
   'src/member': [['server', 'files'], ['lifecycle'], ['cluster'], ['disk'], ['raft'], ['monitoring'], ['shared']],
   'src/member/cluster': [['images'], ['catalog'], ['editing', 'divergence'], ['drafts'], ['membership']],
   'src/member/files': [['import', 'export', 'mirror'], ['shared']],
-  renderer: [['lab-page'], ['screens'], ['state'], ['editor', 'lab'], ['ui'], ['i18n'], ['client']],
+  renderer: [['lab-page', 'visitor-page'], ['screens'], ['state'], ['editor', 'lab'], ['ui'], ['i18n'], ['client']],
   'renderer/editor': [
     ['paste', 'tables', 'find', 'outline', 'people'],
     ['spelling'],

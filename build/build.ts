@@ -1,6 +1,6 @@
 /**
- * `npm run build`: builds the bundles of the app in `out/`. `--lab` builds the web page of the practice lab in `out/lab/`
- * instead. `--command` adds the command `raftpad` of the npm package. `--if-needed` skips bundles that are newer than all sources.
+ * `npm run build`: builds the bundles of the app in `out/`. `--lab` builds only the web page of the practice lab in `out/lab/`.
+ * `--command` adds the command `raftpad` of the npm package. `--if-needed` skips bundles that are newer than all sources.
  */
 import { existsSync } from 'node:fs';
 import { copyFile, mkdir, readdir, rm, stat, utimes, writeFile } from 'node:fs/promises';
@@ -9,7 +9,11 @@ import { writeLicences } from './bundles/licences.ts';
 import { outputDirectory, projectDirectory, runScript } from './project.ts';
 import type { Bundle } from './bundles/vite-config.ts';
 
-const allBundles: readonly Bundle[] = ['main', 'preload', 'member', 'renderer'];
+/** Enough for most tests. */
+export const appBundles: readonly Bundle[] = ['main', 'preload', 'member', 'renderer'];
+/** The web pages that a member serves to visitors. */
+export const servedPages: readonly Bundle[] = ['visitor-page', 'lab'];
+const allBundles = [...appBundles, ...servedPages];
 
 const guides = ['docs/guide.md', 'docs/guide.zh-CN.md'];
 const inputs = [...guides, 'src', 'electron', 'renderer', 'build', 'package.json', 'package-lock.json'];
@@ -28,7 +32,7 @@ export async function buildBundles(names: readonly Bundle[] = allBundles): Promi
     await writeFile(stampFile(name), '');
     await utimes(stampFile(name), startedMs / 1000, startedMs / 1000);
     // Only the complete app needs the licences of all bundles.
-    if (allBundles.every((each) => existsSync(stampFile(each)))) await writeLicences();
+    if (appBundles.every((each) => existsSync(stampFile(each)))) await writeLicences();
     console.log(`Built out/${name} in ${((Date.now() - startedMs) / 1000).toFixed(1)} s`);
   }
 }
@@ -59,10 +63,8 @@ function stampFile(name: Bundle): string {
 }
 
 async function builtAtMs(name: Bundle): Promise<number> {
-  const result = path.join(
-    outputDirectory,
-    name === 'renderer' || name === 'lab' ? `${name}/index.html` : `${name}.cjs`,
-  );
+  const isPage = name === 'renderer' || servedPages.includes(name);
+  const result = path.join(outputDirectory, isPage ? `${name}/index.html` : `${name}.cjs`);
   if (!existsSync(result)) return 0;
   return stat(stampFile(name)).then(
     (stamp) => stamp.mtimeMs,

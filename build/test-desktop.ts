@@ -12,7 +12,7 @@
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { findBrowser } from './runtime/browser.ts';
-import { buildIfNeeded } from './build.ts';
+import { appBundles, buildIfNeeded, servedPages } from './build.ts';
 import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime.ts';
 import { prepareLaunch } from './runtime/launch.ts';
 import { output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
@@ -44,16 +44,15 @@ await runScript(async () => {
   const packaged = process.argv.includes('--packaged');
   const inBrowser = process.argv.includes('--chromium');
   const passedOn = process.argv.slice(2).filter((argument) => !['--packaged', '--chromium'].includes(argument));
-  const needsLab =
-    !packaged && !inBrowser && (passedOn.length === 0 || passedOn.some((each) => each.includes('lab-page')));
-  const browser = inBrowser || needsLab ? await findBrowser() : null;
+  const needsPages =
+    !packaged && !inBrowser && (passedOn.length === 0 || passedOn.some((each) => /lab-page|visit/.test(each)));
+  const browser = inBrowser || needsPages ? await findBrowser() : null;
   const app = inBrowser ? await browserApp(browser) : await electronApp(packaged);
   if (app === null) {
     reportSkipped('The editor in a current Chromium', 'this machine has neither Chromium nor Chrome');
     return skippedStatus;
   }
-  await buildIfNeeded();
-  if (needsLab) await buildIfNeeded(['lab']);
+  await buildIfNeeded(needsPages ? [...appBundles, ...servedPages] : appBundles);
   const environment = {
     ...process.env,
     RAFTPAD_EXECUTABLE: app.executable,

@@ -11,13 +11,14 @@ import { bundleLicences } from './licences.ts';
 import { wordLists } from './word-lists.ts';
 import { appVersion, outputDirectory, pinnedElectronVersion, projectDirectory } from '../project.ts';
 
-export type Bundle = 'main' | 'preload' | 'member' | 'renderer' | 'lab' | 'command';
+export type Bundle = 'main' | 'preload' | 'member' | 'renderer' | 'visitor-page' | 'lab' | 'command';
 
 export const bundleConfigs: Readonly<Record<Bundle, () => InlineConfig>> = {
   main: () => nodeBundle('main', path.join(projectDirectory, 'electron', 'main.ts')),
   preload: () => nodeBundle('preload', path.join(projectDirectory, 'electron', 'preload.ts')),
   member: () => nodeBundle('member', path.join(projectDirectory, 'src', 'member', 'main.ts')),
   renderer: rendererConfig,
+  'visitor-page': visitorPageConfig,
   lab: labPageConfig,
   // Each subcommand loads only its own files. They stay directly in `out/`, where `project.ts` expects to be.
   command: () => nodeBundle('command', path.join(projectDirectory, 'build', 'command.ts'), 'command-[name].cjs'),
@@ -46,6 +47,24 @@ function rendererConfig(): InlineConfig {
   };
 }
 
+const browsers = ['chrome114', 'firefox125', 'safari17'];
+
+/** The page that a member serves to visitors. */
+function visitorPageConfig(): InlineConfig {
+  const renderer = rendererConfig();
+  return {
+    ...renderer,
+    root: path.join(projectDirectory, 'renderer', 'visitor-page'),
+    build: {
+      ...renderer.build,
+      outDir: path.join(outputDirectory, 'visitor-page'),
+      license: { fileName: bundleLicences('visitor-page') },
+      target: browsers,
+      sourcemap: false,
+    },
+  };
+}
+
 /** The practice lab as a web page. Browsers load no modules from disk, so the page has one classic script. */
 function labPageConfig(): InlineConfig {
   const classicScript: Plugin = {
@@ -61,7 +80,7 @@ function labPageConfig(): InlineConfig {
       ...renderer.build,
       outDir: path.join(outputDirectory, 'lab'),
       license: { fileName: 'licences.md' },
-      target: ['chrome114', 'firefox125', 'safari17'],
+      target: browsers,
       sourcemap: false,
       cssCodeSplit: false,
       rolldownOptions: { output: { format: 'iife' } },

@@ -25,7 +25,7 @@ export function builderConfiguration(runtime: ElectronRuntime): Configuration {
     productName: 'Raftpad',
     copyright: 'MIT licence',
     // The bundles contain all code, so no node_modules and no sources.
-    files: ['out/**', '!out/lab', '!out/command*.cjs', '!out/**/*.map', '!out/**/.*', 'package.json', 'LICENSE'],
+    files: ['out/**', '!out/command*.cjs', '!out/**/*.map', '!out/**/.*', 'package.json', 'LICENSE'],
     directories: { output: 'dist', buildResources: 'build/icons' },
     icon: 'build/icons/icon.png',
     electronVersion: runtime.version,

@@ -17,6 +17,7 @@ import { observersEn } from './observers.ts';
 import { organizingEn } from './organizing.ts';
 import { settingsEn } from './settings.ts';
 import { stageEn } from './stage.ts';
+import { visitorPageEn } from './visitor-page.ts';
 import { welcomeEn } from './welcome.ts';
 import { writingAidsEn } from './writing-aids.ts';
 
@@ -37,6 +38,7 @@ export const en = {
   groups: groupsEn,
   network: networkEn,
   observers: observersEn,
+  visitorPage: visitorPageEn,
   lab: labEn,
   stage: stageEn,
   live: liveEn,

@@ -18,6 +18,7 @@ import { observersZhCN } from './observers.ts';
 import { organizingZhCN } from './organizing.ts';
 import { settingsZhCN } from './settings.ts';
 import { stageZhCN } from './stage.ts';
+import { visitorPageZhCN } from './visitor-page.ts';
 import { welcomeZhCN } from './welcome.ts';
 import { writingAidsZhCN } from './writing-aids.ts';
 
@@ -38,6 +39,7 @@ export const zhCN: Messages = {
   groups: groupsZhCN,
   network: networkZhCN,
   observers: observersZhCN,
+  visitorPage: visitorPageZhCN,
   lab: labZhCN,
   stage: stageZhCN,
   live: liveZhCN,

@@ -1,0 +1,67 @@
+/** A single word is taken for the name of a person. Other names, such as `lab-pc-3`, already mean the computer. */
+const laptop = (host: string): string => (/^\p{L}+$/u.test(host) ? `${host}’s laptop` : `“${host}”`);
+
+/** The page of a visitor in a browser. `host`: the name of the laptop that serves it. */
+export const visitorPageEn = {
+  name: {
+    title: 'What is your name?',
+    lead: 'The others see it at your cursor and in your comments. This browser remembers it.',
+    label: 'Your name',
+    open: 'Open',
+    change: 'Name and language',
+    save: 'Save',
+  },
+  connecting: 'Connecting…',
+  obstacles: {
+    'bad-link': {
+      title: 'This link is incomplete',
+      text: 'Scan the code again, or copy the whole link, with everything after the #.',
+    },
+    unreachable: {
+      title: 'Nobody answers',
+      text: 'The laptop may be closed, or the link has ended. Stay in the same Wi-Fi, and turn off mobile data. This page keeps trying.',
+    },
+    ended: {
+      title: 'This link does not work any more',
+      text: 'It has ended, or it has a mistake. Ask for a new code.',
+    },
+    full: { title: 'Too many visitors are here', text: 'This page opens as soon as someone leaves.' },
+    replaced: { title: 'This link is open in another tab', text: 'Your text goes on there.' },
+    unshared: {
+      title: 'This note is not shared any more',
+      text: 'It was deleted, or this link no longer includes it.',
+    },
+  },
+  continueHere: 'Continue here',
+  allNotes: 'All notes',
+  sharedBy: (host: string) => `Shared from ${laptop(host)}`,
+  search: 'Search these notes',
+  noNotes: 'No note is shared at the moment.',
+  showMore: 'Show more',
+  saved: {
+    onHost: (host: string) => `On ${laptop(host)}`,
+    notSent: 'Not sent',
+    notConnected: 'Not connected',
+    readOnly: 'Read only',
+  },
+  away: (host: string) => `No answer from ${laptop(host)}.`,
+  keepWriting: 'You can keep writing.',
+  unsent: {
+    title: 'Text that was not sent',
+    kept: 'This browser keeps your text until it can be sent.',
+    notKept: 'Your text is only in this tab, so keep it open.',
+    copyIt: 'Copy this text if you still need it.',
+    doubtful: 'This text may be missing in the note. Copy what you still need.',
+    show: 'Show',
+    discard: 'Discard',
+    onlyDeletions: 'You have only deleted text.',
+  },
+  bar: { label: 'Undo and formats', undo: 'Undo', redo: 'Redo', indent: 'Indent', outdent: 'Outdent' },
+  nextComment: 'Next comment',
+  removed: { deleted: 'The comment is deleted.', resolved: 'The comments are resolved.' },
+  noFiles: 'Visitors cannot add pictures or files.',
+  tooMuch: 'This is too much for one step. Paste or delete smaller parts.',
+  linkNotShared: (title: string) => `“${title}” is not among the shared notes.`,
+  fileMissing: 'not available',
+  fileFailed: 'The file could not be loaded. Try again.',
+};

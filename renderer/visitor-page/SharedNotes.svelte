@@ -1,0 +1,141 @@
+<!-- The notes of a link for a tag or for all notes, and the search in them. -->
+<script lang="ts">
+  import type { SearchHit } from '../../src/api/contract.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import MarkedText from '../screens/frame/search/MarkedText.svelte';
+  import { plainPreview } from '../screens/notes/plain-preview.ts';
+  import Icon from '../ui/Icon.svelte';
+  import Faces from '../ui/people/Faces.svelte';
+  import TopBar from './frame/TopBar.svelte';
+  import type { VisitState } from './state/visit-state.svelte.ts';
+
+  let { visit }: { visit: VisitState } = $props();
+
+  const rowsAtOnce = 50;
+
+  const t = $derived(i18n.messages);
+  const scope = $derived(visit.link.welcome?.scope);
+  const answer = $derived(visit.search.answer.query.trim() === '' ? null : visit.search.answer);
+  const rows = $derived(answer?.hits.filter(({ line }) => visit.notes.find(line.note) !== null) ?? listed());
+  let shownRows = $state(rowsAtOnce);
+
+  function listed(): SearchHit[] {
+    const lines = [...(visit.notes.notes ?? [])].sort((a, b) => Number(b.pinned) - Number(a.pinned));
+    return lines.map((line) => ({ line, titleMatches: [], match: null }));
+  }
+</script>
+
+<TopBar {visit}>
+  <p class="host one-line">{t.visitorPage.sharedBy(visit.link.welcome?.hostName ?? '')}</p>
+</TopBar>
+
+<div class="list" data-testid="shared-notes">
+  <h1 class="title" dir="auto">{scope?.type === 'tag' ? `#${scope.tag}` : t.visitorPage.allNotes}</h1>
+  <label class="search">
+    <Icon name="search" />
+    <input
+      class="input"
+      type="search"
+      maxlength="200"
+      aria-label={t.visitorPage.search}
+      placeholder={t.visitorPage.search}
+      data-testid="search"
+      bind:value={visit.query}
+    />
+  </label>
+  <ul>
+    {#each rows.slice(0, shownRows) as { line, titleMatches, match } (line.note)}
+      <li>
+        <button type="button" data-testid="note-item" onclick={() => visit.show(line.note, match?.place)}>
+          <span class="first">
+            {#if line.pinned}<Icon name="pin" size={15} />{/if}
+            <b class="one-line" dir="auto"
+              ><MarkedText text={line.title || t.notes.untitled} matches={titleMatches} /></b
+            >
+            <Faces people={visit.presence.peopleIn(line.note)} size={20} most={3} />
+            {#if line.changedAtMs > 0}<small>{i18n.shortTime(line.changedAtMs)}</small>{/if}
+          </span>
+          <span class="preview one-line" dir="auto">
+            {#if match === null}{plainPreview(line.preview) || t.notes.noText}{:else}<MarkedText
+                text={match.context}
+                matches={match.contextMatches}
+              />{/if}
+          </span>
+        </button>
+      </li>
+    {/each}
+  </ul>
+  {#if rows.length > shownRows}
+    <button type="button" class="button" onclick={() => (shownRows += rowsAtOnce)}>{t.visitorPage.showMore}</button>
+  {/if}
+  <p class="none" role="status">
+    {#if answer !== null && answer.failure !== null}
+      {answer.failure === 'disconnected' ? t.visitorPage.saved.notConnected : t.failures[answer.failure]}
+    {:else if rows.length === 0}
+      {answer === null ? t.visitorPage.noNotes : t.search.none(answer.query)}
+    {/if}
+  </p>
+</div>
+
+<style>
+  .host {
+    flex: 1;
+    padding-inline-start: 14px;
+    color: var(--ink-3);
+    font-size: 13px;
+  }
+  .list {
+    display: grid;
+    grid-template-columns: minmax(0, 680px);
+    align-content: start;
+    justify-content: center;
+    gap: 14px;
+    padding: 20px;
+    overflow-y: auto;
+  }
+  .search {
+    position: relative;
+    color: var(--ink-3);
+  }
+  .search > :global(svg) {
+    position: absolute;
+    inset: 13px;
+  }
+  input {
+    padding-inline-start: 40px;
+  }
+  li + li {
+    border-top: 1px solid var(--hair);
+  }
+  li > button {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    width: 100%;
+    padding: 12px 0;
+    border: 0;
+    background: none;
+    text-align: start;
+  }
+  .first {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    color: var(--ink-3);
+  }
+  b {
+    flex: 1;
+    color: var(--ink);
+    font-size: 16px;
+    font-weight: 600;
+  }
+  small {
+    font-size: 12.5px;
+    white-space: nowrap;
+  }
+  .preview,
+  .none {
+    color: var(--ink-2);
+    font-size: 14px;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,82 @@
+<!-- The visit of one link: its list or its note, or the reason why neither can be shown. -->
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import type { LinkKeys } from '../../src/visit/link-keys.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Spinner from '../ui/feedback/Spinner.svelte';
+  import Toast from '../ui/feedback/Toast.svelte';
+  import Obstacle from './frame/Obstacle.svelte';
+  import TextsToCopy from './frame/TextsToCopy.svelte';
+  import NoteScreen from './note/NoteScreen.svelte';
+  import SharedNotes from './SharedNotes.svelte';
+  import { VisitState } from './state/visit-state.svelte.ts';
+
+  let { keys, name, onrestart }: { keys: LinkKeys; name: string; onrestart: () => void } = $props();
+
+  const visit = new VisitState(untrack(() => keys));
+  const { link, notes, text } = visit;
+  const t = $derived(i18n.messages.visitorPage);
+  const line = $derived(visit.shownNote === null ? null : notes.find(visit.shownNote));
+
+  $effect(() => {
+    const greeted = name;
+    untrack(() => link.connect(greeted));
+  });
+  onDestroy(() => visit.stop());
+</script>
+
+<svelte:window
+  onpopstate={() => visit.followHistory()}
+  onstorage={() => link.yieldToNewerTab()}
+  onpagehide={() => text.store()}
+/>
+<svelte:document onvisibilitychange={() => text.store()} />
+
+{#if link.standing === 'replaced'}
+  <Obstacle kind="replaced">
+    <button type="button" class="button primary large" data-testid="continue-here" onclick={onrestart}
+      >{t.continueHere}</button
+    >
+  </Obstacle>
+{:else if link.standing === 'ended'}
+  <Obstacle kind="ended"><TextsToCopy texts={[...text.returned, ...text.waiting]} hint={t.unsent.copyIt} /></Obstacle>
+{:else if notes.notes === null && (link.standing === 'unreachable' || link.standing === 'full')}
+  <Obstacle kind={link.standing}
+    ><TextsToCopy texts={[...text.returned, ...text.waiting]} hint={t.unsent.kept} /></Obstacle
+  >
+{:else if notes.notes === null}
+  <div class="waiting">
+    <h1 class="visually-hidden">Raftpad</h1>
+    {#if notes.failure === null || notes.failure === 'disconnected'}
+      <Spinner label={t.connecting} />
+    {:else}
+      <p role="alert">{i18n.messages.failures[notes.failure]}</p>
+      <button type="button" class="button" onclick={() => void notes.load()}>{i18n.messages.app.tryAgain}</button>
+    {/if}
+  </div>
+{:else if visit.shownNote === null}
+  <SharedNotes {visit} />
+{:else if line === null}
+  <Obstacle kind="unshared">
+    {#if visit.hasList}
+      <button type="button" class="button primary large" data-testid="to-list" onclick={() => visit.show(null)}
+        >{t.allNotes}</button
+      >
+    {/if}
+    <TextsToCopy texts={text.returned} hint={t.unsent.copyIt} />
+  </Obstacle>
+{:else}
+  <!-- An editor gets its words when it is made. -->
+  {#key `${line.note} ${i18n.language}`}<NoteScreen {visit} note={line.note} />{/key}
+{/if}
+<Toast toast={visit.toast} />
+
+<style>
+  .waiting {
+    display: grid;
+    gap: 12px;
+    justify-items: center;
+    margin: auto;
+    padding: 24px;
+  }
+</style>

@@ -1,0 +1,46 @@
+<!-- The page of a visitor. The part of its address after `#` is the secret of the link. -->
+<script lang="ts">
+  import { isSecret, linkKeys } from '../../src/visit/link-keys.ts';
+  import NameForm from './frame/NameForm.svelte';
+  import Obstacle from './frame/Obstacle.svelte';
+  import { followVisibleArea } from './frame/visible-area.ts';
+  import { preferences } from './state/preferences.svelte.ts';
+  import Visit from './Visit.svelte';
+
+  /** A new object begins a new visit, also with the same secret. */
+  let link = $state.raw(linkInAddress());
+
+  function linkInAddress(): { readonly secret: string } {
+    return { secret: location.hash.slice(1) };
+  }
+
+  function restart(): void {
+    link = linkInAddress();
+  }
+</script>
+
+<svelte:window onhashchange={restart} />
+
+<main {@attach followVisibleArea}>
+  {#if !isSecret(link.secret)}
+    <Obstacle kind="bad-link" />
+  {:else if preferences.name === null}
+    <NameForm />
+  {:else}
+    {#key link}
+      {#await linkKeys(link.secret) then keys}
+        <Visit {keys} name={preferences.name} onrestart={restart} />
+      {/await}
+    {/key}
+  {/if}
+</main>
+
+<style>
+  main {
+    position: fixed;
+    inset: var(--visible-top, 0) 0 auto;
+    display: flex;
+    flex-direction: column;
+    height: var(--visible-height, 100%);
+  }
+</style>

@@ -1,0 +1,12 @@
+import './older-browsers.ts';
+import '@fontsource-variable/inter/index.css';
+import '@fontsource-variable/inter/wght-italic.css';
+import { mount } from 'svelte';
+import '../app.css';
+import './touch.css';
+import { preferences } from './state/preferences.svelte.ts';
+import VisitorPage from './VisitorPage.svelte';
+
+const target = document.getElementById('app');
+if (target === null) throw new Error('index.html has no #app element');
+void preferences.loadLanguage().then(() => mount(VisitorPage, { target }));

@@ -1,0 +1,153 @@
+<!-- Undo and the usual formats, above the keyboard. One button unfolds all other formats. -->
+<script lang="ts">
+  import { redo, redoDepth, undoDepth } from '@codemirror/commands';
+  import type { EditorView } from '@codemirror/view';
+  import type { BarButton, BarEntry } from '../../editor/commands/format-bar.ts';
+  import { indentLines, outdentLines } from '../../editor/commands/list-keys.ts';
+  import { toolbarPaths, type ToolbarIcon } from '../../editor/commands/toolbar-button.ts';
+  import { beginComment } from '../../editor/comments/commands.ts';
+  import { undoOnce } from '../../editor/undo-once.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import type { VisitState } from '../state/visit-state.svelte.ts';
+  import { visitorFormats } from './visitor-editor.ts';
+
+  let { visit, view }: { visit: VisitState; view: EditorView } = $props();
+
+  /** With the four other buttons, these fill a screen of 360 px. */
+  const usualFormats = ['bold', 'italic', 'list', 'task'] as const;
+
+  const { formatting, comments, visitorPage } = i18n.messages;
+  const t = visitorPage.bar;
+  const formats = visitorFormats();
+  const buttons = usualFormats.flatMap((icon): BarButton[] =>
+    formats.filter(({ id }) => id === icon).map((format) => ({ ...format, icon })),
+  );
+  const indentation = [
+    { group: 'lines', label: t.indent, run: indentLines },
+    { group: 'lines', label: t.outdent, run: outdentLines },
+  ];
+  const others = [...formats.filter(({ id }) => usualFormats.every((usual) => usual !== id)), ...indentation];
+  const groups = (['lines', 'text', 'insert', 'boxes'] as const).map((name) => ({
+    title: formatting.groups[name],
+    entries: others.filter(({ group }) => group === name),
+  }));
+
+  const editor = $derived(visit.editorState ?? view.state);
+  let showsMore = $state(false);
+
+  function format({ run }: BarEntry): void {
+    showsMore = false;
+    view.focus();
+    run(view);
+  }
+
+  function comment(): void {
+    showsMore = false;
+    if (!beginComment(view)) visit.toast.show(comments.needsText);
+  }
+</script>
+
+{#snippet button(icon: ToolbarIcon, label: string, onclick: () => unknown, attributes: object = {})}
+  <button
+    type="button"
+    class="button quiet square"
+    aria-label={label}
+    title={label}
+    data-testid="bar-{icon}"
+    {onclick}
+    {...attributes}
+  >
+    <svg viewBox="0 0 20 20" aria-hidden="true"><path d={toolbarPaths[icon]} /></svg>
+  </button>
+{/snippet}
+
+<!-- The text keeps the focus, so that the keyboard stays. -->
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
+<div
+  class="keyboard-bar"
+  role="group"
+  aria-label={t.label}
+  data-testid="keyboard-bar"
+  onmousedown={(event) => event.preventDefault()}
+>
+  <div class="buttons">
+    {@render button('undo', t.undo, () => undoOnce(view), { 'aria-disabled': undoDepth(editor) === 0 })}
+    {@render button('redo', t.redo, () => redo(view), { 'aria-disabled': redoDepth(editor) === 0 })}
+    {#each buttons as entry (entry.icon)}
+      {@render button(entry.icon, entry.label, () => format(entry), { 'aria-pressed': entry.run.isOn?.(editor) })}
+    {/each}
+    {@render button('comment', comments.write, comment)}
+    {@render button('more', formatting.more, () => (showsMore = !showsMore), { 'aria-expanded': showsMore })}
+  </div>
+  {#if showsMore}
+    <div class="more" data-testid="more-formats">
+      {#each groups as { title, entries } (title)}
+        <div role="group" aria-label={title}>
+          <p class="caption" aria-hidden="true">{title}</p>
+          {#each entries as entry (entry.label)}
+            <button type="button" class="button" onclick={() => format(entry)}>{entry.label}</button>
+          {/each}
+        </div>
+      {/each}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .keyboard-bar {
+    display: flex;
+    flex: none;
+    flex-direction: column-reverse;
+    max-height: 55%;
+    border-top: 1px solid var(--line);
+    background: var(--paper-2);
+  }
+  /* The comments need the room, and have their own buttons. */
+  :global(main:has(.sheet.open)) .keyboard-bar {
+    display: none;
+  }
+  .buttons,
+  .more {
+    width: min(100%, 680px);
+    margin-inline: auto;
+  }
+  .buttons {
+    display: flex;
+    flex: none;
+    justify-content: space-between;
+    padding: 4px;
+    overflow-x: auto;
+  }
+  svg {
+    width: 22px;
+    fill: none;
+    stroke: currentcolor;
+    stroke-width: 1.5;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  /* A disabled button would take the focus from the text. */
+  [aria-disabled='true'] > svg {
+    opacity: 0.35;
+  }
+  .more {
+    padding: 0 12px 12px;
+    overflow-y: auto;
+    border-bottom: 1px solid var(--hair);
+  }
+  .more > div {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(104px, 1fr));
+    gap: 6px;
+  }
+  .caption {
+    grid-column: 1 / -1;
+    padding: 12px 2px 0;
+  }
+  .more .button {
+    padding: 0 4px;
+    font-size: 14px;
+    line-height: 1.15;
+    white-space: normal;
+  }
+</style>

@@ -1,0 +1,167 @@
+<!-- An open note: the bar with its state, the title, the text, and for writers the bar above the keyboard. -->
+<script lang="ts">
+  import { EditorView } from '@codemirror/view';
+  import { onMount, untrack } from 'svelte';
+  import { closeEditor, resumeEditor } from '../../editor/editor.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Comments from '../../screens/notes/comments/Comments.svelte';
+  import type { DocumentSession } from '../../state/sync/document-session.ts';
+  import type { SessionState } from '../../state/sync/session-view.ts';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import Faces from '../../ui/people/Faces.svelte';
+  import TopBar from '../frame/TopBar.svelte';
+  import type { VisitState } from '../state/visit-state.svelte.ts';
+  import KeyboardBar from './KeyboardBar.svelte';
+  import { revealPlace } from './note-links.ts';
+  import SavedLine from './SavedLine.svelte';
+  import { commentHost, editorVisit, makeVisitorEditor } from './visitor-editor.ts';
+
+  let props: { visit: VisitState; note: string } = $props();
+  /** Another note is another screen. */
+  const { visit, note } = untrack(() => props);
+
+  const t = $derived(i18n.messages);
+  const line = $derived(visit.notes.find(note));
+  const people = $derived(visit.presence.peopleIn(note));
+  let parent: HTMLElement;
+  let heading: HTMLElement;
+  let headingHeight = $state(0);
+  let textHeight = $state(0);
+  let view = $state.raw<EditorView | null>(null);
+  let session = $state.raw<DocumentSession | null>(null);
+  let phase = $state.raw<SessionState>({ type: 'opening' });
+
+  onMount(() => {
+    const { openNotes } = visit.text;
+    const settings = editorVisit(visit, note, parent);
+    const opened = openNotes.enter(note, {
+      makeEditor: (text, synchronization) => show(makeVisitorEditor(visit, settings, text, synchronization)),
+      resumeEditor: (state) => show(resumeEditor(settings, state)),
+      showPending: () => undefined,
+      onState(next) {
+        phase = next;
+        // The next letter clears `refused`, long before anyone could read a sentence.
+        if (next.type === 'open' && next.refused !== null) visit.toast.show(t.failures[next.refused]);
+      },
+    });
+    session = opened;
+    return () => {
+      if (view !== null) closeEditor(view);
+      openNotes.leave(note);
+    };
+  });
+
+  /** The title scrolls with the text. */
+  function show(shown: EditorView): EditorView {
+    view = shown;
+    visit.editorState = shown.state;
+    shown.scrollDOM.prepend(heading);
+    return shown;
+  }
+
+  // The note may have left the link and come back between two events.
+  $effect(() => {
+    if (line !== null) untrack(() => session?.restored());
+  });
+
+  $effect(() => {
+    if (view === null || phase.type !== 'open' || visit.wantedPlace === null) return;
+    const [shown, place] = [view, visit.wantedPlace];
+    visit.wantedPlace = null;
+    untrack(() => revealPlace(shown, place));
+  });
+
+  // The keyboard must not cover the cursor.
+  $effect(() => {
+    if (textHeight > 0 && view?.hasFocus === true)
+      untrack(() => view?.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head) }));
+  });
+</script>
+
+<TopBar {visit}>
+  {#if visit.hasList}
+    <button
+      type="button"
+      class="button quiet square"
+      aria-label={t.visitorPage.allNotes}
+      data-testid="to-list"
+      onclick={() => visit.show(null)}><Icon name="back" size={22} /></button
+    >
+  {/if}
+  <SavedLine {visit} {line} />
+  {#if people.length > 0}
+    <span
+      class="people"
+      role="img"
+      aria-label={t.presence.inNote(people.map(({ name }) => name))}
+      data-testid="people-here"><Faces {people} size={26} most={3} /></span
+    >
+  {/if}
+  {#if view !== null}<Comments {view} host={commentHost(visit, view)} isReadOnly={!visit.canWrite} />{/if}
+</TopBar>
+
+<div class="text" style:--heading="{headingHeight}px" bind:this={parent} bind:offsetHeight={textHeight}>
+  <div class="heading" bind:this={heading} bind:offsetHeight={headingHeight}>
+    <h1 class="title" dir="auto" data-testid="note-title">{line?.title || t.notes.untitled}</h1>
+    {#if view === null && phase.type === 'opening'}<Spinner label={t.notes.opening} />{/if}
+  </div>
+</div>
+
+{#if phase.type === 'failed'}
+  <p class="problem" role="alert">
+    {t.notes.failed}
+    {t.failures[phase.code]}
+    <button type="button" class="button" onclick={() => void session?.open()}>{t.app.tryAgain}</button>
+  </p>
+{:else if phase.type === 'open' && phase.unkept !== null}
+  <p class="problem" role="alert">{t.notes.unkept} {t.failures[phase.unkept]}</p>
+{/if}
+{#if view !== null && visit.canWrite}<KeyboardBar {visit} {view} />{/if}
+
+<style>
+  .people {
+    display: flex;
+    padding-inline: 6px;
+  }
+  .text {
+    /* A centred column of 680 px. The bubbles of comments are at the end. */
+    --start: max(20px, (100% - 680px) / 2);
+    --end: max(36px, (100% - 680px) / 2);
+    position: relative;
+    flex: 1;
+    min-height: 0;
+  }
+  .text:has(:global(.comment-margin)) {
+    --start: max(40px, min((100% - 680px) / 2, 100% - 976px));
+    --end: max(296px, (100% - 680px) / 2);
+  }
+  .heading {
+    position: absolute;
+    z-index: 1;
+    inset: 0 0 auto;
+    display: grid;
+    gap: 16px;
+    padding: 20px var(--end) 14px var(--start);
+  }
+  .text :global(.cm-editor) {
+    height: 100%;
+  }
+  .text :global(.cm-scroller) {
+    position: relative;
+    overflow-x: hidden;
+    overscroll-behavior: contain;
+  }
+  .text :global(.cm-content) {
+    width: 100%;
+    padding: var(--heading) var(--end) 40vh var(--start);
+  }
+  .text :global(.cm-people-selections) {
+    width: 100%;
+    clip-path: inset(0 var(--end) -1e7px var(--start));
+  }
+  .problem {
+    padding: 8px 20px;
+    background: var(--warn-soft);
+  }
+</style>

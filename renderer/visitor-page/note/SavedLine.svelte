@@ -1,0 +1,58 @@
+<!-- Says where the text is. The last status of the member proves nothing while edits wait in this page. -->
+<script lang="ts">
+  import type { NoteLine } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { countHolders } from '../../state/group/delivery.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import type { VisitState } from '../state/visit-state.svelte.ts';
+
+  let { visit, line }: { visit: VisitState; line: NoteLine | null } = $props();
+
+  const icons = {
+    'not-sent': 'warning',
+    unknown: 'info',
+    reading: 'follow',
+    waiting: 'laptop',
+    safe: 'check',
+  } as const;
+
+  const [standing, sentence] = $derived.by((): [keyof typeof icons, string] => {
+    const { window, visitorPage } = i18n.messages;
+    const { cluster, delivery, connected } = visit.member;
+    if (visit.text.isLate) return ['not-sent', visitorPage.saved.notSent];
+    if (!connected) return ['unknown', visitorPage.saved.notConnected];
+    if (!visit.canWrite) return ['reading', visitorPage.saved.readOnly];
+    const onHost = visitorPage.saved.onHost(visit.link.welcome?.hostName ?? '');
+    if (cluster === null || line === null || line.draftHolders !== null || (delivery.isHeldUp && line.waiting))
+      return ['waiting', onHost];
+    const [holders, members] = [countHolders(cluster.members, line, delivery), cluster.members.length];
+    if (holders === 1) return ['safe', onHost];
+    return ['safe', holders === members ? window.savedOnAll(members) : window.savedOn(holders, members)];
+  });
+</script>
+
+<p role="status" data-testid="saved" data-standing={standing}>
+  <Icon name={icons[standing]} size={16} /><span class="one-line">{sentence}</span>
+</p>
+
+<style>
+  p {
+    display: flex;
+    flex: 1;
+    align-items: center;
+    gap: 6px;
+    min-width: 0;
+    color: var(--ink-3);
+    font-size: 13px;
+  }
+  p:first-child {
+    padding-inline-start: 14px;
+  }
+  [data-standing='safe'] > :global(svg) {
+    color: var(--accent);
+  }
+  [data-standing='not-sent'] {
+    color: var(--warn);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,40 @@
+import type { Extension } from '@codemirror/state';
+import { ViewPlugin } from '@codemirror/view';
+import { otherPeople } from '../../editor/people/people-layer.ts';
+import { showCursors } from '../../screens/notes/presence/show-cursors.ts';
+import type { VisitState } from '../state/visit-state.svelte.ts';
+
+/** Leaves most of a visitor's 20 calls a second to the text. */
+const reportMs = 200;
+
+/** Shows the cursors of other people, and tells them that of a writer. */
+export function cursors(visit: VisitState, note: string): Extension {
+  const { presence, text } = visit;
+  const plugin = ViewPlugin.define((view) => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let reported = '';
+    const synchronize = (): void => {
+      timer = undefined;
+      const session = text.openNotes.sessionOf(note);
+      if (session === undefined) return;
+      showCursors(view, note, session, presence);
+      const { selection } = session;
+      if (!visit.canWrite || JSON.stringify(selection) === reported) return;
+      reported = JSON.stringify(selection);
+      // After a failure, the note is opened again, and the selection is reported anew.
+      if (selection !== null) presence.show(selection).catch(() => (reported = ''));
+    };
+    const update = (): void => void (timer ??= setTimeout(synchronize, reportMs));
+    const stopListening = [presence.onMoved(update), visit.connection.onConnected(() => (reported = ''))];
+    update();
+    return {
+      update,
+      destroy() {
+        clearTimeout(timer);
+        for (const stop of stopListening) stop();
+        if (visit.canWrite) presence.leave();
+      },
+    };
+  });
+  return [otherPeople, plugin];
+}

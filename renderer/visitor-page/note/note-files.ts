@@ -1,0 +1,37 @@
+import type { Extension } from '@codemirror/state';
+import { mount, unmount } from 'svelte';
+import { MemberError } from '../../client/rpc.ts';
+import { attachments, type AttachmentPart } from '../../editor/preview/attachments.ts';
+import { fileChips } from '../../editor/preview/file-chips.ts';
+import { pictureStyle } from '../../editor/preview/images.ts';
+import { pictureSizes } from '../../editor/preview/picture-size.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import { enlarge } from '../../screens/notes/images/enlarge.ts';
+import Picture from '../../screens/notes/images/Picture.svelte';
+import Icon from '../../ui/Icon.svelte';
+import type { VisitState } from '../state/visit-state.svelte.ts';
+import FileButton from './FileButton.svelte';
+
+/** Connects an editor to the pictures and files of the shared notes. */
+export function noteFiles({ files, toast }: VisitState): Extension {
+  const save = (name: string, label: string): Promise<void> =>
+    files.save(name, label).catch(() => toast.show(i18n.messages.visitorPage.fileFailed));
+
+  function mountPart({ part, name, label = '' }: AttachmentPart, target: HTMLElement): ReturnType<typeof mount> {
+    if (part === 'icon') return mount(Icon, { target, props: { name: 'attachment', size: 16 } });
+    if (part === 'picture') return mount(Picture, { target, props: { images: files, name } });
+    return mount(FileButton, { target, props: { files, name, label, onsave: () => save(name, label) } });
+  }
+
+  const host = attachments({
+    add: () => Promise.reject(new MemberError('not-for-visitors', 'visitors upload nothing')),
+    act: (_action, name, label) => void save(name, label),
+    draw(part, target) {
+      // The number of laptops that have a picture means nothing to a visitor.
+      if (part.part === 'state') return () => undefined;
+      const component = mountPart(part, target);
+      return () => void unmount(component);
+    },
+  });
+  return [host, pictureStyle, pictureSizes((name, label) => void enlarge(files, name, label)), fileChips];
+}

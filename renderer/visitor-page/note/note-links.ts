@@ -1,0 +1,60 @@
+/** Opens the links of a note by touch. Links to other notes lead only to shared ones. */
+import { EditorView } from '@codemirror/view';
+import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { findPlace, placesOf } from '../../../src/notes/markdown/places.ts';
+import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
+import { linkAt } from '../../editor/preview/links.ts';
+import type { LinkTargets } from '../../editor/preview/note-links.ts';
+import { isOpenable } from '../../editor/syntax/addresses.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import { revealRange, type Range } from '../../state/sync/editor-positions.ts';
+import type { VisitState } from '../state/visit-state.svelte.ts';
+
+export function linkTargets(visit: VisitState, source: string): LinkTargets {
+  return {
+    titles: () => visit.notes.notes?.map(({ title }) => title) ?? [],
+    textOf: () => Promise.resolve(null),
+    tags: () => Promise.resolve([]),
+    people: () => visit.member.mentionable,
+    openLink({ title, heading }) {
+      const key = titleKey(title);
+      const note = key === '' ? source : visit.notes.notes?.find((line) => titleKey(line.title) === key)?.note;
+      if (note === undefined) visit.toast.show(i18n.messages.visitorPage.linkNotShared(title.trim()));
+      else visit.show(note, heading);
+    },
+    openTag(tag) {
+      if (!visit.hasList) return;
+      visit.query = `tag:${tag}`;
+      visit.show(null);
+    },
+  };
+}
+
+/** Scrolls to a range or a heading. The text does not get the focus, which would open the keyboard. */
+export function revealPlace(view: EditorView, place: Range | string): void {
+  const range = typeof place === 'string' ? rangeOfHeading(place, view.state.doc.toString()) : place;
+  if (range !== null) view.dispatch(revealRange(view.state, range));
+}
+
+function rangeOfHeading(heading: string, text: string): Range | null {
+  const found = findPlace(placesOf(ParsedNote.of(text)), heading);
+  return found === undefined ? null : [found.from, found.to];
+}
+
+export function openWebLink(address: string): void {
+  if (isOpenable(address)) window.open(address, '_blank', 'noopener,noreferrer');
+}
+
+/** A tap opens a link, unless the cursor is in it to edit it. Links to notes follow the same rule. */
+export const webLinksByTouch = EditorView.domEventHandlers({
+  mousedown({ target, button, shiftKey }, view) {
+    const link = target instanceof Element ? target.closest('.cm-link[data-address]') : null;
+    if (link === null || button !== 0 || shiftKey) return false;
+    const address = linkAt(view.state, view.posAtDOM(link));
+    const isEdited =
+      view.hasFocus && !view.state.readOnly && linkAt(view.state, view.state.selection.main.head) === address;
+    if (address === null || isEdited) return false;
+    openWebLink(address);
+    return true;
+  },
+});

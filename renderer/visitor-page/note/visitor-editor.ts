@@ -1,0 +1,122 @@
+/** Makes the editor of the app fit a visitor and a phone. */
+import { EditorState, Transaction, type Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import { makeEditor, setReadOnly, type EditorVisit } from '../../editor/editor.ts';
+import { formatsOf, type Format } from '../../editor/formats.ts';
+import { foldControls } from '../../editor/outline/fold-controls.ts';
+import { folding } from '../../editor/outline/folding.ts';
+import { diagrams } from '../../editor/preview/diagrams.ts';
+import { twoVersions } from '../../editor/preview/two-versions.ts';
+import { undoOnce } from '../../editor/undo-once.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { CommentHost } from '../../screens/notes/comments/comment-host.ts';
+import { batchSize, sizeInBatch } from '../../state/sync/batches.ts';
+import type { VisitState } from '../state/visit-state.svelte.ts';
+import { cursors } from './cursors.ts';
+import { noteFiles } from './note-files.ts';
+import { linkTargets, openWebLink, webLinksByTouch } from './note-links.ts';
+
+/** Visitors upload nothing. */
+export function visitorFormats(): Format[] {
+  return formatsOf(i18n.messages.formatting).filter(({ id }) => id !== 'image' && id !== 'file');
+}
+
+export function editorVisit(visit: VisitState, note: string, parent: HTMLElement): EditorVisit {
+  const t = i18n.messages;
+  const { openNotes } = visit.text;
+  return {
+    note,
+    parent,
+    words: {
+      label: t.notes.text,
+      placeholder: visit.canWrite ? t.notes.placeholder : t.notes.noText,
+      failures: { ...t.failures, 'not-for-visitors': t.visitorPage.noFiles },
+      formatting: t.formatting,
+      ...t.editor,
+      paste: { ...t.editor.paste, pictures: t.visitorPage.noFiles },
+    },
+    targets: linkTargets(visit, note),
+    comment: null,
+    formats: visitorFormats(),
+    onLocalChange() {
+      openNotes.sessionOf(note)?.send();
+      visit.text.changed();
+    },
+    onCompositionEnd: () => openNotes.sessionOf(note)?.compositionEnded(),
+    onTooLong: () => visit.toast.show(t.failures['too-large']),
+    notify: (message) => visit.toast.show(message),
+  };
+}
+
+/** The editor outlives its screen, with these extensions: see `OpenNotes`. */
+export function makeVisitorEditor(
+  visit: VisitState,
+  settings: EditorVisit,
+  text: string,
+  synchronization: Extension,
+): EditorView {
+  const view = makeEditor({
+    ...settings,
+    text,
+    extensions: [
+      synchronization,
+      visit.canWrite ? writing(visit) : reading,
+      noteFiles(visit),
+      // In an address of the member, the diagram would cross the network unencrypted.
+      diagrams(
+        () => i18n.messages.diagrams,
+        (encodedSvg) => `data:image/svg+xml,${encodedSvg}`,
+      ),
+      folding,
+      foldControls(() => i18n.messages.outline),
+      twoVersions(() => i18n.messages.versions),
+      webLinksByTouch,
+      cursors(visit, settings.note),
+    ],
+    openLink: openWebLink,
+  });
+  if (!visit.canWrite) view.dispatch(setReadOnly(true));
+  return view;
+}
+
+/** A tap opens no keyboard. */
+const reading = EditorView.editable.of(false);
+
+function writing(visit: VisitState): Extension {
+  return [
+    EditorView.contentAttributes.of({ autocorrect: 'on', autocapitalize: 'sentences', spellcheck: 'true' }),
+    EditorView.cursorScrollMargin.of({ x: 5, y: 32 }),
+    EditorView.updateListener.of(({ state }) => (visit.editorState = state)),
+    stepLimit(() => visit.toast.show(i18n.messages.visitorPage.tooMuch)),
+  ];
+}
+
+/** Refuses a change that does not fit into one call of a visitor. Its undo must fit too, because undo passes no filter. */
+function stepLimit(onRefused: () => void): Extension {
+  return EditorState.transactionFilter.of((transaction) => {
+    const { changes, docChanged, startState } = transaction;
+    if (!docChanged || transaction.annotation(Transaction.remote) === true) return transaction;
+    if (Math.max(sizeInBatch(changes), sizeInBatch(changes.invert(startState.doc))) <= batchSize) return transaction;
+    queueMicrotask(onRefused);
+    return [];
+  });
+}
+
+export function commentHost(visit: VisitState, view: EditorView): CommentHost {
+  const { member, link, toast } = visit;
+  const t = i18n.messages.visitorPage;
+  return {
+    get ownName() {
+      return i18n.messages.presence.visitor(link.welcome?.name ?? '');
+    },
+    get people() {
+      return member.people;
+    },
+    get mentionable() {
+      return member.mentionable;
+    },
+    next: { label: t.nextComment, title: t.nextComment },
+    openLink: openWebLink,
+    announce: (removal) => toast.show(t.removed[removal], { label: t.bar.undo, run: () => undoOnce(view) }),
+  };
+}

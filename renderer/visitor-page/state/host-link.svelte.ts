@@ -1,0 +1,88 @@
+import type { VisitorWelcome } from '../../../src/api/visits/visitor.ts';
+import { ChannelEndedError, type ChannelEnd } from '../../../src/visit/channel.ts';
+import { channelUrl, enterVisit } from '../../../src/visit/enter-visit.ts';
+import type { LinkKeys } from '../../../src/visit/link-keys.ts';
+import { randomId } from '../../client/random-id.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+import type { LinkStorage } from './link-storage.ts';
+
+/** The page keeps trying, unless the link has `ended` or another tab has `replaced` this one. */
+export type LinkStanding = 'connecting' | 'connected' | 'unreachable' | 'full' | 'ended' | 'replaced';
+
+const retryMs = 1_500;
+
+/** Keeps the page connected to the laptop that serves the link. */
+export class HostLink {
+  readonly #keys: LinkKeys;
+  readonly #storage: LinkStorage;
+  readonly #connection: MemberConnection;
+  readonly #device: string;
+  #standing = $state<LinkStanding>('connecting');
+  #welcome = $state.raw<VisitorWelcome | null>(null);
+  /** An attempt ends when this number changes. */
+  #attempt = 0;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(keys: LinkKeys, storage: LinkStorage, connection: MemberConnection) {
+    this.#keys = keys;
+    this.#storage = storage;
+    this.#connection = connection;
+    this.#device = storage.getItem('device') ?? randomId();
+    storage.setItem('device', this.#device);
+  }
+
+  get standing(): LinkStanding {
+    return this.#standing;
+  }
+
+  /** Null until the first connection of this page. */
+  get welcome(): VisitorWelcome | null {
+    return this.#welcome;
+  }
+
+  /** Replaces the present connection, if there is one. */
+  connect(name: string): void {
+    this.stop();
+    if (this.#storage.isTakenOver) this.#standing = 'replaced';
+    else void this.#run(name, this.#attempt);
+  }
+
+  stop(): void {
+    this.#attempt++;
+    clearTimeout(this.#retry);
+    this.#connection.disconnect();
+  }
+
+  /** To be called when another tab has changed the storage. */
+  yieldToNewerTab(): void {
+    if (!this.#storage.isTakenOver) return;
+    this.stop();
+    this.#standing = 'replaced';
+  }
+
+  async #run(name: string, attempt: number): Promise<void> {
+    const end = await this.#visit(name, attempt).catch((error: unknown) =>
+      error instanceof ChannelEndedError ? error.reason : 'lost',
+    );
+    if (attempt !== this.#attempt) return;
+    this.stop();
+    if (end === 'ended' || end === 'replaced') return void (this.#standing = end);
+    // The port closes with the last link, and then nobody can say that it has ended.
+    if (Date.now() > Number(this.#storage.getItem('expires') ?? Infinity)) return void (this.#standing = 'ended');
+    this.#standing = end === 'full' ? 'full' : 'unreachable';
+    this.#retry = setTimeout(() => this.connect(name), retryMs);
+  }
+
+  /** Resolves when the connection ends. */
+  async #visit(name: string, attempt: number): Promise<ChannelEnd> {
+    const socket = new WebSocket(channelUrl(location.host, this.#keys));
+    const visit = await enterVisit(socket, this.#keys, { name, device: this.#device });
+    if (attempt === this.#attempt) {
+      this.#storage.setItem('expires', String(Date.now() + visit.welcome.expiresInMs));
+      this.#welcome = visit.welcome;
+      this.#standing = 'connected';
+      this.#connection.connect(visit);
+    } else visit.close();
+    return visit.ended;
+  }
+}

@@ -1,0 +1,76 @@
+import { SvelteMap } from 'svelte/reactivity';
+import { attachmentTypes, savedFileName, typeOfAttachment } from '../../../src/api/attachments/attachments.ts';
+import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
+import type { MemberConnection } from '../../client/rpc.ts';
+import { ImagesState, type PictureSource } from '../../state/files/images-state.ts';
+import { fromBase64 } from './link-storage.ts';
+
+/** A browser may ask the person before it saves. */
+const savingMs = 60_000;
+
+/** The pictures and files of the shared notes. They come through the encrypted channel, never from an address of the member. */
+export class VisitFiles implements PictureSource {
+  readonly #connection: MemberConnection;
+  readonly #lines: ImagesState;
+  readonly #addresses = new SvelteMap<string, string>();
+  /** The pictures that the page has asked for. */
+  readonly #wanted: string[] = [];
+  #pictures: Promise<void> = Promise.resolve();
+
+  constructor(connection: MemberConnection) {
+    this.#connection = connection;
+    this.#lines = new ImagesState(connection);
+    connection.onConnected(() => this.#wanted.forEach((name) => this.#queue(name)));
+  }
+
+  find(name: string): ImageLine | null {
+    return this.#lines.find(name);
+  }
+
+  stateOf(name: string): FileLine | null {
+    return this.#lines.stateOf(name);
+  }
+
+  /** The first call begins to load the picture. */
+  addressOf(name: string): string | null {
+    if (this.find(name)?.here !== true) return null;
+    if (!this.#wanted.includes(name)) {
+      this.#wanted.push(name);
+      this.#queue(name);
+    }
+    return this.#addresses.get(name) ?? null;
+  }
+
+  check(): void {
+    // Only a member can repair a file.
+  }
+
+  /** Hands a file to the browser as a download. Throws MemberError. */
+  async save(name: string, label: string): Promise<void> {
+    // With this type, no browser shows the file as a page of this address.
+    const href = URL.createObjectURL(await this.#read(name, 'application/octet-stream'));
+    Object.assign(document.createElement('a'), { href, download: savedFileName(name, label) }).click();
+    setTimeout(() => URL.revokeObjectURL(href), savingMs);
+  }
+
+  /** Pictures load one after the other, so that typed letters do not wait behind them. */
+  #queue(name: string): void {
+    const load = async (): Promise<void> => {
+      if (this.#addresses.has(name)) return;
+      const picture = await this.#read(name, attachmentTypes[typeOfAttachment(name)] ?? '');
+      this.#addresses.set(name, URL.createObjectURL(picture));
+    };
+    this.#pictures = this.#pictures.then(load).catch(() => undefined); // the next connection tries again
+  }
+
+  async #read(name: string, type: string): Promise<Blob> {
+    const parts: Uint8Array<ArrayBuffer>[] = [];
+    for (let offset = 0; ;) {
+      const { content, bytes } = await this.#connection.call('files.read', { name, offset });
+      const part = fromBase64(content);
+      parts.push(part);
+      offset += part.length;
+      if (offset >= bytes || part.length === 0) return new Blob(parts, { type });
+    }
+  }
+}

@@ -1,0 +1,89 @@
+import type { EditorState } from '@codemirror/state';
+import type { LinkKeys } from '../../../src/visit/link-keys.ts';
+import { MemberConnection } from '../../client/rpc.ts';
+import { MemberState } from '../../state/group/member-state.svelte.ts';
+import { NoteListState } from '../../state/notes/note-list-state.svelte.ts';
+import { PresenceState } from '../../state/notes/presence-state.svelte.ts';
+import { SearchState } from '../../state/notes/search-state.svelte.ts';
+import type { Range } from '../../state/sync/editor-positions.ts';
+import { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
+import { rememberIn } from '../../ui/window-memory.ts';
+import { HostLink } from './host-link.svelte.ts';
+import { KeptText } from './kept-text.svelte.ts';
+import { LinkStorage } from './link-storage.ts';
+import { VisitFiles } from './visit-files.svelte.ts';
+
+/** A range of a note, or the heading that a link names. */
+type WantedPlace = Range | string;
+
+/** Everything that the page shows and does for one link. It is the visitor's `AppState`, and consists of the same parts. */
+export class VisitState {
+  readonly connection = new MemberConnection();
+  readonly member = new MemberState(this.connection, null);
+  readonly notes = new NoteListState(this.connection);
+  readonly search = new SearchState(this.connection, this.notes);
+  readonly presence = new PresenceState({ connection: this.connection, member: this.member, notes: this.notes });
+  readonly files = new VisitFiles(this.connection);
+  readonly toast = new ToastState();
+  readonly link: HostLink;
+  readonly text: KeptText;
+  /** The text in the field of the search. */
+  #query = $state('');
+  #chosen = $state(noteInHistory());
+  /** The editor clears this when it has shown the place. */
+  wantedPlace = $state.raw<WantedPlace | null>(null);
+  /** The latest state of the editor on the screen, for its buttons. */
+  editorState = $state.raw<EditorState | null>(null);
+
+  constructor(keys: LinkKeys) {
+    const storage = new LinkStorage(keys);
+    // The editor remembers its place by the text of a line.
+    rememberIn(storage);
+    this.link = new HostLink(keys, storage, this.connection);
+    this.text = new KeptText(this.connection, storage, (note) => this.notes.find(note)?.title);
+  }
+
+  get canWrite(): boolean {
+    return this.link.welcome?.access === 'write';
+  }
+
+  get hasList(): boolean {
+    return this.link.welcome?.scope.type !== 'note';
+  }
+
+  /** Null: the list is on the screen. */
+  get shownNote(): string | null {
+    const scope = this.link.welcome?.scope;
+    return scope?.type === 'note' ? scope.note : this.#chosen;
+  }
+
+  get query(): string {
+    return this.#query;
+  }
+
+  set query(query: string) {
+    this.#query = query;
+    this.search.find(query);
+  }
+
+  /** Shows a note, or with null the list. The Back gesture of the browser then leads to the screen before. */
+  show(note: string | null, place: WantedPlace | null = null): void {
+    if (note !== this.shownNote) history.pushState(note, '');
+    this.#chosen = note;
+    this.wantedPlace = place;
+  }
+
+  followHistory(): void {
+    this.#chosen = noteInHistory();
+  }
+
+  stop(): void {
+    this.link.stop();
+    this.text.stop();
+  }
+}
+
+function noteInHistory(): string | null {
+  const note: unknown = history.state;
+  return typeof note === 'string' ? note : null;
+}
