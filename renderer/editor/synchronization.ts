@@ -46,10 +46,10 @@ interface Origin {
   readonly isUndoable?: boolean;
 }
 
-/** The member's text moves on to the next version by a change from outside of this editor. */
-export function receive(state: EditorState, edit: Edit, origin: Origin = {}): Transaction {
+/** The member's text moves on by a change from outside of this editor. */
+export function receive(state: EditorState, edit: Edit, origin: Origin = {}, versions = 1): Transaction {
   const { version, unconfirmed } = state.field(field);
-  return changeFromOutside(state, edit, { version: version + 1, unconfirmed }, origin);
+  return changeFromOutside(state, edit, { version: version + versions, unconfirmed }, origin);
 }
 
 /**

@@ -3,7 +3,7 @@
  * collaborative editing: local changes go to it one batch at a time and count as confirmed when they come back in an
  * event, between the changes of everyone else. Typing never waits for any of it.
  */
-import { ChangeSet, Text } from '@codemirror/state';
+import { Text } from '@codemirror/state';
 import type { Transaction } from '@codemirror/state';
 import type { DocumentState, Events, NoteSelection } from '../../../src/api/contract.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
@@ -14,6 +14,7 @@ import type { FailureCode, Member } from '../../client/rpc.ts';
 import { nextBatch, toChange } from './batches.ts';
 import { carryOver, textAfter } from './carry-over.ts';
 import { pendingInEditor, revealRange, selectionAtMember, selectionInEditor, type Range } from './editor-positions.ts';
+import { editorSteps } from './editor-steps.ts';
 import { EventQueue, type QueuedEvent } from './event-queue.ts';
 import { noView, type Editor, type SessionState, type SessionView } from './session-view.ts';
 import { SyncedText } from './synced-text.ts';
@@ -258,7 +259,8 @@ export class DocumentSession {
     if (event.note !== this.#options.note || this.#state.type !== 'open') return;
     this.#postponed.add(event);
     const { clientId } = this.#options;
-    if (event.type !== 'updates' || event.updates.some((update) => update.clientId === clientId)) this.catchUp();
+    const confirmsOwn = event.type === 'updates' && event.updates.some((update) => update.clientId === clientId);
+    if (confirmsOwn || event.type === 'deleted') this.catchUp();
     else if (this.#waitsFor === null) this.#catchUpAndWait();
   }
 
@@ -312,14 +314,15 @@ export class DocumentSession {
     const known = progressOf(editor.state).version - event.fromVersion;
     if (event.epoch !== this.#epoch || known < 0) return void this.open();
     const transactions: Transaction[] = [];
-    for (const { clientId, changes: json, continues, by } of event.updates.slice(known)) {
+    // Own edits must be rebased over each update singly, as the member does.
+    const mayJoin = progressOf(editor.state).unconfirmed.length === 0 && this.#asked === null;
+    for (const { clientId, edit, versions, by } of editorSteps(event.updates.slice(known), mayJoin)) {
       const state = transactions.at(-1)?.state ?? editor.state;
-      const edit = { changes: ChangeSet.fromJSON(json), continues };
       const isOwn = clientId === this.#options.clientId;
       const asked = clientId === memberClientId ? this.#asked : null;
       if (asked !== null) asked.hasChanged = true;
       const origin = { by, isUndoable: asked !== null };
-      const transaction = isOwn ? confirmOwn(state) : receive(state, edit, origin);
+      const transaction = isOwn ? confirmOwn(state) : receive(state, edit, origin, versions);
       transactions.push(transaction);
       if (isOwn) this.#inFlight = Math.max(0, this.#inFlight - 1);
       this.#synced.received(edit, isOwn, transaction.state);

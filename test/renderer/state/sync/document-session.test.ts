@@ -39,6 +39,26 @@ describe('an open note', () => {
     expect([client.text, client.session.isSettled]).toEqual(['>abcd!', true]);
   });
 
+  test('parses once for a long row of edits, also with news of their commits between them', async () => {
+    const document = new LocalDocument('');
+    const client = await opened(document);
+    const idleCallbacks: (() => void)[] = [];
+    client.session.attach({ ...client.view(), whenIdle: (callback) => idleCallbacks.push(callback) });
+    const update = vi.spyOn(client.editor!, 'update');
+    for (let version = 1; version <= 100; version += 1) {
+      document.edit(0, 0, 'x');
+      await client.settle();
+      client.session.receive({ type: 'pending', note: 'a'.repeat(32), epoch: '1', version, pending: [[0, version]] });
+    }
+    idleCallbacks.shift()?.();
+    expect(update.mock.calls.map(([transactions]) => transactions.length)).toEqual([1, 1]);
+    expect(client.pending).toEqual([[0, 100]]);
+
+    client.type(100, 100, '!');
+    await client.settle();
+    expect(document.text.toString()).toBe(`${'x'.repeat(100)}!`);
+  });
+
   test('accepts input while a batch is in flight, and sends the input with the next one', async () => {
     const document = new LocalDocument('');
     const client = await opened(document);
