@@ -4,7 +4,7 @@ import type { Transaction, TransactionSpec } from '@codemirror/state';
 import { MemberError } from '../../../renderer/client/rpc.ts';
 import type { Member } from '../../../renderer/client/rpc.ts';
 import { DocumentSession } from '../../../renderer/state/sync/document-session.ts';
-import type { Editor } from '../../../renderer/state/sync/document-session.ts';
+import type { Editor } from '../../../renderer/state/sync/session-view.ts';
 import type { Method, Params, Results } from '../../../src/api/contract.ts';
 import type { Documents } from '../../../src/member/cluster/editing/documents.ts';
 import { ApiError } from '../../../src/member/errors.ts';

@@ -1,6 +1,7 @@
 import { EditorState, type Transaction } from '@codemirror/state';
 import type { Member } from '../../../renderer/client/rpc.ts';
-import { DocumentSession, type Editor } from '../../../renderer/state/sync/document-session.ts';
+import { DocumentSession } from '../../../renderer/state/sync/document-session.ts';
+import type { Editor } from '../../../renderer/state/sync/session-view.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 
 /** An open note: the app's own `DocumentSession` with an editor that draws nothing. */
