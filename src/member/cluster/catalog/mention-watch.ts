@@ -14,6 +14,7 @@ import { runInSlices } from '../../shared/time-slices.ts';
 import type { ClusterIdentity } from '../membership/peers/member-directory.ts';
 import type { Agenda } from './agenda.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
+import { newMentions } from './new-mentions.ts';
 import type { NoteList } from './note-list.ts';
 import type { NoteVersions } from './note-versions.ts';
 
@@ -103,7 +104,7 @@ export class MentionWatch {
       const [now = [], then = []] = [present.get(text), earlier.get(before)];
       const known = this.#knownLines.get(note) ?? new Set();
       for (const { words } of then) known.add(words);
-      const added = now.length > then.length ? now.filter(({ words }) => !known.has(words)) : [];
+      const added = newMentions(then, now, known);
       for (const { words } of now) known.add(words);
       this.#knownLines.set(note, new Set([...known].slice(-2 * Math.max(now.length, 50))));
       const line = added.length === 0 || events.isOver ? null : noteList.line(note);
