@@ -86,14 +86,14 @@ class I18n {
     return this.#number.format(value);
   }
 
-  /** Returns a rounded size in kilobytes, megabytes or gigabytes. Anything but nothing is at least 1 kB. */
+  /** Returns a rounded size in kilobytes, megabytes or gigabytes, in steps of 1,024 like all limits. Anything but nothing is at least 1 kB. */
   bytes(count: number): string {
     const [unit, size] =
-      count >= 999.5e6
-        ? ['gigabyte', count / 1e9]
-        : count >= 999e3
-          ? ['megabyte', count / 1e6]
-          : ['kilobyte', Math.ceil(count / 1e3)];
+      count >= 999.5 * 2 ** 20
+        ? ['gigabyte', count / 2 ** 30]
+        : count >= 999 * 2 ** 10
+          ? ['megabyte', count / 2 ** 20]
+          : ['kilobyte', Math.ceil(count / 2 ** 10)];
     const maximumFractionDigits = unit === 'gigabyte' || size < 10 ? 1 : 0;
     return new Intl.NumberFormat(this.#language, { style: 'unit', unit, maximumFractionDigits }).format(size);
   }

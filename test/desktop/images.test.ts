@@ -109,7 +109,7 @@ it('chosen, pasted and dropped images and files appear, and reach a laptop that 
   await ana.get('picture-state').filter({ hasText: 'on both laptops' }).nth(2).waitFor();
   await ana
     .get('file-chip')
-    .filter({ hasText: /Offer \[v2\] #final.pdf.*2.4 MB · on both laptops/s })
+    .filter({ hasText: /Offer \[v2\] #final.pdf.*2.3 MB · on both laptops/s })
     .waitFor();
   await checkScreen(ana, 'images');
 
