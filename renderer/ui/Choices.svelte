@@ -5,14 +5,16 @@
     choices: readonly { readonly value: Value; readonly name: string; readonly description: string }[];
     current: Value;
     columns: number;
+    /** True for a list of any length in a dialog. The rest of the dialog stays in sight. */
+    scrolls?: boolean;
     testId: string;
     onchoose: (value: Value) => void;
   }
-  let { label, choices, current, columns, testId, onchoose }: Props = $props();
+  let { label, choices, current, columns, scrolls = false, testId, onchoose }: Props = $props();
   const id = $props.id();
 </script>
 
-<div class="choices" role="radiogroup" aria-label={label} style:--columns={columns}>
+<div class="choices" class:scrolls role="radiogroup" aria-label={label} style:--columns={columns}>
   {#each choices as { value, name, description } (value)}
     <label class="pane">
       <input
@@ -34,6 +36,15 @@
     display: grid;
     grid-template-columns: repeat(var(--columns), 1fr);
     gap: 12px;
+  }
+  .scrolls {
+    max-height: max(160px, 100vh - 400px);
+    /* Leaves room for the outline of the focus. */
+    margin: 0 -6px;
+    padding: 6px;
+    overflow-y: auto;
+    color: var(--ink);
+    overflow-wrap: anywhere;
   }
   label {
     display: grid;

@@ -80,12 +80,13 @@
   {#if target === undefined}
     <p>{t.groups.noTarget}</p>
   {:else}
-    <div class="targets" data-testid="transfer">
+    <div data-testid="transfer">
       <Choices
         label={t.groups.target}
         {choices}
         current={target}
         columns={targets.length > 3 ? 2 : 1}
+        scrolls
         testId="target"
         onchoose={(folder: GroupFolder) => (chosen = folder)}
       />
@@ -96,14 +97,3 @@
     {/if}
   {/if}
 </ConfirmDialog>
-
-<style>
-  .targets {
-    max-height: max(160px, 100vh - 360px);
-    margin: 0 -6px;
-    padding: 6px;
-    overflow-y: auto;
-    color: var(--ink);
-    overflow-wrap: anywhere;
-  }
-</style>

@@ -76,12 +76,13 @@
   onclose={() => (app.isChoosingTemplate = false)}
 >
   {#if tagged.answer !== null}
-    <div class="templates" bind:this={form}>
+    <div bind:this={form}>
       <Choices
         label={t.templates.template}
         {choices}
         current={current?.value ?? offered}
         columns={1}
+        scrolls
         testId="template"
         onchoose={(note: string) => (chosen = note)}
       />
@@ -105,14 +106,3 @@
     <Spinner label={t.app.loadingShort} />
   {/if}
 </ConfirmDialog>
-
-<style>
-  .templates {
-    max-height: max(160px, 100vh - 400px);
-    margin: 0 -6px;
-    padding: 6px;
-    overflow-y: auto;
-    color: var(--ink);
-    overflow-wrap: anywhere;
-  }
-</style>
