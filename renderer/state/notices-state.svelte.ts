@@ -20,6 +20,8 @@ export interface ShownNotice {
 
 export class NoticesState {
   #shown = $state.raw<readonly ShownNotice[]>([]);
+  /** A return can bring one for each note. They take turns, so that they do not cover the text. */
+  #merges = $state.raw<readonly ShownNotice[]>([]);
   #nextId = 1;
 
   constructor(connection: MemberConnection) {
@@ -27,11 +29,20 @@ export class NoticesState {
   }
 
   get shown(): readonly ShownNotice[] {
-    return this.#shown;
+    return [...this.#merges.slice(0, 1), ...this.#shown];
+  }
+
+  /** Returns the number of notices that appear one by one after this one. */
+  waitingBehind(id: number): number {
+    return this.#merges[0]?.id === id ? this.#merges.length - 1 : 0;
   }
 
   add(notice: WindowNotice): void {
     const id = this.#nextId++;
+    if (aboutMerge.has(notice.type)) {
+      this.#merges = [...this.#merges, { id, notice }];
+      return;
+    }
     // Lost text must not be pushed out by chatter: the oldest notice that holds none makes room.
     const kept = [...this.#shown];
     while (kept.length >= shownAtMost) {
@@ -44,19 +55,29 @@ export class NoticesState {
 
   dismiss(id: number): void {
     this.#shown = this.#shown.filter((each) => each.id !== id);
+    this.#merges = this.#merges.filter((each) => each.id !== id);
+  }
+
+  dismissMerges(): void {
+    this.#merges = [];
   }
 
   /** The notes and laptops that these notices name are gone with the cluster, and must not show in the next one. */
   dismissThoseOfCluster(): void {
+    this.dismissMerges();
     for (const { id, notice } of this.#shown) if (aboutCluster.has(notice.type)) this.dismiss(id);
   }
 }
 
 const shownAtMost = 5;
 const shownForMs = 10_000;
-const aboutCluster: ReadonlySet<WindowNotice['type']> = new Set([
-  ...(['note-returned', 'note-rescued', 'two-versions', 'check-merge', 'lines-withheld'] as const),
-  ...(['came-back', 'join-decided', 'notes-differ', 'notes-disputed'] as const),
+const aboutMerge = new Set<WindowNotice['type']>(['note-returned', 'note-rescued', 'two-versions', 'check-merge']);
+const aboutCluster = new Set<WindowNotice['type']>([
+  'lines-withheld',
+  'came-back',
+  'join-decided',
+  'notes-differ',
+  'notes-disputed',
 ]);
 
 /** True if a notice disappears by itself. Notices that ask for an action stay until they are dismissed. */

@@ -310,10 +310,10 @@ describe('a folder that is used again', () => {
     const merged = { type: 'check-merge', note: 'a'.repeat(32), title: 'Week 1', at: 0 } as const;
     await tellAtNextCall(app, [merged, merged, merged, merged, merged]);
     await app.type('!');
-    await app.get('notice').nth(4).waitFor();
-    await app.resize(1200, 600);
-    expect((await app.get('notice').first().boundingBox())!.y).toBeGreaterThanOrEqual(0);
-    await app.get('notice-close').last().click();
+    await app.get('notices-waiting').getByText('4 more').waitFor();
+    expect(await app.get('notice').count()).toBe(1);
+    await app.get('notice-close').click();
+    await app.get('notices-waiting').getByText('3 more').waitFor();
 
     const client = await app.connectToMember();
     await lecture.call('remove', { members: [(await client.call('status', {})).self.member] });

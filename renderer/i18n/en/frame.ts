@@ -101,6 +101,8 @@ export const frameEn = {
   /** Messages that appear once, in a corner of the window. */
   notices: {
     region: 'Messages',
+    waiting: (notices: number): string => `${notices} more after this one.`,
+    closeAll: 'Close all',
     editLost: (title: string): string => `A change to “${title}” could not be added`,
     editLostText: (reason: string): string => `It is not in the note (${reason}). This is its text:`,
     copyText: 'Copy the text',

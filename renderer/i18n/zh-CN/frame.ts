@@ -94,6 +94,8 @@ export const frameZhCN: typeof frameEn = {
 
   notices: {
     region: '消息',
+    waiting: (notices) => `后面还有 ${notices} 条。`,
+    closeAll: '全部关闭',
     editLost: (title) => `对“${title}”的一处修改没能加入`,
     editLostText: (reason) => `它不在笔记里（${reason}）。文字如下：`,
     copyText: '复制文字',

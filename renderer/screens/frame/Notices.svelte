@@ -25,6 +25,7 @@
 <div class="notices" role="region" aria-label={t.notices.region} aria-live="polite">
   {#each app.notices.shown as { id, notice } (id)}
     {@const { title, text, serious } = sentences(t, notice, (member) => app.member.nameOf(member))}
+    {@const waiting = app.notices.waitingBehind(id)}
     <section class="notice" class:serious data-testid="notice" data-type={notice.type}>
       <div class="words">
         <h2>{title}</h2>
@@ -46,6 +47,12 @@
           >
             {t.versions.showPlace}
           </button>
+        {/if}
+        {#if waiting > 0}
+          <p data-testid="notices-waiting">
+            {t.notices.waiting(waiting)}
+            <button type="button" class="link" onclick={() => app.notices.dismissMerges()}>{t.notices.closeAll}</button>
+          </p>
         {/if}
       </div>
       <button
