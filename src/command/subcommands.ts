@@ -36,6 +36,11 @@ export const subcommands: readonly ListedSubcommand[] = [
     load: async () => (await import('./notes/files.ts')).backup,
   },
   {
+    name: 'share',
+    summary: 'shares notes with browsers, by a link and a QR code',
+    load: async () => (await import('./notes/share.ts')).share,
+  },
+  {
     name: 'status',
     summary: 'prints the group of the member without a window, and its problems',
     load: async () => (await import('./group/status.ts')).status,

@@ -3,6 +3,8 @@ import { CommandFailure } from './failure.ts';
 /** Terminals obey these characters instead of showing them. Tabs and line breaks are harmless. */
 const controlCharacters = /(?![\t\n])\p{Cc}/gu;
 const clearLine = '\r\x1b[K';
+const whiteOnBlack = '\x1b[97;40m';
+const usualColours = '\x1b[0m';
 
 /** The standard streams of a subcommand. Results go to standard output, and everything else to standard error. */
 export class Terminal {
@@ -33,6 +35,18 @@ export class Terminal {
 
   remark(text: string): void {
     this.#write(process.stderr, `${harmless(text)}\n`);
+  }
+
+  /** Prints a picture of block characters beside the remarks. A terminal shows it white on black, whatever its own colours are. */
+  picture(blocks: string): void {
+    const [start, end] = process.stderr.isTTY ? [whiteOnBlack, usualColours] : ['', ''];
+    this.#write(
+      process.stderr,
+      blocks
+        .split('\n')
+        .map((line) => `${start}${line}${end}\n`)
+        .join(''),
+    );
   }
 
   /** Shows a line until the next output replaces it. Does nothing unless a terminal shows standard error. */

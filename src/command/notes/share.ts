@@ -1,0 +1,124 @@
+/** `raftpad share`: links with which people read or write notes in a browser. */
+import { renderUnicodeCompact } from 'uqr';
+import type { SharedScope, VisitDuration, VisitLine } from '../../api/contract.ts';
+import { findMember, memberOptions, requireGroup, warnOfProblems } from '../members/find-member.ts';
+import type { RunningMember } from '../members/running-member.ts';
+import { CommandFailure } from '../shared/failure.ts';
+import { subcommand, type Invocation } from '../shared/subcommand.ts';
+import { counted, oneLine, type Terminal } from '../shared/terminal.ts';
+import { findNote, localTime } from './find-note.ts';
+
+const durations: readonly VisitDuration[] = ['hour', 'day', 'week'];
+
+const shareOptions = {
+  tag: { value: 'TAG', help: 'share the notes with this tag or a tag below it, also those that get it later' },
+  all: { help: 'share all notes' },
+  lab: { help: 'share the practice lab, which shows no notes' },
+  write: { help: 'let visitors change the notes (default: they only read)' },
+  for: { value: 'TIME', help: 'end the link after an hour, a day or a week: hour, day or week (default: hour)' },
+  list: { help: 'print the ID, rights, end, number of visitors, subject and address of each link' },
+  end: { value: 'ID', help: 'end this link and disconnect its visitors. “all” ends every link' },
+  ...memberOptions,
+} as const;
+
+type ShareInvocation = Invocation<typeof shareOptions>;
+
+export const share = subcommand({
+  operands: '[NOTE]',
+  description:
+    'Shares a note, a tag, all notes or the practice lab with browsers on this network. Prints the link and its QR code.\n' +
+    'The member serves the link until it ends, also after a restart.',
+  examples: [
+    'raftpad share "Shopping list" --write --for week',
+    'raftpad share --tag handouts',
+    'raftpad share --list',
+    'raftpad share --end all',
+  ],
+  options: shareOptions,
+  async run(invocation) {
+    const { options, terminal } = invocation;
+    requireOneTask(invocation);
+    if (options.list) await listLinks((await findMember(options)).member, terminal);
+    else if (options.end !== undefined) await endLinks((await findMember(options)).member, options.end, terminal);
+    else await createLink(invocation);
+    return 'done';
+  },
+});
+
+function requireOneTask({ operands: [note], options }: ShareInvocation): void {
+  const { tag, all, lab, list, end, write } = options;
+  const tasks = [note !== undefined, tag !== undefined, all, lab, list, end !== undefined];
+  if (tasks.filter(Boolean).length !== 1)
+    throw new CommandFailure('usage', 'Name one of NOTE, --tag TAG, --all, --lab, --list and --end ID.');
+  if ((list || end !== undefined) && (write || options.for !== undefined))
+    throw new CommandFailure('usage', '--write and --for belong to a new link.');
+  if (lab && write) throw new CommandFailure('usage', 'The practice lab has no notes, so it takes no --write.');
+}
+
+async function createLink(invocation: ShareInvocation): Promise<void> {
+  const { options, terminal } = invocation;
+  const duration = durations.find((each) => each === (options.for ?? 'hour'));
+  if (duration === undefined) throw new CommandFailure('usage', '--for takes hour, day or week.');
+  const { member, status } = await findMember(options);
+  if (!options.lab) requireGroup(status);
+  const scope = await scopeOf(member, invocation);
+  const link = await member.call('visits.create', { scope, access: options.write ? 'write' : 'read', duration });
+  const [url, ...otherUrls] = link.urls;
+  terminal.result(link, link.urls.slice(0, 1));
+  if (url === undefined) {
+    terminal.remark('This computer has no network. Once it has one, “raftpad share --list” prints the link.');
+  } else if (!terminal.isJson) {
+    terminal.picture(renderUnicodeCompact(url, { ecc: 'L', border: 4 }));
+    terminal.remark('Scan the code with a phone on the same Wi-Fi. If nothing opens, turn off mobile data.');
+    for (const other of otherUrls) terminal.remark(`Another address of this computer: ${other}`);
+  }
+  terminal.remark(rightsOf(link, status.self.name).join('\n'));
+  terminal.remark(`The link ends at ${localTime(link.expiresAtMs)}, or with “raftpad share --end ${link.visit}”.`);
+  if (!options.lab) warnOfProblems(status, terminal);
+}
+
+async function scopeOf(member: RunningMember, { operands: [note], options }: ShareInvocation): Promise<SharedScope> {
+  if (note !== undefined) return { type: 'note', note: await findNote(member, note) };
+  if (options.tag !== undefined) return { type: 'tag', tag: options.tag.replace(/^#/, '') };
+  return { type: options.lab ? 'lab' : 'all' };
+}
+
+function rightsOf({ scope, access, notes }: VisitLine, hostName: string): string[] {
+  if (scope.type === 'lab') return ['Each student practises in their own browser. The lab shows no notes.'];
+  const subject = scope.type === 'note' ? 'this note, including its comments' : 'these notes, including their comments';
+  const sentences = [
+    `Anyone with this link can ${access === 'write' ? 'read and change' : 'read'} ${subject}.`,
+    'So can someone who tampers with this network. For secrets, use the app.',
+  ];
+  if (scope.type === 'tag')
+    sentences.push(
+      `#${scope.tag} has ${counted(notes.length, 'note')} now. Every note that gets it, or a tag below it, is shared too.`,
+    );
+  if (scope.type === 'all') sentences.push('Every new note is shared too.');
+  if (access === 'write') sentences.push(`What visitors write appears under the name ${hostName} in the history.`);
+  return sentences;
+}
+
+async function listLinks(member: RunningMember, terminal: Terminal): Promise<void> {
+  const list = await member.call('visits.list', {});
+  const rows = list.visits.map(async ({ visit, access, expiresAtMs, visitors, scope, urls }) =>
+    [visit, access, localTime(expiresAtMs), visitors.length, await subjectOf(member, scope), urls[0] ?? '-'].join('\t'),
+  );
+  terminal.result(list, await Promise.all(rows));
+}
+
+async function subjectOf(member: RunningMember, scope: SharedScope): Promise<string> {
+  if (scope.type === 'tag') return `#${scope.tag}`;
+  if (scope.type !== 'note') return scope.type === 'all' ? '(all notes)' : '(practice lab)';
+  const { notes } = await member.call('notes.list', { named: scope.note });
+  return oneLine(notes.find(({ note }) => note === scope.note)?.title ?? '(deleted note)');
+}
+
+async function endLinks(member: RunningMember, wanted: string, terminal: Terminal): Promise<void> {
+  const { visits } = await member.call('visits.list', {});
+  const ended = visits.map(({ visit }) => visit).filter((visit) => wanted === 'all' || visit === wanted);
+  if (ended.length === 0 && wanted !== 'all')
+    throw new CommandFailure('notFound', `No link has the ID “${wanted}”. “raftpad share --list” prints all links.`);
+  for (const visit of ended) await member.call('visits.end', { visit });
+  terminal.result({ ended }, [`Ended ${counted(ended.length, 'link')}.`]);
+}
