@@ -186,6 +186,16 @@
       <TemplateDialog />
     {/await}
   {/if}
+  {#if app.tags.sharingRename !== null}
+    {@const rename = app.tags.sharingRename}
+    {#await import('./screens/frame/organizing/ShareMoreDialog.svelte') then { default: ShareMoreDialog }}
+      <ShareMoreDialog {rename} />
+    {/await}
+  {/if}
+  {#if app.shares.page !== null}
+    {@const page = app.shares.page}
+    {#await import('./screens/sharing/ShareDialog.svelte') then { default: ShareDialog }}<ShareDialog {page} />{/await}
+  {/if}
   {#if app.groups.transfer !== null}
     {@const transfer = app.groups.transfer}
     {#await import('./screens/frame/groups/TransferDialog.svelte') then { default: TransferDialog }}

@@ -31,6 +31,7 @@ import { failureCode } from '../client/failure.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import { SearchState } from './notes/search-state.svelte.ts';
 import { SettingsState } from './settings-state.svelte.ts';
+import { SharesState } from './notes/shares-state.svelte.ts';
 import { SidebarState } from './sidebar-state.svelte.ts';
 import { UnreadNotes } from './notes/unread-notes.svelte.ts';
 import { ToastState } from '../ui/feedback/toast-state.svelte.ts';
@@ -75,6 +76,7 @@ export class AppState {
   readonly listFilter = new ListFilter(this.connection);
   readonly unread: UnreadNotes;
   readonly sidebar = new SidebarState();
+  readonly shares = new SharesState(this.connection);
   readonly toast = new ToastState();
   readonly tags = new TagsState(this.connection, this.listFilter, this.toast);
   readonly trail = new NoteTrail((note) => this.notes.find(note) !== null);

@@ -2,7 +2,7 @@
 # Raftpad's changes to the system besides its files. The packages and the scripts of the archive call this.
 set -u
 
-# The TCP ports of Raftpad (src/network/transport/host.ts), and mDNS.
+# The TCP ports for other laptops (src/network/transport/host.ts) and for browsers (src/api/visits/visits.ts), and mDNS.
 first_port=47101
 last_port=47151
 

@@ -16,6 +16,7 @@ import { notesEn } from './notes.ts';
 import { observersEn } from './observers.ts';
 import { organizingEn } from './organizing.ts';
 import { settingsEn } from './settings.ts';
+import { sharingEn } from './sharing.ts';
 import { stageEn } from './stage.ts';
 import { visitorPageEn } from './visitor-page.ts';
 import { welcomeEn } from './welcome.ts';
@@ -39,6 +40,7 @@ export const en = {
   network: networkEn,
   observers: observersEn,
   visitorPage: visitorPageEn,
+  sharing: sharingEn,
   lab: labEn,
   stage: stageEn,
   live: liveEn,

@@ -36,7 +36,7 @@ export const organizingEn = {
   },
 
   list: {
-    menu: 'Templates and sorting',
+    menu: 'Menu of the list',
     sortBy: { changed: 'Sort by last change', title: 'Sort by title' },
     byTitle: 'By title',
     selected: (chosen: number): string => `${notes(chosen)} selected`,

@@ -17,6 +17,7 @@ import { notesZhCN } from './notes.ts';
 import { observersZhCN } from './observers.ts';
 import { organizingZhCN } from './organizing.ts';
 import { settingsZhCN } from './settings.ts';
+import { sharingZhCN } from './sharing.ts';
 import { stageZhCN } from './stage.ts';
 import { visitorPageZhCN } from './visitor-page.ts';
 import { welcomeZhCN } from './welcome.ts';
@@ -40,6 +41,7 @@ export const zhCN: Messages = {
   network: networkZhCN,
   observers: observersZhCN,
   visitorPage: visitorPageZhCN,
+  sharing: sharingZhCN,
   lab: labZhCN,
   stage: stageZhCN,
   live: liveZhCN,

@@ -31,7 +31,7 @@ export const organizingZhCN: typeof organizingEn = {
   },
 
   list: {
-    menu: '模板和排序',
+    menu: '列表菜单',
     sortBy: { changed: '按修改时间排序', title: '按标题排序' },
     byTitle: '按标题',
     selected: (chosen) => `已选择 ${chosen} 篇笔记`,

@@ -19,6 +19,8 @@
   const app = useApp();
   const t = $derived(i18n.messages.lab);
   const hasOneView = $derived(app.member.cluster === null || recording !== undefined);
+  const sharing = $derived(i18n.messages.sharing);
+  const isShared = $derived(app.shares.links.some(({ scope }) => scope.type === 'lab'));
 </script>
 
 <header>
@@ -47,6 +49,17 @@
     />
   {/if}
   <span></span>
+  {#if app.screen === 'practice' && recording === undefined}
+    <button
+      type="button"
+      class="button"
+      class:quiet={!isShared}
+      class:soft={isShared}
+      data-testid="share-lab"
+      onclick={() => app.shares.share({ type: 'lab' })}
+      ><Icon name="phone" />{isShared ? sharing.shared : sharing.shareLab}</button
+    >
+  {/if}
   <WordsSwitch onchoose={(words: Settings['words']) => void app.settings.change({ words })} />
   {@render children?.()}
 </header>

@@ -37,6 +37,7 @@
   import Outline from './Outline.svelte';
   import { pendingRanges, showPending } from '../../state/sync/pending-ranges.ts';
   import SavedState from './SavedState.svelte';
+  import SharedMark from './SharedMark.svelte';
   import TableItems from './TableItems.svelte';
 
   let { note: selected }: { note: string } = $props();
@@ -232,6 +233,7 @@
       {/if}
     </span>
     <SavedState {line} />
+    <SharedMark {note} />
     <PeopleHere {note} />
     {#if phase.type === 'open'}<Backlinks {note} {title} />{/if}
     {#if view !== null}{#key view}<Comments
@@ -257,6 +259,7 @@
         <CommandItem id="export" data-testid="export-note" />
         <CommandItem id="print" data-testid="print-note" />
         <hr />
+        <CommandItem id="share" data-testid="share-note" />
         <CommandItem id="copy-to" data-testid="copy-to" />
         <CommandItem id="move-to" data-testid="move-to" />
         <CommandItem id="delete" class="danger" data-testid="delete-note" />

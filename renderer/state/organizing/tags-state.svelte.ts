@@ -16,6 +16,13 @@ import { allBranches } from './tag-rows.ts';
 export type TagQuestion =
   { readonly type: 'add'; readonly notes: readonly string[] } | { readonly type: 'rename'; readonly branch: TagBranch };
 
+/** A renaming that waits for the person's consent, because links for browsers would then share these notes too. */
+export interface SharingRename {
+  readonly tag: string;
+  readonly to: string;
+  readonly notes: readonly string[];
+}
+
 interface UndoableChange {
   readonly change: string;
   /** The tag that the list showed before and after the change. */
@@ -27,6 +34,7 @@ const firstTreeMs = 600;
 /** The tree of tags, and the changes of tags in many notes. */
 export class TagsState {
   question = $state.raw<TagQuestion | null>(null);
+  sharingRename = $state.raw<SharingRename | null>(null);
   readonly #connection: MemberConnection;
   readonly #filter: ListFilter;
   readonly #toast: ToastState;
@@ -102,8 +110,16 @@ export class TagsState {
     await this.#finish(running, { type: 'add', tag }, (count) => i18n.messages.tags.added(tag, count));
   }
 
-  async rename(tag: string, to: string): Promise<void> {
-    const running = this.#connection.call('tags.rename', { tag, to });
+  async rename(tag: string, to: string, shareMore = false): Promise<void> {
+    // The member checks this again, so a failed preview shares nothing.
+    const preview = shareMore
+      ? null
+      : await this.#connection.call('visits.previewRename', { tag, to }).catch(() => null);
+    if (preview !== null && preview.notes.length > 0) {
+      this.sharingRename = { tag, to, notes: preview.notes };
+      return;
+    }
+    const running = this.#connection.call('tags.rename', { tag, to, shareMore });
     await this.#finish(running, { type: 'rename', tag, to }, (count) => i18n.messages.tags.renamed(to, count));
   }
 

@@ -191,6 +191,22 @@ const declared = {
     keywords: 'group private 小组 私人',
     needs: 'edited-note',
   },
+  share: {
+    name: { en: 'Share with a browser…', 'zh-CN': '分享到浏览器…' },
+    keywords: 'phone tablet visitor QR code link web 手机 访客 二维码 链接',
+    needs: 'edited-note',
+  },
+  'share-all': {
+    name: { en: 'Share all notes with a browser…', 'zh-CN': '把全部笔记分享到浏览器…' },
+    keywords: 'phone tablet visitor QR code link web 手机 访客 二维码 链接',
+    needs: 'group',
+    menu: 'file',
+  },
+  shares: {
+    name: { en: 'Links for browsers', 'zh-CN': '浏览器链接' },
+    keywords: 'shared shares visitors phone end stop 分享 访客 手机 结束',
+    menu: 'view',
+  },
   export: {
     name: { en: 'Export this note…', 'zh-CN': '导出这篇笔记…' },
     nameForSeveral: { en: 'Export these notes…', 'zh-CN': '导出这些笔记…' },

@@ -1,6 +1,6 @@
 import jsQR from 'jsqr';
 import { expect, test } from 'vitest';
-import { qrModules } from '../../../renderer/screens/group/invites/qr-modules.ts';
+import { qrModules } from '../../../renderer/screens/shared/qr-modules.ts';
 import { encodeInviteLink, parseInviteLink } from '../../../src/network/invite/invite-link.ts';
 import { asMemberId } from '../../../src/raft/types.ts';
 

@@ -31,6 +31,14 @@
   <Menu label={t.list.menu} testId="list-menu">
     <CommandItem id="from-template" data-testid="from-template" />
     <CommandItem id="mark-read" data-testid="mark-read" />
+    {#if app.listFilter.tag !== null}
+      {@const { tag } = app.listFilter}
+      <button type="button" role="menuitem" onclick={() => app.shares.share({ type: 'tag', tag })}
+        ><Icon name="phone" />{t.sharing.shareTag}</button
+      >
+    {:else if scope === undefined}
+      <CommandItem id="share-all" data-testid="share-all-notes" />
+    {/if}
     {#if app.tags.canUndo}
       <button type="button" role="menuitem" data-testid="undo-tags" onclick={() => void app.tags.undo()}
         ><Icon name="again" />{t.tags.undo}</button

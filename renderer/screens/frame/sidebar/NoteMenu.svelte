@@ -30,6 +30,7 @@
   <CommandItem id="export" {notes} />
   <CommandItem id="print" {notes} />
   <hr />
+  {#if isOne}<CommandItem id="share" {notes} />{/if}
   <CommandItem id="copy-to" {notes} />
   <CommandItem id="move-to" {notes} />
   <CommandItem id="delete" class="danger" {notes} />

@@ -5,6 +5,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { seenComments } from '../../../state/notes/seen-comments.svelte.ts';
+  import { visitorCount } from '../../../state/notes/shares-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { plainPreview } from '../../notes/plain-preview.ts';
   import PeopleDots from '../../notes/presence/PeopleDots.svelte';
@@ -22,6 +23,7 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const people = $derived(app.presence.peopleIn(line.note));
+  const links = $derived(app.shares.linksOf(line.note));
   const isOpen = $derived(line.note === app.notes.selected && app.screen === 'notes');
 </script>
 
@@ -31,6 +33,7 @@
   data-testid="note-item"
   data-note={line.note}
   class:has-menu={hasMenu}
+  class:is-shared={links.length > 0}
   {...attributes}
 >
   <strong dir="auto"
@@ -57,6 +60,16 @@
     <span><MarkedText {...nearFirstMatch(hit.match.context, hit.match.contextMatches)} /></span>
   {:else}
     <span>{plainPreview(line.preview) || t.notes.noText}</span>
+  {/if}
+  {#if links.length > 0}
+    {@const visitors = visitorCount(links)}
+    <small
+      role="img"
+      aria-label={t.sharing.sharedWith(visitors)}
+      title={t.sharing.sharedWith(visitors)}
+      data-testid="shared-note"
+      >{#if visitors > 0}{visitors}{/if}<Icon name="phone" size={15} /></small
+    >
   {/if}
 </button>
 
@@ -126,5 +139,16 @@
     grid-column: 1 / -1;
     color: var(--ink-3);
     font-size: 12.5px;
+  }
+  .is-shared > span {
+    grid-column: 1;
+  }
+  small {
+    display: flex;
+    align-items: center;
+    justify-self: end;
+    color: var(--accent);
+    font-size: 12px;
+    font-weight: 600;
   }
 </style>

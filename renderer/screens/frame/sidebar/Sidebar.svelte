@@ -11,6 +11,7 @@
   import GroupMenu from '../../shared/GroupMenu.svelte';
   import GroupState from './GroupState.svelte';
   import NoteList from './NoteList.svelte';
+  import RunningShares from './RunningShares.svelte';
   import TagTree from './TagTree.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
@@ -83,6 +84,7 @@
   <TagTree />
   <NoteList />
   <footer>
+    <RunningShares />
     <GroupState {cluster} />
     <div>
       <CommandButton id="bin" aria-current={current('bin')} data-testid="nav-bin" />

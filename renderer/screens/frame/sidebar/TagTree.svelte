@@ -203,6 +203,13 @@
       <button type="button" role="menuitem" onclick={() => (tags.question = { type: 'rename', branch })}
         ><Icon name="pen" />{t.tags.rename}<kbd>F2</kbd></button
       >
+      <button
+        type="button"
+        role="menuitem"
+        data-testid="share-tag"
+        onclick={() => app.shares.share({ type: 'tag', tag: branch.name })}
+        ><Icon name="phone" />{t.sharing.shareTag}</button
+      >
       <button type="button" role="menuitem" class="danger" onclick={() => void tags.remove(branch.name)}
         ><Icon name="trash" />{t.tags.remove}</button
       >

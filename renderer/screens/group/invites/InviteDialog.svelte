@@ -18,7 +18,7 @@
   import AbsentGuests from './AbsentGuests.svelte';
   import GuestList from './GuestList.svelte';
   import GuestVotes from './GuestVotes.svelte';
-  import QrCode from './QrCode.svelte';
+  import QrCode from '../../shared/QrCode.svelte';
   import RemoveGuests from './RemoveGuests.svelte';
 
   interface Props {

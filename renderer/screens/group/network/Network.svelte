@@ -6,6 +6,7 @@
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import BrowserAccess from './BrowserAccess.svelte';
   import Firewalls from './Firewalls.svelte';
   import Interfaces from './Interfaces.svelte';
   import { NetworkState } from './network-state.svelte.ts';
@@ -46,6 +47,7 @@
       isChecking={network.isChecking}
       oncheck={() => void network.check()}
     />
+    <BrowserAccess {report} />
     <Details testId="network-details">
       {#if others.length > 0}
         <section aria-label={t.network.findings}>

@@ -1,7 +1,7 @@
 <!-- The main area of a group without notes: invite the others, and write the first note. -->
 <script lang="ts">
   import type { ClusterStatus, Results } from '../../../../src/api/contract.ts';
-  import QrCode from '../invites/QrCode.svelte';
+  import QrCode from '../../shared/QrCode.svelte';
   import Emphasis from '../../../ui/Emphasis.svelte';
   import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';

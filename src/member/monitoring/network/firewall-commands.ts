@@ -6,15 +6,21 @@ const mdnsPort = 5353;
  * Returns commands that allow Raftpad in common firewalls, those for this platform first. The installers set the same
  * rules (`build/installers/`).
  *
+ * @param ports the TCP ports for other laptops and for browsers
  * @param program the executable of this app
  */
-export function firewallCommands(port: number, platform: Platform, program: string): readonly FirewallLine[] {
+export function firewallCommands(
+  ports: readonly number[],
+  platform: Platform,
+  program: string,
+): readonly FirewallLine[] {
+  const opened = [...ports.map((port) => `${port}/tcp`), `${mdnsPort}/udp`];
   const lines: Readonly<Record<Exclude<Platform, 'other'>, readonly FirewallLine[]>> = {
     linux: [
-      { firewall: 'ufw', command: `sudo ufw allow ${port}/tcp && sudo ufw allow ${mdnsPort}/udp` },
+      { firewall: 'ufw', command: opened.map((port) => `sudo ufw allow ${port}`).join(' && ') },
       {
         firewall: 'firewalld',
-        command: `sudo firewall-cmd --permanent --add-port=${port}/tcp --add-port=${mdnsPort}/udp && sudo firewall-cmd --reload`,
+        command: `sudo firewall-cmd --permanent ${opened.map((port) => `--add-port=${port}`).join(' ')} && sudo firewall-cmd --reload`,
       },
     ],
     windows: windowsLines(platform === 'windows' ? program : String.raw`C:\Program Files\Raftpad\Raftpad.exe`),

@@ -40,13 +40,18 @@ export class NetworkReports {
     this.#members = members;
   }
 
-  report(): NetworkReport {
+  /** @param visitorPort the port for browsers, or null if nothing is shared */
+  report(visitorPort: number | null = null): NetworkReport {
     const facts = this.#facts(this.#network.diagnosis.facts());
     const port = facts.port.number ?? defaultPort;
     return {
       ...facts,
       findings: networkFindings(facts, appVersion),
-      firewalls: firewallCommands(port, facts.platform, process.execPath),
+      firewalls: firewallCommands(
+        visitorPort === null ? [port] : [port, visitorPort],
+        facts.platform,
+        process.execPath,
+      ),
     };
   }
 

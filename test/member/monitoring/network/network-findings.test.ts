@@ -1,4 +1,6 @@
+import { readFile } from 'node:fs/promises';
 import { describe, expect, test } from 'vitest';
+import { visitPorts } from '../../../../src/api/visits/visits.ts';
 import type { InterfaceLine, MulticastLine, PeerLine, PeerTestStepLine } from '../../../../src/api/cluster/network.ts';
 import { firewallCommands } from '../../../../src/member/monitoring/network/firewall-commands.ts';
 import {
@@ -222,18 +224,25 @@ describe('The steps of a connection test lead to a verdict', () => {
 
 describe('Firewall commands', () => {
   test('for this platform come first', () => {
-    const windows = firewallCommands(47103, 'windows', 'C:\\Raftpad\\Raftpad.exe');
+    const windows = firewallCommands([47103], 'windows', 'C:\\Raftpad\\Raftpad.exe');
     expect(windows.map(({ firewall }) => firewall)).toEqual(['windows', 'windows-netsh', 'ufw', 'firewalld', 'macos']);
-    expect(firewallCommands(47101, 'macos', '/x')[0]?.firewall).toBe('macos');
+    expect(firewallCommands([47101], 'macos', '/x')[0]?.firewall).toBe('macos');
   });
 
-  test('contain the present port on Linux', () => {
-    const [ufw, firewalld] = firewallCommands(47103, 'linux', '/x');
-    for (const line of [ufw, firewalld]) expect(line?.command).toContain('47103');
+  test('contain the ports for laptops and for browsers on Linux', () => {
+    const [ufw, firewalld] = firewallCommands([47103, 47151], 'linux', '/x');
+    for (const line of [ufw, firewalld]) expect(line?.command).toMatch(/47103\/tcp.*47151\/tcp.*5353\/udp/);
+  });
+
+  test('of the installers for Linux open every port for browsers', async () => {
+    const script = await readFile(new URL('../../../../build/installers/linux/integrate.sh', import.meta.url), 'utf8');
+    const [first, last] = [...script.matchAll(/^(?:first|last)_port=(\d+)/gm)].map(([, port]) => Number(port));
+    expect(first).toBeLessThanOrEqual(visitPorts.last);
+    expect(last).toBeGreaterThanOrEqual(visitPorts.first);
   });
 
   test('remove the rules with which Windows blocks the program before they allow it', () => {
-    const [powershell, netsh] = firewallCommands(47101, 'windows', String.raw`D:\Ana's apps\Raftpad.exe`);
+    const [powershell, netsh] = firewallCommands([47101], 'windows', String.raw`D:\Ana's apps\Raftpad.exe`);
     expect(powershell?.command).toMatch(
       /^Get-\S+ -Program 'D:\\Ana''s apps\\Raftpad\.exe' .*\| Remove-NetFirewallRule; New-NetFirewallRule .*-Program 'D:/,
     );
@@ -241,7 +250,7 @@ describe('Firewall commands', () => {
   });
 
   test('quote the path of the program', () => {
-    const [line] = firewallCommands(47101, 'macos', "/Applications/Ana's $(apps)/Raftpad");
+    const [line] = firewallCommands([47101], 'macos', "/Applications/Ana's $(apps)/Raftpad");
     expect(line?.command).toContain(String.raw`--add '/Applications/Ana'\''s $(apps)/Raftpad' &&`);
   });
 });

@@ -1,0 +1,73 @@
+import type { sharingEn } from '../en/sharing.ts';
+import { fullList, number } from './grammar.ts';
+
+export const sharingZhCN: typeof sharingEn = {
+  subjects: { all: '全部笔记', lab: '练习页', deleted: '已删除的笔记' },
+  titles: {
+    note: (title) => `把“${title}”分享到浏览器`,
+    tag: (tag) => `把 #${tag} 分享到浏览器`,
+    all: '把全部笔记分享到浏览器',
+    lab: '把练习页分享给全班',
+  },
+  shareTag: '把此标签分享到浏览器…',
+  shareLab: '分享给全班…',
+  lead: '同一网络中的人扫码即可，无需安装应用。这台电脑上的 Raftpad 运行时才能访问。',
+  access: '网页访客的权限',
+  accesses: {
+    read: { name: '只读', description: '可以看到每处修改。' },
+    write: { name: '可编辑', description: '可以输入和评论。' },
+  },
+  make: '生成二维码',
+
+  rights: (access, isOneNote) =>
+    `任何拿到此二维码的人都能${access === 'write' ? '阅读和修改' : '阅读'}${isOneNote ? '这篇' : '这些'}笔记，包括其中的评论。篡改此网络的人也能做到。机密内容请使用应用。`,
+  history: '网页访客写的内容在历史中记在你的名下。',
+  laterTagged: (tag) => `今后加上 #${tag} 或其下级标签的笔记也都会被分享。`,
+  laterNotes: '这个小组今后的新笔记也都会被分享。',
+  labRights: '每个学生在自己的浏览器中练习。练习页不会显示你的笔记或电脑。',
+  privateNotes: '私人笔记不会离开这台电脑。如需分享，请先把它复制到一个小组。',
+  privateLab: '显示私人笔记时，Raftpad 不使用网络。请切换到一个小组或创建小组，再在那里打开「练习」。',
+
+  qr: '链接的二维码',
+  scan: '请用连着同一 Wi-Fi 的手机扫码。如果打不开，请关闭移动数据。',
+  link: '供浏览器打开的链接',
+  enlarge: '放大以便投影',
+  shrink: '返回详情',
+  until: (time) => `有效至 ${time}`,
+  noNetwork: '这台电脑没有联网。连上 Wi-Fi 或手机热点后，二维码就会显示在这里。',
+  noPort: 'Raftpad 供浏览器使用的端口都被其他程序占用。请关闭这些程序，再重启 Raftpad。',
+  help: '还是打不开？',
+  address: '试试这台电脑的其他地址',
+  obstacles: (port) => `这台电脑的防火墙必须允许 TCP 端口 ${port}。公共网络常会隔离设备，这时请改用手机热点。`,
+  diagnose: '检查网络',
+  visitors: (here) => (here === 0 ? '目前没有网页访客' : `${number(here)} 位网页访客在线`),
+  unproven: '网页访客的名字由他们自己填写。',
+  end: '结束',
+  endNamed: (subject) => `结束链接：${subject}`,
+  ended: '此链接已结束，它的二维码不再有效。',
+  another: '再生成一个链接',
+  notes: (notes) => `${number(notes)} 篇笔记`,
+
+  overview: '浏览器链接',
+  none: '目前没有分享任何内容。要分享一篇笔记，请在它的菜单中选择「分享到浏览器…」。',
+  show: '显示二维码',
+  showNamed: (subject) => `显示二维码：${subject}`,
+  running: (links, here) => `${number(links)} 个浏览器链接${here === 0 ? '' : ` · ${number(here)} 位网页访客`}`,
+  shared: '已分享',
+  sharedWith: (here) => `已分享到浏览器。${here === 0 ? '目前没有网页访客' : `${number(here)} 位网页访客在线`}。`,
+
+  more: {
+    title: (added) => `再向网页访客分享 ${number(added)} 篇笔记？`,
+    text(tag, to, titles) {
+      const named = fullList(titles.slice(0, 4).map((title) => `“${title}”`));
+      return `把 #${tag} 改为 #${to} 后，浏览器链接还会分享${named}${titles.length > 4 ? '等笔记' : ''}。`;
+    },
+    action: '重命名并分享',
+  },
+
+  diagnosis: {
+    title: '网页访客',
+    addresses: (addresses) => `浏览器通过 ${addresses.join(' 或 ')} 访问这台电脑。`,
+    works: (here) => `目前有 ${number(here)} 位网页访客连接正常。`,
+  },
+};

@@ -1,0 +1,31 @@
+<!-- Stays in sight for as long as a link for browsers exists, and leads to all of them. -->
+<script lang="ts">
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { visitorCount } from '../../../state/notes/shares-state.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+
+  const { shares } = useApp();
+</script>
+
+{#if shares.links.length > 0}
+  <button
+    type="button"
+    class="button quiet"
+    data-testid="nav-shares"
+    onclick={() => (shares.page = { type: 'overview' })}
+  >
+    <Icon name="phone" />
+    <span class="one-line">{i18n.messages.sharing.running(shares.links.length, visitorCount(shares.links))}</span>
+  </button>
+{/if}
+
+<style>
+  button.button {
+    justify-content: start;
+    width: 100%;
+    padding-inline: 8px;
+    color: var(--accent);
+    font-size: 12.5px;
+  }
+</style>

@@ -1,0 +1,42 @@
+<!-- Says above a note that browsers can open it, and leads to the link. -->
+<script lang="ts">
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { visitorCount } from '../../state/notes/shares-state.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+
+  let { note }: { note: string } = $props();
+  const { shares } = useApp();
+  const t = $derived(i18n.messages.sharing);
+  const links = $derived(shares.linksOf(note));
+  const visitors = $derived(visitorCount(links));
+</script>
+
+{#if links.length > 0}
+  <button
+    type="button"
+    class="button soft"
+    aria-label={t.sharedWith(visitors)}
+    title={t.sharedWith(visitors)}
+    data-testid="shared-mark"
+    onclick={() => shares.show(links)}
+    ><Icon name="phone" size={16} /><span>{t.shared}</span>{#if visitors > 0}{visitors}{/if}</button
+  >
+{/if}
+
+<style>
+  button {
+    gap: 4px;
+    min-height: 32px;
+    margin-inline: 4px;
+    padding-inline: 6px 9px;
+  }
+  @media (max-width: 899px) {
+    button {
+      padding-inline: 8px;
+    }
+    span {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,149 @@
+<!-- The code of a link, its visitors, and help if a phone cannot open it. -->
+<script lang="ts">
+  import type { VisitLine } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import QrCode from '../shared/QrCode.svelte';
+  import CopyButton from '../shared/CopyButton.svelte';
+  import UnreachableShare from '../shared/UnreachableShare.svelte';
+  import ProjectedCode from './ProjectedCode.svelte';
+  import ShareRights from './ShareRights.svelte';
+  import Visitors from './Visitors.svelte';
+  import { termsOf } from './share-words.ts';
+
+  let { link }: { link: VisitLine } = $props();
+  const app = useApp();
+  const { shares } = app;
+  const t = $derived(i18n.messages);
+  const id = $props.id();
+  const ending = new Action();
+  let chosenUrl = $state<string | null>(null);
+  let isProjected = $state(false);
+  /** The chosen address may have gone with its network. */
+  const url = $derived(link.urls.find((each) => each === chosenUrl) ?? link.urls[0]);
+
+  function diagnose(): void {
+    shares.page = null;
+    app.show('network');
+  }
+</script>
+
+{#if url === undefined}
+  <UnreachableShare />
+  <p class="hint">{termsOf(link)}</p>
+{:else}
+  <div class="code">
+    <QrCode text={url} label={t.sharing.qr} />
+    <div class="beside">
+      <p>{t.sharing.scan}</p>
+      <input
+        class="input"
+        readonly
+        aria-label={t.sharing.link}
+        data-testid="share-link"
+        value={url}
+        onfocus={(event) => event.currentTarget.select()}
+      />
+      <div class="buttons">
+        <CopyButton text={url} label={t.invite.copy} isPrimary />
+        <button type="button" class="button" data-testid="project-share" onclick={() => (isProjected = true)}
+          ><Icon name="projector" size={16} />{t.sharing.enlarge}</button
+        >
+      </div>
+      <p class="hint">{termsOf(link)}</p>
+    </div>
+  </div>
+  {#if isProjected}<ProjectedCode {link} {url} onclose={() => (isProjected = false)} />{/if}
+{/if}
+<ShareRights scope={link.scope} access={link.access} />
+{#if link.scope.type !== 'lab'}<Visitors {link} />{/if}
+{#if url !== undefined && shares.port !== null}
+  <details class="fold" data-testid="share-help">
+    <summary><Icon name="network" />{t.sharing.help}<Icon name="turn" size={16} /></summary>
+    <div class="inside">
+      {#if link.urls.length > 1}
+        <div class="field">
+          <label for={id}>{t.sharing.address}</label>
+          <select
+            {id}
+            class="input"
+            data-testid="share-address"
+            bind:value={() => url, (chosen: string) => (chosenUrl = chosen)}
+          >
+            {#each link.urls as each (each)}<option value={each}>{new URL(each).hostname}</option>{/each}
+          </select>
+        </div>
+      {/if}
+      <p>{t.sharing.obstacles(shares.port)}</p>
+      <div>
+        <button type="button" class="link" data-testid="share-diagnose" onclick={diagnose}>{t.sharing.diagnose}</button>
+      </div>
+    </div>
+  </details>
+{/if}
+{#if ending.failure !== null}<p class="error" role="alert">{t.failures[ending.failure]}</p>{/if}
+<div class="actions">
+  {#if link.scope.type !== 'lab'}
+    <button
+      type="button"
+      class="button quiet another"
+      data-testid="another-share"
+      onclick={() => (shares.page = { type: 'new', scope: link.scope })}>{t.sharing.another}</button
+    >
+  {/if}
+  <button
+    type="button"
+    class="button danger"
+    disabled={ending.busy}
+    data-testid="end-share"
+    onclick={() => void ending.run(() => shares.end(link))}>{t.sharing.end}</button
+  >
+  <button
+    type="button"
+    class="button"
+    class:primary={url === undefined}
+    data-testid="close-button"
+    onclick={closeDialog}>{t.app.close}</button
+  >
+</div>
+
+<style>
+  .code {
+    display: grid;
+    grid-template-columns: 220px minmax(0, 1fr);
+    align-items: center;
+    gap: 12px 20px;
+  }
+  .beside,
+  .inside {
+    display: grid;
+    gap: 10px;
+  }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
+  input {
+    font: 12px var(--mono);
+    text-overflow: ellipsis;
+  }
+  .fold {
+    margin-block: -6px;
+  }
+  .another {
+    margin-inline: -13px auto;
+  }
+  @media (max-width: 719px) {
+    .code {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .code > :global(svg) {
+      max-width: 220px;
+      margin-inline: auto;
+    }
+  }
+</style>

@@ -1,0 +1,89 @@
+<!-- All links of this laptop in the shown group. -->
+<script lang="ts">
+  import type { VisitLine } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
+  import { command } from '../commands/commands.ts';
+  import { subjectOf, termsOf } from './share-words.ts';
+
+  const app = useApp();
+  const { shares } = app;
+  const t = $derived(i18n.messages);
+  const shareAll = $derived(command(app, 'share-all'));
+  const ending = new Action();
+  let closeButton: HTMLButtonElement;
+
+  async function end(link: VisitLine): Promise<void> {
+    if (await ending.run(() => shares.end(link))) closeButton.focus();
+  }
+</script>
+
+{#if shares.links.length === 0}
+  <p role="status">{t.sharing.none}</p>
+{:else}
+  <ul>
+    {#each shares.links as link (link.visit)}
+      {@const subject = subjectOf(link.scope, app.notes)}
+      <li data-testid="share-row">
+        <div>
+          <b class="one-line" dir="auto">{subject}</b>
+          <span class="hint">{termsOf(link)}</span>
+          {#if link.visitors.length > 0}
+            <span class="hint">{t.sharing.visitors(link.visitors.length)}</span>
+          {/if}
+        </div>
+        <button
+          type="button"
+          class="button"
+          aria-label={t.sharing.showNamed(subject)}
+          data-testid="show-share"
+          onclick={() => shares.show([link])}>{t.sharing.show}</button
+        >
+        <button
+          type="button"
+          class="button danger"
+          aria-label={t.sharing.endNamed(subject)}
+          data-testid="end-share"
+          onclick={() => void end(link)}>{t.sharing.end}</button
+        >
+      </li>
+    {/each}
+  </ul>
+{/if}
+{#if ending.failure !== null}<p class="error" role="alert">{t.failures[ending.failure]}</p>{/if}
+<div class="actions">
+  {#if app.member.cluster !== null}
+    <button
+      type="button"
+      class="button"
+      data-testid="share-all"
+      onclick={() => (shares.page = { type: 'new', scope: { type: 'all' } })}>{shareAll.label}</button
+    >
+  {/if}
+  <button type="button" class="button primary" data-testid="close-button" bind:this={closeButton} onclick={closeDialog}
+    >{t.app.close}</button
+  >
+</div>
+
+<style>
+  li {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    padding-block: 10px;
+  }
+  li + li {
+    border-top: 1px solid var(--hair);
+  }
+  li > div {
+    display: grid;
+    flex: 1;
+    min-width: 0;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+</style>
