@@ -42,6 +42,7 @@ const slowUnitPaths = [
   'test/member/files/mirror/',
   'test/member/lifecycle/',
   'test/member/monitoring/',
+  'test/member/visitors/',
   'test/network/peers/',
   'test/notes/laptop/years',
   'test/renderer/lab/lessons/',

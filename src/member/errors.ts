@@ -71,6 +71,9 @@ export const divergedError = (): ApiError =>
     'The notes on this laptop are wrong, and are being replaced by those of the majority. Nothing was changed. Try again in a moment.',
   );
 
+export const missingAttachmentError = (): ApiError =>
+  new ApiError('file-unreadable', 'This laptop does not have the attachment. Try again when it has arrived.');
+
 export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }

@@ -12,6 +12,7 @@ import type { Member } from './member.ts';
 import { committedIndex, noEffectError } from './raft/proposals.ts';
 import type { Client, Handlers } from './server/rpc.ts';
 import { tagHandlers } from './tag-handlers.ts';
+import { visitHandlers } from './visitors/visit-handlers.ts';
 
 const defaultTimeoutMs = 10_000;
 const logLinesInEvents = 50;
@@ -31,7 +32,7 @@ export function handlersFor(member: Member): Handlers {
   const readIfLinearizable = async (linearizable: boolean | undefined, timeoutMs = defaultTimeoutMs): Promise<void> => {
     if (linearizable === true) await soundParts().consensus.read(timeoutMs);
   };
-  const checkAttachment: Handlers['files.check'] = async ({ name }) => ({
+  const checkAttachment = async ({ name }: { readonly name: string }): Promise<{ intact: boolean }> => ({
     intact: await lifecycle.requireCluster().parts.attachments.check(name),
   });
   return {
@@ -59,7 +60,7 @@ export function handlersFor(member: Member): Handlers {
       return {};
     },
     nearby: () => member.nearby(),
-    network: () => member.networkReports.report(),
+    network: () => member.networkReports.report(member.visits.port),
     testPeer: (params) => {
       if (member.unplugging.untilMs !== null) {
         throw new ApiError(
@@ -232,7 +233,8 @@ export function handlersFor(member: Member): Handlers {
     },
     'notes.backlinks': async ({ note }) => ({ links: await soundParts().noteLinks.backlinks(note) }),
     'links.targets': ({ title }) => ({ targets: soundParts().noteLinks.targets(title) }),
-    ...tagHandlers(soundParts),
+    ...tagHandlers(soundParts, member.visits),
+    ...visitHandlers(member.visits),
     'notes.insertedSince': ({ note, version }) => soundParts().presence.insertedSince(note, version),
     'presence.show': ({ selection }, client) => {
       const { notes, presence } = soundParts();
@@ -314,11 +316,7 @@ export function handlersFor(member: Member): Handlers {
     },
     'files.list': async () => ({ files: (await lifecycle.requireCluster().parts.images.lines()).files }),
     'files.check': checkAttachment,
-    'files.read': unserved,
-    'visits.create': unserved,
-    'visits.list': () => ({ visits: [], port: null }),
-    'visits.end': () => ({}),
-    'visits.previewRename': () => ({ notes: [], visits: [] }),
+    'files.read': ({ name, offset = 0 }) => lifecycle.requireCluster().parts.images.readPiece(name, offset),
     'files.space': () => soundParts().images.space(),
     'files.stopWaiting': async () => {
       await lifecycle.requireFullMember().parts.images.release.stopWaiting();
@@ -381,6 +379,7 @@ export function eventsTo(member: Member, client: Client): () => void {
     member.events.presenceChanged.listen(
       () => on('presence') && client.notify('presence', presenceFor(member, client)),
     ),
+    member.events.visitsChanged.listen((list) => on('visits') && client.notify('visits', list)),
     member.events.noticed.listen((notice) => on('notice') && client.notify('notice', notice)),
     member.networkReports.tested.listen((test) => on('peerTest') && client.notify('peerTest', test)),
   ];
@@ -398,10 +397,6 @@ function presenceFor({ lifecycle }: Member, client: Client): Events['presence'] 
   return {
     people: cluster?.parts.divergence.hasDiverged === false ? cluster.parts.presence.people(client.openNotes) : [],
   };
-}
-
-function unserved(): never {
-  throw new ApiError('refused', 'This member serves no visitors.');
 }
 
 function inviteKind(room: boolean, guestsVote: boolean): InviteKind {

@@ -34,6 +34,7 @@ import { diskAdvice, DiskNotWritableError } from './disk/disk.ts';
 import type { OpenedMember } from './lifecycle/open-member.ts';
 import { StartCounters } from './disk/start-counters.ts';
 import { TraceWatches } from './monitoring/trace/trace-watches.ts';
+import { Visits } from './visitors/visits.ts';
 
 export interface MemberOptions extends ClusterPolicies {
   readonly dataDirectory: string;
@@ -68,6 +69,7 @@ export class Member {
   readonly unplugging: Unplugging;
   /** The clients that watch the events of all members. */
   readonly traceWatches: TraceWatches;
+  readonly visits: Visits;
   readonly #parts: MemberParts;
   readonly #fileWork: FileWork;
   readonly #lastSeen: LastSeen;
@@ -121,6 +123,7 @@ export class Member {
     try {
       await member.#lastSeen.start(member.lifecycle.current, events);
       await member.lifecycle.resume();
+      await member.visits.resume();
     } catch (error) {
       await network.stop();
       throw error;
@@ -154,6 +157,7 @@ export class Member {
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
     this.unplugging = new Unplugging(clock, network, events);
     this.traceWatches = new TraceWatches({ network, cluster: () => lifecycle.cluster });
+    this.visits = new Visits({ ...parts, lifecycle, listen: options.listen, status: () => this.status() });
     lifecycle.current.left.listen(() => {
       events.noteListChanged.emit({ type: 'replaced' });
       events.binChanged.emit();
@@ -197,6 +201,7 @@ export class Member {
     this.traceWatches.stop();
     this.unplugging.stop();
     this.keptCopies.stop();
+    await this.visits.stop();
     await this.mirror.close();
     await this.lifecycle.stop();
     await this.#lastSeen.stop();

@@ -173,8 +173,24 @@ export type PeerFrame =
   | { readonly type: 'draft-receipt'; readonly size: number }
   /** Changes of the images that the sender has. Each new raft stream begins with none. */
   | { readonly type: 'images'; readonly added: readonly ImageOffer[]; readonly removed: readonly string[] }
-  /** The note that the sender's window shows, or null. Sent when a raft stream opens and when the selection moves. */
-  | { readonly type: 'presence'; readonly place: NotePlace | null };
+  /** Sent when a raft stream opens and when a selection moves. */
+  | ({ readonly type: 'presence' } & PeerPresence);
+
+export interface PeerPresence {
+  /** The note that the sender's window shows, or null. */
+  readonly place: NotePlace | null;
+  /** Absent if there is none, and in frames of earlier releases. */
+  readonly visitors?: readonly VisitorPlace[];
+  /** The tags that the sender's links share with visitors. Absent like `visitors`. */
+  readonly sharedTags?: readonly string[];
+}
+
+/** A person who writes through the sender, in a browser. The name is not verified. */
+export interface VisitorPlace {
+  readonly id: string;
+  readonly name: string;
+  readonly place: NotePlace;
+}
 
 /** An image, as a member describes it. The values are not verified. */
 export interface ImageOffer {

@@ -38,6 +38,13 @@ export class ChannelEndedError extends Error {
   }
 }
 
+/** A message that is not parsed yet. The receiver decides when it has time for that. */
+export interface ChannelMessage {
+  readonly bytes: number;
+  /** Closes the channel and returns undefined if the message is not JSON. */
+  read(): unknown;
+}
+
 type Side = 'host' | 'visitor';
 
 /** The member trusts no visitor. A page accepts the longest note, also if JSON escapes each character. */
@@ -55,7 +62,7 @@ export class Channel {
   #encrypted: MessageStream | null = null;
   #end: ChannelEnd | null = null;
   #reportEnd: (end: ChannelEnd) => void = () => undefined;
-  #take: (message: unknown, bytes: number) => void = () => undefined;
+  #take: (message: ChannelMessage) => void = () => undefined;
 
   /** Takes a socket that is open or still connects. Call `secure` next. */
   constructor(socket: VisitSocket, side: Side) {
@@ -72,6 +79,10 @@ export class Channel {
     socket.addEventListener('error', () => this.#finish('lost'));
   }
 
+  get isOpen(): boolean {
+    return this.#end === null;
+  }
+
   /** Runs the handshake. Call `listen` first. Rejects with ChannelEndedError. */
   async secure(keys: LinkKeys): Promise<void> {
     const handshake = this.#shakeHands(keys).catch(() => this.close(this.#side === 'host' ? 'ended' : 'lost'));
@@ -79,8 +90,8 @@ export class Channel {
     if (this.#end !== null) throw new ChannelEndedError(this.#end);
   }
 
-  /** Replaces the earlier listener. `bytes`: the size of the message. */
-  listen(take: (message: unknown, bytes: number) => void): void {
+  /** Replaces the earlier listener. */
+  listen(take: (message: ChannelMessage) => void): void {
     this.#take = take;
   }
 
@@ -131,29 +142,40 @@ export class Channel {
     const frames = new LengthPrefixedDecoder({
       maxDataLength,
       maxBufferSize: maxDataLength + 2 * maxPieceBytes,
-      lengthDecoder: (data) => new DataView(data.slice(0, headerBytes).buffer).getUint32(0),
+      lengthDecoder: (data) => lengthIn(data.subarray(0, headerBytes)),
       encodingLength: () => headerBytes,
     });
     // Noise ends its stream if a piece was altered.
     stream.addEventListener('close', () => this.close('invalid'));
     stream.addEventListener('message', ({ data }) => {
-      for (const { message, bytes } of this.#decode(frames, data.subarray())) {
-        if (this.#end === null) this.#take(message, bytes);
+      for (const frame of this.#framesIn(frames, data.subarray())) {
+        if (this.isOpen) this.#take({ bytes: frame.length, read: () => this.#parse(frame) });
       }
     });
   }
 
-  #decode(frames: LengthPrefixedDecoder, data: Uint8Array): { message: unknown; bytes: number }[] {
+  #framesIn(frames: LengthPrefixedDecoder, data: Uint8Array): Uint8Array[] {
     try {
-      return Array.from(frames.decode(data), (frame) => ({
-        message: JSON.parse(new TextDecoder().decode(frame.subarray())) as unknown,
-        bytes: frame.byteLength,
-      }));
-    } catch (error) {
-      this.close(error instanceof SyntaxError ? 'invalid' : 'too-large');
+      return Array.from(frames.decode(data), (frame) => frame.subarray());
+    } catch {
+      this.close('too-large');
       return [];
     }
   }
+
+  #parse(frame: Uint8Array): unknown {
+    try {
+      return JSON.parse(new TextDecoder().decode(frame));
+    } catch {
+      this.close('invalid');
+      return undefined;
+    }
+  }
+}
+
+/** Throws RangeError for a header that is not complete yet, as the decoder expects. */
+function lengthIn({ buffer, byteOffset, byteLength }: Uint8Array): number {
+  return new DataView(buffer, byteOffset, byteLength).getUint32(0);
 }
 
 function endOf(code: number): ChannelEnd {
@@ -166,7 +188,7 @@ class SocketStream extends AbstractMessageStream {
   readonly #socket: VisitSocket;
 
   constructor(socket: VisitSocket) {
-    super({ log: silence, maxMessageSize: maxPieceBytes });
+    super({ log: silence, maxMessageSize: maxPieceBytes, maxReadBufferLength: 2 * maxPieceBytes });
     this.#socket = socket;
   }
 

@@ -38,7 +38,7 @@ export async function enterVisit(
   const channel = new Channel(socket, 'visitor');
   closeAfterSilence(channel, socket, silenceLimitMs);
   const welcomed = new Promise<VisitorWelcome>((resolve) => {
-    channel.listen((message) => resolve(message as VisitorWelcome));
+    channel.listen((message) => resolve(message.read() as VisitorWelcome));
   });
   await channel.secure(keys);
   channel.send(greeting);
@@ -47,7 +47,8 @@ export async function enterVisit(
   return {
     welcome,
     ended: channel.ended,
-    listen: (take) => channel.listen((batch) => (batch as VisitorBatch).forEach((message) => take(message))),
+    listen: (take) =>
+      channel.listen((batch) => ((batch.read() ?? []) as VisitorBatch).forEach((message) => take(message))),
     send: (request) => channel.send(request),
     close: () => channel.close(),
   };

@@ -85,6 +85,7 @@ it('each example has the fields of the real answer or event', async () => {
   await startGroup(examples, ana);
   const note = await writeNotes(examples, ana);
   await useTagsAndBin(examples, ana, note);
+  await useVisits(examples, ana);
   await useTasks(examples, ana);
   await useAttachments(examples, ana);
   await useFolders(examples, ana);
@@ -165,6 +166,13 @@ async function useTagsAndBin(examples: ExampleRunner, ana: MemberProcess, trip: 
   await examples.run(ana, 'bin.empty');
 }
 
+async function useVisits(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
+  const { visit } = await examples.run(ana, 'visits.create');
+  await examples.run(ana, 'visits.list');
+  await examples.run(ana, 'visits.previewRename');
+  await examples.run(ana, 'visits.end', { visit });
+}
+
 async function useTasks(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
   const { name } = (await ana.now()).self;
   const note = await writeNote(ana, 'Minutes', `Ask @${name}.\n\n- [ ] @${name} books the room`);
@@ -183,6 +191,7 @@ async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Prom
   await examples.run(ana, 'files.space');
   await examples.run(ana, 'files.stopWaiting');
   await examples.run(ana, 'files.check', { name: file.name });
+  await examples.run(ana, 'files.read', { name: file.name });
 }
 
 async function useFolders(examples: ExampleRunner, ana: MemberProcess): Promise<void> {

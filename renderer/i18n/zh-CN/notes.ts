@@ -88,7 +88,7 @@ export const notesZhCN: typeof notesEn = {
     follow: (name: string) => `跟随 ${name}`,
     following: (name: string) => `正在跟随 ${name}`,
     stop: '停止',
-    visitor: (name: string) => `${name}（访客）`,
+    visitor: (name: string) => `${name}（网页访客）`,
     writtenBy: (name: string) => `${name} 的新内容`,
   },
 

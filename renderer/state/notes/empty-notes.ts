@@ -1,7 +1,6 @@
 import type { MemberConnection } from '../../client/rpc.ts';
 import type { MemberState } from '../group/member-state.svelte.ts';
 import type { NoteListState } from './note-list-state.svelte.ts';
-import type { PresenceState } from './presence-state.svelte.ts';
 import type { OpenNotes } from '../sync/open-notes.ts';
 
 export interface EmptyNoteSources {
@@ -9,7 +8,7 @@ export interface EmptyNoteSources {
   readonly member: Pick<MemberState, 'self'>;
   readonly notes: Pick<NoteListState, 'unnamed' | 'find' | 'delete'>;
   readonly openNotes: Pick<OpenNotes, 'settled' | 'unsettled'>;
-  readonly presence: Pick<PresenceState, 'peopleIn'>;
+  readonly presence: { peopleIn(note: string): readonly unknown[] };
 }
 
 const settleLimitMs = 1_000;

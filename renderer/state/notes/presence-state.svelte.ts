@@ -1,6 +1,7 @@
 import type { Events, NoteSelection, PersonLine } from '../../../src/api/contract.ts';
 import type { MemberState } from '../group/member-state.svelte.ts';
-import type { Person } from '../../ui/people/person.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import { colorOfVisitor, type Person } from '../../ui/people/person.ts';
 import type { NoteListState } from './note-list-state.svelte.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 
@@ -13,12 +14,12 @@ export interface PresenceOptions {
 /** After this time without an open note, the others see that this person has left. The next note usually opens sooner. */
 const leaveMs = 1_000;
 
-/** The other people, the notes that they look at, and the one whom this person follows. */
+/** The other people, the notes that they look at, and the one whom this person follows. `member` may be the key of a visitor. */
 export class PresenceState {
   #leaving: ReturnType<typeof setTimeout> | undefined;
   readonly #options: PresenceOptions;
   /** Changes only when someone comes or goes, not with each move of a cursor. */
-  #places = $state.raw<readonly Pick<PersonLine, 'member' | 'note'>[]>([]);
+  #places = $state.raw<readonly Omit<PersonLine, 'selection'>[]>([]);
   #followed = $state<string | null>(null);
   #lines: readonly PersonLine[] = [];
   #hasLeader = false;
@@ -35,8 +36,9 @@ export class PresenceState {
   /** The other people who look at this note now. */
   peopleIn(note: string): readonly Person[] {
     if (!this.#places.some((place) => place.note === note)) return [];
-    const people = this.#options.member.people.filter(({ member }) => this.noteOf(member) === note);
-    return people.map(({ member }) => this.person(member));
+    const members = this.#options.member.people.filter(({ member }) => this.noteOf(member) === note);
+    const visitors = this.#places.filter((place) => place.visitor !== undefined && place.note === note);
+    return [...members, ...visitors].map(({ member }) => this.person(member));
   }
 
   /** The note that another person looks at now. */
@@ -45,6 +47,14 @@ export class PresenceState {
   }
 
   person(member: string): Person {
+    const { visitor } = this.#places.find((place) => place.member === member) ?? {};
+    if (visitor !== undefined)
+      return {
+        member,
+        name: i18n.messages.presence.visitor(visitor.name),
+        color: colorOfVisitor(visitor.id),
+        offline: false,
+      };
     const { member: members } = this.#options;
     const look = { color: members.colorOf(member), initials: members.initialsOf(member) };
     return { member, name: members.nameOf(member), ...look, offline: false };
@@ -104,10 +114,9 @@ export class PresenceState {
     this.#tell();
   }
 
-  #take({ people }: Events['presence']): void {
-    const isSame =
-      people.length === this.#lines.length &&
-      people.every(({ member, note }, i) => member === this.#lines[i]?.member && note === this.#lines[i].note);
+  #take(event: Events['presence']): void {
+    const people = event.people.map(withOwnKey);
+    const isSame = people.length === this.#lines.length && people.every((line, i) => isSamePlace(line, this.#lines[i]));
     this.#lines = people;
     if (!isSame) {
       this.#places = people;
@@ -126,4 +135,13 @@ export class PresenceState {
   #tell(): void {
     for (const listener of this.#listeners) listener();
   }
+}
+
+/** A visitor arrives with the `member` of its host, and must not pass for that person. */
+function withOwnKey(line: PersonLine): PersonLine {
+  return line.visitor === undefined ? line : { ...line, member: `${line.member}/${line.visitor.id}` };
+}
+
+function isSamePlace({ member, note, visitor }: PersonLine, other: PersonLine | undefined): boolean {
+  return member === other?.member && note === other.note && visitor?.name === other.visitor?.name;
 }

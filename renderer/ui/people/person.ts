@@ -18,6 +18,12 @@ export function nextColor(people: readonly { readonly color: number | null }[], 
   return before === 0 ? color : nextColor([...people, { color }], before - 1);
 }
 
+/** Derives the colour from the ID, so that it is the same on every screen. Avoids the first colours, which small groups use. */
+export function colorOfVisitor(id: string): number {
+  const reserved = 3;
+  return reserved + (Number.parseInt(id.slice(0, 6), 16) % (colors.length - reserved));
+}
+
 /** True for a group with more people than colours. */
 export const isLargeGroup = (people: readonly unknown[]): boolean => people.length > colors.length;
 

@@ -98,8 +98,11 @@ export interface NoteResults {
   'notes.edit': { index: number | null };
   'notes.append': { index: number | null };
   'notes.open': DocumentState;
-  /** `refused`: the member reverted some of the updates, because the note became too long, or a visitor changed a protected tag. */
-  'notes.push': { refused: 'too-large' | 'tags-protected' | null };
+  /**
+   * `refused`: the member reverted a part of the updates. The note became too long, or a visitor changed a protected tag or added the
+   * address of an attachment (`not-for-visitors`).
+   */
+  'notes.push': { refused: 'too-large' | 'tags-protected' | 'not-for-visitors' | null };
   'notes.close': Record<string, never>;
   'bin.list': { notes: BinLine[] };
   'bin.restore': { index: number | null };

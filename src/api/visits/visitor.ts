@@ -13,9 +13,13 @@ export const visitLimits = {
   waitingCalls: 100,
   /** The size of one call, as JSON in UTF-8. */
   callBytes: 1024 * 1024,
+  /** The JSON values in one call. Each inserted line is one. */
+  callValues: 20_000,
   /** A visitor that has not read this much is disconnected. */
   unreadBytes: 4 * 1024 * 1024,
   openNotes: 8,
+  /** The updates of one `notes.push`. */
+  updates: 500,
   /** The member shortens a longer name. */
   nameLength: 40,
 } as const;

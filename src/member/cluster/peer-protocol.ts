@@ -106,7 +106,7 @@ export class PeerProtocol {
       case 'images':
         return this.#parts.images.holders.received(from, frame);
       case 'presence':
-        return this.#parts.presence.received(from, frame.place);
+        return this.#parts.presence.received(from, frame);
       default:
         frame satisfies never;
     }

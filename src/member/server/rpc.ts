@@ -27,9 +27,9 @@ export interface Client {
   isBehind(): boolean;
 }
 
-export type Handlers = {
-  readonly [M in Method]: (params: Validated<M>, client: Client) => Results[M] | Promise<Results[M]>;
-};
+type Handler<M extends Method> = (params: Validated<M>, client: Client) => Results[M] | Promise<Results[M]>;
+
+export type Handlers = { readonly [M in Method]: Handler<M> };
 
 /** The error numbers of JSON-RPC 2.0. All other errors get `applicationError`. */
 const rpcCodes: Partial<Record<ErrorCode, number>> = {
@@ -74,10 +74,10 @@ const isMethod = (name: string): name is Method => Object.hasOwn(methods, name);
 
 /**
  * Runs one request. Returns the response directly if the handler does not wait. The response to a notification is null,
- * because JSON-RPC does not answer it. Never throws or rejects.
+ * because JSON-RPC does not answer it. Never throws or rejects. Only a visitor lacks some `handlers`.
  */
 export function answer(
-  handlers: Handlers,
+  handlers: Partial<Handlers>,
   client: Client,
   request: unknown,
 ): RpcResponse | null | Promise<RpcResponse | null> {
@@ -106,7 +106,7 @@ export function answer(
 }
 
 function respond(
-  handlers: Handlers,
+  handlers: Partial<Handlers>,
   client: Client,
   { id, method, params }: { readonly id: RpcResponse['id']; readonly method: string; readonly params: unknown },
 ): RpcResponse | Promise<RpcResponse> {
@@ -135,21 +135,22 @@ function respond(
 const success = (id: RpcResponse['id'], result: unknown): RpcResponse => ({ jsonrpc: '2.0', id, result });
 
 function call<M extends Method>(
-  handlers: Handlers,
+  handlers: Partial<Handlers>,
   method: M,
   params: unknown,
   client: Client,
 ): Results[M] | Promise<Results[M]> {
+  // The schema and the handler belong to the same method, but the compiler cannot derive that from two look-ups.
+  const handler = handlers[method] as Handler<M> | undefined;
+  if (handler === undefined) throw new ApiError('not-for-visitors', `This link does not allow “${method}”.`);
   const parsed = methods[method].safeParse(params);
   if (!parsed.success) throw new ApiError('invalid-request', `${method}: ${describe(parsed.error)}`);
-  // The schema and the handler belong to the same method, but the compiler cannot derive that from two look-ups.
-  const handler: (params: Validated<M>, client: Client) => Results[M] | Promise<Results[M]> = handlers[method];
   return handler(parsed.data as Validated<M>, client);
 }
 
 /** Without the new status before the result, a window would briefly show the old one. */
-function sendStatus(handlers: Handlers, client: Client): void {
-  if (!client.topics.has('status')) return;
+function sendStatus(handlers: Partial<Handlers>, client: Client): void {
+  if (!client.topics.has('status') || handlers.status === undefined) return;
   const status = handlers.status({}, client);
   if (!(status instanceof Promise)) client.notify('status', status);
 }

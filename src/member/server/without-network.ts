@@ -1,7 +1,7 @@
 import { ApiError } from '../errors.ts';
 import type { Handlers } from './rpc.ts';
 
-/** Returns the handlers of a member with `--listen none`. They refuse all that would connect it to another laptop. */
+/** Returns the handlers of a member with `--listen none`. They refuse all that would connect it to another device. */
 export function withoutNetwork(handlers: Handlers): Handlers {
   return {
     ...handlers,
@@ -11,6 +11,7 @@ export function withoutNetwork(handlers: Handlers): Handlers {
     network: refuse,
     testPeer: refuse,
     unplug: refuse,
+    'visits.create': refuse,
   };
 }
 

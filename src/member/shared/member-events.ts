@@ -23,6 +23,9 @@ export class MemberEvents {
   readonly imagesChanged = new Emitter<Events['images']>();
   readonly filesChanged = new Emitter<Events['files']>();
   readonly presenceChanged = new Emitter<void>();
+  /** Only visitors need this: the window knows its own selection. */
+  readonly ownCursorMoved = new Emitter<void>();
+  readonly visitsChanged = new Emitter<Events['visits']>();
   /** This member cannot continue. The process must end. */
   readonly halted = new Emitter<ApiError>();
   /** Set this during an import, whose thousands of commits would keep the window drawing the status. */

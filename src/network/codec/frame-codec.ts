@@ -14,13 +14,13 @@ import type {
   HelloInfo,
   JoinAnswer,
   KnownMember,
-  NotePlace,
   PeerFrame,
   Removed,
   SignedAdmission,
   MembershipStatus,
   Start,
 } from '../types.ts';
+import { presenceFromWire, presenceLimits, presenceToWire } from './presence-codec.ts';
 import { networkLimits } from '../types.ts';
 
 /** Bytes of a nonce, and of a commitment to one. */
@@ -34,7 +34,6 @@ export const fieldLimits = {
   addresses: 16,
   addressLength: 300,
   proofLength: 32,
-  draftIdLength: 200,
   /** Chain of admissions from the sender to a member that the receiver knows. */
   admissions: 8,
   /** Commands in one message. */
@@ -108,7 +107,7 @@ function peerFrameToWire(frame: PeerFrame): raftpad.PeerFrame {
     case 'images':
       return { images: imagesToWire(frame) };
     case 'presence':
-      return { presence: frame.place ?? {} };
+      return { presence: presenceToWire(frame) };
     default:
       return frame satisfies never;
   }
@@ -122,6 +121,7 @@ const peerFrameLimits = {
   progress: { matches: maxMembers },
   membership: { ...knownMembersLimits, newcomers: knownMembersLimits, observers: maxMembers },
   images: imagesLimits,
+  presence: presenceLimits,
 };
 
 export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
@@ -154,7 +154,7 @@ export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
     if (wire.draftPart) return { type: 'draft-part', ...draftPartFromWire(wire.draftPart) };
     if (wire.draftReceipt) return { type: 'draft-receipt', size: wholeNumber(wire.draftReceipt.size, 'receipt.size') };
     if (wire.images) return imagesFromWire(wire.images);
-    if (wire.presence) return { type: 'presence', place: placeFromWire(wire.presence) };
+    if (wire.presence) return { type: 'presence', ...presenceFromWire(wire.presence) };
     if (wire.membership) {
       const { membership } = wire;
       const further = { ...newcomersFromWire(membership), ...observersFromWire(membership) };
@@ -169,17 +169,6 @@ function draftPartFromWire(wire: raftpad.DraftPart): { data: Uint8Array; isLast:
   if (data.byteLength === 0 || data.byteLength > networkLimits.draftPartBytes)
     throw new DecodeError('part.data is empty or too long');
   return { data, isLast: required(wire.isLast, 'part.isLast') };
-}
-function placeFromWire({ note, version, draft, anchor, head }: raftpad.Presence): NotePlace | null {
-  if (note === undefined) return null;
-  if (!/^[0-9a-f]{32}$/.test(note)) throw new DecodeError('presence.note is not a note');
-  return {
-    note,
-    version: wholeNumber(version, 'presence.version'),
-    ...(draft === undefined ? {} : { draft: text(draft, fieldLimits.draftIdLength, 'presence.draft') }),
-    anchor: wholeNumber(anchor, 'presence.anchor'),
-    head: wholeNumber(head, 'presence.head'),
-  };
 }
 function startFromWire({ session, proof }: raftpad.Start): Start {
   return { session: wholeNumber(session, 'start.session'), proof: text(proof, fieldLimits.proofLength, 'start.proof') };

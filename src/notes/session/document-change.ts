@@ -20,8 +20,13 @@ export interface DocumentChange {
 
 export type LocalEditResult =
   /** `isTooLong`: edits that made the note too long were undone. */
-  | { readonly type: 'accepted'; readonly change: DocumentChange; readonly isTooLong: boolean }
-  | { readonly type: 'refused'; readonly reason: PushRefusal; readonly message: string };
+  { readonly type: 'accepted'; readonly change: DocumentChange; readonly isTooLong: boolean } | RefusedEdit;
+
+export interface RefusedEdit {
+  readonly type: 'refused';
+  readonly reason: PushRefusal;
+  readonly message: string;
+}
 
 /** `version`: the local version after `updates`. */
 export function documentChange(
@@ -53,6 +58,6 @@ const refusalMessages: Readonly<Record<PushRefusal, string>> = {
     'The note would be longer than a million characters. Nothing was changed. Shorten it, or go on in another note.',
 };
 
-export function refusedEdit(reason: PushRefusal): LocalEditResult {
+export function refusedEdit(reason: PushRefusal): RefusedEdit {
   return { type: 'refused', reason, message: refusalMessages[reason] };
 }

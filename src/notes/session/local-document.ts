@@ -1,11 +1,12 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
-import { parseChanges } from '../text/change-json.ts';
+import { changedPlaces, parseChanges } from '../text/change-json.ts';
 import { EditWindow } from '../recent-edits/edit-window.ts';
 import { OwnText } from '../text/own-text.ts';
 import { rebaseAll } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
+import { diffText } from '../text/text-diff.ts';
 import { limits } from '../types.ts';
 import { keepsPairs, removeLoneHalves, widenToPairs } from '../text/unicode.ts';
 import { composed } from './listed-commands.ts';
@@ -17,6 +18,9 @@ export const ownClientIds: ReadonlySet<string> = new Set([remoteClientId, script
 
 /** A window that is further behind must open the document again. */
 const localWindow = { length: 2_000, weight: 2_000_000 } as const;
+
+/** About 50 ms of rebasing. */
+const previewedPlaces = 100_000;
 
 /** A change of the local text with its author. */
 export interface LocalUpdate extends Edit {
@@ -89,18 +93,34 @@ export class LocalDocument {
    * accepted and undone at once: after a rejection, the window could not send any later update.
    */
   push(version: number, pushed: readonly PushedUpdate[]): PushResult {
-    const since = this.#window.since(version);
-    if (since === null) return refused('stale-document');
-    const made = parseUpdates(pushed, since[0]?.changes.length ?? this.#text.length);
-    if (made === null) return refused('bad-change');
-    let updates: readonly LocalUpdate[] = made;
-    for (const accepted of since) {
-      // Already accepted: the window repeats the update because the answer was lost.
-      if (updates[0]?.clientId === accepted.clientId) updates = updates.slice(1);
-      else updates = rebaseAll(updates, accepted).edits;
-    }
-    const result = this.#accept(updates);
-    return result.type === 'accepted' ? result : this.#acceptOneByOne(updates);
+    const updates = this.#rebased(version, pushed, Infinity);
+    return typeof updates === 'string' ? refused(updates) : this.#acceptAll(updates);
+  }
+
+  /** Returns the change of the text that `push` would make. Updates that need much rebasing count as stale. */
+  preview(version: number, pushed: readonly PushedUpdate[]): ChangeSet | PushRefusal {
+    const updates = this.#rebased(version, pushed, previewedPlaces);
+    if (typeof updates === 'string') return updates;
+    const result = new LocalDocument(this.epoch, this.#text).#acceptAll(updates);
+    if (result.type === 'refused') return result.reason;
+    return composed(result.edits) ?? ChangeSet.empty(this.#text.length);
+  }
+
+  /**
+   * Like `push`, after a review of the `preview`. The updates become one edit, so that the log sees no text that was not reviewed.
+   *
+   * @param kept takes the place of the previewed change, and an extra update tells the windows. Null: the whole change is kept
+   */
+  pushReviewed(version: number, pushed: readonly PushedUpdate[], kept: ChangeSet | null): PushResult {
+    const before = this.#text;
+    const result = this.push(version, pushed);
+    if (result.type === 'refused') return result;
+    const updates = [...result.updates];
+    if (kept !== null)
+      updates.push(this.applyRemote({ changes: diffText(this.#text, applyChanges(kept, before)), continues: false }));
+    const changes = kept ?? composed(result.edits);
+    const continues = kept === null && result.edits.every((edit) => edit.continues);
+    return { ...result, updates, edits: changes === null || changes.empty ? [] : [{ changes, continues }] };
   }
 
   /** Applies a script's change of the current text. */
@@ -119,6 +139,26 @@ export class LocalDocument {
   /** Returns the updates after `version`, or null if the window must open the document again. */
   updatesSince(version: number): readonly LocalUpdate[] | null {
     return this.#window.since(version);
+  }
+
+  #rebased(version: number, pushed: readonly PushedUpdate[], maxPlaces: number): readonly LocalUpdate[] | PushRefusal {
+    const since = this.#window.since(version);
+    if (since === null) return 'stale-document';
+    const made = parseUpdates(pushed, since[0]?.changes.length ?? this.#text.length);
+    if (made === null) return 'bad-change';
+    if (maxPlaces < Infinity && rebasedPlaces(made, since) > maxPlaces) return 'stale-document';
+    let updates: readonly LocalUpdate[] = made;
+    for (const accepted of since) {
+      // Already accepted: the window repeats the update because the answer was lost.
+      if (updates[0]?.clientId === accepted.clientId) updates = updates.slice(1);
+      else updates = rebaseAll(updates, accepted).edits;
+    }
+    return updates;
+  }
+
+  #acceptAll(updates: readonly LocalUpdate[]): PushResult {
+    const result = this.#accept(updates);
+    return result.type === 'accepted' ? result : this.#acceptOneByOne(updates);
   }
 
   #accept(updates: readonly LocalUpdate[]): PushResult {
@@ -185,6 +225,13 @@ function parseUpdates(pushed: readonly PushedUpdate[], startLength: number): Loc
     length = changes.newLength;
   }
   return updates;
+}
+
+/** Measures the work of rebasing each of the `updates` over each of the `missed` ones. */
+function rebasedPlaces(updates: readonly Edit[], missed: readonly Edit[]): number {
+  const placesOf = (edits: readonly Edit[]): number =>
+    edits.reduce((sum, { changes }) => sum + changedPlaces(changes) + 1, 0);
+  return placesOf(updates) * missed.length + placesOf(missed) * updates.length;
 }
 
 /** Returns the text after the updates, or null if one of them splits a surrogate pair. */

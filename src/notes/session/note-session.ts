@@ -1,10 +1,11 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import { parseChanges } from '../text/change-json.ts';
+import { visitorOf } from './client-ids.ts';
 import { documentChange, pendingRangesOf, refusedEdit } from './document-change.ts';
 import type { DocumentChange, LocalEditResult, PendingRanges } from './document-change.ts';
 import { LocalDocument, remoteClientId } from './local-document.ts';
-import type { LocalUpdate, PushedUpdate, PushResult } from './local-document.ts';
+import type { LocalUpdate, PushedUpdate, PushRefusal, PushResult } from './local-document.ts';
 import type { Edit } from '../text/rebase.ts';
 import { mapSelection, type TextSelection } from '../text/selections.ts';
 import { changesFromSplices, type Splice } from '../text/splices.ts';
@@ -232,18 +233,30 @@ export class NoteSession {
   }
 
   /**
-   * Converts a selection of the local text at `version` into one of the confirmed text. Inside text that is not confirmed,
-   * the result is the place of this text. Returns null if the version is unknown or too old.
+   * Moves a selection of the local text from `version` to the present one. Returns null if the version is unknown or too old.
+   *
+   * @param owner a visitor, or null for the person at this laptop
    */
-  confirmedSelection(epoch: string, version: number, selection: TextSelection): TextSelection | null {
+  presentSelection(
+    epoch: string,
+    version: number,
+    selection: TextSelection,
+    owner: string | null,
+  ): TextSelection | null {
     const missed = epoch === this.#document.epoch ? this.#document.updatesSince(version) : null;
     if (missed === null) return null;
-    const local = missed.reduce(
-      (moved, { changes, clientId }) => mapSelection(moved, changes, clientId !== remoteClientId),
+    const isOwn = (clientId: string): boolean => clientId !== remoteClientId && visitorOf(clientId) === owner;
+    const moved = missed.reduce(
+      (each, { changes, clientId }) => mapSelection(each, changes, isOwn(clientId)),
       selection,
     );
+    return { anchor: Math.min(moved.anchor, this.text.length), head: Math.min(moved.head, this.text.length) };
+  }
+
+  /** Converts a selection of the local text into one of the confirmed text. Unconfirmed text counts as its place. */
+  confirmedSelection(selection: TextSelection): TextSelection {
     const waiting = this.#edits.changes();
-    return waiting === null ? local : mapSelection(local, waiting.invertedDesc, true);
+    return waiting === null ? selection : mapSelection(selection, waiting.invertedDesc, true);
   }
 
   /** Converts another person's selection of the confirmed text into one of the local text. */
@@ -255,6 +268,27 @@ export class NoteSession {
   push(epoch: string, version: number, updates: readonly PushedUpdate[], atMs: number): LocalEditResult {
     if (epoch !== this.#document.epoch) return refusedEdit('stale-document');
     return this.#pushed(this.#document.push(version, updates), atMs);
+  }
+
+  /** See `LocalDocument.preview`. */
+  preview(epoch: string, version: number, updates: readonly PushedUpdate[]): ChangeSet | PushRefusal {
+    return epoch === this.#document.epoch ? this.#document.preview(version, updates) : 'stale-document';
+  }
+
+  /** Like `push`, for a visitor: see `LocalDocument.pushReviewed`. The first edit of each visitor begins a revision. */
+  pushReviewed(
+    epoch: string,
+    version: number,
+    updates: readonly PushedUpdate[],
+    kept: ChangeSet | null,
+    atMs: number,
+  ): LocalEditResult {
+    if (epoch !== this.#document.epoch) return refusedEdit('stale-document');
+    const visitor = visitorOf(updates[0]?.clientId ?? '');
+    const isFirst = !this.#received.some(({ clientId }) => visitorOf(clientId) === visitor);
+    const result = this.#document.pushReviewed(version, updates, kept);
+    if (isFirst && result.type === 'accepted') this.beginRevision(atMs);
+    return this.#pushed(result, atMs);
   }
 
   /** Applies a script's splices to the local text. `beginsRevision`: the replaced text stays a version of the history. */

@@ -1,3 +1,4 @@
+import { visitorOf } from './client-ids.ts';
 import { ownClientIds } from './local-document.ts';
 import type { LocalUpdate } from './local-document.ts';
 
@@ -13,8 +14,10 @@ export interface ReceivedUpdates {
   readonly end: number;
 }
 
-/** More windows than a laptop has open at the same time. */
+/** More windows than a laptop or a visitor has open at the same time. */
 const maximumWindows = 8;
+/** The windows of all visitors together. A phone may return after many others have written. */
+const maximumVisitorWindows = 128;
 
 /** Reads the entries from a saved session (`NoteSession.toSave`). */
 export function receivedFrom(saved: unknown): readonly ReceivedUpdates[] {
@@ -44,5 +47,15 @@ export function receivedAfter(
     if (fromB < toB) end = toB;
   });
   const others = moved.filter((each) => each.clientId !== clientId);
-  return [...others.slice(1 - maximumWindows), { clientId, count: before.count + 1, end }];
+  const entries = [...others, { clientId, count: before.count + 1, end }];
+  return others.length < moved.length ? entries : withoutOldest(entries, visitorOf(clientId));
+}
+
+/** Makes room for a new window of `owner`. The windows of visitors never displace those of the laptop. */
+function withoutOldest(entries: readonly ReceivedUpdates[], owner: string | null): readonly ReceivedUpdates[] {
+  const ofOwner = entries.filter(({ clientId }) => visitorOf(clientId) === owner);
+  const ofVisitors = entries.filter(({ clientId }) => visitorOf(clientId) !== null);
+  const oldest =
+    ofOwner.length > maximumWindows ? ofOwner.slice(0, -maximumWindows) : ofVisitors.slice(0, -maximumVisitorWindows);
+  return entries.filter((entry) => !oldest.includes(entry));
 }

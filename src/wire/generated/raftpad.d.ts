@@ -312,11 +312,27 @@ export declare namespace raftpad {
         anchor?: number;
         head?: number;
         draft?: string;
+        visitors: raftpad.VisitorPresence[];
+        sharedTags: string[];
     }
     namespace Presence {
         const codec: () => Codec<Presence>;
         function encode(obj: Partial<Presence>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Presence>): Presence;
+    }
+    interface VisitorPresence {
+        note?: string;
+        version?: number;
+        anchor?: number;
+        head?: number;
+        draft?: string;
+        id?: string;
+        name?: string;
+    }
+    namespace VisitorPresence {
+        const codec: () => Codec<VisitorPresence>;
+        function encode(obj: Partial<VisitorPresence>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<VisitorPresence>): VisitorPresence;
     }
     interface RaftMessage {
         term?: number;

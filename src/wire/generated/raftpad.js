@@ -2608,6 +2608,123 @@ export var raftpad;
                         w.uint32(42);
                         w.string(obj.draft);
                     }
+                    if (obj.visitors != null && obj.visitors.length > 0) {
+                        for (const value of obj.visitors) {
+                            w.uint32(50);
+                            raftpad.VisitorPresence.codec().encode(value, w);
+                        }
+                    }
+                    if (obj.sharedTags != null && obj.sharedTags.length > 0) {
+                        for (const value of obj.sharedTags) {
+                            w.uint32(58);
+                            w.string(value);
+                        }
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        visitors: [],
+                        sharedTags: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.version = reader.uint64Number();
+                                break;
+                            }
+                            case 3: {
+                                obj.anchor = reader.uint64Number();
+                                break;
+                            }
+                            case 4: {
+                                obj.head = reader.uint64Number();
+                                break;
+                            }
+                            case 5: {
+                                obj.draft = reader.string();
+                                break;
+                            }
+                            case 6: {
+                                if (opts.limits?.visitors != null && obj.visitors.length === opts.limits.visitors) {
+                                    throw new MaxLengthError('Decode error - repeated field "visitors" had too many elements');
+                                }
+                                obj.visitors.push(raftpad.VisitorPresence.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.visitors$
+                                }));
+                                break;
+                            }
+                            case 7: {
+                                if (opts.limits?.sharedTags != null && obj.sharedTags.length === opts.limits.sharedTags) {
+                                    throw new MaxLengthError('Decode error - repeated field "sharedTags" had too many elements');
+                                }
+                                obj.sharedTags.push(reader.string());
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, Presence.codec());
+        }
+        Presence.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, Presence.codec(), opts);
+        }
+        Presence.decode = decode;
+    })(Presence = raftpad.Presence || (raftpad.Presence = {}));
+    let VisitorPresence;
+    (function (VisitorPresence) {
+        let _codec;
+        VisitorPresence.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.note != null) {
+                        w.uint32(10);
+                        w.string(obj.note);
+                    }
+                    if (obj.version != null) {
+                        w.uint32(16);
+                        w.uint64Number(obj.version);
+                    }
+                    if (obj.anchor != null) {
+                        w.uint32(24);
+                        w.uint64Number(obj.anchor);
+                    }
+                    if (obj.head != null) {
+                        w.uint32(32);
+                        w.uint64Number(obj.head);
+                    }
+                    if (obj.draft != null) {
+                        w.uint32(42);
+                        w.string(obj.draft);
+                    }
+                    if (obj.id != null) {
+                        w.uint32(50);
+                        w.string(obj.id);
+                    }
+                    if (obj.name != null) {
+                        w.uint32(58);
+                        w.string(obj.name);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -2637,6 +2754,14 @@ export var raftpad;
                                 obj.draft = reader.string();
                                 break;
                             }
+                            case 6: {
+                                obj.id = reader.string();
+                                break;
+                            }
+                            case 7: {
+                                obj.name = reader.string();
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
@@ -2649,14 +2774,14 @@ export var raftpad;
             return _codec;
         };
         function encode(obj) {
-            return encodeMessage(obj, Presence.codec());
+            return encodeMessage(obj, VisitorPresence.codec());
         }
-        Presence.encode = encode;
+        VisitorPresence.encode = encode;
         function decode(buf, opts) {
-            return decodeMessage(buf, Presence.codec(), opts);
+            return decodeMessage(buf, VisitorPresence.codec(), opts);
         }
-        Presence.decode = decode;
-    })(Presence = raftpad.Presence || (raftpad.Presence = {}));
+        VisitorPresence.decode = decode;
+    })(VisitorPresence = raftpad.VisitorPresence || (raftpad.VisitorPresence = {}));
     let RaftMessage;
     (function (RaftMessage) {
         let _codec;

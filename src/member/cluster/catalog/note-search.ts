@@ -23,6 +23,8 @@ export interface SearchRequest {
   /** `Infinity` asks for all hits. */
   readonly limit: number;
   readonly operators: boolean;
+  /** Absent: all notes. */
+  readonly among?: ReadonlySet<string>;
 }
 
 /** Enough for 5,000 notes of 10,000 characters. Uses up to 64 MB, or twice as much if no text is in Latin letters. */
@@ -48,11 +50,12 @@ export class NoteSearch {
   }
 
   /** Returns null if `client` began another search in the meantime. */
-  async find(client: object, { text, limit, operators }: SearchRequest): Promise<readonly SearchHit[] | null> {
+  async find(client: object, { text, limit, operators, among }: SearchRequest): Promise<readonly SearchHit[] | null> {
     this.#idle?.cancel();
     this.#idle = this.#options.clock.after(idleMs, () => this.#texts.clear()).unref();
-    const notes = localTexts(this.#options);
-    this.#texts.retain(notes);
+    const all = localTexts(this.#options);
+    this.#texts.retain(all);
+    const notes = among === undefined ? all : all.filter(({ note }) => among.has(note));
     const query = operators ? queryWithOperators(text) : plainQuery(text);
     const current = limit === Infinity ? this.#current.all : this.#current.best;
     current.set(client, query);

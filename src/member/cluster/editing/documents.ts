@@ -1,6 +1,7 @@
+import type { ChangeSet } from '@codemirror/state';
 import type { Change, DocumentState } from '../../../api/contract.ts';
 import type { LocalNotes } from '../../../notes/laptop/local-notes.ts';
-import type { LocalEditResult } from '../../../notes/session/document-change.ts';
+import type { LocalEditResult, RefusedEdit } from '../../../notes/session/document-change.ts';
 import type { NoteSession } from '../../../notes/session/note-session.ts';
 import { isTitle } from '../../../notes/text/names.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
@@ -33,6 +34,8 @@ export type LocalNote = Pick<
   | 'draftId'
   | 'draftStepsSince'
   | 'position'
+  | 'preview'
+  | 'presentSelection'
   | 'confirmedSelection'
   | 'localSelection'
 >;
@@ -190,18 +193,26 @@ export class Documents {
    * Accepts the edits of a window. Resolves when they are on this disk. `refused`: the reason if some were undone.
    *
    * The note may be in the bin: the person typed before the window knew of the deletion. The edits then bring it back.
+   *
+   * @param review for the edits of a visitor: see `LocalDocument.pushReviewed`
    */
   async push(
     note: NoteId,
     epoch: string,
     version: number,
     updates: readonly { clientId: string; changes: Change; continues: boolean }[],
+    review?: { readonly kept: ChangeSet | null },
   ): Promise<{ readonly refused: 'too-large' | null }> {
     this.#require();
     const session = this.#local.session(note);
     if (session === undefined) throw new ApiError('stale-document', 'This note is no longer open here. Open it again.');
     if (session.isDeleted) throw noEffectError('note-deleted');
-    const isTooLong = this.#edited(session, session.push(epoch, version, updates, this.#options.clock.dateMs()));
+    const atMs = this.#options.clock.dateMs();
+    const result =
+      review === undefined
+        ? session.push(epoch, version, updates, atMs)
+        : session.pushReviewed(epoch, version, updates, review.kept, atMs);
+    const isTooLong = this.#edited(session, result);
     await this.#driver.writer.persist();
     return { refused: isTooLong ? 'too-large' : null };
   }
@@ -325,10 +336,7 @@ export class Documents {
   }
 
   #edited(session: NoteSession, result: LocalEditResult): boolean {
-    if (result.type === 'refused') {
-      const code = result.reason === 'bad-change' ? 'invalid-request' : result.reason;
-      throw new ApiError(code, result.message);
-    }
+    if (result.type === 'refused') throw refusalError(result);
     this.#local.changed(session, result.change);
     return result.isTooLong;
   }
@@ -343,6 +351,10 @@ export class Documents {
     const [index] = await Promise.all([confirmed, writer.persistUnlessFull()]);
     return index;
   }
+}
+
+export function refusalError({ reason, message }: RefusedEdit): ApiError {
+  return new ApiError(reason === 'bad-change' ? 'invalid-request' : reason, message);
 }
 
 /** Throws ApiError for a refusal. */

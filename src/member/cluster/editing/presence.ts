@@ -1,68 +1,86 @@
-import { ChangeSet } from '@codemirror/state';
 import type { InsertedText, NoteSelection, PersonLine } from '../../../api/contract.ts';
 import type { Network } from '../../../network/network.ts';
-import type { NotePlace } from '../../../network/types.ts';
-import { versionId } from '../../../notes/drafts/version-id.ts';
-import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { NotePlace, PeerPresence, VisitorPlace } from '../../../network/types.ts';
 import { insertedRanges } from '../../../notes/text/inserted-ranges.ts';
-import { mapSelection, type TextSelection } from '../../../notes/text/selections.ts';
+import { fitName } from '../../../notes/text/names.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import { Throttle } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
-import type { Documents, LocalNote } from './documents.ts';
+import { NotePlaces, type NotePlacesOptions } from './note-places.ts';
 
-export interface PresenceOptions {
+export interface PresenceOptions extends NotePlacesOptions {
   readonly clock: LaptopClock;
   readonly self: MemberId;
-  readonly notes: Pick<NotesState, 'document' | 'history' | 'clock'>;
-  readonly documents: Pick<Documents, 'local'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany' | 'stretch'>;
   readonly network: Pick<Network, 'send'>;
-  readonly memberEvents: Pick<MemberEvents, 'presenceChanged'>;
+  readonly memberEvents: Pick<MemberEvents, 'presenceChanged' | 'ownCursorMoved'>;
+}
+
+type NamedVisitor = NonNullable<PersonLine['visitor']>;
+
+/** A person at another laptop, or one of its visitors. */
+interface RemotePerson {
+  readonly member: MemberId;
+  readonly visitor?: NamedVisitor;
+  readonly place: NotePlace | null;
+}
+
+/** The person at this laptop, or one of its visitors. */
+interface LocalPerson {
+  readonly visitor?: NamedVisitor;
+  selection: NoteSelection;
 }
 
 const sendIntervalMs = 100;
-/** Limits the work that the messages of a malicious member cause. */
+/** Limits the work that the messages of a malicious member or visitor cause. */
 const receiveIntervalMs = 50;
-/** A position that refers to an older version stays where it is. */
-const maxMissedEdits = 500;
 
 /**
- * The notes that people look at, and their selections. Members send them directly to each other, outside the log.
+ * The notes that people look at, and their selections. Members send them directly to each other, outside the log. Each member also
+ * speaks for its visitors.
  *
  * Each selection refers to a committed version or a state of a draft, and every member moves it through later edits in the same way. A cursor
  * therefore follows the text that its owner types, and typing needs no messages.
  */
 export class Presence {
   readonly #options: PresenceOptions;
-  readonly #places = new Map<MemberId, NotePlace | null>();
-  /** Received places that are not in `#places` yet. */
-  readonly #received = new Map<MemberId, NotePlace | null>();
+  readonly #places: NotePlaces;
+  /** By `keyOf`. */
+  readonly #others = new Map<string, RemotePerson>();
+  /** Received places that are not in `#others` yet. */
+  readonly #received = new Map<string, RemotePerson>();
   readonly #receiving: Throttle;
   readonly #sending: Throttle;
+  readonly #visitorsMoved: Throttle;
   /** The selection in the window of this laptop, and the connection of that window. */
-  #shown: { readonly client: object; readonly selection: NoteSelection } | null = null;
-  /** The place of this laptop, as the other members know it. */
-  #sent: NotePlace | null = null;
+  #shown: (LocalPerson & { readonly client: object }) | null = null;
+  readonly #visitors = new Map<string, Required<LocalPerson>>();
+  #ownTags: readonly string[] = [];
+  /** An entry outlasts the connection, because the member's links do too. */
+  readonly #tagsOfOthers = new Map<MemberId, readonly string[]>();
+  /** The presence of this laptop, as the other members know it. */
+  #sent: Required<PeerPresence> = { place: null, visitors: [], sharedTags: [] };
   /** True if only the members in the same note got `#sent`. */
   #hasLeftOut = false;
 
   constructor(options: PresenceOptions) {
+    const { clock, connected, memberEvents } = options;
     this.#options = options;
-    this.#receiving = new Throttle(options.clock, receiveIntervalMs, () => this.#takeReceived());
+    this.#places = new NotePlaces(options);
+    this.#receiving = new Throttle(clock, receiveIntervalMs, () => this.#takeReceived());
+    this.#visitorsMoved = new Throttle(clock, receiveIntervalMs, () => memberEvents.presenceChanged.emit());
     this.#sending = new Throttle(
-      options.clock,
-      () => this.#options.connected.stretch(sendIntervalMs),
+      clock,
+      () => connected.stretch(sendIntervalMs),
       () => this.#send(),
     );
   }
 
   stop(): void {
-    this.#receiving.stop();
-    this.#sending.stop();
+    for (const throttle of [this.#receiving, this.#sending, this.#visitorsMoved]) throttle.stop();
   }
 
   /** The window of `client` shows this selection, or no note. */
@@ -73,17 +91,40 @@ export class Presence {
     this.#sending.ask();
     // The window has opened the note, and needs the selections in it.
     if (isOtherNote && selection !== null) this.#options.memberEvents.presenceChanged.emit();
+    else this.#options.memberEvents.ownCursorMoved.emit();
   }
 
-  /** The other people who look at a note. Contains selections only for notes in `open`. */
-  people(open: ReadonlySet<string>): PersonLine[] {
-    return [...this.#places].flatMap(([member, place]) => {
-      if (place === null) return [];
-      const session = open.has(place.note) ? this.#options.documents.local(place.note) : null;
-      const selection =
-        session === null ? null : { ...session.position(), ...this.#inLocalText(session, member, place) };
-      return [{ member, note: place.note, selection }];
-    });
+  /** A visitor of this laptop shows this selection, or no note. */
+  showVisitor(visitor: NamedVisitor, selection: NoteSelection | null): void {
+    if (selection !== null) this.#visitors.set(visitor.id, { visitor, selection });
+    else if (!this.#visitors.delete(visitor.id)) return;
+    this.#sending.ask();
+    this.#visitorsMoved.ask();
+  }
+
+  /** Tells the other members which tags the links of this laptop share. */
+  announceSharedTags(tags: readonly string[]): void {
+    this.#ownTags = tags;
+    this.#sending.ask();
+  }
+
+  /** Returns the tags that links share: those of this laptop, and of each member that it has met since its start. */
+  sharedTags(): string[] {
+    return [...new Set([this.#ownTags, ...this.#tagsOfOthers.values()].flat())];
+  }
+
+  /**
+   * The other people who look at a note. Contains selections only for notes in `open`.
+   *
+   * @param viewer the visitor who asks. Absent: the window of this laptop
+   */
+  people(open: ReadonlySet<string>, viewer?: string): PersonLine[] {
+    const visitors = [...this.#visitors.values()].filter(({ visitor }) => visitor.id !== viewer);
+    const here = viewer === undefined || this.#shown === null ? visitors : [this.#shown, ...visitors];
+    return [
+      ...[...this.#others.values()].flatMap((person) => this.#remoteLine(person, open) ?? []),
+      ...here.map((person) => this.#localLine(person, open)),
+    ];
   }
 
   /** The text of an open note that others have inserted since a committed version. Throws ApiError `stale-document`. */
@@ -92,55 +133,99 @@ export class Presence {
     const session = documents.local(note);
     if (session === null) throw new ApiError('stale-document', 'This note is not open. Open it first.');
     const ranges = insertedRanges(notes.history(note, version) ?? [], self).map(({ from, to, by }) => {
-      const { anchor, head } = this.#inLocalText(session, null, { note, version, anchor: from, head: to });
+      const { anchor, head } = this.#places.inLocalText(session, null, { note, version, anchor: from, head: to });
       return { from: anchor, to: head, by };
     });
     return { ...session.position(), ranges: ranges.filter(({ from, to }) => from < to) };
   }
 
   connected(peer: MemberId): void {
-    if (this.#sent !== null) this.#options.network.send(peer, { type: 'presence', place: this.#sent });
+    const { place, visitors, sharedTags } = this.#sent;
+    this.#tagsOfOthers.delete(peer); // the member sends them again if it still has any
+    if (place === null && visitors.length + sharedTags.length === 0) return;
+    this.#sendTo(peer);
   }
 
   disconnected(peer: MemberId): void {
-    this.#received.delete(peer);
-    if (this.#places.delete(peer)) this.#options.memberEvents.presenceChanged.emit();
+    for (const key of keysOf(this.#received, peer)) this.#received.delete(key);
+    const gone = keysOf(this.#others, peer);
+    for (const key of gone) this.#others.delete(key);
+    if (gone.length > 0) this.#options.memberEvents.presenceChanged.emit();
   }
 
-  received(from: MemberId, place: NotePlace | null): void {
-    const isArriving = place !== null && place.note === this.#sent?.note && place.note !== this.#noteOf(from);
-    if (isArriving && this.#hasLeftOut) this.connected(from);
-    this.#received.set(from, place === null ? null : this.#asCommitted(place));
+  received(member: MemberId, { place, visitors = [], sharedTags = [] }: PeerPresence): void {
+    const wasInOwnNote = this.#isInOwnNote(member);
+    this.#tagsOfOthers.set(member, sharedTags);
+    // Everyone whom the frame does not name has left.
+    for (const key of keysOf(this.#received, member)) this.#received.delete(key);
+    for (const key of keysOf(this.#others, member)) this.#received.set(key, { member, place: null });
+    this.#received.set(member, { member, place: place && this.#places.asCommitted(place) });
+    for (const { id, name, place: shown } of visitors) {
+      const visitor = { id, name: fitName(name, '?') };
+      this.#received.set(keyOf(member, id), { member, visitor, place: this.#places.asCommitted(shown) });
+    }
+    if (this.#hasLeftOut && !wasInOwnNote && this.#isInOwnNote(member)) this.#sendTo(member);
     this.#receiving.ask();
   }
 
   /** An edit of the note was applied, and the windows have its text. */
   edited(note: string): void {
-    if (this.#shown?.selection.note === note) this.#sending.ask();
-    const here = [...this.#places].filter(([, place]) => place?.note === note);
+    const hasVisitors = [...this.#visitors.values()].some(({ selection }) => selection.note === note);
+    if (this.#shown?.selection.note === note || hasVisitors) this.#sending.ask();
+    if (hasVisitors) this.#visitorsMoved.ask();
+    const here = [...this.#others].filter(([, { place }]) => place?.note === note);
     if (here.length === 0) return;
-    for (const [member, place] of here) this.#places.set(member, this.#upToDate(member, place));
+    for (const [key, person] of here) this.#put(key, person);
     if (!this.#takeReceived()) this.#options.memberEvents.presenceChanged.emit();
   }
 
   /** The draft of the note may have begun, changed or ended. */
   draftChanged(note: string): void {
-    if (this.#options.documents.local(note)?.hasDraft === true || this.#sent?.draft !== undefined) this.edited(note);
+    const sent = [this.#sent.place, ...this.#sent.visitors.map(({ place }) => place)];
+    const hadDraft = sent.some((place) => place?.draft !== undefined);
+    if (hadDraft || this.#options.documents.local(note)?.hasDraft === true) this.edited(note);
   }
 
   snapshotInstalled(): void {
-    for (const [member, place] of this.#places) this.#places.set(member, this.#upToDate(member, place));
+    for (const [key, person] of this.#others) this.#put(key, person);
     this.#options.memberEvents.presenceChanged.emit();
+  }
+
+  #remoteLine({ member, visitor, place }: RemotePerson, open: ReadonlySet<string>): PersonLine | null {
+    if (place === null) return null;
+    const session = open.has(place.note) ? this.#options.documents.local(place.note) : null;
+    const selection = session && { ...session.position(), ...this.#places.inLocalText(session, member, place) };
+    return { member, ...(visitor && { visitor }), note: place.note, selection };
+  }
+
+  #localLine(person: LocalPerson, open: ReadonlySet<string>): PersonLine {
+    const isKnown = open.has(person.selection.note) && this.#catchUp(person);
+    const { note, ...selection } = person.selection;
+    const { visitor } = person;
+    return { member: this.#options.self, ...(visitor && { visitor }), note, selection: isKnown ? selection : null };
+  }
+
+  /** Moves the person's selection to the present text. Returns false if that is not possible. */
+  #catchUp(person: LocalPerson): boolean {
+    const selection = this.#places.present(person.selection, person.visitor?.id ?? null);
+    if (selection !== null) person.selection = selection;
+    return selection !== null;
+  }
+
+  #put(key: string, { place, ...person }: RemotePerson): void {
+    if (place === null) this.#others.delete(key);
+    else this.#others.set(key, { ...person, place: this.#places.upToDate(person.member, place) });
   }
 
   /** Returns false if nothing has changed. */
   #takeReceived(): boolean {
     let hasChanged = false;
-    for (const [member, place] of this.#received) {
+    for (const [key, person] of this.#received) {
+      const { place } = person;
       // The cursor must not move before the text that it refers to has arrived.
-      if (place !== null && place.note === this.#places.get(member)?.note && this.#isEarly(place)) continue;
-      this.#received.delete(member);
-      this.#places.set(member, this.#upToDate(member, place));
+      if (place !== null && place.note === this.#others.get(key)?.place?.note && this.#places.isEarly(place)) continue;
+      this.#received.delete(key);
+      this.#put(key, person);
       hasChanged = true;
     }
     if (hasChanged) this.#options.memberEvents.presenceChanged.emit();
@@ -148,83 +233,75 @@ export class Presence {
   }
 
   #send(): void {
-    const { self, connected } = this.#options;
-    const place = this.#ownPlace();
-    if (place === undefined) return;
-    this.#sent = this.#upToDate(self, this.#sent);
-    if (isSamePlace(place, this.#sent)) return;
+    const { connected } = this.#options;
+    const known = this.#upToDate(this.#sent);
+    const own = this.#ownPresence(known);
+    const hasSameVisits =
+      isSameVisitors(own.visitors, known.visitors) && own.sharedTags.join() === known.sharedTags.join();
+    this.#sent = own;
+    if (hasSameVisits && isSamePlace(own.place, known.place)) return;
     // Among many laptops, a selection goes only to those that show its note. The others get it when they open the note.
-    this.#hasLeftOut = connected.areMany && place?.note === this.#sent?.note;
-    this.#sent = place;
-    connected.broadcast({ type: 'presence', place }, (peer) => !this.#hasLeftOut || this.#noteOf(peer) === place?.note);
+    this.#hasLeftOut = connected.areMany && hasSameVisits && own.place?.note === known.place?.note;
+    connected.broadcast(frameOf(own), (peer) => !this.#hasLeftOut || this.#isInOwnNote(peer));
   }
 
-  #noteOf(member: MemberId): string | undefined {
-    return (this.#received.has(member) ? this.#received : this.#places).get(member)?.note;
+  #sendTo(peer: MemberId): void {
+    this.#options.network.send(peer, frameOf(this.#sent));
   }
 
-  /** Undefined: not known until the window has opened the note again. */
-  #ownPlace(): NotePlace | null | undefined {
-    if (this.#shown === null) return null;
-    const { notes, documents } = this.#options;
-    const { note, epoch, version, ...selection } = this.#shown.selection;
-    const local = documents.local(note);
-    const confirmed = local?.confirmedSelection(epoch, version, selection) ?? null;
-    if (local === null || confirmed === null) return undefined;
-    const draft = local.draftId === null ? {} : { draft: local.draftId };
-    return { note, version: notes.document(note)?.version ?? 0, ...draft, ...confirmed };
+  #upToDate({ place, visitors, sharedTags }: Required<PeerPresence>): Required<PeerPresence> {
+    const moved = (each: NotePlace): NotePlace => this.#places.upToDate(this.#options.self, each);
+    return {
+      place: place && moved(place),
+      visitors: visitors.map((visitor) => ({ ...visitor, place: moved(visitor.place) })),
+      sharedTags,
+    };
   }
 
-  #isEarly({ note, version, draft }: NotePlace): boolean {
-    const { notes, documents } = this.#options;
-    const local = documents.local(note);
-    if (draft !== undefined) return (local?.draftStepsSince(draft) ?? null) === null;
-    // A laptop that is behind the log of its neighbour gets the newer text as a draft.
-    return local?.hasDraft !== true && version > (notes.document(note)?.version ?? 0);
+  /** A person keeps the `known` place until the editor has opened its note again. */
+  #ownPresence(known: Required<PeerPresence>): Required<PeerPresence> {
+    const placeOf = (person: LocalPerson): NotePlace | null =>
+      this.#catchUp(person) ? this.#places.placeOf(person.selection) : null;
+    const visitors = [...this.#visitors].flatMap(([id, person]) => {
+      const place = placeOf(person) ?? known.visitors.find((each) => each.id === id)?.place;
+      return place === undefined ? [] : { ...person.visitor, place };
+    });
+    return { place: this.#shown && (placeOf(this.#shown) ?? known.place), visitors, sharedTags: this.#ownTags };
   }
 
-  /** The draft of a neighbour may be the committed note of this laptop. */
-  #asCommitted(place: NotePlace): NotePlace {
-    const { note, draft, anchor, head } = place;
-    if (draft === undefined || draft !== this.#committedId(note)) return place;
-    return { note, version: this.#options.notes.document(note)?.version ?? 0, anchor, head };
-  }
-
-  #committedId(note: string): string | null {
-    const clock = this.#options.notes.clock(note);
-    return clock === null ? null : versionId(clock);
-  }
-
-  #inLocalText(local: LocalNote, owner: MemberId | null, place: NotePlace): TextSelection {
-    const since = local.hasDraft ? (place.draft ?? this.#committedId(place.note)) : null;
-    return local.localSelection(since === null ? place : this.#upToDraft(owner, place, since));
-  }
-
-  /** Moves a place through the edits since its version. */
-  #upToDate(member: MemberId, place: NotePlace | null): NotePlace | null {
-    if (place?.draft !== undefined) return this.#upToDraft(member, place, place.draft);
-    const { notes } = this.#options;
-    const version = place === null ? undefined : notes.document(place.note)?.version;
-    if (place === null || version === undefined || version <= place.version) return place;
-    const missed = version - place.version > maxMissedEdits ? null : notes.history(place.note, place.version);
-    const { anchor, head } = (missed ?? []).reduce<TextSelection>(
-      (selection, { changes, editor }) => mapSelection(selection, ChangeSet.fromJSON(changes), editor === member),
-      place,
+  /** Returns true if the member or one of its visitors shows the same note as the window of this laptop. */
+  #isInOwnNote(member: MemberId): boolean {
+    const note = this.#sent.place?.note;
+    const keys = [...keysOf(this.#others, member), ...keysOf(this.#received, member)];
+    return (
+      note !== undefined && keys.some((key) => (this.#received.get(key) ?? this.#others.get(key))?.place?.note === note)
     );
-    return { note: place.note, version, anchor, head };
   }
+}
 
-  /** A place stays if the steps since its draft are unknown. Its owner then sends it again. */
-  #upToDraft(member: MemberId | null, place: NotePlace, since: string): NotePlace {
-    const local = this.#options.documents.local(place.note);
-    const [draft, missed] = [local?.draftId ?? null, local?.draftStepsSince(since) ?? null];
-    if (draft === null || missed === null) return place;
-    const moved = missed.reduce<TextSelection>(
-      (selection, { changes, editor }) => mapSelection(selection, changes, member !== null && editor === member),
-      place,
-    );
-    return { ...place, ...moved, draft };
-  }
+const keyOf = (member: MemberId, visitor: string): string => `${member}/${visitor}`;
+
+function keysOf(people: ReadonlyMap<string, RemotePerson>, member: MemberId): string[] {
+  return [...people].flatMap(([key, person]) => (person.member === member ? key : []));
+}
+
+function frameOf({
+  place,
+  visitors,
+  sharedTags,
+}: Required<PeerPresence>): PeerPresence & { readonly type: 'presence' } {
+  return {
+    type: 'presence',
+    place,
+    ...(visitors.length > 0 && { visitors }),
+    ...(sharedTags.length > 0 && { sharedTags }),
+  };
+}
+
+function isSameVisitors(a: readonly VisitorPlace[], b: readonly VisitorPlace[]): boolean {
+  const isSame = ({ id, name, place }: VisitorPlace, other: VisitorPlace | undefined): boolean =>
+    id === other?.id && name === other.name && isSamePlace(place, other.place);
+  return a.length === b.length && a.every((visitor, index) => isSame(visitor, b[index]));
 }
 
 function isSamePlace(a: NotePlace | null, b: NotePlace | null): boolean {

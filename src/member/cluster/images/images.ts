@@ -15,7 +15,7 @@ import {
 } from './identify-image.ts';
 import type { NoteListChanges } from '../editing/note-list-changes.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
-import { ApiError } from '../../errors.ts';
+import { ApiError, missingAttachmentError } from '../../errors.ts';
 import { Emitter, Throttle } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import { fileError } from '../../shared/file-errors.ts';
@@ -40,6 +40,8 @@ export type ImagesOptions = ImageFetcherOptions &
 
 const reportIntervalMs = 50;
 const linesPerReport = 1_000;
+/** A multiple of three, so that the base64 of the pieces can be joined. */
+const pieceBytes = 192 * 1024;
 
 /** Shares the images and other files of a cluster with its members, outside the log. docs/images.md explains the parts. */
 export class Images {
@@ -107,6 +109,18 @@ export class Images {
   async lines(): Promise<{ images: ImageLine[]; files: FileLine[] }> {
     await this.#options.attachments.load();
     return byKind([...this.#names()].flatMap((name) => this.#line(name) ?? []));
+  }
+
+  /** See `files.read`. Throws ApiError `file-unreadable`. */
+  async readPiece(name: string, offset: number): Promise<FileResults['files.read']> {
+    const { attachments } = this.#options;
+    await attachments.load();
+    const stored = attachments.get(name);
+    if (stored === undefined) throw missingAttachmentError();
+    const size = Math.min(pieceBytes, Math.max(0, stored.bytes - offset));
+    const piece = size === 0 ? new Uint8Array() : await attachments.readRange(name, offset, size);
+    if (piece.length < size) throw missingAttachmentError();
+    return { content: Buffer.from(piece).toString('base64'), bytes: stored.bytes };
   }
 
   async space(): Promise<FileResults['files.space']> {

@@ -52,7 +52,7 @@ describe('the places of other people', () => {
       presence.edited(note);
     };
     const receive = (place: NotePlace | null): void => {
-      presence.received(bo, place);
+      presence.received(bo, { place });
       vi.advanceTimersByTime(1_000);
     };
     const head = (): number | undefined => presence.people(new Set([note]))[0]?.selection?.head;
@@ -86,7 +86,7 @@ describe('the places of other people', () => {
     }
     const heard = vi.fn();
     memberEvents.presenceChanged.listen(heard);
-    for (let i = 0; i < 10_000; i += 1) presence.received(bo, { note, version: 0, anchor: 0, head: i % 2 });
+    for (let i = 0; i < 10_000; i += 1) presence.received(bo, { place: { note, version: 0, anchor: 0, head: i % 2 } });
     vi.advanceTimersByTime(1);
     expect(heard).toHaveBeenCalledTimes(1);
   });

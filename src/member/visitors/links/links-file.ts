@@ -1,0 +1,59 @@
+/** `visits.json`: the links of this laptop with their secrets. They never enter the log, a snapshot or a backup. */
+import { join } from 'node:path';
+import { z } from 'zod';
+import { sharedScope, visitAccess } from '../../../api/visits/visits.ts';
+import type { DataDirectory } from '../../../storage/data-directory.ts';
+import { errorCode } from '../../../storage/errors.ts';
+import { removeTemporaries, writeFileDurably } from '../../../storage/files/durable-file.ts';
+import { readWhole } from '../../../storage/files/file-layer.ts';
+import { isSecret, type LinkKeys } from '../../../visit/link-keys.ts';
+
+const fileName = 'visits.json';
+
+const savedLink = z.object({
+  secret: z.string().refine(isSecret),
+  /** The cluster whose notes the link shares. Null: the practice lab. */
+  cluster: z.string().nullable(),
+  scope: sharedScope,
+  access: visitAccess,
+  createdAtMs: z.number(),
+  expiresAtMs: z.number(),
+});
+
+const savedVisits = z.object({
+  /** The port in the links that people have. */
+  port: z.number().int().min(1).max(65_535).nullable(),
+  links: z.array(savedLink),
+});
+
+export type SavedLink = z.output<typeof savedLink>;
+export type SavedVisits = z.output<typeof savedVisits>;
+
+export interface VisitLink extends Readonly<SavedLink> {
+  readonly keys: LinkKeys;
+}
+
+type Directory = Pick<DataDirectory, 'path' | 'files'>;
+
+/** Returns no links if the file is missing or unreadable. People then share their notes again. */
+export async function readLinks({ path, files }: Directory): Promise<SavedVisits> {
+  try {
+    await removeTemporaries(path, fileName, files);
+    const json = Buffer.from(await readWhole(join(path, fileName), files)).toString('utf8');
+    return savedVisits.parse(JSON.parse(json));
+  } catch (error) {
+    // The message of a parser could quote a secret.
+    if (errorCode(error) !== 'ENOENT') console.error(`raftpad: ${fileName} is unreadable, so its links have ended`);
+    return { port: null, links: [] };
+  }
+}
+
+/** Removes the file with the last link. Throws system errors. */
+export async function writeLinks({ path, files }: Directory, visits: SavedVisits): Promise<void> {
+  const file = join(path, fileName);
+  // Parsing leaves out the keys.
+  if (visits.links.length > 0)
+    return writeFileDurably(file, Buffer.from(JSON.stringify(savedVisits.parse(visits))), files);
+  await files.removeTree(file);
+  await files.syncDirectory(path);
+}

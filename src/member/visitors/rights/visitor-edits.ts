@@ -1,0 +1,94 @@
+import type { Text } from '@codemirror/state';
+import type { NoteResults } from '../../../api/contract.ts';
+import { visitLimits } from '../../../api/visits/visitor.ts';
+import { templateTag } from '../../../notes/markdown/tags/tag-names.ts';
+import { refusedEdit } from '../../../notes/session/document-change.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { sliceMs } from '../../cluster/catalog/local-texts.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { refusalError, type LocalNote } from '../../cluster/editing/documents.ts';
+import { ApiError } from '../../errors.ts';
+import type { Validated } from '../../server/rpc.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import { attachmentHashes, reviewEdit, type EditReview } from './edit-review.ts';
+
+/** A visitor, as far as an edit needs one. */
+export interface EditingVisitor {
+  readonly parts: ClusterParts;
+  readonly openNotes: ReadonlySet<NoteId>;
+  readonly hasEnded: boolean;
+  requireShared(note: NoteId): Promise<void>;
+}
+
+type PushParams = Validated<'notes.push'>;
+type PushAnswer = NoteResults['notes.push'];
+
+/** The review of a long note takes several turns, and begins again if a member has typed meanwhile. */
+const reviewAttempts = 3;
+
+/** Reviews the edits of all visitors before the note takes them. No other laptop ever sees a refused part. */
+export class VisitorEdits {
+  /** Each edit is reviewed on the text that the previous one has left, because two harmless edits can form a tag together. */
+  readonly #queue = new SerialQueue();
+  /** The hashes of the attachments that visitors have deleted from a note. They may paste these again, or undo. */
+  readonly #cutAttachments = new WeakMap<LocalNote, ReadonlySet<string>>();
+
+  /** Like `Documents.push`. */
+  async push(visitor: EditingVisitor, params: PushParams): Promise<PushAnswer> {
+    if (params.updates.length > visitLimits.updates)
+      throw new ApiError('too-large', 'This call has too many updates. Nothing was changed.');
+    const { persisted } = await this.#queue.run(() => this.#reviewAndApply(visitor, params));
+    return persisted;
+  }
+
+  /** The next edit does not wait for the disk. */
+  async #reviewAndApply(
+    visitor: EditingVisitor,
+    params: PushParams,
+  ): Promise<{ readonly persisted: Promise<PushAnswer> }> {
+    const { note, epoch, version, updates } = params;
+    for (let attempt = 1; attempt <= reviewAttempts; attempt += 1) {
+      await visitor.requireShared(note);
+      const { clock, documents, presence } = visitor.parts;
+      const session = visitor.openNotes.has(note) ? documents.local(note) : null;
+      if (session === null) throw refusalError(refusedEdit('stale-document'));
+      const changes = session.preview(epoch, version, updates);
+      if (typeof changes === 'string') throw refusalError(refusedEdit(changes));
+      const [before, reviewedVersion] = [session.text, session.position().version];
+      const rules = {
+        tags: [templateTag, ...presence.sharedTags()],
+        attachments: this.#cutAttachments.get(session) ?? new Set<string>(),
+      };
+      const review = await runInSlices(clock, reviewEdit(before, changes, rules), sliceMs, {
+        until: () => visitor.hasEnded,
+      });
+      if (review === null) break;
+      // A member that types without a pause must not lock visitors out. Its edit then counts like one that comes afterwards.
+      const isValid =
+        session.position().version === reviewedVersion || (attempt === reviewAttempts && review.kept === null);
+      if (isValid) return { persisted: this.#apply(visitor, session, params, review) };
+    }
+    throw new ApiError('busy', 'The note changes faster than this edit can be checked. Nothing was changed.');
+  }
+
+  async #apply(
+    visitor: EditingVisitor,
+    session: LocalNote,
+    params: PushParams,
+    review: EditReview,
+  ): Promise<PushAnswer> {
+    const { note, epoch, version, updates } = params;
+    const before = session.text;
+    const persisted = visitor.parts.documents.push(note, epoch, version, updates, review);
+    this.#rememberCut(session, before);
+    const { refused } = await persisted;
+    return { refused: review.refused ?? refused };
+  }
+
+  #rememberCut(session: LocalNote, before: Text): void {
+    const present = new Set(attachmentHashes(session.text));
+    const known = [...(this.#cutAttachments.get(session) ?? []), ...attachmentHashes(before)];
+    this.#cutAttachments.set(session, new Set(structuredClone(known.filter((hash) => !present.has(hash)))));
+  }
+}

@@ -1,0 +1,172 @@
+import { isImageName } from '../../../api/attachments/attachments.ts';
+import type { FileLine } from '../../../api/attachments/images.ts';
+import type { Events, EventTopic, RpcNotification } from '../../../api/contract.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { ApiError } from '../../errors.ts';
+import { notification } from '../../server/rpc.ts';
+import type { NoteListChange } from '../../shared/member-events.ts';
+import type { VisitorView } from './visitor-view.ts';
+
+/** The changes since the last batch. */
+interface PendingEvents {
+  documents: Events['document'][];
+  readonly notes: Set<NoteId>;
+  readonly attachments: Set<string>;
+  /** For these, only the newest state matters. `list`: all notes may have changed. */
+  readonly states: Set<'status' | 'presence' | 'list'>;
+}
+
+const noEvents = (): PendingEvents => ({ documents: [], notes: new Set(), attachments: new Set(), states: new Set() });
+
+/**
+ * Collects the events for one visitor, and makes batches with only the shared notes. A batch is judged after it is collected, so the edit
+ * that takes a tag away is already not sent.
+ */
+export class VisitorEvents {
+  readonly #view: VisitorView;
+  readonly #stops: readonly (() => void)[];
+  #pending = noEvents();
+  #sentStatus = '';
+
+  constructor(view: VisitorView) {
+    const { events } = view.host;
+    this.#view = view;
+    this.#stops = [
+      events.statusChanged.listen(() => this.#pending.states.add('status')),
+      events.presenceChanged.listen(() => this.#pending.states.add('presence')),
+      events.ownCursorMoved.listen(() => this.#pending.states.add('presence')),
+      events.documentChanged.listen((event) => this.#documentChanged(event)),
+      events.noteListChanged.listen((change) => this.#listChanged(change)),
+      events.imagesChanged.listen(({ images, deleted }) => this.#attachmentsChanged(images, deleted)),
+      events.filesChanged.listen(({ files, deleted }) => this.#attachmentsChanged(files, deleted)),
+    ];
+  }
+
+  get isDue(): boolean {
+    const { documents, notes, attachments, states } = this.#pending;
+    return documents.length + notes.size + attachments.size + states.size > 0;
+  }
+
+  get hasOwnEdit(): boolean {
+    return this.#pending.documents.some(
+      (event) => event.type === 'updates' && event.updates.some(({ clientId }) => this.#view.isOwn(clientId)),
+    );
+  }
+
+  stop(): void {
+    for (const stop of this.#stops) stop();
+  }
+
+  subscribe(topics: readonly EventTopic[]): void {
+    this.#view.topics.clear();
+    for (const topic of topics) this.#view.topics.add(topic);
+    this.#pending.states.add('presence');
+  }
+
+  /** The visitor gets the present text of the note, which contains all earlier events. */
+  opened(note: NoteId): void {
+    this.#pending.documents = this.#pending.documents.filter((event) => event.note !== note);
+    this.#pending.states.add('presence');
+  }
+
+  async take(): Promise<RpcNotification[]> {
+    const pending = this.#pending;
+    this.#pending = noEvents();
+    const batch = [...this.#statusEvents(pending), ...(await this.#sharedEvents(pending))];
+    return batch.filter(({ method }) => this.#view.topics.has(method));
+  }
+
+  #documentChanged(event: Events['document']): void {
+    if (!this.#view.openNotes.has(event.note)) return;
+    this.#pending.documents.push(event);
+    // An editor draws only cursors that refer to its version of the text.
+    if (event.type === 'updates') this.#pending.states.add('presence');
+  }
+
+  #listChanged(change: NoteListChange): void {
+    if (change.type === 'replaced') this.#pending.states.add('list');
+    else for (const note of change.notes) this.#pending.notes.add(note);
+  }
+
+  #attachmentsChanged(lines: readonly FileLine[], deleted: readonly string[]): void {
+    for (const name of [...lines.map((line) => line.name), ...deleted]) this.#pending.attachments.add(name);
+  }
+
+  #statusEvents({ states }: PendingEvents): RpcNotification[] {
+    if (!states.has('status')) return [];
+    const status = this.#view.host.status.now();
+    const json = JSON.stringify(status);
+    if (json === this.#sentStatus) return [];
+    this.#sentStatus = json;
+    return [notification('status', status)];
+  }
+
+  async #sharedEvents(pending: PendingEvents): Promise<RpcNotification[]> {
+    try {
+      const open = await this.#openNoteEvents(pending);
+      // The page needs the size of a picture when its address arrives.
+      return [...(await this.#attachmentEvents(pending)), ...open, ...(await this.#listEvents(pending))];
+    } catch (error) {
+      // The notes are being repaired. Afterwards, the member tells all editors and lists to load again.
+      if (error instanceof ApiError) return [];
+      throw error;
+    }
+  }
+
+  /** Returns the edits and the cursors, which belong to the same versions. Closes the notes that are not shared any more. */
+  async #openNoteEvents({ documents, states }: PendingEvents): Promise<RpcNotification[]> {
+    const view = this.#view;
+    const people = states.has('presence') ? view.parts.presence.people(view.openNotes, view.id) : null;
+    const shared = await view.shared([...new Set([...view.openNotes, ...(people ?? []).map(({ note }) => note)])]);
+    const lost = [...view.openNotes].filter((note) => !shared.has(note));
+    for (const note of lost) view.close(note);
+    const events: Events['document'][] = [
+      ...documents.filter(({ note }) => view.openNotes.has(note)).map((event) => this.#withOwnIds(event)),
+      ...lost.map((note) => ({ type: 'deleted' as const, note })),
+    ];
+    const presence =
+      people === null ? [] : [notification('presence', { people: people.filter(({ note }) => shared.has(note)) })];
+    return [...events.map((event) => notification('document', event)), ...presence];
+  }
+
+  #withOwnIds(event: Events['document']): Events['document'] {
+    return event.type === 'updates'
+      ? { ...event, updates: event.updates.map((update) => this.#view.withoutPrefix(update)) }
+      : event;
+  }
+
+  async #listEvents({ notes: changed, states }: PendingEvents): Promise<RpcNotification[]> {
+    const view = this.#view;
+    if (states.has('list')) return [notification('notes', { type: 'replaced' })];
+    if (changed.size === 0) return [];
+    const candidates = await view.shared([...changed]);
+    const notes = await view.listed(
+      [...candidates].flatMap((note) => view.parts.noteList.line(note) ?? []),
+      (line) => line,
+    );
+    const remaining = new Set(notes.map(({ note }) => note));
+    const deleted = [...changed].filter((note) => !remaining.has(note) && view.listedNotes.delete(note));
+    return notes.length + deleted.length === 0 ? [] : [notification('notes', { type: 'changed', notes, deleted })];
+  }
+
+  /** Announces the attachments that have changed, and those that an open note has got. */
+  async #attachmentEvents({ attachments: changed, documents, states }: PendingEvents): Promise<RpcNotification[]> {
+    const view = this.#view;
+    const mayHaveNew = documents.length > 0 || states.has('presence');
+    const inOpenNotes = mayHaveNew ? await view.attachments([...view.openNotes]) : [];
+    const due = new Set([...changed, ...[...inOpenNotes].filter((name) => !view.listedAttachments.has(name))]);
+    if (due.size === 0) return [];
+    const all = await view.parts.images.lines();
+    const shared = await view.attachments();
+    const isSent = ({ name }: FileLine): boolean => due.has(name) && shared.has(name);
+    const [images, files] = [all.images.filter(isSent), all.files.filter(isSent)];
+    const sent = new Set([...images, ...files].map(({ name }) => name));
+    const deleted = [...due].filter((name) => !sent.has(name) && view.listedAttachments.delete(name));
+    for (const name of due) if (shared.has(name)) view.listedAttachments.add(name);
+    const [goneImages, goneFiles] = [deleted.filter(isImageName), deleted.filter((name) => !isImageName(name))];
+    return [
+      ...(images.length + goneImages.length > 0 ? [notification('images', { images, deleted: goneImages })] : []),
+      ...(files.length + goneFiles.length > 0 ? [notification('files', { files, deleted: goneFiles })] : []),
+    ];
+  }
+}

@@ -1,0 +1,98 @@
+/** The one table of all that a visitor may do. A method or a topic that is not named here is refused, also a future one. */
+import type { FileLine } from '../../../api/attachments/images.ts';
+import type { EventTopic, Method } from '../../../api/contract.ts';
+import { missingAttachmentError } from '../../errors.ts';
+import type { Handlers } from '../../server/rpc.ts';
+import type { VisitLink } from '../links/links-file.ts';
+import type { VisitorEvents } from './visitor-events.ts';
+import type { VisitorView } from './visitor-view.ts';
+
+const everyone = (): boolean => true;
+const writers = ({ access }: VisitLink): boolean => access === 'write';
+const ofSeveralNotes = ({ scope }: VisitLink): boolean => scope.type === 'tag' || scope.type === 'all';
+
+const visitorRights = {
+  subscribe: everyone,
+  status: everyone,
+  'notes.list': everyone,
+  'notes.open': everyone,
+  'notes.close': everyone,
+  'images.list': everyone,
+  'files.list': everyone,
+  'files.read': everyone,
+  search: ofSeveralNotes,
+  'notes.push': writers,
+  'presence.show': writers,
+} satisfies Partial<Record<Method, (link: VisitLink) => boolean>>;
+
+const visitorTopics: ReadonlySet<EventTopic> = new Set(['status', 'notes', 'document', 'presence', 'images', 'files']);
+
+type VisitorMethod = keyof typeof visitorRights;
+
+const defaultHits = 20;
+
+/** Returns the handlers of the methods that the visitor's link allows. None is shared with the member's other clients. */
+export function visitorHandlers(view: VisitorView, events: VisitorEvents): Partial<Handlers> {
+  const isAllowed = (method: string): boolean => visitorRights[method as VisitorMethod](view.link);
+  return Object.fromEntries(Object.entries(allHandlers(view, events)).filter(([method]) => isAllowed(method)));
+}
+
+function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, VisitorMethod> {
+  const { host } = view;
+  const listedAttachments = async <Line extends FileLine>(lines: readonly Line[]): Promise<Line[]> => {
+    const names = await view.attachments();
+    for (const name of names) view.listedAttachments.add(name);
+    return lines.filter(({ name }) => names.has(name));
+  };
+  return {
+    // The window's client asks for all topics, and gets those that visitors may have.
+    subscribe: ({ topics }) => {
+      events.subscribe(topics.filter((topic) => visitorTopics.has(topic)));
+      return {};
+    },
+    status: () => host.status.now(),
+
+    'notes.list': async ({ named }) => {
+      const shared = await view.shared();
+      const lines = view.parts.noteList.lines(
+        ({ note, title }) => shared.has(note) && (named === undefined || note === named || title === named),
+      );
+      return { notes: await view.listed(lines, (line) => line) };
+    },
+    search: async ({ text, limit = defaultHits, operators = false, all = false }) => {
+      const request = { text, limit: all ? Infinity : limit, operators, among: await view.shared() };
+      const hits = await host.searches.run(() => view.parts.search.find(view, request));
+      return { hits: hits && (await view.listed(hits, ({ line }) => line)) };
+    },
+
+    'notes.open': async ({ note }) => {
+      await view.requireShared(note);
+      const state = view.open(note);
+      events.opened(note);
+      // The note may have lost its tag during the first check.
+      await view.requireShared(note).catch((error: unknown) => {
+        view.close(note);
+        throw error;
+      });
+      return state;
+    },
+    'notes.close': ({ note }) => {
+      view.close(note);
+      return {};
+    },
+    'notes.push': ({ updates, ...position }) =>
+      host.edits.push(view, { ...position, updates: updates.map((update) => view.withPrefix(update)) }),
+    'presence.show': ({ selection }) => {
+      view.show(selection);
+      return { version: selection && (view.parts.notes.document(selection.note)?.version ?? null) };
+    },
+
+    'images.list': async () => ({ images: await listedAttachments((await view.parts.images.lines()).images) }),
+    'files.list': async () => ({ files: await listedAttachments((await view.parts.images.lines()).files) }),
+    'files.read': async ({ name, offset = 0 }) => {
+      const isShared = (await view.attachments([...view.openNotes])).has(name) || (await view.attachments()).has(name);
+      if (!isShared) throw missingAttachmentError();
+      return view.parts.images.readPiece(name, offset);
+    },
+  };
+}

@@ -1,0 +1,155 @@
+import type { DocumentState, EventTopic, NoteLine, NoteSelection } from '../../../api/contract.ts';
+import { visitLimits } from '../../../api/visits/visitor.ts';
+import { visitorPrefix } from '../../../notes/session/client-ids.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { ApiError } from '../../errors.ts';
+import { noEffectError } from '../../raft/proposals.ts';
+import type { Client } from '../../server/rpc.ts';
+import type { Emitter } from '../../shared/emitter.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
+import type { SerialQueue } from '../../shared/serial-queue.ts';
+import type { VisitLink } from '../links/links-file.ts';
+import type { SharedNotes } from '../links/shared-notes.ts';
+import type { VisitorEdits } from './visitor-edits.ts';
+import type { VisitorStatus } from './visitor-status.ts';
+
+/** The collaborators that all visitors of a member have in common. */
+export interface VisitorParts {
+  readonly clock: LaptopClock;
+  readonly events: MemberEvents;
+  readonly shared: SharedNotes;
+  readonly status: VisitorStatus;
+  readonly edits: VisitorEdits;
+  /** Searches side by side would delay the heartbeats. */
+  readonly searches: SerialQueue;
+  /** A visitor has opened or closed a note. */
+  readonly changed: Emitter<void>;
+}
+
+export interface VisitorIdentity {
+  readonly link: VisitLink;
+  readonly id: string;
+  readonly name: string;
+}
+
+/** The part of the notes that one visitor sees and has open. */
+export class VisitorView implements Client {
+  readonly host: VisitorParts;
+  readonly link: VisitLink;
+  readonly id: string;
+  readonly name: string;
+  readonly topics = new Set<EventTopic>();
+  readonly openNotes = new Set<NoteId>();
+  /** The visitor may learn that these notes and attachments are gone. Of others, not even the ID leaves the laptop. */
+  readonly listedNotes = new Set<NoteId>();
+  readonly listedAttachments = new Set<string>();
+  /** The cluster may have been opened anew since a note was opened. */
+  readonly #openedIn = new Map<NoteId, ClusterParts>();
+  #shownNote: NoteId | null = null;
+  #hasEnded = false;
+
+  constructor(host: VisitorParts, { link, id, name }: VisitorIdentity) {
+    this.host = host;
+    this.link = link;
+    this.id = id;
+    this.name = name;
+  }
+
+  /** Throws ApiError if the visit has ended, or if the laptop cannot show its notes now. */
+  get parts(): ClusterParts {
+    // After a sleep, the timer that ends the link comes some seconds late.
+    if (this.#hasEnded || this.link.expiresAtMs <= this.host.clock.dateMs())
+      throw new ApiError('not-for-visitors', 'This visit has ended.');
+    return this.host.shared.partsOf(this.link);
+  }
+
+  get hasEnded(): boolean {
+    return this.#hasEnded;
+  }
+
+  readonly pathOf = (): never => {
+    throw new ApiError('not-for-visitors', 'Visitors have no access to files.');
+  };
+
+  /** Events reach a visitor only through `VisitorEvents`. */
+  readonly notify = (): void => undefined;
+  readonly isBehind = (): boolean => false;
+
+  shared(candidates?: readonly NoteId[]): Promise<Set<NoteId>> {
+    return this.host.shared.among(this.link, candidates);
+  }
+
+  /** A note outside the link looks like one that does not exist. */
+  async requireShared(note: NoteId): Promise<void> {
+    if (!(await this.shared([note])).has(note)) throw noEffectError('unknown-note');
+  }
+
+  attachments(candidates?: readonly NoteId[]): Promise<Set<string>> {
+    return this.host.shared.attachmentsAmong(this.link, candidates);
+  }
+
+  /** Keeps the items whose notes are shared now, and remembers that the visitor knows them. */
+  async listed<Item>(items: readonly Item[], lineOf: (item: Item) => NoteLine): Promise<Item[]> {
+    const shared = await this.shared(items.map((item) => lineOf(item).note));
+    for (const note of shared) this.listedNotes.add(note);
+    return items.filter((item) => shared.has(lineOf(item).note));
+  }
+
+  /** Call `requireShared` afterwards, before the result leaves the laptop. */
+  open(note: NoteId): DocumentState {
+    const { parts } = this;
+    if (!this.openNotes.has(note) && this.openNotes.size >= visitLimits.openNotes)
+      throw new ApiError(
+        'not-for-visitors',
+        `A visitor can have ${visitLimits.openNotes} notes open. Close one first.`,
+      );
+    const state = parts.documents.open(note);
+    this.#release(note); // a client holds each note only once
+    this.openNotes.add(note);
+    this.#openedIn.set(note, parts);
+    this.host.changed.emit();
+    const own = state.received.filter(({ clientId }) => this.isOwn(clientId));
+    return { ...state, received: own.map((entry) => this.withoutPrefix(entry)) };
+  }
+
+  close(note: NoteId): void {
+    if (this.#shownNote === note) this.show(null);
+    this.#release(note);
+    this.host.changed.emit();
+  }
+
+  /** Shows the cursor of this visitor. Only an open note can have it. */
+  show(selection: NoteSelection | null): void {
+    if (selection !== null && !this.openNotes.has(selection.note)) throw noEffectError('unknown-note');
+    const note = selection?.note ?? this.#shownNote;
+    if (note !== null) this.#openedIn.get(note)?.presence.showVisitor({ id: this.id, name: this.name }, selection);
+    this.#shownNote = selection?.note ?? null;
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    for (const note of this.openNotes) this.close(note);
+  }
+
+  isOwn(clientId: string): boolean {
+    return clientId.startsWith(visitorPrefix(this.id));
+  }
+
+  withPrefix<Update extends { readonly clientId: string }>(update: Update): Update {
+    return { ...update, clientId: visitorPrefix(this.id) + update.clientId };
+  }
+
+  /** Leaves the updates of other editors as they are. */
+  withoutPrefix<Update extends { readonly clientId: string }>(update: Update): Update {
+    const { clientId } = update;
+    return this.isOwn(clientId) ? { ...update, clientId: clientId.slice(visitorPrefix(this.id).length) } : update;
+  }
+
+  #release(note: NoteId): void {
+    this.#openedIn.get(note)?.documents.close(note);
+    this.#openedIn.delete(note);
+    this.openNotes.delete(note);
+  }
+}

@@ -1,0 +1,49 @@
+import type { WebSocket } from 'ws';
+import { visitLimits } from '../../../api/visits/visitor.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import { Channel } from '../../../visit/channel.ts';
+
+/** Counts messages of the WebSocket, and pings. The largest call takes 17. */
+const maxPiecesPerSecond = 500;
+/** Browsers answer pings by themselves, even while the page is frozen. */
+const maxSilenceMs = 30_000;
+/** The other side has this time to read why its connection ends. */
+const closingMs = 1_000;
+
+/** The channel of one connection, with the limits that hold before and after its handshake. */
+export class GuardedSocket {
+  readonly channel: Channel;
+  readonly #socket: WebSocket;
+  readonly #clock: LaptopClock;
+  #heardAtMs: number;
+  #second = { beganAtMs: 0, pieces: 0 };
+
+  constructor(socket: WebSocket, clock: LaptopClock) {
+    this.#socket = socket;
+    this.#clock = clock;
+    this.#heardAtMs = clock.awakeMs();
+    this.channel = new Channel(socket, 'host');
+    for (const event of ['message', 'ping', 'pong']) socket.on(event, () => this.#heard());
+    void this.channel.ended.then(() => clock.after(closingMs, () => socket.terminate()).unref());
+  }
+
+  send(message: unknown): void {
+    if (this.#socket.bufferedAmount > visitLimits.unreadBytes) this.channel.close('too-slow');
+    else this.channel.send(message);
+  }
+
+  /** Ends the connection of a device that has left the network without a word. */
+  checkAlive(): void {
+    if (this.#clock.awakeMs() - this.#heardAtMs > maxSilenceMs) this.channel.close();
+    else if (this.channel.isOpen) this.#socket.ping();
+  }
+
+  #heard(): void {
+    this.#heardAtMs = this.#clock.awakeMs();
+    if (this.#heardAtMs - this.#second.beganAtMs >= 1_000) this.#second = { beganAtMs: this.#heardAtMs, pieces: 0 };
+    this.#second.pieces += 1;
+    if (this.#second.pieces <= maxPiecesPerSecond) return;
+    this.channel.close('too-fast');
+    this.#socket.pause();
+  }
+}

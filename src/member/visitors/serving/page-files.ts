@@ -1,0 +1,127 @@
+/** Answers the requests of browsers with the built pages. Serves only files that it has listed itself. */
+import { randomBytes } from 'node:crypto';
+import { readdir, readFile } from 'node:fs/promises';
+import type { OutgoingHttpHeaders } from 'node:http';
+import { extname, join } from 'node:path';
+import { promisify } from 'node:util';
+import { gzip } from 'node:zlib';
+
+/** The folders beside the member's program. */
+export type PageName = 'visitor-page' | 'lab';
+
+export interface PageRequest {
+  readonly page: PageName;
+  /** Relative to the folder of the page. Empty: the page itself. */
+  readonly file: string;
+  /** The verified `Host` header. */
+  readonly host: string;
+  readonly acceptsGzip: boolean;
+}
+
+export interface PageAnswer {
+  readonly headers: OutgoingHttpHeaders;
+  readonly body: Buffer;
+}
+
+interface LoadedFile {
+  readonly plain: Buffer;
+  readonly compressed: Buffer;
+}
+
+const mediaTypes: Readonly<Record<string, string>> = {
+  '.js': 'text/javascript; charset=utf-8',
+  '.css': 'text/css; charset=utf-8',
+  '.svg': 'image/svg+xml',
+  '.png': 'image/png',
+  '.woff2': 'font/woff2',
+};
+
+const closedPolicy = "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+/** A new tab opens from the cache while the host is away, and shows the text that was not sent. */
+const pageCaching = 'max-age=604800';
+/** The name of an asset contains the hash of its content. */
+const assetCaching = 'max-age=31536000, immutable';
+
+export class PageFiles {
+  readonly #root: string;
+  readonly #assetNames = new Map<PageName, Promise<string[]>>();
+  readonly #files = new Map<string, Promise<LoadedFile | null>>();
+
+  constructor(root: string) {
+    this.#root = root;
+  }
+
+  /** Null: there is no such file. */
+  answer(request: PageRequest): Promise<PageAnswer | null> {
+    return request.file === '' ? this.#page(request) : this.#asset(request);
+  }
+
+  async #page({ page, host }: PageRequest): Promise<PageAnswer | null> {
+    const file = await this.#load(join(page, 'index.html'));
+    if (file === null) return null;
+    const nonce = randomBytes(16).toString('base64');
+    const headers = {
+      'Content-Type': 'text/html; charset=utf-8',
+      'Content-Security-Policy': `${page === 'lab' ? labPolicy : visitorPolicy(host, nonce)}; ${closedPolicy}`,
+      'Cache-Control': pageCaching,
+    };
+    // The editor creates styles at run time. The page gives the editor this nonce, so that the policy allows them.
+    return { headers, body: Buffer.from(file.plain.toString('utf8').replaceAll('%CSP_NONCE%', nonce)) };
+  }
+
+  async #asset({ page, file, acceptsGzip }: PageRequest): Promise<PageAnswer | null> {
+    const name = (await this.#assetsOf(page)).find((each) => `assets/${each}` === file);
+    const type = name === undefined ? undefined : mediaTypes[extname(name)];
+    const loaded = name === undefined || type === undefined ? null : await this.#load(join(page, 'assets', name));
+    if (loaded === null) return null;
+    const isCompressed = acceptsGzip && loaded.compressed.length < loaded.plain.length;
+    const headers = {
+      'Content-Type': type,
+      'Content-Security-Policy': `default-src 'none'; script-src 'self'; ${closedPolicy}`,
+      'Cache-Control': assetCaching,
+      Vary: 'Accept-Encoding',
+      ...(isCompressed && { 'Content-Encoding': 'gzip' }),
+    };
+    return { headers, body: isCompressed ? loaded.compressed : loaded.plain };
+  }
+
+  #assetsOf(page: PageName): Promise<string[]> {
+    const names = this.#assetNames.get(page) ?? readdir(join(this.#root, page, 'assets'));
+    this.#assetNames.set(page, names);
+    return names.catch(() => {
+      this.#assetNames.delete(page);
+      return [];
+    });
+  }
+
+  /** Reads and compresses each file once, outside the member's thread. */
+  #load(path: string): Promise<LoadedFile | null> {
+    const read = async (): Promise<LoadedFile | null> => {
+      try {
+        const plain = await readFile(join(this.#root, path));
+        return { plain, compressed: await promisify(gzip)(plain, { level: 9 }) };
+      } catch {
+        this.#files.delete(path);
+        return null;
+      }
+    };
+    const file = this.#files.get(path) ?? read();
+    this.#files.set(path, file);
+    return file;
+  }
+}
+
+const labPolicy = "default-src 'self'; worker-src blob:; connect-src 'none'";
+
+function visitorPolicy(host: string, nonce: string): string {
+  return [
+    "default-src 'none'",
+    "script-src 'self'",
+    `style-src 'self' 'nonce-${nonce}'`,
+    "font-src 'self'",
+    "img-src 'self' blob: data:",
+    "worker-src 'self'",
+    // A policy cannot name an IPv6 address.
+    `connect-src ${host.startsWith('[') ? "'self'" : `ws://${host}`}`,
+  ].join('; ');
+}

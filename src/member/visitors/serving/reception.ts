@@ -1,0 +1,149 @@
+import { createHash } from 'node:crypto';
+import type { WebSocket } from 'ws';
+import { z } from 'zod';
+import type { MemberStatus, VisitorLine } from '../../../api/contract.ts';
+import { visitHeartbeatMs, visitLimits, type VisitorGreeting } from '../../../api/visits/visitor.ts';
+import { fitName } from '../../../notes/text/names.ts';
+import { wholePairsLength } from '../../../notes/text/unicode.ts';
+import { nextTurn, type LaptopClock, type Timer } from '../../../system/clock.ts';
+import type { Channel } from '../../../visit/channel.ts';
+import { Emitter } from '../../shared/emitter.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import type { VisitLink } from '../links/links-file.ts';
+import type { SharedNotes } from '../links/shared-notes.ts';
+import { VisitorEdits } from '../rights/visitor-edits.ts';
+import { VisitorStatus } from '../rights/visitor-status.ts';
+import { GuardedSocket } from './guarded-socket.ts';
+import { Visitor, type VisitorHost } from './visitor.ts';
+
+export interface ReceptionOptions {
+  readonly clock: LaptopClock;
+  readonly events: MemberEvents;
+  readonly shared: SharedNotes;
+  readonly status: () => MemberStatus;
+  /** Returns the links that are valid now. */
+  readonly links: () => readonly VisitLink[];
+}
+
+/** A phone needs a few seconds for the handshake, because its cryptography runs in JavaScript. */
+const greetingTimeoutMs = 15_000;
+/** Without batches, the events for thirty writers delayed the heartbeats until an election began. */
+const batchIntervalMs = 150;
+
+const maxGreetingBytes = 8 * 1024;
+const greetingSchema: z.ZodType<VisitorGreeting> = z.object({
+  name: z.string().max(1_000),
+  device: z.string().regex(/^[0-9a-f]{32}$/),
+});
+
+/** Turns connections that know a secret into visitors, and keeps the list of them. */
+export class Reception {
+  readonly changed = new Emitter<void>();
+  readonly #options: ReceptionOptions;
+  readonly #host: VisitorHost;
+  /** Also the connections that have not greeted yet. */
+  readonly #sockets = new Map<GuardedSocket, VisitLink>();
+  readonly #visitors = new Map<string, Visitor>();
+  readonly #turns = new SerialQueue();
+  #timer: Timer | undefined;
+  #pingedAtMs = 0;
+
+  constructor(options: ReceptionOptions) {
+    const { clock, events, shared } = options;
+    this.#options = options;
+    this.#host = {
+      clock,
+      events,
+      shared,
+      changed: this.changed,
+      status: new VisitorStatus(options.status),
+      edits: new VisitorEdits(),
+      searches: new SerialQueue(),
+      ownTurn: () => this.#turns.run(() => nextTurn(clock)),
+    };
+  }
+
+  open(): void {
+    this.#timer = this.#options.clock.after(batchIntervalMs, () => this.#tick()).unref();
+  }
+
+  close(): void {
+    this.#timer?.cancel();
+    for (const visitor of this.#visitors.values()) visitor.leave();
+    for (const { channel } of this.#sockets.keys()) channel.close();
+  }
+
+  disconnect(link: VisitLink): void {
+    for (const [{ channel }, own] of this.#sockets) if (own === link) channel.close('ended');
+  }
+
+  visitorsOf(link: VisitLink): VisitorLine[] {
+    return [...this.#visitors.values()].filter((visitor) => visitor.link === link).map((visitor) => visitor.line());
+  }
+
+  /** Never rejects. An unknown link gets the same refusal as a wrong secret. */
+  async admit(webSocket: WebSocket, linkId: string): Promise<void> {
+    const socket = new GuardedSocket(webSocket, this.#options.clock);
+    const { channel } = socket;
+    const link = this.#options.links().find(({ keys, scope }) => keys.id === linkId && scope.type !== 'lab');
+    if (link === undefined) return channel.close('ended');
+    this.#sockets.set(socket, link);
+    const late = this.#options.clock.after(greetingTimeoutMs, () => channel.close('too-slow'));
+    channel.listen((message) => {
+      late.cancel();
+      const greeting = greetingSchema.safeParse(message.bytes > maxGreetingBytes ? null : message.read());
+      if (greeting.success) this.#welcome(socket, link, greeting.data);
+      else channel.close('invalid');
+    });
+    await this.#shakeHands(channel, link);
+    await channel.ended;
+    late.cancel();
+    this.#sockets.delete(socket);
+  }
+
+  async #shakeHands(channel: Channel, { keys }: VisitLink): Promise<void> {
+    await this.#host.ownTurn();
+    // A failure has closed the channel.
+    if (channel.isOpen) await channel.secure(keys).catch(() => undefined);
+  }
+
+  #welcome(socket: GuardedSocket, link: VisitLink, { name, device }: VisitorGreeting): void {
+    const id = visitorId(link, device);
+    const earlier = this.#visitors.get(id);
+    if (earlier === undefined && this.#visitors.size >= visitLimits.visitors) return socket.channel.close('full');
+    earlier?.leave('replaced');
+    const visitor = new Visitor(this.#host, socket, { link, id, name: cleanName(name) });
+    this.#visitors.set(id, visitor);
+    this.changed.emit();
+    void socket.channel.ended.then(() => {
+      visitor.leave();
+      if (this.#visitors.get(id) === visitor) this.#visitors.delete(id);
+      this.changed.emit();
+    });
+  }
+
+  #tick(): void {
+    this.open();
+    for (const visitor of this.#visitors.values()) visitor.tick(batchIntervalMs);
+    const nowMs = this.#options.clock.awakeMs();
+    if (nowMs - this.#pingedAtMs < visitHeartbeatMs) return;
+    this.#pingedAtMs = nowMs;
+    for (const socket of this.#sockets.keys()) socket.checkAlive();
+  }
+}
+
+/** Other people see the ID. They cannot derive the device from it, with which they could take this visitor's place. */
+function visitorId({ keys }: VisitLink, device: string): string {
+  return createHash('sha256').update(`${keys.id} ${device}`).digest('hex').slice(0, 16);
+}
+
+/** Returns one short line that shows something. Without the limit on accents, a name could cover the lines above it. */
+function cleanName(given: string): string {
+  const line = fitName(shortened(given.replace(/\s+/g, ' ').trim()), '').replace(/(\p{M}{3})\p{M}+/gu, '$1');
+  return /[^\s\p{M}\p{Default_Ignorable_Code_Point}]/u.test(line) ? line : '?';
+}
+
+function shortened(name: string): string {
+  return name.slice(0, wholePairsLength(name, visitLimits.nameLength));
+}

@@ -1,0 +1,162 @@
+import { once } from 'node:events';
+import { createServer, STATUS_CODES, type IncomingMessage, type ServerResponse } from 'node:http';
+import { isIPv4, isIPv6, type AddressInfo } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { WebSocketServer } from 'ws';
+import type { VisitorLine } from '../../../api/contract.ts';
+import { visitPorts } from '../../../api/visits/visits.ts';
+import { channelPath, maxPieceBytes } from '../../../visit/channel.ts';
+import { ApiError, messageOf } from '../../errors.ts';
+import type { Emitter } from '../../shared/emitter.ts';
+import type { VisitLink } from '../links/links-file.ts';
+import { AddressLimits } from './address-limits.ts';
+import { PageFiles } from './page-files.ts';
+import { Reception, type ReceptionOptions } from './reception.ts';
+
+const maxConnections = 512;
+const requestTimeoutMs = 10_000;
+/** A connection that neither sends nor reads ends after this time. */
+const idleTimeoutMs = 30_000;
+
+const fixedHeaders = {
+  'X-Content-Type-Options': 'nosniff',
+  'Referrer-Policy': 'no-referrer',
+  'Cross-Origin-Resource-Policy': 'same-origin',
+};
+
+/** The port for browsers. It serves the pages to everyone, and passes WebSockets on to the `Reception`. */
+export class VisitServer {
+  /** A visitor has come, gone, or opened another note. */
+  readonly changed: Emitter<void>;
+  readonly #links: ReceptionOptions['links'];
+  readonly #reception: Reception;
+  readonly #pages = new PageFiles(__dirname);
+  readonly #http = createServer({
+    requestTimeout: requestTimeoutMs,
+    headersTimeout: requestTimeoutMs,
+    connectionsCheckingInterval: 1_000,
+    maxHeaderSize: 8 * 1024,
+  });
+  readonly #webSockets = new WebSocketServer({
+    noServer: true,
+    clientTracking: false,
+    maxPayload: maxPieceBytes,
+    maxFragments: 64,
+    perMessageDeflate: false,
+    autoPong: false, // the answers would pile up for a client that never reads
+    allowSynchronousEvents: false, // one message in each turn
+  });
+
+  constructor(options: ReceptionOptions) {
+    this.#links = options.links;
+    this.#reception = new Reception(options);
+    this.changed = this.#reception.changed;
+    this.#http.maxConnections = maxConnections;
+    this.#http.timeout = idleTimeoutMs;
+    const limits = new AddressLimits(options.clock);
+    this.#http.on('connection', (socket) => limits.connected(socket));
+    this.#http.on('request', (request, response) => {
+      if (limits.allowsRequest(request.socket)) void this.#serve(request, response);
+    });
+    this.#http.on('upgrade', (request, socket, head) => this.#upgrade(request, socket, head));
+  }
+
+  get address(): string {
+    return (this.#http.address() as AddressInfo).address;
+  }
+
+  get port(): number {
+    return (this.#http.address() as AddressInfo).port;
+  }
+
+  /** Prefers the port of the links that people have already. Other groups of this laptop take the next ones. Throws ApiError. */
+  async listen(host: string, preferredPort: number | null): Promise<void> {
+    const { first, last } = visitPorts;
+    const usual = Array.from({ length: first - last + 1 }, (_, index) => first - index);
+    let failure: unknown;
+    for (const port of new Set([preferredPort ?? first, ...usual])) {
+      try {
+        await once(this.#http.listen(port, host), 'listening');
+        this.#http.on('error', (error) => console.error(`raftpad: the port for visitors failed: ${error.message}`));
+        return this.#reception.open();
+      } catch (error) {
+        failure = error;
+      }
+    }
+    throw new ApiError(
+      'refused',
+      `No port from ${last} to ${first} is free (${messageOf(failure)}). Nothing was shared.`,
+    );
+  }
+
+  /** The port is closed at once. Connections get a moment for their last message. */
+  close(): void {
+    this.#reception.close();
+    this.#http.close();
+    this.#http.closeAllConnections();
+  }
+
+  disconnect(link: VisitLink): void {
+    this.#reception.disconnect(link);
+  }
+
+  visitorsOf(link: VisitLink): VisitorLine[] {
+    return this.#reception.visitorsOf(link);
+  }
+
+  async #serve({ method, url = '', headers }: IncomingMessage, response: ServerResponse): Promise<void> {
+    const refuse = (status: number, text: string): void => {
+      response.writeHead(status, {
+        ...fixedHeaders,
+        'Content-Type': 'text/plain; charset=utf-8',
+        'Cache-Control': 'no-store',
+        Connection: 'close',
+      });
+      response.end(`${text}\n`);
+    };
+    const { host = '' } = headers;
+    if (!isAddress(host)) return refuse(403, 'Use the address in the link, not a name.');
+    if (method !== 'GET' && method !== 'HEAD') return refuse(405, 'The only methods are GET and HEAD.');
+    const [path = ''] = url.split('?', 1);
+    const isLab = path === '/lab' || path.startsWith('/lab/');
+    if (!this.#links().some(({ scope }) => (scope.type === 'lab') === isLab)) return refuse(404, nothingShared);
+    // People type this address from a projector.
+    if (path === '/lab') return void response.writeHead(302, { Location: '/lab/' }).end();
+    const answer = await this.#pages.answer({
+      page: isLab ? 'lab' : 'visitor-page',
+      file: path.slice(isLab ? '/lab/'.length : '/'.length),
+      host,
+      acceptsGzip: /\bgzip\b/.test(headers['accept-encoding'] ?? ''),
+    });
+    if (answer === null) return refuse(404, 'There is no such page.');
+    response
+      .writeHead(200, { ...fixedHeaders, ...answer.headers, 'Content-Length': answer.body.length })
+      .end(answer.body);
+  }
+
+  #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+    const { url = '', headers } = request;
+    const { host = '', origin } = headers;
+    const refuse = (status: number): void => {
+      socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status] ?? ''}\r\nConnection: close\r\n\r\n`, () =>
+        socket.destroy(),
+      );
+    };
+    socket.on('error', () => socket.destroy());
+    // Browsers let every web page open a WebSocket to any address, but they name the page.
+    if (!isAddress(host) || origin !== `http://${host}`) return refuse(403);
+    if (!url.startsWith(channelPath)) return refuse(404);
+    this.#webSockets.handleUpgrade(request, socket, head, (webSocket) => {
+      void this.#reception.admit(webSocket, url.slice(channelPath.length));
+    });
+  }
+}
+
+const nothingShared =
+  'Nothing is shared at this address. Ask for a new link.\n此地址没有分享任何内容。请索取新的链接。';
+
+/** A web page can point its own domain at this laptop (DNS rebinding). The browser then sends that domain as the host. */
+function isAddress(host: string): boolean {
+  const [, ipv6 = '', ipv4 = ''] = /^(?:\[([\da-f:]+)\]|([\d.]+))(?::\d{1,5})?$/i.exec(host) ?? [];
+  return isIPv4(ipv4) || isIPv6(ipv6);
+}

@@ -1,0 +1,153 @@
+import type { RpcResponse, VisitorLine } from '../../../api/contract.ts';
+import { visitHeartbeatMs, visitLimits, type VisitorBatch, type VisitorWelcome } from '../../../api/visits/visitor.ts';
+import { delay } from '../../../system/clock.ts';
+import type { ChannelEnd, ChannelMessage } from '../../../visit/channel.ts';
+import { answer, type Handlers } from '../../server/rpc.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import type { VisitLink } from '../links/links-file.ts';
+import { VisitorEvents } from '../rights/visitor-events.ts';
+import { visitorHandlers } from '../rights/visitor-rights.ts';
+import { VisitorView, type VisitorIdentity, type VisitorParts } from '../rights/visitor-view.ts';
+import type { GuardedSocket } from './guarded-socket.ts';
+
+export interface VisitorHost extends VisitorParts {
+  /** Resolves in a turn in which no other visitor begins to work, so that a heartbeat waits for one visitor at most. */
+  ownTurn(): Promise<void>;
+}
+
+const callIntervalMs = 1_000 / visitLimits.callsPerSecond;
+/** After a pause, so many calls need not wait. */
+const burstCalls = 40;
+/** A long call counts as several: the largest takes a second. */
+const bytesPerCall = visitLimits.callBytes / visitLimits.callsPerSecond;
+const maxWaitingBytes = 2 * visitLimits.callBytes;
+
+/** The connection of one visitor. Runs the calls one after the other at a limited pace, and sends the events in batches between them. */
+export class Visitor {
+  readonly link: VisitLink;
+  readonly #host: VisitorHost;
+  readonly #socket: GuardedSocket;
+  readonly #view: VisitorView;
+  readonly #events: VisitorEvents;
+  readonly #handlers: Partial<Handlers>;
+  readonly #sinceMs: number;
+  /** The calls that wait for their time. */
+  readonly #calls = new SerialQueue();
+  /** One call or one batch at a time, so that no event overtakes the answer that it refers to. */
+  readonly #work = new SerialQueue();
+  #waiting = { calls: 0, bytes: 0 };
+  #nextCallAtMs = -Infinity;
+  #sentAtMs = 0;
+  #isBatchQueued = false;
+
+  constructor(host: VisitorHost, socket: GuardedSocket, identity: VisitorIdentity) {
+    this.link = identity.link;
+    this.#host = host;
+    this.#socket = socket;
+    this.#sinceMs = host.clock.dateMs();
+    this.#view = new VisitorView(host, identity);
+    this.#events = new VisitorEvents(this.#view);
+    this.#handlers = visitorHandlers(this.#view, this.#events);
+    socket.channel.listen((message) => this.#receive(message));
+    this.#send(this.#welcome());
+  }
+
+  line(): VisitorLine {
+    const { id: visitor, name, openNotes } = this.#view;
+    return { visitor, name, sinceMs: this.#sinceMs, note: [...openNotes].at(-1) ?? null };
+  }
+
+  /** Can be called repeatedly. */
+  leave(reason?: ChannelEnd): void {
+    this.#socket.channel.close(reason);
+    this.#events.stop();
+    this.#view.end();
+  }
+
+  /** Call this every `intervalMs`. */
+  tick(intervalMs: number): void {
+    if (this.#host.clock.awakeMs() + intervalMs - this.#sentAtMs >= visitHeartbeatMs) this.#send([]);
+    if (this.#isBatchQueued || !this.#events.isDue) return;
+    this.#isBatchQueued = true;
+    void this.#inTurn(() => this.#sendEvents()).then(() => (this.#isBatchQueued = false));
+  }
+
+  #welcome(): VisitorWelcome {
+    const { id: visitor, name } = this.#view;
+    const { scope, access, expiresAtMs } = this.link;
+    if (scope.type === 'lab') throw new Error('the practice lab has no channel');
+    const expiresInMs = expiresAtMs - this.#host.clock.dateMs();
+    return { visitor, name, hostName: this.#host.status.now().self.name, scope, access, expiresInMs };
+  }
+
+  #receive(message: ChannelMessage): void {
+    const { bytes } = message;
+    const waiting = this.#waiting;
+    waiting.calls += 1;
+    waiting.bytes += bytes;
+    if (waiting.calls > visitLimits.waitingCalls || waiting.bytes > maxWaitingBytes) return this.leave('too-fast');
+    void this.#calls.run(async () => {
+      await this.#pace(Math.max(1, bytes / bytesPerCall));
+      await this.#inTurn(() => this.#answer(message.read()));
+      waiting.calls -= 1;
+      waiting.bytes -= bytes;
+    });
+  }
+
+  async #pace(calls: number): Promise<void> {
+    const { clock } = this.#host;
+    const dueMs = Math.max(this.#nextCallAtMs, clock.awakeMs() - burstCalls * callIntervalMs);
+    this.#nextCallAtMs = dueMs + calls * callIntervalMs;
+    if (this.#socket.channel.isOpen && dueMs > clock.awakeMs()) await delay(clock, dueMs - clock.awakeMs());
+  }
+
+  /** Never rejects: a fault that a visitor causes must not end the member. */
+  #inTurn(task: () => Promise<void>): Promise<void> {
+    const run = async (): Promise<void> => {
+      if (this.#socket.channel.isOpen) await this.#host.ownTurn();
+      if (this.#socket.channel.isOpen) await task();
+    };
+    return this.#work.run(run).catch((error: unknown) => {
+      console.error('raftpad: internal error in a visit:', error);
+      this.leave();
+    });
+  }
+
+  async #answer(request: unknown): Promise<void> {
+    // Validating a million wrong values would take seconds.
+    if (!hasFewValues(request)) return this.leave('too-large');
+    const response = await answer(this.#handlers, this.#view, request);
+    if (response !== null) this.#send([withoutDetails(response)]);
+    // An editor sends its next letters only after the event that confirms the last ones.
+    if (this.#events.hasOwnEdit) await this.#sendEvents();
+  }
+
+  async #sendEvents(): Promise<void> {
+    const batch = await this.#events.take();
+    if (batch.length > 0) this.#send(batch);
+  }
+
+  #send(message: VisitorWelcome | VisitorBatch): void {
+    this.#sentAtMs = this.#host.clock.awakeMs();
+    this.#socket.send(message);
+  }
+}
+
+function hasFewValues(json: unknown): boolean {
+  const values = [json];
+  for (const value of values) {
+    if (typeof value !== 'object' || value === null) continue;
+    const inner: unknown[] = Array.isArray(value) ? value : Object.values(value);
+    if (values.length + inner.length > visitLimits.callValues) return false;
+    values.push(...inner);
+  }
+  return true;
+}
+
+/** The message of a failure may name paths and laptops. Only those about the request itself stay. */
+function withoutDetails(response: RpcResponse): RpcResponse {
+  if (!('error' in response)) return response;
+  const { code } = response.error.data;
+  if (code === 'invalid-request' || code === 'not-for-visitors') return response;
+  return { ...response, error: { ...response.error, message: `The call failed: ${code}.` } };
+}

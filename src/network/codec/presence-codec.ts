@@ -1,0 +1,42 @@
+import { DecodeError, text, texts, wholeNumber } from '../../wire/checks.ts';
+import type { raftpad } from '../../wire/generated/raftpad.js';
+import type { NotePlace, PeerPresence, VisitorPlace } from '../types.ts';
+
+/** More than a member of this release sends. */
+export const presenceLimits = { visitors: 100, sharedTags: 100 } as const;
+/** In UTF-16 code units. */
+const lengths = { draftId: 200, name: 80, tag: 400 } as const;
+
+export function presenceToWire({ place, visitors = [], sharedTags = [] }: PeerPresence): raftpad.Presence {
+  return {
+    ...place,
+    visitors: visitors.map(({ id, name, place }) => ({ id, name, ...place })),
+    sharedTags: [...sharedTags],
+  };
+}
+
+export function presenceFromWire(wire: raftpad.Presence): PeerPresence {
+  const sharedTags = texts(wire.sharedTags, presenceLimits.sharedTags, lengths.tag, 'presence.sharedTags');
+  return {
+    place: wire.note === undefined ? null : placeFromWire(wire),
+    ...(wire.visitors.length > 0 && { visitors: wire.visitors.map(visitorFromWire) }),
+    ...(sharedTags.length > 0 && { sharedTags }),
+  };
+}
+
+function visitorFromWire(wire: raftpad.VisitorPresence): VisitorPlace {
+  const { id = '', name } = wire;
+  if (!/^[0-9a-f]{1,32}$/.test(id)) throw new DecodeError('presence.visitors.id is not an ID');
+  return { id, name: text(name, lengths.name, 'presence.visitors.name'), place: placeFromWire(wire) };
+}
+
+function placeFromWire({ note = '', version, draft, anchor, head }: raftpad.VisitorPresence): NotePlace {
+  if (!/^[0-9a-f]{32}$/.test(note)) throw new DecodeError('presence.note is not a note');
+  return {
+    note,
+    version: wholeNumber(version, 'presence.version'),
+    ...(draft === undefined ? {} : { draft: text(draft, lengths.draftId, 'presence.draft') }),
+    anchor: wholeNumber(anchor, 'presence.anchor'),
+    head: wholeNumber(head, 'presence.head'),
+  };
+}

@@ -1,0 +1,107 @@
+import { ChangeSet, Text } from '@codemirror/state';
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { attachmentsIn } from '../../../src/api/attachments/attachments.ts';
+import { reviewEdit, type EditReview } from '../../../src/member/visitors/rights/edit-review.ts';
+import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
+import { isWithin } from '../../../src/notes/markdown/tags/tag-names.ts';
+import { keepsPairs } from '../../../src/notes/text/unicode.ts';
+
+const guarded = ['template', 'work'];
+const hash = 'ab'.repeat(32);
+
+function review(before: Text, changes: ChangeSet): EditReview {
+  const steps = reviewEdit(before, changes, { tags: guarded, attachments: new Set() });
+  for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
+}
+
+/** `«deleted»` and `‹inserted›` mark the edit. */
+function edited(marked: string): { readonly text: string; readonly refused: EditReview['refused'] } {
+  let source = '';
+  const splices = marked.split(/(«[^»]*»|‹[^›]*›)/).flatMap((piece) => {
+    const from = source.length;
+    if (piece.startsWith('‹')) return { from, insert: piece.slice(1, -1) };
+    source += piece.replace(/[«»]/g, '');
+    return piece.startsWith('«') ? { from, to: source.length } : [];
+  });
+  const before = Text.of(source.split('\n'));
+  const changes = ChangeSet.of(splices, before.length);
+  const { kept, refused } = review(before, changes);
+  return { text: (kept ?? changes).apply(before).toString(), refused };
+}
+
+describe('an edit of a visitor', () => {
+  it.each([
+    ['another tag', 'a ‹#idea›', 'a #idea'],
+    ['a longer name', 'a ‹#workshop›', 'a #workshop'],
+    ['a guarded tag in code', 'a ‹`#work`›', 'a `#work`'],
+    ['a tag that moves', '«#work »a‹ #work›', 'a #work'],
+    ['a child of a tag that the note has', '#work‹/spain›', '#work/spain'],
+    ['a whole block of code above the tag', '‹```\ncode\n```\n›#work', '```\ncode\n```\n#work'],
+    ['a part of an address', `![](attachments/${hash}.pn«g»)`, `![](attachments/${hash}.pn)`],
+  ])('may write %s', (_, marked, text) => {
+    expect(edited(marked)).toEqual({ text, refused: null });
+  });
+
+  it.each([
+    ['adds the tag', 'a‹ b #work c›', 'a b work c'],
+    ['adds a child in capitals', '‹#WORK/Spain and #template›', 'WORK/Spain and template'],
+    ['completes the tag', 'a #wor‹k›', 'a work'],
+    ['shortens another tag to it', '‹b ›#work«s»', 'b #works'],
+    ['writes the tag around a comment', '‹#wo{==r==}k›', 'wo{==r==}k'],
+    ['adds a property', '‹---\ntags: [template]\n---\n›a', '---\ntags: []\n---\na'],
+    ['uncovers a tag in code', 'a‹b›\n\n«`»#work«`»', 'ab\n\n`#work'],
+    ['deletes the tag', 'a «#work b»‹!›', 'a #work !'],
+    ['replaces everything', '«a #work b»‹new›', '#work new'],
+    ['types behind the tag', 'a #work‹x›', 'a #work x'],
+    ['types before the tag', '‹x›#work', 'x #work'],
+    ['types into the tag', '#wo‹x›rk‹ b›', '#work b'],
+    ['opens a fence above the tag', '‹a\n```\nb›\n#work', 'a\n``\nb\n#work'],
+    [
+      'pastes a fence directly before the tag',
+      '‹Some words\n```\nmore words\n›#work',
+      'Some words\n`\nmore words\n#work',
+    ],
+    ['makes a heading of the tag', '‹# ›#work‹ a›', ' #work a'],
+    ['writes above the front matter', '‹b\n›---\ntags: work\n---\na', '---\ntags: work\n---\nb\n\na'],
+    ['deletes the front matter', '«---\ntags: work\n---\na»‹b›', '---\ntags: work\n---\nb'],
+  ])('keeps its other text if it %s', (_, marked, text) => {
+    expect(edited(marked)).toEqual({ text, refused: 'tags-protected' });
+  });
+
+  it('keeps its other text if it adds the address of an attachment', () => {
+    const { text, refused } = edited(`‹See ![](attachments/${hash}.png) here›`);
+    expect(refused).toBe('not-for-visitors');
+    expect(text).toMatch(/^See !\[\]\(attachments.* here$/);
+    expect(attachmentsIn(text)).toEqual([]);
+  });
+
+  it('never changes the guarded tags, and never cuts an emoji', () => {
+    const piece = fc.constantFrom(
+      ...'#|work|#work|#template|/|a| |\n|\n\n|`|```|---\n|tags: |$$|%%|<!--|    |😀|{==|==}'.split('|'),
+    );
+    const pieces = fc.array(fc.tuple(piece, fc.constantFrom('kept', 'kept', 'deleted', 'inserted')), {
+      maxLength: 20,
+      size: 'max',
+    });
+    const tagsOf = (text: Text): string[] =>
+      guarded.filter((tag) => tagsAndLinksOf(text.toString()).tags.some((name) => isWithin(name, tag)));
+    fc.assert(
+      fc.property(pieces, (all) => {
+        let source = '';
+        const splices = all.flatMap(([text, fate]) => {
+          const from = source.length;
+          if (fate === 'inserted') return { from, insert: text };
+          source += text;
+          return fate === 'deleted' ? { from, to: source.length } : [];
+        });
+        const before = Text.of(source.split('\n'));
+        const changes = ChangeSet.of(splices, before.length);
+        const kept = review(before, changes).kept ?? changes;
+        expect(tagsOf(kept.apply(before))).toEqual(tagsOf(before));
+        expect(keepsPairs(kept, before)).toBe(true);
+      }),
+      { numRuns: 300 },
+    );
+  });
+});
