@@ -19,6 +19,10 @@ export function oneSeed(): number {
 }
 
 /** Returns `usual` unless seeds are listed, for a test that keeps its seed in the slow run too. */
+export function fixedSeeds(usual: number): number[] {
+  return (process.env['RAFTPAD_SEED'] ?? '..').endsWith('..') ? [usual] : seeds(1);
+}
+
 export function fixedSeed(usual: number): number {
-  return (process.env['RAFTPAD_SEED'] ?? '..').endsWith('..') ? usual : oneSeed();
+  return fixedSeeds(usual)[0]!;
 }

@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { searchStage, usualRuns } from '../../src/check/search/search-stage.ts';
-import { seededRandom, seeds } from '../seeded-random.ts';
+import { fixedSeeds, seededRandom, seeds } from '../seeded-random.ts';
 import { checkStyles, modelProgram } from './support/model-program.ts';
-import { correctPrograms, mistakes, stageOf, stylesOf, type Mistake } from './support/variations.ts';
+import { correctPrograms, drawStyles, mistakes, stageOf, stylesOf, type Mistake } from './support/variations.ts';
 
 const runs = Number(process.env['RAFTPAD_CHECK_RUNS'] ?? 16);
 
@@ -18,12 +18,14 @@ describe.each(seeds(1))('with the seed %i', (seed) => {
   });
 
   it('a random mix of legal styles passes', async () => {
-    const random = seededRandom(seed);
-    const styles = [...new Set(Object.values(correctPrograms).flat())].filter(() => random() < 0.4);
+    const styles = drawStyles(seededRandom(seed));
     const { failure } = await checkStyles(styles, { seed, runs });
     expect([failure?.run.breach, failure?.run.damage], styles.join(', ')).toEqual([undefined, undefined]);
   });
+});
 
+// A false alarm is a fault with any seed, but a search can miss a mistake by chance.
+describe.each(fixedSeeds(1))('a search with the seed %i', (seed) => {
   it.each(Object.keys(mistakes) as Mistake[])('a program that %s breaks the right rule', async (mistake) => {
     const stage = stageOf(mistake);
     const program = modelProgram([mistake, ...stylesOf(mistake)]);

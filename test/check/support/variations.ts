@@ -39,6 +39,16 @@ export const correctPrograms: Readonly<Record<string, readonly Style[]>> = {
   wary: ['no-op', 'notes the leader as its vote', 'steps down without replies', 'resets the timer at a refusal'],
 };
 
+/** Draws styles that are also legal together. */
+export function drawStyles(random: () => number): Style[] {
+  const styles = new Set([...new Set(Object.values(correctPrograms).flat())].filter(() => random() < 0.4));
+  // Without a no-op, the leader would refuse every command.
+  if (styles.has('refuses early commands')) styles.add('no-op');
+  // Together, these would never send an entry.
+  if (styles.has('sends only at heartbeats')) styles.delete('empty heartbeats');
+  return [...styles];
+}
+
 interface PlantedMistake {
   readonly rule: Figure2Rule;
   /** Some mistakes only matter in a certain style. */
