@@ -13,6 +13,7 @@ import { foundText } from './found-text.ts';
 import { editing } from './editing.ts';
 import { formatsOf, pictureBar, textBar, type Format, type FormatWords } from './formats.ts';
 import { formatCompletion, insertMenu } from './insert-menu.ts';
+import { compositionCursor } from './marks/composition-cursor.ts';
 import { onRefusedFormat } from './marks/refusal.ts';
 import { openLinks } from './preview/links.ts';
 import { livePreview } from './preview/live-preview.ts';
@@ -93,6 +94,7 @@ export function makeEditor(options: EditorOptions): EditorView {
       highlightSelectionMatches(),
       foundText,
       directTyping,
+      compositionCursor,
       currentVisit.of(extensionsOf(options)),
     ],
   });

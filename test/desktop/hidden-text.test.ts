@@ -203,12 +203,33 @@ describe('keys, clicks and input methods in a window', () => {
     await app.untilText('1. 帐篷\n2. 绳子\n2. 地图和水');
   });
 
+  it.each([
+    ['before the marker of an item', '‸1. tea\n   - ‸map\n2. hut', ['好，'], '1. 好，\n   - map\n2. hut'],
+    ['at the underline of a heading', 'Tea\n‸---\n\nmap', ['好'], 'Tea\n---\n好\n\nmap'],
+    ['over a word', 'See ‸Plan‸ now', ['【【'], 'See [[Plan]] now'],
+    ['over two items, sign by sign', '‸- tea\n- map‸', ['【', '【'], '- [[tea]]\n- [[map]]'],
+  ])('an input method that begins %s gives the result of typing', async (_place, picture, words, expected) => {
+    await editor.open(picture.replaceAll('‸', ''));
+    await editor.select(picture.indexOf('‸'), picture.replace(/‸(?=.*‸)/s, '').indexOf('‸'));
+    for (const word of words) await editor.compose(word);
+    await app.untilText(expected);
+  });
+
   it('a click beside the buttons of the bar leaves the focus in the text', async () => {
     await editor.open('Start\n\nWe launch on Monday.');
     await editor.select(10, 16);
     await app.page.locator('.cm-toolbar').click({ position: { x: 1, y: 16 } });
     await editor.press('"sail"');
     await app.untilText('Start\n\nWe sail on Monday.');
+  });
+
+  it('a refused comment keeps the code, and says where the next letters go', async () => {
+    await editor.open('```\nreturn total\n```');
+    await editor.select('```\nreturn '.length, '```\nreturn total'.length);
+    for (const key of ['Mod-Shift-m', '"?"']) await editor.press(key);
+    await app.untilText('```\nreturn total?\n```');
+    await app.page.getByText('you are still typing in the note').waitFor();
+    await app.screenshot('refused-comment');
   });
 
   it('the first tap places the cursor', async () => {
@@ -226,10 +247,13 @@ describe('keys, clicks and input methods in a window', () => {
     await expect.poll(async () => (await editor.look()).selection.from).toBe('First line\n\nLast line'.length);
   });
 
-  it('random editing changes hidden text only if it is chosen', { tags: 'no-mac' }, async () => {
-    // Seeds 1, 2 and 7 show the known fault of input methods that `docs/markdown.md` describes.
-    const first = fixedSeed(3);
-    for (let seed = first; seed < first + Number(process.env['RAFTPAD_NOTES'] ?? 4); seed += 1)
-      expect.soft(await editAtRandom(editor, seed, 15)).toBe(null);
-  });
+  const seeds = Array.from({ length: Number(process.env['RAFTPAD_NOTES'] ?? 4) }, (_, index) => fixedSeed(1) + index);
+
+  it.each(seeds)(
+    'random editing changes hidden text only if it is chosen (seed %i)',
+    { tags: 'no-mac' },
+    async (seed) => {
+      expect(await editAtRandom(editor, seed, 15)).toBe(null);
+    },
+  );
 });

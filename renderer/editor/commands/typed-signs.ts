@@ -66,6 +66,8 @@ const filter = EditorState.transactionFilter.of((transaction) => {
  *     'a ‸b‸' "**" → 'a **‸b‸**'
  *     'a ‸b‸' "[[" → 'a [[‸b‸]]'
  *     'a ‸b‸' "【【" → 'a [[‸b‸]]'
+ *     'a ‸b‸' Compose:"【【" → 'a [[‸b‸]]'
+ *     'a ‸b‸' Compose:"【" Compose:"【" → 'a [[‸b‸]]'
  *     '- ‸a⏎- b‸' "~~" → '- ~~‸a~~⏎- ~~b‸~~'
  *     '‸a ![b](x.png) c‸' "`" → '`‸a` ![b](x.png) `c‸`'
  *     '$a‸+‸b$' "*" → '$a*‸b$'
@@ -90,14 +92,22 @@ function wrapping(state: EditorState, edit: KeyEdit): TransactionSpec | null {
   ]);
   const [first, last] = [marks[0], marks.at(-1)];
   if (first === undefined || last === undefined) return null;
-  const isLink = signs === '【【' && marks.length === 2;
-  const brackets = [
-    { from: from - 1, to: from, insert: '[[' },
-    { from: to, to: to + 1, insert: ']]' },
-  ];
-  const changes = state.changes(isLink ? brackets : marks);
+  const changes = state.changes(signs === '【【' ? marks.map((mark) => asLinkBrackets(state, mark)) : marks);
   const [anchor, head] = [changes.mapPos(Math.max(from, first.from), 1), changes.mapPos(Math.min(to, last.from), -1)];
   return { changes, selection: { anchor, head }, effects: setWrapped.of(signs), userEvent: 'input.format' };
+}
+
+/**
+ * Turns a second `【` or `】`, and the first one beside it, into the brackets of a link.
+ *
+ *     '- ‸a⏎- b‸' "【【" → '- [[‸a]]⏎- [[b‸]]'
+ *     '‸【a】‸' "【【" → '[[‸【a】‸]]'
+ */
+function asLinkBrackets(state: EditorState, mark: { readonly from: number; readonly insert: string }): ChangeSpec {
+  const isOpening = mark.insert === '【';
+  const outsideFirst = isOpening ? [mark.from - 1, mark.from] : [mark.from, mark.from - 1];
+  const from = outsideFirst.find((at) => state.sliceDoc(at, at + 1) === mark.insert);
+  return from === undefined ? mark : { from, to: from + 1, insert: isOpening ? '[[' : ']]' };
 }
 
 /** Code, formulas and addresses have no marks, so a sign there is a character. */

@@ -26,6 +26,12 @@ export function beginComposition(view: EditorView): void {
   compositions.set(view, { before, room: before.changes(room?.changes), start: view.state });
 }
 
+/** Until the first letters arrive, only the room for the word changes the state. */
+export function hasMadeRoom(view: EditorView): boolean {
+  const composition = compositions.get(view);
+  return composition !== undefined && composition.before !== view.state;
+}
+
 /**
  * Corrects the note if typing `text` would have had another result. An empty text cancels the word.
  *

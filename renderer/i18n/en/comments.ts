@@ -17,7 +17,8 @@ export const commentsEn = {
   resolvedMeanwhile: 'These comments were resolved meanwhile. What you send opens them again.',
   unsigned: 'Without a name',
   unseen: 'New comments',
-  needsText: 'Select some text first. Code blocks and properties take no comments.',
+  needsText:
+    'No comment was started, so you are still typing in the note. Select text outside code blocks, formula blocks and properties.',
   inExport: 'Include comments',
   heading: 'Comments',
 };

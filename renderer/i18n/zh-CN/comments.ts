@@ -17,7 +17,7 @@ export const commentsZhCN: typeof commentsEn = {
   resolvedMeanwhile: '这些评论刚被标记为已解决。发送后会重新打开。',
   unsigned: '未署名',
   unseen: '有新评论',
-  needsText: '请先选择一些文字。代码块和属性不能添加评论。',
+  needsText: '未能添加评论，现在输入的文字仍会写入笔记。请选择代码块、公式块和属性以外的文字。',
   inExport: '包含评论',
   heading: '评论',
 };

@@ -1,0 +1,48 @@
+/**
+ * Keeps the browser's cursor at the word of an input method. Chromium decides before `compositionstart` where the cursor will be after
+ * the first letters, as a number of characters. If `composition.ts` then makes room for the word, that place is wrong. CodeMirror
+ * protects only the text at the cursor, so it would draw the letters again, and they would stay in the note.
+ */
+import { EditorView } from '@codemirror/view';
+import { hasMadeRoom } from './composition.ts';
+
+const wordStarts = new WeakMap<EditorView, number>();
+
+/** The `input` event comes before CodeMirror reads the page. */
+export const compositionCursor = EditorView.domEventObservers({
+  beforeinput({ inputType }, view) {
+    const isFirstAfterRoom = inputType === 'insertCompositionText' && !view.composing && hasMadeRoom(view);
+    const start = isFirstAfterRoom ? cursorIn(view.contentDOM) : null;
+    if (start === null) wordStarts.delete(view);
+    else wordStarts.set(view, start);
+  },
+  input(event, view) {
+    const start = wordStarts.get(view);
+    if (start !== undefined && event instanceof InputEvent && event.data !== null)
+      setCursor(view.contentDOM, start + event.data.length);
+  },
+});
+
+/** Returns the length of the text in `root` before the selection. */
+function cursorIn(root: HTMLElement): number | null {
+  const selection = document.getSelection();
+  if (selection === null || selection.rangeCount === 0) return null;
+  const { startContainer, startOffset } = selection.getRangeAt(0);
+  const before = new Range();
+  before.setStart(root, 0);
+  before.setEnd(startContainer, startOffset);
+  return before.toString().length;
+}
+
+/** Puts the cursor behind the first `length` characters of `root`, into the node of the last of them. */
+function setCursor(root: HTMLElement, length: number): void {
+  const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  let offset = length;
+  for (let node = texts.nextNode(); node instanceof Text; node = texts.nextNode()) {
+    if (offset <= node.length) {
+      document.getSelection()?.collapse(node, offset);
+      return;
+    }
+    offset -= node.length;
+  }
+}
