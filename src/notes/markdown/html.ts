@@ -60,7 +60,6 @@ const fixedMarkup: Readonly<Partial<Record<string, Markup>>> = {
   Superscript: element('sup'),
   InlineCode: element('code'),
   InlineFootnote: element('small'),
-  BlockId: element('small'),
 };
 
 /** Text stands only in these blocks. Between blocks, there are only marks and white space. */
@@ -69,6 +68,8 @@ const textBlock = /^(?:Paragraph|Task|CalloutTitle|TableCell|LinkReference|(?:AT
 const directedBlock = /^(?:Paragraph|CalloutTitle|\w+List|ListItem|Blockquote|Table|FootnoteDefinition|\w+Heading\d)$/;
 /** These begin and end a line by themselves, so the line breaks beside them are left out. */
 const partOfDetails = /^(?:DetailsStart|DetailsEnd|Summary)$/;
+/** A page omits the ID of a block, but `2 ^10` and `press ^C` only look like one. */
+const mayBeText = /^\^(?:-?\d{1,4}|.{1,2})$/;
 
 /** The first text of an item stands directly in the item. */
 const hasOwnElement = (paragraph: SyntaxNode): boolean =>
@@ -255,6 +256,8 @@ class HtmlWriter {
       case 'DetailsEnd':
       case 'Summary':
         return this.#partOfDetails(node);
+      case 'BlockId':
+        return mayBeText.test(note.textOf(node)) ? element('small') : '';
       case 'NoteTag':
         return isTag(node) ? element('span', ' class="tag"') : contentOnly;
       case 'NoteLink': {

@@ -5,7 +5,7 @@ export interface NotePart {
   readonly source: string;
   /** The text in the editor, without bullets. Compare it without white space. */
   readonly shown: string;
-  /** The same without comments, front matter and used definitions. */
+  /** The same without comments, front matter, IDs of blocks and used definitions. */
   readonly exported: string;
   readonly tags: readonly string[];
   /** The titles of the links to notes. */
@@ -132,7 +132,7 @@ const leaf = fc.oneof(
     part('<details>\n<summary>Costs</summary>\n\ntent\n</details>', 'Costs tent'),
     part('[Bo]: disagrees'),
     part('[unused]: https://example.org/report'),
-    part('tent ^abc123'),
+    part('tent ^abc123', 'tent ^abc123', { exported: 'tent' }),
     marks('___'),
   ),
 );
