@@ -68,8 +68,8 @@ const textBlock = /^(?:Paragraph|Task|CalloutTitle|TableCell|LinkReference|(?:AT
 const directedBlock = /^(?:Paragraph|CalloutTitle|\w+List|ListItem|Blockquote|Table|FootnoteDefinition|\w+Heading\d)$/;
 /** These begin and end a line by themselves, so the line breaks beside them are left out. */
 const partOfDetails = /^(?:DetailsStart|DetailsEnd|Summary)$/;
-/** A page omits the ID of a block, but `2 ^10` and `press ^C` only look like one. */
-const mayBeText = /^\^(?:-?\d{1,4}|.{1,2})$/;
+/** A page omits a generated ID of a block, such as `^x5i5de`. Others may be text: `2 ^10`, `press ^C`, `the pattern ^start`. */
+const generatedId = /^\^(?=.*\d)[a-z\d]{6}$/;
 
 /** The first text of an item stands directly in the item. */
 const hasOwnElement = (paragraph: SyntaxNode): boolean =>
@@ -257,7 +257,7 @@ class HtmlWriter {
       case 'Summary':
         return this.#partOfDetails(node);
       case 'BlockId':
-        return mayBeText.test(note.textOf(node)) ? element('small') : '';
+        return generatedId.test(note.textOf(node)) ? '' : element('small');
       case 'NoteTag':
         return isTag(node) ? element('span', ' class="tag"') : contentOnly;
       case 'NoteLink': {

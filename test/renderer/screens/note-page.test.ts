@@ -13,6 +13,7 @@ it.each([
   ['---\ntags: a\n---\none\ntwo', '</h1>\n<p>one<br>\ntwo</p>'],
   ['[[plan|see]] ![[Plan]] [[Other]] `[[Plan]]`', '<a href="#1">see</a> <a href="#1">Plan</a> Other <code>[[Plan]]'],
   ['- [x] **done**', '<li class="task"><span class="box">✓</span><strong>done'],
+  ['Search for ^start', 'Search for <small>^start</small>'],
   ['Boats ^x5i5de', '<p>Boats </p>'],
   ['2 ^10\n\nPress ^C', '2 <small>^10</small></p>\n<p id="1-block-C">Press <small>^C</small>'],
   ['$5 or $6', '<p>$5 or $6</p>'],
