@@ -11,6 +11,16 @@ import { cpuSeconds, pidOf } from './usage.ts';
 const inFlights = [1, 64, 512] as const;
 const laptopNames = ['Ana', 'Bo', 'Chen', 'Dana', 'Eli'];
 
+/** A system to compare with. */
+interface Rival {
+  /** The prefix of its figures. */
+  readonly name: string;
+  /** The suffix of our figures divided by its figures. */
+  readonly ratio: string;
+  /** Null: etcd. */
+  readonly checkout: string | null;
+}
+
 /** A running cluster of Raftpad or etcd. */
 interface System {
   /** The prefix of the figures. */
@@ -26,7 +36,8 @@ interface System {
  * Measures how fast 100-byte writes are committed. Each figure is the median of all rounds. Each round measures all
  * systems in turn, so that other load on the machine affects them alike.
  */
-export async function commit({ against, rounds, seconds }: BenchOptions): Promise<Report> {
+export async function commit({ against, rounds, seconds, members }: BenchOptions): Promise<Report> {
+  const rivals = rivalsOf(against);
   const laptops = new Laptops();
   const results = new Map<string, number[]>();
   const record = (figure: string, value: number): void => {
@@ -36,12 +47,14 @@ export async function commit({ against, rounds, seconds }: BenchOptions): Promis
   try {
     const folder = await laptops.folder();
     await probe.measure(2_000); // warms up the JavaScript engine
-    for (const size of [3, 5]) {
+    for (const size of members ?? [3, 5]) {
       const systems: System[] = [];
       try {
-        systems.push(await raftpad(size, laptops, null));
-        if (against !== null && against !== 'etcd') systems.push(await raftpad(size, laptops, against));
-        else if (against === 'etcd' && size === 3) systems.push(await etcd(size, folder));
+        systems.push(await raftpad('commit', size, laptops, null));
+        for (const { name, checkout } of rivals) {
+          if (checkout !== null) systems.push(await raftpad(name, size, laptops, checkout));
+          else if (size === 3) systems.push(await etcd(size, folder));
+        }
         for (const { client } of systems) await (await client()).apply({ inFlight: 512, seconds: 2 * (seconds ?? 2) });
         for (let round = 0; round < (rounds ?? 5); round += 1) {
           record('fdatasync.p50Ms', measureSync(folder, 300));
@@ -65,21 +78,36 @@ export async function commit({ against, rounds, seconds }: BenchOptions): Promis
   }
   const figures = Object.fromEntries([...results].map(([figure, values]) => [figure, rounded(median(values))]));
   for (const [figure, values] of results) {
-    const others = figure.startsWith('commit.') ? results.get(figure.replace('commit', 'other')) : undefined;
-    if (others !== undefined)
-      figures[`${figure}.ratio`] = rounded(median(values.map((value, round) => value / (others[round] ?? NaN))));
+    if (!figure.startsWith('commit.')) continue;
+    for (const { name, ratio } of rivals) {
+      const others = results.get(figure.replace('commit', name));
+      if (others === undefined) continue;
+      figures[`${figure}.${ratio}`] = rounded(median(values.map((value, round) => value / (others[round] ?? NaN))));
+    }
   }
-  return { figures };
+  return { figures, remarks: rivals.map(({ ratio, checkout }) => `.${ratio}: divided by ${checkout ?? 'etcd'}`) };
+}
+
+/** @param against for example `etcd,../old,../older` */
+function rivalsOf(against: string | null): readonly Rival[] {
+  const given = against?.split(',') ?? [];
+  const checkouts = given
+    .filter((each) => each !== 'etcd')
+    .map((checkout, at): Rival => {
+      const number = at === 0 ? '' : at + 1;
+      return { name: `other${number}`, ratio: `ratio${number}`, checkout };
+    });
+  return given.includes('etcd') ? [...checkouts, { name: 'etcd', ratio: 'etcdRatio', checkout: null }] : checkouts;
 }
 
 /** Closes the control connections of the harness, because members would send events to them. */
-async function raftpad(size: number, laptops: Laptops, otherCheckout: string | null): Promise<System> {
+async function raftpad(prefix: string, size: number, laptops: Laptops, otherCheckout: string | null): Promise<System> {
   const version = otherCheckout === null ? {} : { bundle: resolve(otherCheckout, 'out/member.cjs') };
   const members = await laptops.clusterOf(laptopNames.slice(0, size).map((name) => ({ name, ...version })));
   for (const member of members) member.client.close();
   let client: ClientProcess | null = null;
   return {
-    name: `${otherCheckout === null ? 'commit' : 'other'}.${size}`,
+    name: `${prefix}.${size}`,
     pids() {
       const isLeader = (member: MemberProcess): boolean => member.dataDirectory === client?.target;
       return [...members.filter(isLeader), ...members.filter((member) => !isLeader(member))].map(pidOf);
@@ -87,7 +115,7 @@ async function raftpad(size: number, laptops: Laptops, otherCheckout: string | n
     async client() {
       const leader = await leaderDirectory(members);
       if (client?.target === leader) return client;
-      if (client !== null) console.error(`commit.${size}: another member leads now`);
+      if (client !== null) console.error(`${prefix}.${size}: another member leads now`);
       await client?.stop();
       client = new ClientProcess('raftpad-client.ts', leader);
       return client;

@@ -5,9 +5,14 @@ import { registerName, registerValue } from './load.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const names = ['Ana', 'Bo', 'Chen'];
+const allFaults = ['kill', 'cut'] as const;
+/** A killed leader is to be replaced within this time. */
+const goalMs = 250;
 
 /** Measures how long a cluster of three cannot commit after its leader was killed or disconnected. */
-export async function failover({ rounds }: BenchOptions): Promise<Report> {
+export async function failover({ rounds, parts }: BenchOptions): Promise<Report> {
+  const faults = allFaults.filter((fault) => parts?.includes(fault) ?? true);
+  if (faults.length < (parts?.length ?? 0)) throw new Error(`The parts of failover are ${allFaults.join(' and ')}.`);
   const network = await VirtualNetwork.open();
   const machines: Machine[] = [];
   const laptops = new Laptops();
@@ -21,7 +26,7 @@ export async function failover({ rounds }: BenchOptions): Promise<Report> {
     }
     const members = await laptops.clusterOf(options);
     for (let round = 0; round < (rounds ?? 30); round += 1) {
-      for (const fault of ['kill', 'cut'] as const) {
+      for (const fault of faults) {
         const leader = await leaderOf(members);
         const index = members.indexOf(leader);
         const survivor = members[(index + 1 + (round % 2)) % members.length] ?? leader;
@@ -42,11 +47,16 @@ export async function failover({ rounds }: BenchOptions): Promise<Report> {
     await laptops.close();
     await network.close();
   }
-  const figures = Object.entries(tookMs).flatMap(([fault, times]) => [
-    [`failover.${fault}.p50Ms`, rounded(quantile(times, 0.5))],
-    [`failover.${fault}.p99Ms`, rounded(quantile(times, 0.99))],
-  ]);
-  return { figures: Object.fromEntries(figures) as Record<string, number> };
+  const figures: Record<string, number> = {};
+  for (const fault of faults) {
+    figures[`failover.${fault}.p50Ms`] = rounded(quantile(tookMs[fault], 0.5));
+    figures[`failover.${fault}.p99Ms`] = rounded(quantile(tookMs[fault], 0.99));
+  }
+  if (faults.includes('kill')) {
+    figures['failover.kill.leaders'] = tookMs.kill.length;
+    figures[`failover.kill.within${goalMs}Ms`] = tookMs.kill.filter((ms) => ms <= goalMs).length;
+  }
+  return { figures };
 }
 
 async function write(member: MemberProcess): Promise<void> {
