@@ -1,5 +1,6 @@
 // Generated from src/wire/raftpad.proto by build/generate-wire.ts. Do not edit.
-import { decodeMessage, encodeMessage, enumeration, MaxLengthError, message } from 'protons-runtime';
+import { encodeMessage } from '../message-writer.ts';
+import { decodeMessage, enumeration, MaxLengthError, message } from 'protons-runtime';
 export var raftpad;
 (function (raftpad) {
     let Entry;
@@ -10,19 +11,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.configuration != null) {
-                        obj.command = undefined;
-                        obj.noOp = undefined;
-                    }
-                    if (obj.command != null) {
-                        obj.configuration = undefined;
-                        obj.noOp = undefined;
-                    }
-                    if (obj.noOp != null) {
-                        obj.configuration = undefined;
-                        obj.command = undefined;
                     }
                     if (obj.index != null) {
                         w.uint32(8);
@@ -85,18 +73,13 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.configuration != null) {
-                        delete obj.command;
-                        delete obj.noOp;
-                    }
-                    if (obj.command != null) {
+                    let found = 0;
+                    if (obj.configuration != null && found++ > 0)
                         delete obj.configuration;
-                        delete obj.noOp;
-                    }
-                    if (obj.noOp != null) {
-                        delete obj.configuration;
+                    if (obj.command != null && found++ > 0)
                         delete obj.command;
-                    }
+                    if (obj.noOp != null && found++ > 0)
+                        delete obj.noOp;
                     return obj;
                 });
             }
@@ -778,189 +761,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.draftReceipt != null) {
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.draftPart != null) {
-                        obj.draftReceipt = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.images != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.presence != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.started != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.startKnown != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.condition != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.snapshotWanted != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.membership != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.progress != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.joinWithdrawn != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinAsked = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.joinAsked != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.raft = undefined;
-                    }
-                    if (obj.raft != null) {
-                        obj.draftReceipt = undefined;
-                        obj.draftPart = undefined;
-                        obj.images = undefined;
-                        obj.presence = undefined;
-                        obj.started = undefined;
-                        obj.startKnown = undefined;
-                        obj.condition = undefined;
-                        obj.snapshotWanted = undefined;
-                        obj.membership = undefined;
-                        obj.progress = undefined;
-                        obj.joinWithdrawn = undefined;
-                        obj.joinAsked = undefined;
-                    }
                     if (obj.raft != null) {
                         w.uint32(10);
                         raftpad.RaftMessage.codec().encode(obj.raft, w);
@@ -1106,188 +906,33 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.draftReceipt != null) {
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.draftPart != null) {
+                    let found = 0;
+                    if (obj.draftReceipt != null && found++ > 0)
                         delete obj.draftReceipt;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.images != null) {
-                        delete obj.draftReceipt;
+                    if (obj.draftPart != null && found++ > 0)
                         delete obj.draftPart;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.presence != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
+                    if (obj.images != null && found++ > 0)
                         delete obj.images;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.started != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
+                    if (obj.presence != null && found++ > 0)
                         delete obj.presence;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.startKnown != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
+                    if (obj.started != null && found++ > 0)
                         delete obj.started;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.condition != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
+                    if (obj.startKnown != null && found++ > 0)
                         delete obj.startKnown;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.snapshotWanted != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
+                    if (obj.condition != null && found++ > 0)
                         delete obj.condition;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.membership != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
+                    if (obj.snapshotWanted != null && found++ > 0)
                         delete obj.snapshotWanted;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.progress != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
+                    if (obj.membership != null && found++ > 0)
                         delete obj.membership;
-                        delete obj.joinWithdrawn;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.joinWithdrawn != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
+                    if (obj.progress != null && found++ > 0)
                         delete obj.progress;
-                        delete obj.joinAsked;
-                        delete obj.raft;
-                    }
-                    if (obj.joinAsked != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
+                    if (obj.joinWithdrawn != null && found++ > 0)
                         delete obj.joinWithdrawn;
-                        delete obj.raft;
-                    }
-                    if (obj.raft != null) {
-                        delete obj.draftReceipt;
-                        delete obj.draftPart;
-                        delete obj.images;
-                        delete obj.presence;
-                        delete obj.started;
-                        delete obj.startKnown;
-                        delete obj.condition;
-                        delete obj.snapshotWanted;
-                        delete obj.membership;
-                        delete obj.progress;
-                        delete obj.joinWithdrawn;
+                    if (obj.joinAsked != null && found++ > 0)
                         delete obj.joinAsked;
-                    }
+                    if (obj.raft != null && found++ > 0)
+                        delete obj.raft;
                     return obj;
                 });
             }
@@ -1991,97 +1636,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.saved != null) {
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.step != null) {
-                        obj.saved = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.edit != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.version != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.want != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.list != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.summary != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.led = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.led != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.apart = undefined;
-                    }
-                    if (obj.apart != null) {
-                        obj.saved = undefined;
-                        obj.step = undefined;
-                        obj.edit = undefined;
-                        obj.version = undefined;
-                        obj.want = undefined;
-                        obj.list = undefined;
-                        obj.summary = undefined;
-                        obj.led = undefined;
-                    }
                     if (obj.note != null) {
                         w.uint32(10);
                         w.string(obj.note);
@@ -2195,96 +1749,25 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.saved != null) {
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.step != null) {
+                    let found = 0;
+                    if (obj.saved != null && found++ > 0)
                         delete obj.saved;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.edit != null) {
-                        delete obj.saved;
+                    if (obj.step != null && found++ > 0)
                         delete obj.step;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.version != null) {
-                        delete obj.saved;
-                        delete obj.step;
+                    if (obj.edit != null && found++ > 0)
                         delete obj.edit;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.want != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
+                    if (obj.version != null && found++ > 0)
                         delete obj.version;
-                        delete obj.list;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.list != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
+                    if (obj.want != null && found++ > 0)
                         delete obj.want;
-                        delete obj.summary;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.summary != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
+                    if (obj.list != null && found++ > 0)
                         delete obj.list;
-                        delete obj.led;
-                        delete obj.apart;
-                    }
-                    if (obj.led != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
+                    if (obj.summary != null && found++ > 0)
                         delete obj.summary;
-                        delete obj.apart;
-                    }
-                    if (obj.apart != null) {
-                        delete obj.saved;
-                        delete obj.step;
-                        delete obj.edit;
-                        delete obj.version;
-                        delete obj.want;
-                        delete obj.list;
-                        delete obj.summary;
+                    if (obj.led != null && found++ > 0)
                         delete obj.led;
-                    }
+                    if (obj.apart != null && found++ > 0)
+                        delete obj.apart;
                     return obj;
                 });
             }
@@ -2791,349 +2274,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.transferResponse != null) {
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.transferRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.proposeHeld != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.timeoutNow != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.snapshotAccepted != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.snapshotOffer != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.readResponse != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.readRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.changeResponse != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.changeRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.propose != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.appendRejected != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.appendAccepted != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.appendRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.voteResponse != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.voteRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.preVoteResponse = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.preVoteResponse != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteRequest = undefined;
-                    }
-                    if (obj.preVoteRequest != null) {
-                        obj.transferResponse = undefined;
-                        obj.transferRequest = undefined;
-                        obj.proposeHeld = undefined;
-                        obj.timeoutNow = undefined;
-                        obj.snapshotAccepted = undefined;
-                        obj.snapshotOffer = undefined;
-                        obj.readResponse = undefined;
-                        obj.readRequest = undefined;
-                        obj.changeResponse = undefined;
-                        obj.changeRequest = undefined;
-                        obj.propose = undefined;
-                        obj.appendRejected = undefined;
-                        obj.appendAccepted = undefined;
-                        obj.appendRequest = undefined;
-                        obj.voteResponse = undefined;
-                        obj.voteRequest = undefined;
-                        obj.preVoteResponse = undefined;
-                    }
                     if (obj.term != null) {
                         w.uint32(8);
                         w.uint64Number(obj.term);
@@ -3353,348 +2493,43 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.transferResponse != null) {
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.transferRequest != null) {
+                    let found = 0;
+                    if (obj.transferResponse != null && found++ > 0)
                         delete obj.transferResponse;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.proposeHeld != null) {
-                        delete obj.transferResponse;
+                    if (obj.transferRequest != null && found++ > 0)
                         delete obj.transferRequest;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.timeoutNow != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
+                    if (obj.proposeHeld != null && found++ > 0)
                         delete obj.proposeHeld;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.snapshotAccepted != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
+                    if (obj.timeoutNow != null && found++ > 0)
                         delete obj.timeoutNow;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.snapshotOffer != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
+                    if (obj.snapshotAccepted != null && found++ > 0)
                         delete obj.snapshotAccepted;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.readResponse != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
+                    if (obj.snapshotOffer != null && found++ > 0)
                         delete obj.snapshotOffer;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.readRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
+                    if (obj.readResponse != null && found++ > 0)
                         delete obj.readResponse;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.changeResponse != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
+                    if (obj.readRequest != null && found++ > 0)
                         delete obj.readRequest;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.changeRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
+                    if (obj.changeResponse != null && found++ > 0)
                         delete obj.changeResponse;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.propose != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
+                    if (obj.changeRequest != null && found++ > 0)
                         delete obj.changeRequest;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.appendRejected != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
+                    if (obj.propose != null && found++ > 0)
                         delete obj.propose;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.appendAccepted != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
+                    if (obj.appendRejected != null && found++ > 0)
                         delete obj.appendRejected;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.appendRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
+                    if (obj.appendAccepted != null && found++ > 0)
                         delete obj.appendAccepted;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.voteResponse != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
+                    if (obj.appendRequest != null && found++ > 0)
                         delete obj.appendRequest;
-                        delete obj.voteRequest;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.voteRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
+                    if (obj.voteResponse != null && found++ > 0)
                         delete obj.voteResponse;
-                        delete obj.preVoteResponse;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.preVoteResponse != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
+                    if (obj.voteRequest != null && found++ > 0)
                         delete obj.voteRequest;
-                        delete obj.preVoteRequest;
-                    }
-                    if (obj.preVoteRequest != null) {
-                        delete obj.transferResponse;
-                        delete obj.transferRequest;
-                        delete obj.proposeHeld;
-                        delete obj.timeoutNow;
-                        delete obj.snapshotAccepted;
-                        delete obj.snapshotOffer;
-                        delete obj.readResponse;
-                        delete obj.readRequest;
-                        delete obj.changeResponse;
-                        delete obj.changeRequest;
-                        delete obj.propose;
-                        delete obj.appendRejected;
-                        delete obj.appendAccepted;
-                        delete obj.appendRequest;
-                        delete obj.voteResponse;
-                        delete obj.voteRequest;
+                    if (obj.preVoteResponse != null && found++ > 0)
                         delete obj.preVoteResponse;
-                    }
+                    if (obj.preVoteRequest != null && found++ > 0)
+                        delete obj.preVoteRequest;
                     return obj;
                 });
             }
@@ -4172,19 +3007,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.refused != null) {
-                        obj.already = undefined;
-                        obj.transferred = undefined;
-                    }
-                    if (obj.already != null) {
-                        obj.refused = undefined;
-                        obj.transferred = undefined;
-                    }
-                    if (obj.transferred != null) {
-                        obj.refused = undefined;
-                        obj.already = undefined;
-                    }
                     if (obj.request != null) {
                         w.uint32(8);
                         w.uint64Number(obj.request);
@@ -4238,18 +3060,13 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.refused != null) {
-                        delete obj.already;
-                        delete obj.transferred;
-                    }
-                    if (obj.already != null) {
+                    let found = 0;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                        delete obj.transferred;
-                    }
-                    if (obj.transferred != null) {
-                        delete obj.refused;
+                    if (obj.already != null && found++ > 0)
                         delete obj.already;
-                    }
+                    if (obj.transferred != null && found++ > 0)
+                        delete obj.transferred;
                     return obj;
                 });
             }
@@ -5044,19 +3861,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.refused != null) {
-                        obj.already = undefined;
-                        obj.committed = undefined;
-                    }
-                    if (obj.already != null) {
-                        obj.refused = undefined;
-                        obj.committed = undefined;
-                    }
-                    if (obj.committed != null) {
-                        obj.refused = undefined;
-                        obj.already = undefined;
-                    }
                     if (obj.request != null) {
                         w.uint32(8);
                         w.uint64Number(obj.request);
@@ -5110,18 +3914,13 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.refused != null) {
-                        delete obj.already;
-                        delete obj.committed;
-                    }
-                    if (obj.already != null) {
+                    let found = 0;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                        delete obj.committed;
-                    }
-                    if (obj.committed != null) {
-                        delete obj.refused;
+                    if (obj.already != null && found++ > 0)
                         delete obj.already;
-                    }
+                    if (obj.committed != null && found++ > 0)
+                        delete obj.committed;
                     return obj;
                 });
             }
@@ -6628,19 +5427,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.removed != null) {
-                        obj.member = undefined;
-                        obj.stranger = undefined;
-                    }
-                    if (obj.member != null) {
-                        obj.removed = undefined;
-                        obj.stranger = undefined;
-                    }
-                    if (obj.stranger != null) {
-                        obj.removed = undefined;
-                        obj.member = undefined;
-                    }
                     if (obj.appVersion != null) {
                         w.uint32(10);
                         w.string(obj.appVersion);
@@ -6743,18 +5529,13 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.removed != null) {
-                        delete obj.member;
-                        delete obj.stranger;
-                    }
-                    if (obj.member != null) {
+                    let found = 0;
+                    if (obj.removed != null && found++ > 0)
                         delete obj.removed;
-                        delete obj.stranger;
-                    }
-                    if (obj.stranger != null) {
-                        delete obj.removed;
+                    if (obj.member != null && found++ > 0)
                         delete obj.member;
-                    }
+                    if (obj.stranger != null && found++ > 0)
+                        delete obj.stranger;
                     return obj;
                 });
             }
@@ -6917,19 +5698,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.answer != null) {
-                        obj.nonce = undefined;
-                        obj.commitment = undefined;
-                    }
-                    if (obj.nonce != null) {
-                        obj.answer = undefined;
-                        obj.commitment = undefined;
-                    }
-                    if (obj.commitment != null) {
-                        obj.answer = undefined;
-                        obj.nonce = undefined;
-                    }
                     if (obj.commitment != null) {
                         w.uint32(10);
                         w.bytes(obj.commitment);
@@ -6971,18 +5739,13 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.answer != null) {
-                        delete obj.nonce;
-                        delete obj.commitment;
-                    }
-                    if (obj.nonce != null) {
+                    let found = 0;
+                    if (obj.answer != null && found++ > 0)
                         delete obj.answer;
-                        delete obj.commitment;
-                    }
-                    if (obj.commitment != null) {
-                        delete obj.answer;
+                    if (obj.nonce != null && found++ > 0)
                         delete obj.nonce;
-                    }
+                    if (obj.commitment != null && found++ > 0)
+                        delete obj.commitment;
                     return obj;
                 });
             }
@@ -7218,27 +5981,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.removed != null) {
-                        obj.unavailable = undefined;
-                        obj.refused = undefined;
-                        obj.approved = undefined;
-                    }
-                    if (obj.unavailable != null) {
-                        obj.removed = undefined;
-                        obj.refused = undefined;
-                        obj.approved = undefined;
-                    }
-                    if (obj.refused != null) {
-                        obj.removed = undefined;
-                        obj.unavailable = undefined;
-                        obj.approved = undefined;
-                    }
-                    if (obj.approved != null) {
-                        obj.removed = undefined;
-                        obj.unavailable = undefined;
-                        obj.refused = undefined;
-                    }
                     if (obj.approved != null) {
                         w.uint32(10);
                         raftpad.JoinAnswer.Approved.codec().encode(obj.approved, w);
@@ -7294,26 +6036,15 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.removed != null) {
-                        delete obj.unavailable;
-                        delete obj.refused;
-                        delete obj.approved;
-                    }
-                    if (obj.unavailable != null) {
+                    let found = 0;
+                    if (obj.removed != null && found++ > 0)
                         delete obj.removed;
-                        delete obj.refused;
-                        delete obj.approved;
-                    }
-                    if (obj.refused != null) {
-                        delete obj.removed;
+                    if (obj.unavailable != null && found++ > 0)
                         delete obj.unavailable;
-                        delete obj.approved;
-                    }
-                    if (obj.approved != null) {
-                        delete obj.removed;
-                        delete obj.unavailable;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                    }
+                    if (obj.approved != null && found++ > 0)
+                        delete obj.approved;
                     return obj;
                 });
             }
@@ -7468,13 +6199,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.proof != null) {
-                        obj.hello = undefined;
-                    }
-                    if (obj.hello != null) {
-                        obj.proof = undefined;
-                    }
                     if (obj.hello != null) {
                         w.uint32(10);
                         raftpad.InviteAsk.Hello.codec().encode(obj.hello, w);
@@ -7510,12 +6234,11 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.proof != null) {
-                        delete obj.hello;
-                    }
-                    if (obj.hello != null) {
+                    let found = 0;
+                    if (obj.proof != null && found++ > 0)
                         delete obj.proof;
-                    }
+                    if (obj.hello != null && found++ > 0)
+                        delete obj.hello;
                     return obj;
                 });
             }
@@ -7664,19 +6387,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.answer != null) {
-                        obj.refused = undefined;
-                        obj.challenge = undefined;
-                    }
-                    if (obj.refused != null) {
-                        obj.answer = undefined;
-                        obj.challenge = undefined;
-                    }
-                    if (obj.challenge != null) {
-                        obj.answer = undefined;
-                        obj.refused = undefined;
-                    }
                     if (obj.challenge != null) {
                         w.uint32(10);
                         raftpad.InviteReply.Challenge.codec().encode(obj.challenge, w);
@@ -7720,18 +6430,13 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.answer != null) {
-                        delete obj.refused;
-                        delete obj.challenge;
-                    }
-                    if (obj.refused != null) {
+                    let found = 0;
+                    if (obj.answer != null && found++ > 0)
                         delete obj.answer;
-                        delete obj.challenge;
-                    }
-                    if (obj.challenge != null) {
-                        delete obj.answer;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                    }
+                    if (obj.challenge != null && found++ > 0)
+                        delete obj.challenge;
                     return obj;
                 });
             }
@@ -8183,27 +6888,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.refused != null) {
-                        obj.finished = undefined;
-                        obj.written = undefined;
-                        obj.accepted = undefined;
-                    }
-                    if (obj.finished != null) {
-                        obj.refused = undefined;
-                        obj.written = undefined;
-                        obj.accepted = undefined;
-                    }
-                    if (obj.written != null) {
-                        obj.refused = undefined;
-                        obj.finished = undefined;
-                        obj.accepted = undefined;
-                    }
-                    if (obj.accepted != null) {
-                        obj.refused = undefined;
-                        obj.finished = undefined;
-                        obj.written = undefined;
-                    }
                     if (obj.accepted != null) {
                         w.uint32(10);
                         raftpad.SnapshotAnswer.Accepted.codec().encode(obj.accepted, w);
@@ -8259,26 +6943,15 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.refused != null) {
-                        delete obj.finished;
-                        delete obj.written;
-                        delete obj.accepted;
-                    }
-                    if (obj.finished != null) {
+                    let found = 0;
+                    if (obj.refused != null && found++ > 0)
                         delete obj.refused;
-                        delete obj.written;
-                        delete obj.accepted;
-                    }
-                    if (obj.written != null) {
-                        delete obj.refused;
+                    if (obj.finished != null && found++ > 0)
                         delete obj.finished;
-                        delete obj.accepted;
-                    }
-                    if (obj.accepted != null) {
-                        delete obj.refused;
-                        delete obj.finished;
+                    if (obj.written != null && found++ > 0)
                         delete obj.written;
-                    }
+                    if (obj.accepted != null && found++ > 0)
+                        delete obj.accepted;
                     return obj;
                 });
             }
@@ -9224,279 +7897,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.steppedDown != null) {
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.snapshotSent != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.snapshotInstalled != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.snapshotTaken != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.transfer != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.group != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.committed != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.stored != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.truncated != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.appended != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.received != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.sent != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.heartbeat != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.vote != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.role = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.role != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.state = undefined;
-                    }
-                    if (obj.state != null) {
-                        obj.steppedDown = undefined;
-                        obj.snapshotSent = undefined;
-                        obj.snapshotInstalled = undefined;
-                        obj.snapshotTaken = undefined;
-                        obj.transfer = undefined;
-                        obj.group = undefined;
-                        obj.committed = undefined;
-                        obj.stored = undefined;
-                        obj.truncated = undefined;
-                        obj.appended = undefined;
-                        obj.received = undefined;
-                        obj.sent = undefined;
-                        obj.heartbeat = undefined;
-                        obj.vote = undefined;
-                        obj.role = undefined;
-                    }
                     if (obj.atMs != null) {
                         w.uint32(9);
                         w.double(obj.atMs);
@@ -9666,278 +8066,39 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.steppedDown != null) {
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.snapshotSent != null) {
+                    let found = 0;
+                    if (obj.steppedDown != null && found++ > 0)
                         delete obj.steppedDown;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.snapshotInstalled != null) {
-                        delete obj.steppedDown;
+                    if (obj.snapshotSent != null && found++ > 0)
                         delete obj.snapshotSent;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.snapshotTaken != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
+                    if (obj.snapshotInstalled != null && found++ > 0)
                         delete obj.snapshotInstalled;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.transfer != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
+                    if (obj.snapshotTaken != null && found++ > 0)
                         delete obj.snapshotTaken;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.group != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
+                    if (obj.transfer != null && found++ > 0)
                         delete obj.transfer;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.committed != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
+                    if (obj.group != null && found++ > 0)
                         delete obj.group;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.stored != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
+                    if (obj.committed != null && found++ > 0)
                         delete obj.committed;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.truncated != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
+                    if (obj.stored != null && found++ > 0)
                         delete obj.stored;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.appended != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
+                    if (obj.truncated != null && found++ > 0)
                         delete obj.truncated;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.received != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
+                    if (obj.appended != null && found++ > 0)
                         delete obj.appended;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.sent != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
+                    if (obj.received != null && found++ > 0)
                         delete obj.received;
-                        delete obj.heartbeat;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.heartbeat != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
+                    if (obj.sent != null && found++ > 0)
                         delete obj.sent;
-                        delete obj.vote;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.vote != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
+                    if (obj.heartbeat != null && found++ > 0)
                         delete obj.heartbeat;
-                        delete obj.role;
-                        delete obj.state;
-                    }
-                    if (obj.role != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
+                    if (obj.vote != null && found++ > 0)
                         delete obj.vote;
-                        delete obj.state;
-                    }
-                    if (obj.state != null) {
-                        delete obj.steppedDown;
-                        delete obj.snapshotSent;
-                        delete obj.snapshotInstalled;
-                        delete obj.snapshotTaken;
-                        delete obj.transfer;
-                        delete obj.group;
-                        delete obj.committed;
-                        delete obj.stored;
-                        delete obj.truncated;
-                        delete obj.appended;
-                        delete obj.received;
-                        delete obj.sent;
-                        delete obj.heartbeat;
-                        delete obj.vote;
+                    if (obj.role != null && found++ > 0)
                         delete obj.role;
-                    }
+                    if (obj.state != null && found++ > 0)
+                        delete obj.state;
                     return obj;
                 });
             }
@@ -10110,469 +8271,6 @@ export var raftpad;
                 _codec = message((obj, w, opts = {}) => {
                     if (opts.lengthDelimited !== false) {
                         w.fork();
-                    }
-                    obj = { ...obj };
-                    if (obj.withholdLines != null) {
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.updateLinks != null) {
-                        obj.withholdLines = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.mergeNote != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.beginRevision != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.pinNote != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.emptyBin != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.restoreNote != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.endInvite != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.claimInvite != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.createInvite != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.raiseFeatureLevel != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.digestReport != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.digestMark != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.nameCluster != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.introduceMember != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.compareAndSetRegister != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.setRegister != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.editNote != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.deleteNote != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.renameNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.renameNote != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.createNote = undefined;
-                    }
-                    if (obj.createNote != null) {
-                        obj.withholdLines = undefined;
-                        obj.updateLinks = undefined;
-                        obj.mergeNote = undefined;
-                        obj.beginRevision = undefined;
-                        obj.pinNote = undefined;
-                        obj.emptyBin = undefined;
-                        obj.restoreNote = undefined;
-                        obj.endInvite = undefined;
-                        obj.claimInvite = undefined;
-                        obj.createInvite = undefined;
-                        obj.raiseFeatureLevel = undefined;
-                        obj.digestReport = undefined;
-                        obj.digestMark = undefined;
-                        obj.nameCluster = undefined;
-                        obj.introduceMember = undefined;
-                        obj.compareAndSetRegister = undefined;
-                        obj.setRegister = undefined;
-                        obj.editNote = undefined;
-                        obj.deleteNote = undefined;
-                        obj.renameNote = undefined;
                     }
                     if (obj.createNote != null) {
                         w.uint32(10);
@@ -10799,468 +8497,49 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.withholdLines != null) {
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.updateLinks != null) {
+                    let found = 0;
+                    if (obj.withholdLines != null && found++ > 0)
                         delete obj.withholdLines;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.mergeNote != null) {
-                        delete obj.withholdLines;
+                    if (obj.updateLinks != null && found++ > 0)
                         delete obj.updateLinks;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.beginRevision != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
+                    if (obj.mergeNote != null && found++ > 0)
                         delete obj.mergeNote;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.pinNote != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
+                    if (obj.beginRevision != null && found++ > 0)
                         delete obj.beginRevision;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.emptyBin != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
+                    if (obj.pinNote != null && found++ > 0)
                         delete obj.pinNote;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.restoreNote != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
+                    if (obj.emptyBin != null && found++ > 0)
                         delete obj.emptyBin;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.endInvite != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
+                    if (obj.restoreNote != null && found++ > 0)
                         delete obj.restoreNote;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.claimInvite != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
+                    if (obj.endInvite != null && found++ > 0)
                         delete obj.endInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.createInvite != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
+                    if (obj.claimInvite != null && found++ > 0)
                         delete obj.claimInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.raiseFeatureLevel != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
+                    if (obj.createInvite != null && found++ > 0)
                         delete obj.createInvite;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.digestReport != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
+                    if (obj.raiseFeatureLevel != null && found++ > 0)
                         delete obj.raiseFeatureLevel;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.digestMark != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
+                    if (obj.digestReport != null && found++ > 0)
                         delete obj.digestReport;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.nameCluster != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
+                    if (obj.digestMark != null && found++ > 0)
                         delete obj.digestMark;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.introduceMember != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
+                    if (obj.nameCluster != null && found++ > 0)
                         delete obj.nameCluster;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.compareAndSetRegister != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
+                    if (obj.introduceMember != null && found++ > 0)
                         delete obj.introduceMember;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.setRegister != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
+                    if (obj.compareAndSetRegister != null && found++ > 0)
                         delete obj.compareAndSetRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.editNote != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
+                    if (obj.setRegister != null && found++ > 0)
                         delete obj.setRegister;
-                        delete obj.deleteNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.deleteNote != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
+                    if (obj.editNote != null && found++ > 0)
                         delete obj.editNote;
-                        delete obj.renameNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.renameNote != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
+                    if (obj.deleteNote != null && found++ > 0)
                         delete obj.deleteNote;
-                        delete obj.createNote;
-                    }
-                    if (obj.createNote != null) {
-                        delete obj.withholdLines;
-                        delete obj.updateLinks;
-                        delete obj.mergeNote;
-                        delete obj.beginRevision;
-                        delete obj.pinNote;
-                        delete obj.emptyBin;
-                        delete obj.restoreNote;
-                        delete obj.endInvite;
-                        delete obj.claimInvite;
-                        delete obj.createInvite;
-                        delete obj.raiseFeatureLevel;
-                        delete obj.digestReport;
-                        delete obj.digestMark;
-                        delete obj.nameCluster;
-                        delete obj.introduceMember;
-                        delete obj.compareAndSetRegister;
-                        delete obj.setRegister;
-                        delete obj.editNote;
-                        delete obj.deleteNote;
+                    if (obj.renameNote != null && found++ > 0)
                         delete obj.renameNote;
-                    }
+                    if (obj.createNote != null && found++ > 0)
+                        delete obj.createNote;
                     return obj;
                 });
             }
@@ -12016,13 +9295,6 @@ export var raftpad;
                     if (opts.lengthDelimited !== false) {
                         w.fork();
                     }
-                    obj = { ...obj };
-                    if (obj.replace != null) {
-                        obj.keep = undefined;
-                    }
-                    if (obj.keep != null) {
-                        obj.replace = undefined;
-                    }
                     if (obj.keep != null) {
                         w.uint32(8);
                         w.uint64Number(obj.keep);
@@ -12056,12 +9328,11 @@ export var raftpad;
                             }
                         }
                     }
-                    if (obj.replace != null) {
-                        delete obj.keep;
-                    }
-                    if (obj.keep != null) {
+                    let found = 0;
+                    if (obj.replace != null && found++ > 0)
                         delete obj.replace;
-                    }
+                    if (obj.keep != null && found++ > 0)
+                        delete obj.keep;
                     return obj;
                 });
             }
