@@ -100,10 +100,9 @@ export class Cluster {
    * @param what names the command in the error message
    * @throws ApiError
    */
-  async run(command: Command, what: string, timeoutMs: number): Promise<AppliedCommand> {
+  run(command: Command, what: string, timeoutMs: number): Promise<AppliedCommand> {
     const refusal = this.parts.diskQuorum.refusal();
-    if (refusal !== null) throw refusal;
-    return await this.parts.consensus.run(command, what, timeoutMs);
+    return refusal === null ? this.parts.consensus.run(command, what, timeoutMs) : Promise.reject(refusal);
   }
 
   /** Removes members. Resolves when that is committed. This laptop may be one of them. */

@@ -110,7 +110,9 @@ export class LogApplier implements Replica {
       command.type === 'empty-bin' && isNews
         ? this.#parts.images.release.during(notes.deletedNotes(), index, () => notes.apply(command, context))
         : notes.apply(command, context);
-    documents.applied(command, context, isNews ? applied : { ...applied, findings: [] });
+    // Open notes and drafts do not depend on registers.
+    if (command.type !== 'set-register')
+      documents.applied(command, context, isNews ? applied : { ...applied, findings: [] });
     if (member === self && isNews) noteLinks.applied(command, applied);
     for (const note of renamed) noteListChanges.changed(note);
     for (const event of applied.events) this.#report(event, member, isNews);
