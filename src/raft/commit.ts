@@ -1,6 +1,7 @@
 import { quorumOf } from './configuration.ts';
 import { invariant } from './invariant.ts';
 import { limits } from './limits.ts';
+import { findSpareFollowers } from './spare-followers.ts';
 import { asLogIndex } from './types.ts';
 import type { Core } from './core.ts';
 import type { CommittedEntry, LogEntry, LogIndex } from './types.ts';
@@ -22,7 +23,9 @@ export function advanceCommitIndex(core: Core): void {
   const index = asLogIndex(heldByQuorum);
   const committedBefore = core.commitIndex;
   if (core.log.termAt(index) === core.term) commitTo(core, index);
-  if (core.commitIndex > committedBefore) role.commitNoticeDueMs = core.nowMs + core.timing.commitNoticeMs;
+  if (core.commitIndex === committedBefore) return;
+  role.commitNoticeDueMs = core.nowMs + core.timing.commitNoticeMs;
+  findSpareFollowers(core, role);
 }
 
 /** Raises the commit index, which never decreases. */

@@ -82,9 +82,33 @@ function rememberLostLeader(core: Core): void {
  * hear.
  */
 function retryCampaignSoon(core: Core): void {
-  if (core.lostLeader === null) return;
-  const lostForMs = core.nowMs - core.lostLeader.sinceMs;
+  const lostForMs = leaderLostForMs(core);
   if (lostForMs < core.timing.electionTimeoutMs) campaignWithin(core, leaderLostDelayMs + lostForMs);
+}
+
+/**
+ * Lets the member that just got a pre-vote finish its election. After the loss of a leader, all followers campaign within
+ * moments. Two of them would split the vote, and the loser's next term would depose the winner. The limits in
+ * `newer-terms.ts` then stop both for a whole election timeout.
+ *
+ * If two members ask each other at the same time, the one with the smaller ID continues. Nobody gives way for longer than
+ * an election timeout after the loss, so a member that cannot win does not hold up the others.
+ */
+function giveWayTo(core: Core, rival: MemberId): void {
+  const { giveWayMs, electionTimeoutMs } = core.timing;
+  if (giveWayMs === 0 || leaderLostForMs(core) >= electionTimeoutMs) return;
+  if (core.role.type === 'pre-candidate' && rival < core.self) {
+    becomeFollower(core, core.term, null);
+    campaignWithin(core, 0);
+  }
+  if (core.role.type === 'leader') return;
+  const earliestMs = core.nowMs + giveWayMs + core.random() * leaderLostDelayMs;
+  core.role.electionDeadlineMs = Math.max(core.role.electionDeadlineMs, earliestMs);
+}
+
+/** Returns Infinity if no leader is missed. */
+function leaderLostForMs({ lostLeader, nowMs }: Core): number {
+  return lostLeader === null ? Infinity : nowMs - lostLeader.sinceMs;
 }
 
 function campaignWithin(core: Core, withinMs: number): void {
@@ -106,13 +130,14 @@ export function hasLiveLeader(core: Core, candidate: MemberId): boolean {
   return core.nowMs - core.role.heardFromLeaderAtMs < timeoutMs;
 }
 
-/** Answers whether this member would vote for the sender in that term. The answer changes and promises nothing. */
+/** Answers whether this member would vote for the sender in that term. The answer promises nothing. */
 export function receivePreVoteRequest(core: Core, from: MemberId, message: MessageOf<'pre-vote-request'>): void {
   const refusal = preVoteRefusal(core, from, message);
   const granted = refusal === null;
   core.verdict = refusal ?? 'pre-vote-granted';
   core.effects.trace({ type: 'vote', term: message.term, candidate: from, granted, preVote: true });
   core.effects.send(from, { type: 'pre-vote-response', term: core.term, granted, askedTerm: message.term });
+  if (granted) giveWayTo(core, from);
 }
 
 function preVoteRefusal(core: Core, from: MemberId, message: MessageOf<'pre-vote-request'>): Verdict | null {

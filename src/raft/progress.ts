@@ -63,6 +63,9 @@ export class Progress {
   sentCommitIndex = asLogIndex(0);
   /** The latest entry with a command of this member. */
   ownCommandIndex = asLogIndex(0);
+  /** True if the last commit did not need this member; see `spare-followers.ts`. */
+  isSpare = false;
+  entriesSentAtMs = -Infinity;
   removal: PendingRemoval | null = null;
   /** True if this member last reported a full disk. */
   isFull = false;

@@ -10,6 +10,7 @@ import * as reads from './reads.ts';
 import { receive } from './receive.ts';
 import * as replication from './replication.ts';
 import * as snapshots from './snapshots.ts';
+import * as spareFollowers from './spare-followers.ts';
 import * as stalledDisk from './stalled-disk.ts';
 import { electionStatusOf, statusOf } from './status.ts';
 import * as transfer from './transfer.ts';
@@ -220,6 +221,7 @@ export class Raft {
     else if (role.peers.size > 0) {
       wakeBy(role.heartbeatDueMs);
       wakeBy(role.commitNoticeDueMs);
+      for (const progress of role.peers.values()) wakeBy(spareFollowers.heldUntilMs(core, role, progress));
       wakeBy(election.checkQuorumDueMs(core));
       wakeBy(transfer.transferDueMs(role));
       if (stalledDisk.mayStepDownForDisk(core)) wakeBy(stalledDisk.stallDueMs(core));

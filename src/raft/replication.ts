@@ -4,6 +4,7 @@ import { invariant } from './invariant.ts';
 import { limits } from './limits.ts';
 import { recordAnswer } from './peer-contact.ts';
 import { needsSnapshot, offerSnapshotIfDue } from './snapshots.ts';
+import { heldUntilMs } from './spare-followers.ts';
 import { asLogIndex } from './types.ts';
 import type { Core, Leader } from './core.ts';
 import type { Progress } from './progress.ts';
@@ -106,6 +107,7 @@ export function receiveAppendRejected(
 }
 
 function sendLog(core: Core, leader: Leader, peer: MemberId, progress: Progress): void {
+  if (heldUntilMs(core, leader, progress) !== null) return;
   const sentEntries = sendEntries(core, leader, peer, progress);
   if (!sentEntries && (leader.broadcastDue || isCommitNoticeDue(core, leader, progress)))
     send(core, leader, peer, progress, []);
@@ -143,6 +145,7 @@ function sendEntries(core: Core, leader: Leader, peer: MemberId, progress: Progr
     const bytes = core.log.bytesBetween(progress.nextIndex, lastIndex);
     send(core, leader, peer, progress, entries);
     progress.sentEntries(lastIndex, bytes);
+    progress.entriesSentAtMs = core.nowMs;
     sent = true;
   }
   return sent;

@@ -526,6 +526,13 @@ export interface Timing {
    * (`npm run bench -- commit`).
    */
   readonly commitNoticeMs: number;
+  /** The longest pause between two batches for a follower that commits do not need; see `spare-followers.ts`. 0: no batches. */
+  readonly spareBatchMs: number;
+  /**
+   * The time for which a member that has lost its leader does not campaign after it has granted a pre-vote. Enough for a round
+   * trip and a sync. 0: it campaigns regardless.
+   */
+  readonly giveWayMs: number;
   /** A voter that was silent for this time becomes a learner, as long as a majority can decide so. */
   readonly awayMs: number;
   /** After this time without work, the leader sends a heartbeat only every `idleHeartbeatMs`. */
@@ -541,6 +548,8 @@ export const lanTiming: Timing = {
   heartbeatMs: 150,
   electionTimeoutMs: 600,
   commitNoticeMs: 2,
+  spareBatchMs: 10,
+  giveWayMs: 100,
   awayMs: 60_000,
   idleAfterMs: 60_000,
   idleHeartbeatMs: 5_000,

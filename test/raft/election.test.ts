@@ -367,7 +367,8 @@ describe('A vote', () => {
 
 describe('Two candidates at the same time', () => {
   it('that split the votes are followed by a leader in the next round', () => {
-    const cluster = TestCluster.ledBy(A, abc);
+    // Members of earlier releases do not give way to each other.
+    const cluster = TestCluster.ledBy(A, abc, {}, { giveWayMs: 0 });
     cluster.isolate(A);
     cluster.forgetLeader(B, C);
     for (const id of [B, C]) cluster.startCampaign(id);

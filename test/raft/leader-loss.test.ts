@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asRequestId, asMemberId } from '../../src/raft/types.ts';
+import { asRequestId, asMemberId, type MemberId } from '../../src/raft/types.ts';
 import { TestCluster } from './support/test-cluster.ts';
 import {
   A,
@@ -15,6 +15,7 @@ import {
   heartbeatMs,
   preVoteRequest,
   preVoteResponse,
+  timing,
   voteRequest,
   voteResponse,
 } from './support/test-member.ts';
@@ -118,6 +119,53 @@ describe('While a leader is live', () => {
     late.pass(electionTimeoutMs);
     late.receive(C, preVoteResponse(2, false));
     expect(late.wakeAt! - late.now).toBeGreaterThan(250);
+  });
+});
+
+describe('After the loss of their leader', () => {
+  /** The member has lost its leader, and campaigns after 30 ms. */
+  function orphan(self: MemberId): TestMember {
+    const member = new TestMember({ self, voters: [A, B, C, D], random: () => 0.5 });
+    member.receive(D, heartbeat);
+    member.step({ type: 'peer-disconnected', peer: D });
+    return member;
+  }
+
+  it.each([3, 5, 9])('of %i members, the first election succeeds even if all campaign at the same moment', (size) => {
+    const ids = Array.from({ length: size }, (_, position) => asMemberId(`member ${position}`));
+    const cluster = TestCluster.ledBy(ids[0]!, ids);
+    cluster.crash(ids[0]!);
+    cluster.pass(60, 60);
+    expect(cluster.leaders).toEqual([ids[1]]);
+    expect(cluster.of(ids[1]!).status.term).toBe(3);
+  });
+
+  it('a member that grants a pre-vote leaves time for that election, and campaigns if nothing follows', () => {
+    const member = orphan(A);
+    member.receive(B, preVoteRequest(2, 1, 1));
+    member.pass(timing.giveWayMs);
+    expect(member.status.role).toBe('follower');
+    member.pass(60);
+    expect(member.status.role).toBe('pre-candidate');
+  });
+
+  it('of two members that ask each other, the one with the greater ID gives way, and soon tries again', () => {
+    const [first, second] = [orphan(A), orphan(B)];
+    for (const member of [first, second]) member.pass(30);
+    first.receive(B, preVoteRequest(2, 1, 1));
+    second.receive(A, preVoteRequest(2, 1, 1));
+    expect([first.status.role, second.status.role]).toEqual(['pre-candidate', 'follower']);
+    second.pass(timing.giveWayMs + 60);
+    expect(second.status.role).toBe('pre-candidate');
+  });
+
+  it('a member that keeps asking without ever winning holds up the others for one election timeout only', () => {
+    const member = orphan(B);
+    for (let passedMs = 0; passedMs < electionTimeoutMs + timing.giveWayMs + 60; passedMs += 20) {
+      member.receive(A, preVoteRequest(2, 1, 1));
+      member.pass(20);
+    }
+    expect(member.status.role).toBe('pre-candidate');
   });
 });
 

@@ -69,7 +69,12 @@ export function simulate(
   const votes = keepsVotes && seed % 4 !== 0 ? ({ votes: 'keep' } as const) : {};
   const extensions = hasExtensions ? {} : { extensions: noExtensions };
   const drawn = drawSettings(root.fork(), { ...options, ...sizesOf(seed, options) });
-  const settings = { ...drawn, detectsRestoredDirectory, ...votes, ...extensions };
+  // The other seeds run like earlier releases, and have more split votes.
+  const pauses =
+    hasExtensions && seed % 2 === 0
+      ? { giveWayMs: drawn.electionTimeoutMs / 6, spareBatchMs: drawn.heartbeatMs / 3 }
+      : {};
+  const settings = { ...drawn, detectsRestoredDirectory, ...votes, ...extensions, ...pauses };
   const actionRandom = root.fork();
   const phaseRandom = root.fork();
   const world = new World({ core, settings, random: root.fork(), trace: replay.trace });

@@ -72,6 +72,8 @@ export function startRun(
     heartbeatMs,
     electionTimeoutMs,
     commitNoticeMs: Math.floor(heartbeatMs) % 3,
+    spareBatchMs: settings.spareBatchMs ?? 0,
+    giveWayMs: settings.giveWayMs ?? 0,
     awayMs,
     ...idleTiming(settings),
   };

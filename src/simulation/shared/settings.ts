@@ -43,6 +43,9 @@ export interface WorldSettings {
   readonly heartbeatMs: number;
   readonly electionTimeoutMs: number;
   readonly awayMs: number;
+  /** See `Timing`. Default: 0, which the lab needs to replay the links of earlier releases. */
+  readonly giveWayMs?: number;
+  readonly spareBatchMs?: number;
   /** The rule in the first configuration. */
   readonly votes?: VoteRule;
   /** See `RaftOptions`. */

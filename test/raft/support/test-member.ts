@@ -56,6 +56,8 @@ export interface MemberOptions {
   readonly idleAfterMs?: number;
   readonly joinedAt?: JoinPosition;
   readonly commitNoticeMs?: number;
+  readonly spareBatchMs?: number;
+  readonly giveWayMs?: number;
   readonly mostMembers?: () => number;
 }
 
@@ -64,6 +66,8 @@ export const timing: Timing = {
   heartbeatMs: 75,
   electionTimeoutMs: 400,
   commitNoticeMs: 0,
+  spareBatchMs: 0,
+  giveWayMs: 100,
   awayMs: Infinity,
   idleAfterMs: Infinity,
   idleHeartbeatMs: 2_500,
@@ -93,6 +97,8 @@ export class TestMember {
       timing: {
         ...timing,
         commitNoticeMs: options.commitNoticeMs ?? timing.commitNoticeMs,
+        spareBatchMs: options.spareBatchMs ?? timing.spareBatchMs,
+        giveWayMs: options.giveWayMs ?? timing.giveWayMs,
         awayMs: options.awayMs ?? timing.awayMs,
         idleAfterMs: options.idleAfterMs ?? timing.idleAfterMs,
       },

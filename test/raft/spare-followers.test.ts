@@ -1,0 +1,80 @@
+import { describe, expect, it } from 'vitest';
+import { asRequestId, type MemberId } from '../../src/raft/types.ts';
+import { B, C, D, TestMember, command } from './support/test-member.ts';
+
+const spareBatchMs = 10;
+const commitNoticeMs = 2;
+
+/** The numbers of entries in the messages to a member. */
+const batches = (leader: TestMember, to: MemberId): number[] =>
+  leader.sentOf('append-request', to).map(({ entries }) => entries.length);
+
+/** Returns a leader that has just committed its first command with B, before C answered. */
+function leaderWithSpare(): TestMember {
+  const leader = TestMember.settledLeader({ spareBatchMs, commitNoticeMs });
+  leader.pass(spareBatchMs);
+  leader.propose(1);
+  for (const follower of [B, C]) leader.accept(follower, 3);
+  leader.clear();
+  return leader;
+}
+
+describe('A follower that the last commit did not need', () => {
+  it('gets commands that follow each other closely in one batch, in place of the commit notice', () => {
+    const leader = leaderWithSpare();
+    for (const sequence of [2, 3, 4]) {
+      leader.propose(sequence);
+      leader.pass(1);
+      leader.accept(B, leader.status.lastIndex);
+    }
+    expect(batches(leader, B)).toEqual([1, 1, 1]);
+    expect(batches(leader, C)).toEqual([]);
+    leader.pass(commitNoticeMs);
+    expect(batches(leader, C)).toEqual([3]);
+    expect(leader.sentOf('append-request', C)).toMatchObject([{ leaderCommit: 6 }]);
+  });
+
+  it('gets the first command after a quiet time at once', () => {
+    const leader = leaderWithSpare();
+    leader.pass(spareBatchMs);
+    leader.clear();
+    leader.propose(2);
+    expect(batches(leader, C)).toEqual([1]);
+  });
+
+  it('takes the place of a follower that stalls', () => {
+    const leader = leaderWithSpare();
+    leader.propose(2);
+    leader.pass(commitNoticeMs);
+    expect(leader.wakeAt).toBe(leader.now + spareBatchMs - commitNoticeMs);
+    leader.pass(spareBatchMs - commitNoticeMs);
+    leader.accept(C, 4);
+    expect(leader.status.commitIndex).toBe(4);
+    leader.propose(3);
+    expect(batches(leader, C)).toEqual([1, 1]);
+  });
+
+  it('learns at once that a configuration is committed, because the leader may step down after it', () => {
+    const leader = leaderWithSpare();
+    leader.requestChange([{ type: 'add-learner', member: D }]);
+    leader.propose(2);
+    leader.accept(B, 4);
+    expect(leader.sentOf('append-request', C).at(-1)).toMatchObject({ leaderCommit: 4 });
+  });
+
+  it.each<[string, (leader: TestMember) => void]>([
+    [
+      'a command of its own',
+      (leader) => leader.receive(C, { type: 'propose', term: leader.status.term, commands: [command(1)] }),
+    ],
+    ['a new configuration', (leader) => leader.requestChange([{ type: 'add-learner', member: D }])],
+    ['a transfer of leadership', (leader) => leader.transfer(C)],
+    ['a read', (leader) => leader.step({ type: 'read', request: asRequestId(1) })],
+  ])('gets all entries at once for %s', (_, act) => {
+    const leader = leaderWithSpare();
+    leader.propose(2);
+    expect(batches(leader, C)).toEqual([]);
+    act(leader);
+    expect(leader.peer(C).nextIndex).toBe(leader.status.lastIndex + 1);
+  });
+});
