@@ -210,6 +210,11 @@ const members = fc.array(knownMember, { maxLength: 5 });
 const note = fc.string({ unit: fc.constantFrom(...Array.from('0123456789abcdef')), minLength: 32, maxLength: 32 });
 
 const asker = { peer: member, name, addresses };
+const notePlace = fc.record(
+  { note, version: wholeNumber, draft: text(200), anchor: wholeNumber, head: wholeNumber },
+  { requiredKeys: ['note', 'version', 'anchor', 'head'] },
+);
+
 export const peerFrame: fc.Arbitrary<PeerFrame> = fc.oneof(
   { weight: 5, arbitrary: fc.record({ type: fc.constant('raft'), message }) },
   fc.record({
@@ -246,15 +251,15 @@ export const peerFrame: fc.Arbitrary<PeerFrame> = fc.oneof(
   ),
   fc.record({ type: fc.constant('draft-part'), data: fc.uint8Array({ minLength: 1 }), isLast: fc.boolean() }),
   fc.record({ type: fc.constant('draft-receipt'), size: fc.nat() }),
-  fc.record({
-    type: fc.constant('presence'),
-    place: fc.option(
-      fc.record(
-        { note, version: wholeNumber, draft: text(200), anchor: wholeNumber, head: wholeNumber },
-        { requiredKeys: ['note', 'version', 'anchor', 'head'] },
-      ),
-    ),
-  }),
+  fc.record(
+    {
+      type: fc.constant('presence'),
+      place: fc.option(notePlace),
+      visitors: fc.array(fc.record({ id: note, name: text(80), place: notePlace }), { minLength: 1 }),
+      sharedTags: fc.array(text(400), { minLength: 1 }),
+    },
+    { requiredKeys: ['type', 'place'] },
+  ),
 );
 
 const membership: fc.Arbitrary<MembershipStatus> = fc.oneof(

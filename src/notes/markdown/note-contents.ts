@@ -33,7 +33,7 @@ export function* tagsAndLinksInSteps(text: string): Generator<void, TagsAndLinks
       if (link !== null) links.push(link);
     },
   });
-  return contents([...properties, ...textTags(note)], links);
+  return contents([...properties, ...(yield* textTags(note))], links);
 }
 
 function contents(written: readonly WrittenTag[], links: readonly NoteLink[]): TagsAndLinks {

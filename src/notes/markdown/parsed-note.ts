@@ -1,4 +1,4 @@
-import { Tree, type Parser, type SyntaxNode, type SyntaxNodeRef } from '@lezer/common';
+import { Tree, type Parser, type SyntaxNode, type SyntaxNodeRef, type TreeFragment } from '@lezer/common';
 import { decodeHTMLStrict } from 'entities/decode';
 import { noteLinkAt, type NoteLink } from '../text/tags-and-links.ts';
 import { noteParser } from './grammar/note-parser.ts';
@@ -40,8 +40,12 @@ export class ParsedNote {
   }
 
   /** Yields after each block, so that a member stays responsive. */
-  static *inSteps(text: string, parser: Parser = noteParser): Generator<void, ParsedNote> {
-    const parse = parser.startParse(text);
+  static *inSteps(
+    text: string,
+    parser: Parser = noteParser,
+    fragments?: readonly TreeFragment[],
+  ): Generator<void, ParsedNote> {
+    const parse = parser.startParse(text, fragments);
     for (let tree = parse.advance(); ; tree = parse.advance()) {
       if (tree !== null) return ParsedNote.of(text, tree);
       yield;

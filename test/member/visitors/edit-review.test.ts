@@ -5,13 +5,14 @@ import { attachmentsIn } from '../../../src/api/attachments/attachments.ts';
 import { reviewEdit, type EditReview } from '../../../src/member/visitors/rights/edit-review.ts';
 import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
 import { isWithin } from '../../../src/notes/markdown/tags/tag-names.ts';
+import { TagReader } from '../../../src/notes/markdown/tags/tag-reader.ts';
 import { keepsPairs } from '../../../src/notes/text/unicode.ts';
 
 const guarded = ['template', 'work'];
 const hash = 'ab'.repeat(32);
 
 function review(before: Text, changes: ChangeSet): EditReview {
-  const steps = reviewEdit(before, changes, { tags: guarded, attachments: new Set() });
+  const steps = reviewEdit(before, changes, { tags: guarded, attachments: new Set() }, new TagReader());
   for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
 }
 

@@ -5,7 +5,7 @@ import type { VisitList } from '../../../src/api/contract.ts';
 import { step } from '../../story.ts';
 import { Laptops, type MemberProcess } from '../support/harness.ts';
 import { addImage } from '../support/images.ts';
-import { writeNote } from '../support/notes.ts';
+import { readText, writeNote } from '../support/notes.ts';
 import { VisitorClient } from '../support/visitor-client.ts';
 import { insertion, isListening, localText, ownAddress, share } from './support.ts';
 
@@ -101,6 +101,23 @@ it('a link outlasts a crash with its rules, and a returning phone learns which o
     await expect(VisitorClient.enter(new URL(new URL(over.url).hash, url).href)).rejects.toMatchObject({
       reason: 'ended',
     });
+});
+
+it('a visitor writes on without a majority, under the same rules', async () => {
+  const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+  const note = await writeNote(ana, 'Plan', '#work');
+  await readText(bo, note);
+  await bo.end('SIGKILL');
+  await ana.until('it has no majority', ({ cluster }) => cluster!.lostMajority !== null);
+  const mia = await VisitorClient.enter((await share(ana, { type: 'tag', tag: 'work' })).url);
+  const editor = await mia.open(note);
+  await editor.type('Tents');
+  await editor.show();
+  await editor.type('!');
+  expect([editor.text, editor.refusals]).toEqual(['Tents! #work', ['tags-protected']]);
+  expect((await mia.call('notes.list', {})).notes).toMatchObject([{ note, waiting: true }]);
+  const back = await laptops.restart(bo);
+  await expect.poll(() => readText(back, note), { timeout: 60_000 }).toBe('Tents! #work');
 });
 
 it('two members of one laptop take two ports, the lab needs no group, and private notes refuse', async () => {

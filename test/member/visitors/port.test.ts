@@ -126,6 +126,8 @@ describe('the port refuses', () => {
     const [large, complex, raw, fast, pinging, deaf] = await Promise.all(
       Array.from({ length: 6 }, () => VisitorClient.enter(url)),
     );
+    const residentBytes = async (): Promise<number> => (await ana.call('metrics', {})).memory.residentBytes;
+    const bytesBefore = await residentBytes();
     const ignore = (): void => undefined;
     const rawClosed = once(raw!.socket, 'close');
 
@@ -135,7 +137,7 @@ describe('the port refuses', () => {
     for (let count = 0; count < 2_000; count += 1) fast!.request('status', {}).catch(ignore);
     for (let count = 0; count < 5_000; count += 1) pinging!.socket.ping();
     deaf!.socket.pause();
-    for (let count = 0; count < 40; count += 1) deaf!.request('notes.open', { note: long }).catch(ignore);
+    for (let count = 0; count < 100; count += 1) deaf!.request('notes.open', { note: long }).catch(ignore);
 
     expect([await large!.visit.ended, await complex!.visit.ended]).toEqual(['too-large', 'too-large']);
     expect((await rawClosed)[0]).toBe(1009);
@@ -144,6 +146,8 @@ describe('the port refuses', () => {
       .poll(async () => (await ana.call('visits.list', {})).visits[0]!.visitors, { timeout: 20_000 })
       .toEqual([]);
     deaf!.socket.terminate();
+    // The answers that the deaf client asked for have 95 MB.
+    expect((await residentBytes()) - bytesBefore).toBeLessThan(80e6);
     await (await (await VisitorClient.enter(link.url)).open(note)).type('Two ');
     await expect.poll(() => readText(bo, note)).toBe('Two Tents');
     expect((await bo.now()).cluster!.term).toBe(term);

@@ -2,10 +2,12 @@ import type { Text } from '@codemirror/state';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { SharedScope } from '../../../api/contract.ts';
 import { isWithin, renamedTag } from '../../../notes/markdown/tags/tag-names.ts';
+import { TagReader } from '../../../notes/markdown/tags/tag-reader.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { localTexts, sliceMs } from '../../cluster/catalog/local-texts.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import type { LocalNote } from '../../cluster/editing/documents.ts';
 import { noClusterError } from '../../errors.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import type { MemberRecord } from '../../shared/member-record.ts';
@@ -16,7 +18,7 @@ import type { SavedLink } from './links-file.ts';
 type Sharing = Pick<SavedLink, 'cluster' | 'scope'>;
 
 /**
- * Decides which notes a link shares. Nothing is remembered: each answer judges texts that are at least as new as the call. Read what
+ * Decides which notes a link shares. Each answer judges texts that are at least as new as the call. Read what
  * you want to send first, and then ask.
  *
  * All methods throw the errors of `Lifecycle.requireNotes`.
@@ -26,6 +28,7 @@ export class SharedNotes {
   readonly #record: Pick<MemberRecord, 'file'>;
   /** Forty visitors that read long notes side by side would delay the heartbeats, and parse each text forty times. */
   readonly #reading = new SerialQueue();
+  readonly #readers = new WeakMap<LocalNote, TagReader>();
   readonly #attachments = new WeakMap<Text, readonly string[]>();
 
   constructor(lifecycle: Pick<Lifecycle, 'requireNotes'>, record: Pick<MemberRecord, 'file'>) {
@@ -53,6 +56,13 @@ export class SharedNotes {
     return names ?? new Set();
   }
 
+  /** Returns the reader for a note in which people type. The index of all notes would parse it whole after each keystroke. */
+  readerOf(session: LocalNote): TagReader {
+    const reader = this.#readers.get(session) ?? new TagReader();
+    this.#readers.set(session, reader);
+    return reader;
+  }
+
   /** Returns the notes that the link would share in addition if the tag `from` were renamed. */
   async gainedByRenaming(link: Sharing, from: string, to: string): Promise<NoteId[]> {
     const { scope } = link;
@@ -67,7 +77,24 @@ export class SharedNotes {
     const { scope } = link;
     const read = (): SearchableNote[] => textsOf(this.partsOf(link), narrowed(scope, candidates));
     if (scope.type !== 'tag') return read();
-    return this.#reading.run(() => this.partsOf(link).noteIndex.withTags((tags) => tags.has(scope.tag), read()));
+    return this.#reading.run(() => this.#withTag(this.partsOf(link), read(), scope.tag));
+  }
+
+  async #withTag(
+    { clock, documents, noteIndex }: ClusterParts,
+    notes: readonly SearchableNote[],
+    tag: string,
+  ): Promise<SearchableNote[]> {
+    const found: SearchableNote[] = [];
+    const closed: SearchableNote[] = [];
+    for (const each of notes) {
+      const session = documents.hasClient(each.note) ? documents.local(each.note) : null;
+      const tags =
+        session && (await runInSlices(clock, this.readerOf(session).tagsAmong(each.text, [tag]), sliceMs, {}));
+      if (tags === null) closed.push(each);
+      else if (tags.length > 0) found.push(each);
+    }
+    return found.concat(await noteIndex.withTags((tags) => tags.has(tag), closed));
   }
 
   *#attachmentsIn(notes: readonly SearchableNote[]): Generator<void, Set<string>> {

@@ -2,7 +2,8 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { NoteResults } from '../../../api/contract.ts';
-import { guardedTagsOf, sparingTags } from '../../../notes/markdown/tags/guarded-tags.ts';
+import { sparingTags } from '../../../notes/markdown/tags/guarded-tags.ts';
+import type { TagReader } from '../../../notes/markdown/tags/tag-reader.ts';
 import { allowedPart, splicesOf } from '../../../notes/text/allowed-part.ts';
 import { limits } from '../../../notes/types.ts';
 
@@ -19,13 +20,18 @@ export interface EditReview {
   readonly kept: ChangeSet | null;
 }
 
-export function* reviewEdit(before: Text, changes: ChangeSet, rules: EditRules): Generator<void, EditReview> {
-  const tags = (yield* guardedTagsOf(before, rules.tags)).join();
+export function* reviewEdit(
+  before: Text,
+  changes: ChangeSet,
+  rules: EditRules,
+  reader: TagReader,
+): Generator<void, EditReview> {
+  const tags = (yield* reader.tagsAmong(before, rules.tags)).join();
   const attachments = new Set([...attachmentHashes(before), ...rules.attachments]);
   function* faultOf(text: Text): Generator<void, EditReview['refused']> {
     if (text.length > limits.noteLength) return 'too-large';
     if (attachmentHashes(text).some((hash) => !attachments.has(hash))) return 'not-for-visitors';
-    return (yield* guardedTagsOf(text, rules.tags)).join() === tags ? null : 'tags-protected';
+    return (yield* reader.tagsAmong(text, rules.tags)).join() === tags ? null : 'tags-protected';
   }
   function* isAllowed(text: Text): Generator<void, boolean> {
     return (yield* faultOf(text)) === null;

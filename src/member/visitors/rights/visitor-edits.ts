@@ -11,6 +11,7 @@ import { ApiError } from '../../errors.ts';
 import type { Validated } from '../../server/rpc.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
+import type { SharedNotes } from '../links/shared-notes.ts';
 import { attachmentHashes, reviewEdit, type EditReview } from './edit-review.ts';
 
 /** A visitor, as far as an edit needs one. */
@@ -29,10 +30,15 @@ const reviewAttempts = 3;
 
 /** Reviews the edits of all visitors before the note takes them. No other laptop ever sees a refused part. */
 export class VisitorEdits {
+  readonly #shared: Pick<SharedNotes, 'readerOf'>;
   /** Each edit is reviewed on the text that the previous one has left, because two harmless edits can form a tag together. */
   readonly #queue = new SerialQueue();
   /** The hashes of the attachments that visitors have deleted from a note. They may paste these again, or undo. */
   readonly #cutAttachments = new WeakMap<LocalNote, ReadonlySet<string>>();
+
+  constructor(shared: Pick<SharedNotes, 'readerOf'>) {
+    this.#shared = shared;
+  }
 
   /** Like `Documents.push`. */
   async push(visitor: EditingVisitor, params: PushParams): Promise<PushAnswer> {
@@ -60,9 +66,14 @@ export class VisitorEdits {
         tags: [templateTag, ...presence.sharedTags()],
         attachments: this.#cutAttachments.get(session) ?? new Set<string>(),
       };
-      const review = await runInSlices(clock, reviewEdit(before, changes, rules), sliceMs, {
-        until: () => visitor.hasEnded,
-      });
+      const review = await runInSlices(
+        clock,
+        reviewEdit(before, changes, rules, this.#shared.readerOf(session)),
+        sliceMs,
+        {
+          until: () => visitor.hasEnded,
+        },
+      );
       if (review === null) break;
       // A member that types without a pause must not lock visitors out. Its edit then counts like one that comes afterwards.
       const isValid =

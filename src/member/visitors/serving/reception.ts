@@ -58,7 +58,7 @@ export class Reception {
       shared,
       changed: this.changed,
       status: new VisitorStatus(options.status),
-      edits: new VisitorEdits(),
+      edits: new VisitorEdits(shared),
       searches: new SerialQueue(),
       ownTurn: () => this.#turns.run(() => nextTurn(clock)),
     };

@@ -28,11 +28,11 @@ export const bodyParser = withoutComments.configure(criticSyntax(withoutComments
 export const noteParser = new SectionedParser(bodyParser, Infinity);
 
 /** Like `noteParser`, but leaves the paragraphs, headings and cells without nodes whose text `isSkipped`. */
-export function parserSkipping(isSkipped: (text: string) => boolean): SectionedParser {
+export function parserSkipping(isSkipped: (text: string) => boolean, sectionSize = Infinity): SectionedParser {
   const skip: InlineParser = {
     name: 'Skip',
     before: 'NoteInline',
     parse: ({ text, end }) => (isSkipped(text) ? end : -1),
   };
-  return new SectionedParser(bodyParser.configure({ parseInline: [skip] }), Infinity);
+  return new SectionedParser(bodyParser.configure({ parseInline: [skip] }), sectionSize);
 }

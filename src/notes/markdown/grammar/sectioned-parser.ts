@@ -15,7 +15,7 @@ interface Range {
 }
 
 /** In characters. Smaller sections cost more at the top of the tree, larger ones cost more for each change. */
-const usualSize = 8_000;
+export const usualSectionSize = 8_000;
 
 /** Node IDs are unique within one tree. The Markdown parser uses numbers below 200. */
 const sectionType = NodeType.define({ id: 999, name: 'Section' });
@@ -25,7 +25,7 @@ export class SectionedParser extends Parser {
   readonly #inner: MarkdownParser;
   readonly #size: number;
 
-  constructor(inner: MarkdownParser, size = usualSize) {
+  constructor(inner: MarkdownParser, size = usualSectionSize) {
     super();
     this.#inner = inner;
     this.#size = size;

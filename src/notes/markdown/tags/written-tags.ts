@@ -1,4 +1,5 @@
 /** Finds the places at which a note has its tags. Code, formulas and addresses have none. */
+import type { SyntaxNode } from '@lezer/common';
 import { isScalar, isSeq, type Scalar } from 'yaml';
 import { withoutCriticMarks } from '../../text/critic-marks.ts';
 import { isTagName, tagKey } from '../../text/tags-and-links.ts';
@@ -20,19 +21,28 @@ const parser = parserSkipping((text) => !mayHaveTags(text));
 
 /** Returns the tags in the order of the text. Yields after each block. */
 export function* writtenTags(text: string): Generator<void, WrittenTag[]> {
-  const inText = mayHaveTags(text) ? textTags(yield* ParsedNote.inSteps(text, parser)) : [];
+  const inText = mayHaveTags(text) ? yield* textTags(yield* ParsedNote.inSteps(text, parser)) : [];
   return [...propertyTags(text), ...inText];
 }
 
-export function textTags(note: ParsedNote): WrittenTag[] {
-  const tags: WrittenTag[] = [];
+/** Returns the tags that begin `within` a part of the note. Yields after each tag, because a note can have 300,000. */
+export function* textTags(
+  note: ParsedNote,
+  within: SourceRange = { from: 0, to: note.tree.length },
+): Generator<void, WrittenTag[]> {
+  const nodes: SyntaxNode[] = [];
   note.tree.iterate({
-    enter(node) {
-      if (node.name !== 'NoteTag' || !isTag(node.node)) return;
-      const range = { from: node.from + 1, to: node.to };
-      tags.push({ name: withoutCriticMarks(note.textOf(range)), isProperty: false, range });
+    ...within,
+    enter(each) {
+      if (each.name === 'NoteTag' && each.from >= within.from && each.from < within.to) nodes.push(each.node);
     },
   });
+  const tags: WrittenTag[] = [];
+  for (const node of nodes) {
+    const range = { from: node.from + 1, to: node.to };
+    if (isTag(node)) tags.push({ name: withoutCriticMarks(note.textOf(range)), isProperty: false, range });
+    yield;
+  }
   return tags;
 }
 

@@ -1,0 +1,71 @@
+import { Text } from '@codemirror/state';
+import { TreeFragment, type ChangedRange } from '@lezer/common';
+import { tagKey, withParentTags } from '../../text/tags-and-links.ts';
+import { parserSkipping } from '../grammar/note-parser.ts';
+import { usualSectionSize } from '../grammar/sectioned-parser.ts';
+import { ParsedNote } from '../parsed-note.ts';
+import { mayHaveTags, propertyTags, textTags, type WrittenTag } from './written-tags.ts';
+
+type TagKeys = ReadonlySet<string>;
+
+interface ReadText {
+  readonly text: Text;
+  readonly source: string;
+  readonly fragments: readonly TreeFragment[];
+  /** The tags of the front matter and of each section, with their parents. */
+  readonly keys: readonly TagKeys[];
+}
+
+/**
+ * Reads the tags in successive texts of one note, and parses only the sections that have changed. Parsing a whole note of 100 kB after each
+ * keystroke took 40 ms.
+ */
+export class TagReader {
+  readonly #parser;
+  readonly #keysOfSections = new WeakMap<object, TagKeys>();
+  #last: ReadText = { text: Text.empty, source: '', fragments: [], keys: [] };
+
+  constructor(sectionSize = usualSectionSize) {
+    this.#parser = parserSkipping((text) => !mayHaveTags(text), sectionSize);
+  }
+
+  /** Returns those of the `wanted` tags that a text has, in the same order. A child counts like its parent. */
+  *tagsAmong(text: Text, wanted: readonly string[]): Generator<void, string[]> {
+    const read = text === this.#last.text ? this.#last : yield* this.#read(text, this.#last);
+    this.#last = read;
+    return wanted.filter((tag) => read.keys.some((keys) => keys.has(tagKey(tag))));
+  }
+
+  *#read(text: Text, last: ReadText): Generator<void, ReadText> {
+    const source = text.toString();
+    if (source === last.source) return { ...last, text };
+    const keys = [keysOf(propertyTags(source))];
+    if (!mayHaveTags(source)) return { text, source, fragments: [], keys };
+    const fragments = TreeFragment.applyChanges(last.fragments, [changedRange(last.source, source)]);
+    const note = yield* ParsedNote.inSteps(source, this.#parser, fragments);
+    for (const [index, section] of note.tree.children.entries()) {
+      const from = note.tree.positions[index] ?? 0;
+      const known =
+        this.#keysOfSections.get(section) ?? keysOf(yield* textTags(note, { from, to: from + section.length }));
+      this.#keysOfSections.set(section, known);
+      keys.push(known);
+    }
+    return { text, source, fragments: TreeFragment.addTree(note.tree), keys };
+  }
+}
+
+function keysOf(tags: readonly WrittenTag[]): TagKeys {
+  return new Set(withParentTags([...new Set(tags.map(({ name }) => name))]).map(tagKey));
+}
+
+function changedRange(before: string, after: string): ChangedRange {
+  const shorter = Math.min(before.length, after.length);
+  let [start, end] = [0, 0];
+  while (start < shorter && before.charCodeAt(start) === after.charCodeAt(start)) start += 1;
+  while (
+    start + end < shorter &&
+    before.charCodeAt(before.length - end - 1) === after.charCodeAt(after.length - end - 1)
+  )
+    end += 1;
+  return { fromA: start, toA: before.length - end, fromB: start, toB: after.length - end };
+}
