@@ -234,6 +234,15 @@ describe('a writer', () => {
     const texts = await Promise.all(versions.map(({ index }) => ana.call('history.read', { note, index })));
     expect(texts).toContainEqual({ text: 'of Ana' });
     expect(texts).not.toContainEqual({ text: 'Miof Ana' });
+
+    const kinds = async (): Promise<string[]> =>
+      (await ana.call('history.list', { note })).versions.map(({ what }) => what.type);
+    expect(await kinds()).not.toContain('restored');
+    await ana.call('history.restore', {
+      note,
+      index: versions[texts.findIndex(({ text }) => text === 'of Ana')]!.index,
+    });
+    expect((await kinds())[0]).toBe('restored');
   });
 
   it('has a cursor on every laptop and for other visitors, and no vote', async () => {

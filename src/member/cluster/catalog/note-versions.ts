@@ -1,4 +1,5 @@
 import { presentableDiff } from '@codemirror/merge';
+import type { Text } from '@codemirror/state';
 import type { VersionLine } from '../../../api/contract.ts';
 import type { LineAuthors } from '../../../api/notes/history.ts';
 import { describeRevision } from '../../../notes/revisions/describe-revision.ts';
@@ -73,6 +74,9 @@ export class NoteVersions {
     const nowMs = this.#options.clock.dateMs();
     const lines: VersionLine[] = [];
     let oldestText = past.text;
+    // A change of tags and a visitor's first edit begin a revision like a restoration. Only an older version with the same text proves one.
+    const restorations = new Map<number, Text>();
+    const restored = new Set<number>();
     const each = (step: RevisionStep): void => {
       const { index, authors, atMs, kind } = step.revision;
       lines.push({
@@ -82,11 +86,16 @@ export class NoteVersions {
           .map((member) => ({ member, name: this.#options.directory.nameOf(member) })),
         // A future time is wrong. The revision happened before the next one.
         atMs: atMs <= nowMs ? atMs : (lines.at(-1)?.atMs ?? nowMs),
-        what: kind === 'restore' ? { type: 'restored' } : { type: 'changed', ...describeRevision(step) },
+        what: { type: 'changed', ...describeRevision(step) },
       });
+      if (kind === 'restore') restorations.set(index, step.after);
+      for (const [later, text] of restorations)
+        if (text.eq(step.before) && restorations.delete(later)) restored.add(later);
       oldestText = step.before;
     };
     await runInSlices(this.#options.clock, stepsBack(past), sliceMs, { each });
+    for (const [at, line] of lines.entries())
+      if (restored.has(line.index)) lines[at] = { ...line, what: { type: 'restored' } };
     const first = lines.pop();
     if (first === undefined) return [];
     if (oldestText.length === 0) return [...lines, { ...first, what: { type: 'began' } }];
