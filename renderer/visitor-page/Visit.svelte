@@ -60,7 +60,7 @@
   <Obstacle kind="unshared">
     {#if visit.hasList}
       <button type="button" class="button primary large" data-testid="to-list" onclick={() => visit.show(null)}
-        >{t.allNotes}</button
+        >{t.toList}</button
       >
     {/if}
     <TextsToCopy texts={text.returned} hint={t.unsent.copyIt} />

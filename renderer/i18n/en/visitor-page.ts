@@ -34,12 +34,15 @@ export const visitorPageEn = {
   },
   continueHere: 'Continue here',
   allNotes: 'All notes',
+  toList: 'Back to the list',
   sharedBy: (host: string) => `Shared from ${laptop(host)}`,
   search: 'Search these notes',
   noNotes: 'No note is shared at the moment.',
   showMore: 'Show more',
   saved: {
     onHost: (host: string) => `On ${laptop(host)}`,
+    onLaptops: (holders: number, all: number) =>
+      holders < all ? `On ${holders} of ${all} laptops` : all === 2 ? 'On both laptops' : `On all ${all} laptops`,
     notSent: 'Not sent',
     notConnected: 'Not connected',
     readOnly: 'Read only',
@@ -48,7 +51,7 @@ export const visitorPageEn = {
   keepWriting: 'You can keep writing.',
   unsent: {
     title: 'Text that was not sent',
-    kept: 'This browser keeps your text until it can be sent.',
+    kept: 'This browser keeps your text for later.',
     notKept: 'Your text is only in this tab, so keep it open.',
     copyIt: 'Copy this text if you still need it.',
     doubtful: 'This text may be missing in the note. Copy what you still need.',
@@ -60,6 +63,7 @@ export const visitorPageEn = {
   nextComment: 'Next comment',
   removed: { deleted: 'The comment is deleted.', resolved: 'The comments are resolved.' },
   noFiles: 'Visitors cannot add pictures or files.',
+  refusedFile: 'Visitors cannot add pictures or files. Your other text was kept.',
   tooMuch: 'This is too much for one step. Paste or delete smaller parts.',
   linkNotShared: (title: string) => `“${title}” is not among the shared notes.`,
   fileMissing: 'not available',

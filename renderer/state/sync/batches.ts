@@ -6,6 +6,8 @@ import type { Edit } from '../../../src/notes/text/rebase.ts';
 const batchUpdates = 500;
 /** In characters of JSON. Each takes up to three bytes, and a visitor's call may have 1 MiB. */
 export const batchSize = 300_000;
+/** The object of an update, its three keys and their values. */
+const valuesOfUpdate = 7;
 
 /** Returns the first edits that fit into a batch, and at least one. */
 export function nextBatch(edits: readonly Edit[]): readonly Edit[] {
@@ -17,8 +19,11 @@ export function nextBatch(edits: readonly Edit[]): readonly Edit[] {
   return end === -1 ? edits : edits.slice(0, end);
 }
 
+/** Each JSON value counts extra, because a visitor's call may have only 20,000. Each inserted line is one. */
 export function sizeInBatch(changes: ChangeSet): number {
-  return JSON.stringify(toChange(changes)).length;
+  const parts = toChange(changes);
+  const values = valuesOfUpdate + parts.length + parts.flat().length;
+  return JSON.stringify(parts).length + 16 * values;
 }
 
 /** CodeMirror declares no type for its JSON. */

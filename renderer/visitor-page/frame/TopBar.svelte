@@ -97,6 +97,9 @@
     font-size: 13.5px;
     line-height: 1.35;
   }
+  .warnings :global(strong) {
+    display: block;
+  }
   .contents {
     margin-block: 12px 16px;
   }

@@ -26,7 +26,7 @@
     { group: 'lines', label: t.indent, run: indentLines },
     { group: 'lines', label: t.outdent, run: outdentLines },
   ];
-  const others = [...formats.filter(({ id }) => usualFormats.every((usual) => usual !== id)), ...indentation];
+  const others = [...indentation, ...formats.filter(({ id }) => usualFormats.every((usual) => usual !== id))];
   const groups = (['lines', 'text', 'insert', 'boxes'] as const).map((name) => ({
     title: formatting.groups[name],
     entries: others.filter(({ group }) => group === name),

@@ -22,6 +22,7 @@
   const { visit, note } = untrack(() => props);
 
   const t = $derived(i18n.messages);
+  const refusals = $derived({ ...t.failures, 'not-for-visitors': t.visitorPage.refusedFile });
   const line = $derived(visit.notes.find(note));
   const people = $derived(visit.presence.peopleIn(note));
   let parent: HTMLElement;
@@ -42,13 +43,15 @@
       onState(next) {
         phase = next;
         // The next letter clears `refused`, long before anyone could read a sentence.
-        if (next.type === 'open' && next.refused !== null) visit.toast.show(t.failures[next.refused]);
+        if (next.type === 'open' && next.refused !== null) visit.toast.show(refusals[next.refused]);
       },
     });
     session = opened;
     return () => {
       if (view !== null) closeEditor(view);
       openNotes.leave(note);
+      // A message may offer to undo in this editor.
+      visit.toast.close();
     };
   });
 
@@ -84,7 +87,7 @@
     <button
       type="button"
       class="button quiet square"
-      aria-label={t.visitorPage.allNotes}
+      aria-label={t.visitorPage.toList}
       data-testid="to-list"
       onclick={() => visit.show(null)}><Icon name="back" size={22} /></button
     >

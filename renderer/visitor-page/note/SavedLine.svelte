@@ -17,7 +17,7 @@
   } as const;
 
   const [standing, sentence] = $derived.by((): [keyof typeof icons, string] => {
-    const { window, visitorPage } = i18n.messages;
+    const { visitorPage } = i18n.messages;
     const { cluster, delivery, connected } = visit.member;
     if (visit.text.isLate) return ['not-sent', visitorPage.saved.notSent];
     if (!connected) return ['unknown', visitorPage.saved.notConnected];
@@ -27,7 +27,7 @@
       return ['waiting', onHost];
     const [holders, members] = [countHolders(cluster.members, line, delivery), cluster.members.length];
     if (holders === 1) return ['safe', onHost];
-    return ['safe', holders === members ? window.savedOnAll(members) : window.savedOn(holders, members)];
+    return ['safe', visitorPage.saved.onLaptops(holders, members)];
   });
 </script>
 

@@ -13,19 +13,24 @@ export function cursors(visit: VisitState, note: string): Extension {
   const plugin = ViewPlugin.define((view) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let reported = '';
-    const synchronize = (): void => {
-      timer = undefined;
+    const showOthers = (): void => {
       const session = text.openNotes.sessionOf(note);
-      if (session === undefined) return;
-      showCursors(view, note, session, presence);
-      const { selection } = session;
-      if (!visit.canWrite || JSON.stringify(selection) === reported) return;
+      if (session !== undefined) showCursors(view, note, session, presence);
+    };
+    const report = (): void => {
+      const selection = text.openNotes.sessionOf(note)?.selection ?? null;
+      if (JSON.stringify(selection) === reported) return;
       reported = JSON.stringify(selection);
-      // After a failure, the note is opened again, and the selection is reported anew.
       if (selection !== null) presence.show(selection).catch(() => (reported = ''));
     };
-    const update = (): void => void (timer ??= setTimeout(synchronize, reportMs));
-    const stopListening = [presence.onMoved(update), visit.connection.onConnected(() => (reported = ''))];
+    const update = (): void => {
+      timer ??= setTimeout(() => {
+        timer = undefined;
+        showOthers();
+        if (visit.canWrite) report();
+      }, reportMs);
+    };
+    const stopListening = [presence.onMoved(showOthers), visit.connection.onConnected(() => (reported = ''))];
     update();
     return {
       update,

@@ -1,7 +1,7 @@
 /** Makes the editor of the app fit a visitor and a phone. */
 import { EditorState, Transaction, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { makeEditor, setReadOnly, type EditorVisit } from '../../editor/editor.ts';
+import { makeEditor, type EditorVisit } from '../../editor/editor.ts';
 import { formatsOf, type Format } from '../../editor/formats.ts';
 import { foldControls } from '../../editor/outline/fold-controls.ts';
 import { folding } from '../../editor/outline/folding.ts';
@@ -55,7 +55,7 @@ export function makeVisitorEditor(
   text: string,
   synchronization: Extension,
 ): EditorView {
-  const view = makeEditor({
+  return makeEditor({
     ...settings,
     text,
     extensions: [
@@ -75,12 +75,10 @@ export function makeVisitorEditor(
     ],
     openLink: openWebLink,
   });
-  if (!visit.canWrite) view.dispatch(setReadOnly(true));
-  return view;
 }
 
 /** A tap opens no keyboard. */
-const reading = EditorView.editable.of(false);
+const reading = [EditorState.readOnly.of(true), EditorView.editable.of(false)];
 
 function writing(visit: VisitState): Extension {
   return [
