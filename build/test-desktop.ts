@@ -11,7 +11,7 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { findBrowser } from './runtime/browser.ts';
+import { findBrowser, installOtherBrowsers } from './runtime/browser.ts';
 import { appBundles, buildIfNeeded, servedPages } from './build.ts';
 import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime.ts';
 import { prepareLaunch } from './runtime/launch.ts';
@@ -47,6 +47,7 @@ await runScript(async () => {
   const needsPages =
     !packaged && !inBrowser && (passedOn.length === 0 || passedOn.some((each) => /lab-page|visit/.test(each)));
   const browser = inBrowser || needsPages ? await findBrowser() : null;
+  if (needsPages) await installOtherBrowsers();
   const app = inBrowser ? await browserApp(browser) : await electronApp(packaged);
   if (app === null) {
     reportSkipped('The editor in a current Chromium', 'this machine has neither Chromium nor Chrome');

@@ -22,6 +22,8 @@ const needs = [
   // On macOS, the system gives the keys of the menu to the app, and simulated keys do not pass the system.
   { name: 'no-mac', isMet: process.platform !== 'darwin', what: 'the keys of the menu, which macOS does not simulate' },
   { name: 'browser', isMet: process.env['RAFTPAD_BROWSER'] !== undefined, what: 'Chromium or Chrome' },
+  { name: 'firefox', isMet: isOnPath('firefox'), what: 'firefox on the PATH' },
+  { name: 'webkit', isMet: isOnPath('WebKitWebDriver'), what: 'WebKitWebDriver on the PATH' },
   { name: 'python', isMet: isOnPath('python3'), what: 'python3 on the PATH, outside Windows' },
   { name: 'go', isMet: isOnPath('go'), what: 'go on the PATH, outside Windows' },
 ];

@@ -1,4 +1,4 @@
-/** Finds a current Chromium for the tests of the editor and of the lab's web page. */
+/** Provides the browsers for the tests of the editor and of the web pages. */
 import { existsSync, realpathSync } from 'node:fs';
 import path from 'node:path';
 import { ensureSystemPackages, isKnownToApt } from './system-packages.ts';
@@ -8,6 +8,12 @@ export async function findBrowser(): Promise<string | null> {
   // Ubuntu has no such package, only a snap.
   if (installedBrowser() === null && (await isKnownToApt('chromium'))) await ensureSystemPackages(null, 'browser');
   return installedBrowser();
+}
+
+/** Installs Debian's Firefox and WebKit if this is root. Otherwise, the test of a missing one is reported as skipped. */
+export async function installOtherBrowsers(): Promise<void> {
+  if (process.getuid?.() === 0 && (await isKnownToApt('firefox-esr')))
+    await ensureSystemPackages(null, 'other-browsers');
 }
 
 function installedBrowser(): string | null {

@@ -9,7 +9,7 @@ import { output, run, ScriptError } from '../project.ts';
  * Release tests need everything, and programs that build packages and run them in other systems. Some desktop
  * tests need a browser.
  */
-export type Need = 'window' | 'tests' | 'lan' | 'release' | 'browser';
+export type Need = 'window' | 'tests' | 'lan' | 'release' | 'browser' | 'other-browsers';
 
 /** Newest name first. Debian 13 and Ubuntu 24.04 renamed some packages. */
 export const packagesOfLibrary: Readonly<Record<string, readonly string[]>> = {
@@ -61,14 +61,17 @@ const packagesOfProgram: Readonly<Record<string, readonly string[]>> = {
   debootstrap: ['debootstrap'],
   rpmbuild: ['rpm'],
   wineboot: ['wine'],
+  firefox: ['firefox-esr'],
+  WebKitWebDriver: ['webkit2gtk-driver'],
 };
 const testPrograms = ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare', 'nsenter', 'nft'];
 const programsFor: Readonly<Record<Need, readonly string[]>> = {
   window: [],
   tests: testPrograms,
   browser: ['chromium'],
+  'other-browsers': ['firefox', 'WebKitWebDriver'],
   lan: ['ip', 'unshare', 'nsenter', 'nft'],
-  release: Object.keys(packagesOfProgram),
+  release: [...testPrograms, 'debootstrap', 'rpmbuild', 'wineboot'],
 };
 
 export interface Missing {

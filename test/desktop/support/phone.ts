@@ -1,0 +1,105 @@
+import { execFileSync } from 'node:child_process';
+import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
+import { pathWithSystemPrograms, requireOwnNetwork } from '../../namespace.ts';
+import { patienceMs } from './desktop.ts';
+
+/** Browsers trust `localhost` like https. A phone gets a page without `crypto.subtle` and the like, and so must a test. */
+export const lanAddress = '192.168.77.1';
+
+/** Gives the network namespace of this process `lanAddress`. */
+export function addLanAddress(): void {
+  requireOwnNetwork();
+  const env = { ...process.env, PATH: pathWithSystemPrograms };
+  execFileSync('ip', ['address', 'replace', `${lanAddress}/32`, 'dev', 'lo'], { env });
+}
+
+/** CodeMirror's `EditorView`. `EditorView.findFromDOM` reads the same property. */
+export const editorView = `document.querySelector('[data-testid=editor]')?.cmTile.root.view`;
+
+const android =
+  'Mozilla/5.0 (Linux; Android 14; Pixel 8) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/130.0.0.0 Mobile Safari/537.36';
+
+/** Chromium as a phone with touch. Its methods do what a visitor does in the newest tab. */
+export class Phone {
+  readonly context: BrowserContext;
+  /** Uncaught errors, and everything that the content security policy has blocked. */
+  readonly errors: string[] = [];
+  page!: Page;
+
+  private constructor(context: BrowserContext) {
+    this.context = context;
+  }
+
+  static async start(browser: Browser, locale = 'en'): Promise<Phone> {
+    const screen = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
+    const context = await browser.newContext({ ...screen, locale, userAgent: android, reducedMotion: 'reduce' });
+    context.setDefaultTimeout(patienceMs);
+    // Safari lacks the first, and before version 17.4 the second.
+    await context.addInitScript('delete window.requestIdleCallback; delete Promise.withResolvers;');
+    const phone = new Phone(context);
+    context.on('weberror', (error) => phone.errors.push(String(error.error().stack)));
+    context.on('console', (message) => {
+      if (/Content Security Policy|CodeMirror|live preview/.test(message.text())) phone.errors.push(message.text());
+    });
+    return phone;
+  }
+
+  /** Opens a link in a new tab, as the camera does. `name`: the answer to the first screen. */
+  async scan(url: string, name?: string): Promise<void> {
+    this.page = await this.context.newPage();
+    await this.page.goto(url);
+    if (name !== undefined) await this.giveName(name);
+  }
+
+  async giveName(name: string): Promise<void> {
+    await this.get('visitor-name').fill(name);
+    await this.get('give-name').tap();
+  }
+
+  get(testId: string): Locator {
+    return this.page.getByTestId(testId);
+  }
+
+  line(text: string): Locator {
+    return this.page.locator('.cm-line').filter({ hasText: text });
+  }
+
+  /** Taps behind the last letter of the line with this text. */
+  async tapBehind(text: string): Promise<void> {
+    await this.line(text).scrollIntoViewIfNeeded();
+    const { width, height } = (await this.line(text).boundingBox())!;
+    await this.line(text).tap({ position: { x: width - 16, y: height - 12 } });
+    // The editor reads the cursor of the browser a moment after the tap.
+    await this.page.evaluate('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))');
+  }
+
+  type(text: string): Promise<void> {
+    return this.page.keyboard.type(text);
+  }
+
+  /** The text of the open note, with its Markdown marks. */
+  text(): Promise<string> {
+    return this.page.evaluate<string>(`${editorView}?.state.doc.toString() ?? ''`);
+  }
+
+  async untilSaved(sentence: string): Promise<void> {
+    await this.get('saved').filter({ hasText: sentence }).waitFor();
+  }
+
+  /** Returns the bytes that this tab has loaded, as they crossed the network. */
+  loadedBytes(): Promise<number> {
+    return this.page.evaluate<number>(
+      'performance.getEntries().reduce((sum, each) => sum + (each.transferSize ?? 0), 0)',
+    );
+  }
+
+  /** Returns the controls that are smaller than a finger. */
+  smallTargets(): Promise<string[]> {
+    return this.page.evaluate<string[]>(`[...document.querySelectorAll('button, input, textarea')]
+      .filter((control) => {
+        const { width, height } = control.getBoundingClientRect();
+        return width > 0 && Math.min(width, height) < 43.5;
+      })
+      .map(({ outerHTML }) => outerHTML.slice(0, 120))`);
+  }
+}

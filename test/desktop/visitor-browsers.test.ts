@@ -1,0 +1,48 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { attachmentMarkdown } from '../../src/api/attachments/attachments.ts';
+import { click, startFirefox, startWebKit, typeKeys, type DrivenBrowser } from './support/other-browsers.ts';
+import { addLanAddress, editorView, lanAddress } from './support/phone.ts';
+import { setUpDesktop } from './support/set-up.ts';
+
+describe('the page of a visitor lets a person read, write, tick and undo', { tags: 'linux' }, () => {
+  const desktop = setUpDesktop();
+  beforeAll(addLanAddress);
+
+  it('in Firefox', { tags: 'firefox' }, () => visitIn('firefox', startFirefox));
+  it('in WebKit', { tags: 'webkit' }, () => visitIn('webkit', startWebKit));
+
+  async function visitIn(name: string, start: (folder: string) => Promise<DrivenBrowser>): Promise<void> {
+    const ana = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]))[0]!;
+    const { note } = await ana.call('notes.create', { title: 'Lake trip' });
+    const image = await ana.call('images.add', { path: `${process.cwd()}/build/icons/icon.png` });
+    const picture = attachmentMarkdown(image.name, 'Logo').replace(']', '|96]');
+    await ana.call('notes.append', { note, text: `Bring\n\n- [ ] tent\n\n$E = mc^2$\n\n${picture}` });
+    const { urls } = await ana.call('visits.create', { scope: { type: 'note', note }, access: 'write' });
+    const hostsText = async (): Promise<string> => (await ana.call('notes.read', { note })).text;
+
+    const browser = await start(await desktop.members.folder());
+    onTestFinished(() => saveScreenshot(browser, name).finally(() => browser.stop()));
+    await browser.open(urls.find((url) => url.includes(lanAddress))!);
+    expect(await browser.evaluate('isSecureContext')).toBe(false);
+    await click(browser, '[data-testid=visitor-name]');
+    await typeKeys(browser, 'mia');
+    await click(browser, '[data-testid=give-name]');
+    const isDrawn = `document.querySelector('.katex') !== null && document.querySelector('[data-testid=picture] img')?.naturalWidth > 0`;
+    await expect.poll(() => browser.evaluate(isDrawn)).toBe(true);
+
+    await click(browser, '.cm-line');
+    await typeKeys(browser, ' hot soup');
+    await click(browser, '.cm-marker input');
+    await expect.poll(hostsText).toContain('Bring hot soup\n\n- [x] tent');
+    await click(browser, '[data-testid=bar-undo]');
+    await expect.poll(hostsText).toContain('Bring hot soup\n\n- [ ] tent');
+    await ana.call('notes.append', { note, text: 'See you', committed: true });
+    await expect.poll(() => browser.evaluate(`${editorView}.state.doc.toString()`)).toBe(await hostsText());
+  }
+});
+
+async function saveScreenshot(browser: DrivenBrowser, name: string): Promise<void> {
+  await mkdir('test-results/screenshots', { recursive: true });
+  await writeFile(`test-results/screenshots/visitor-${name}.png`, await browser.screenshot(), 'base64');
+}

@@ -1,0 +1,401 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { createConnection } from 'node:net';
+import { chromium, type Browser } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it, onTestFailed, onTestFinished } from 'vitest';
+import { attachmentMarkdown, fileMarkdown } from '../../src/api/attachments/attachments.ts';
+import type { Params } from '../../src/api/contract.ts';
+import { everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
+import { step, story } from '../story.ts';
+import { expectAccessible } from './support/appearance.ts';
+import { addLanAddress, lanAddress, Phone } from './support/phone.ts';
+import { setUpDesktop } from './support/set-up.ts';
+
+describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, () => {
+  const desktop = setUpDesktop();
+  let browser: Browser;
+
+  beforeAll(async () => {
+    addLanAddress();
+    browser = await chromium.launch({ executablePath: process.env['RAFTPAD_BROWSER']! });
+  });
+  afterAll(() => browser.close());
+
+  async function startHost(): Promise<MemberProcess> {
+    const [ana] = await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]);
+    return ana!;
+  }
+
+  async function startPhone(locale?: string): Promise<Phone> {
+    const phone = await Phone.start(browser, locale);
+    onTestFailed(() => void console.log(phone.errors));
+    onTestFinished(async ({ task }) => {
+      if (task.result?.state === 'fail') await screenshot(phone, 'failed');
+      await phone.context.close();
+    });
+    return phone;
+  }
+
+  it('lets a person write along with the laptops, until the host ends the link', story, async () => {
+    const ana = await startHost();
+    const bo = await desktop.start('bo', '--no-mdns', '--listen', `${lanAddress}:0`);
+    await bo.join(ana, 'Bo');
+    await everyoneVotes([ana], 2);
+    const note = await addNote(ana, 'Lake trip', 'We meet at the station.\n\n- [ ] tent\n- [ ] rope\n\nBring');
+    await bo.openNote('Lake trip');
+    const { url, visit } = await share(ana, { scope: { type: 'note', note }, access: 'write' });
+    const mia = await startPhone();
+
+    await step('the page asks for a name, and needs at most 600 kB', async () => {
+      await mia.scan(url);
+      expect(await mia.page.evaluate('isSecureContext')).toBe(false);
+      await mia.get('name-form').waitFor();
+      await checkPhone(mia, 'name');
+      await mia.giveName('<b>Mia</b>');
+      await mia.untilSaved('On both laptops');
+      await mia.get('editor').waitFor();
+      expect(await mia.loadedBytes()).toBeLessThan(600_000);
+    });
+
+    await step('the first tap places the cursor, and the laptops show it beside the letters', async () => {
+      await mia.tapBehind('Bring');
+      await mia.type(' soup');
+      await expect.poll(() => bo.text()).toMatch(/Bring soup$/);
+      await bo.get('person-cursor').filter({ hasText: '<b>Mia</b> (visitor)' }).waitFor({ state: 'attached' });
+      expect((await ana.now()).cluster!.members.map(({ vote }) => vote)).toEqual([true, true]);
+    });
+
+    await step('a word of the keyboard stays whole while someone writes above it', async () => {
+      const keyboard = await mia.context.newCDPSession(mia.page);
+      await mia.type(' ');
+      await keyboard.send('Input.imeSetComposition', { text: 'hel', selectionStart: 3, selectionEnd: 3 });
+      await expect.poll(() => bo.text()).toMatch(/soup hel$/);
+      await bo.get('editor').focus();
+      await bo.page.keyboard.press('ControlOrMeta+Home');
+      await bo.page.keyboard.insertText('Saturday. ');
+      await expect.poll(() => textOf(ana, note)).toMatch(/^Saturday/);
+      await keyboard.send('Input.imeSetComposition', { text: 'hello', selectionStart: 5, selectionEnd: 5 });
+      await keyboard.send('Input.insertText', { text: 'hello' });
+      await expect.poll(() => mia.text()).toMatch(/^Saturday[^]*Bring soup hello$/);
+      await mia.get('person-cursor').filter({ hasText: 'Bo' }).waitFor({ state: 'attached' });
+    });
+
+    await step('the bar stays above the keyboard, formats, and undoes', async () => {
+      // An iPhone keeps the size of the page, and makes only its visible area smaller.
+      const showKeyboard = (height: number): Promise<unknown> =>
+        mia.page.evaluate(`Object.defineProperty(visualViewport, 'height', { value: ${height}, configurable: true })
+          .dispatchEvent(new Event('resize'))`);
+      await showKeyboard(480);
+      const { y, height } = (await mia.get('keyboard-bar').boundingBox())!;
+      expect(y + height).toBe(480);
+      await mia.get('bar-more').tap();
+      await checkPhone(mia, 'formats');
+      expect(await mia.get('more-formats').getByRole('button').allInnerTexts()).not.toContain('Image');
+      await mia.page.getByRole('button', { name: 'Quote', exact: true }).tap();
+      await expect.poll(() => bo.text()).toMatch(/\n> Bring soup hello$/);
+      await mia.get('bar-undo').tap();
+      await mia.get('bar-task').tap();
+      await expect.poll(() => bo.text()).toMatch(/\n- \[ \] Bring soup hello$/);
+      expect(await mia.get('bar-task').getAttribute('aria-pressed')).toBe('true');
+      expect(await mia.page.evaluate('document.activeElement.dataset.testid')).toBe('editor');
+      await showKeyboard(844);
+    });
+
+    await step('a tap ticks a task', async () => {
+      await mia.page.getByRole('checkbox', { name: 'rope' }).tap();
+      await expect.poll(() => bo.text()).toContain('- [ ] tent\n- [x] rope');
+    });
+
+    await step('a comment is signed as that of a visitor, and gets a reply', async () => {
+      await mia.tapBehind('tent');
+      await mia.get('bar-comment').tap();
+      await mia.get('comment-field').fill('The big one?');
+      await mia.get('send-comment').tap();
+      await bo.get('next-comment').click();
+      await bo.get('comment').filter({ hasText: 'Mia' }).filter({ hasText: '(visitor)' }).waitFor();
+      await bo.get('comment-field').fill('Yes');
+      await bo.get('send-comment').click();
+      await expect.poll(() => mia.text()).toContain('Yes');
+      await mia.get('next-comment').tap();
+      await mia.get('comment-field').fill('Thanks');
+      await checkPhone(mia, 'comments');
+      await mia.get('send-comment').tap();
+      await bo.get('comment').filter({ hasText: 'Thanks' }).waitFor();
+    });
+
+    await step('the end of the link disconnects the visitor, and closes the port', async () => {
+      await ana.call('visits.end', { visit });
+      await mia.get('ended').waitFor();
+      expect(await mia.get('editor').count()).toBe(0);
+      await expect.poll(() => isListening(url)).toBe(false);
+      await checkPhone(mia, 'ended');
+    });
+    expect(mia.errors).toEqual([]);
+    await bo.kill();
+  });
+
+  it('shows a reader pictures, files, tables, formulas and diagrams, and changes nothing', story, async () => {
+    const ana = await startHost();
+    await writeFile(desktop.file('Tickets.txt'), 'seat 7\n'.repeat(60_000));
+    const file = await ana.call('files.add', { path: desktop.file('Tickets.txt') });
+    const picture = await ana.call('images.add', { path: `${process.cwd()}/build/icons/icon.png` });
+    const text = [
+      `- [ ] 帐篷 and [the map](http://${lanAddress}:1/map)`,
+      '| What | Who | Costs |\n| --- | --- | ---: |\n| Tent | Ana | 120 |',
+      '$$\nE = mc^2\n$$',
+      fileMarkdown(file.name, 'Tickets.txt'),
+      attachmentMarkdown(picture.name, 'Logo').replace(']', '|96]'),
+      '```mermaid\nflowchart LR\n  Station --> Lake\n```',
+    ].join('\n\n');
+    const note = await addNote(ana, '湖边旅行', text);
+    const { url } = await share(ana, { scope: { type: 'note', note } });
+    const chen = await startPhone('zh-CN');
+    const requests: string[] = [];
+    chen.context.on('request', (request) => requests.push(request.url()));
+    await chen.scan(url, '小陈');
+    await chen.untilSaved('只读');
+
+    await step('everything is drawn, and nothing of it is in an address', async () => {
+      await chen.page.locator('.katex').waitFor();
+      await chen.page.locator('.cm-cell').filter({ hasText: '120' }).waitFor();
+      for (const image of ['[data-testid=picture] img', '.cm-diagram img'])
+        await expect.poll(() => chen.page.evaluate(`document.querySelector('${image}')?.naturalWidth > 0`)).toBe(true);
+      await checkPhone(chen, 'reader');
+      const sent = requests.filter((each) => each.startsWith('http')).map((each) => new URL(each));
+      expect(sent.filter(({ pathname, search }) => !/^\/(assets\/[\w.-]+)?$/.test(pathname + search))).toEqual([]);
+      expect(sent.filter(({ pathname }) => pathname.startsWith('/assets/en-'))).toEqual([]);
+    });
+
+    await step('taps save a file, enlarge a picture, and open a link', async () => {
+      const [download] = await Promise.all([chen.page.waitForEvent('download'), chen.get('save-file').tap()]);
+      expect(download.suggestedFilename()).toBe('Tickets.txt');
+      expect((await readFile(await download.path())).equals(await readFile(desktop.file('Tickets.txt')))).toBe(true);
+      await chen.get('picture').tap();
+      await chen.get('enlarged-picture').getByRole('button', { name: '关闭' }).tap();
+      await chen.page.evaluate('window.open = (address) => (window.opened = address), null');
+      await chen.page.locator('.cm-link').filter({ hasText: 'the map' }).tap();
+      expect(await chen.page.evaluate('window.opened')).toBe(`http://${lanAddress}:1/map`);
+    });
+
+    await step('neither keys nor taps change the text, but the changes of others arrive', async () => {
+      await chen.page.getByRole('checkbox').tap();
+      await chen.get('editor').focus();
+      await chen.type('x\n');
+      expect(await chen.get('keyboard-bar').count()).toBe(0);
+      await ana.call('notes.append', { note, text: 'See you' });
+      await expect.poll(() => chen.text()).toContain('See you');
+      expect((await chen.text()).trim()).toBe(`${text}\nSee you`);
+    });
+    expect(chen.errors).toEqual([]);
+  });
+
+  it('lists and searches the notes of a tag, and closes one that loses it', story, async () => {
+    const ana = await startHost();
+    const food = await addNote(ana, 'Food', '#trip\n\nSoup and bread. See [[Route]] and [[Salaries]]\n\nDrinks');
+    await addNote(ana, 'Route', '#trip/way\n\nFrom the station to the lake');
+    await addNote(ana, 'Salaries', 'The lake of money');
+    const { url } = await share(ana, { scope: { type: 'tag', tag: 'trip' }, access: 'write' });
+    const mia = await startPhone();
+    await mia.scan(url, 'Mia');
+    const titles = (): Promise<string[]> => mia.get('note-item').locator('b').allInnerTexts();
+
+    await step('the list and the search have only the shared notes', async () => {
+      await expect.poll(titles).toEqual(['Route', 'Food']);
+      await checkPhone(mia, 'list');
+      await mia.get('search').fill('lake');
+      await expect.poll(titles).toEqual(['Route']);
+      await mia.get('note-item').tap();
+      await mia.get('note-title').filter({ hasText: 'Route' }).waitFor();
+      await mia.page.goBack();
+      await mia.get('search').fill('');
+    });
+
+    await step('links lead to shared notes only', async () => {
+      await mia.get('note-item').filter({ hasText: 'Food' }).tap();
+      await mia.page.locator('.cm-note-link').filter({ hasText: 'Salaries' }).tap();
+      await mia.get('toast').filter({ hasText: 'is not among the shared notes' }).waitFor();
+      await mia.page.locator('.cm-note-link').filter({ hasText: 'Route' }).tap();
+      await mia.get('note-title').filter({ hasText: 'Route' }).waitFor();
+      await mia.page.goBack();
+    });
+
+    await step('a refused tag is explained, and the other text stays', async () => {
+      await mia.tapBehind('Drinks');
+      await mia.page.keyboard.insertText(' #template tea');
+      await mia.get('toast').filter({ hasText: 'Your other text was kept' }).waitFor();
+      await expect.poll(() => mia.text()).toMatch(/Drinks.* tea$/);
+      expect(await textOf(ana, food)).not.toContain('#template');
+      await checkPhone(mia, 'refused');
+    });
+
+    await step('a pasted picture and a huge paste are refused with a sentence', async () => {
+      const before = await mia.text();
+      await paste(mia, `data.items.add(new File(['x'], 'photo.png'))`);
+      await mia.page.getByText('Visitors cannot add pictures or files.').waitFor();
+      await mia.page.getByRole('button', { name: 'Close' }).tap();
+      await paste(mia, `data.setData('text/plain', '字'.repeat(400_000))`);
+      await mia.get('toast').filter({ hasText: 'too much for one step' }).waitFor();
+      await paste(mia, `data.setData('text/plain', 'a\\n'.repeat(25_000))`);
+      expect(await mia.text()).toBe(before);
+    });
+
+    await step('the language changes at once, and the editor goes on', async () => {
+      await mia.get('preferences').tap();
+      await mia.get('language-zh-CN').tap();
+      await mia.untilSaved('已保存在“Ana”的电脑');
+      await mia.tapBehind('Drinks');
+      await mia.type('!');
+      await expect.poll(() => textOf(ana, food)).toMatch(/tea!$/);
+      await checkPhone(mia, 'note-zh-CN');
+    });
+
+    await step('a note that loses the tag closes', async () => {
+      await ana.call('notes.edit', { note: food, splices: [{ from: 0, to: '#trip'.length, insert: '' }] });
+      await mia.get('unshared').waitFor();
+      await mia.get('to-list').tap();
+      await expect.poll(titles).toEqual(['Route']);
+      await checkPhone(mia, 'list-zh-CN');
+    });
+    expect(mia.errors).toEqual([]);
+  });
+
+  it('loses no text and doubles none when the host is away', story, async () => {
+    let ana = await startHost();
+    const note = await addNote(ana, 'Minutes', 'Agreed:');
+    const { url, visit } = await share(ana, { scope: { type: 'note', note }, access: 'write' });
+    const mia = await startPhone();
+    await mia.scan(url, 'Mia');
+
+    await step('on a dead link, the page does not claim that the text is saved', async () => {
+      await mia.untilSaved('On Ana’s laptop');
+      await mia.tapBehind('Agreed');
+      ana.child.kill('SIGSTOP');
+      await mia.type(' one');
+      await mia.untilSaved('Not sent');
+      ana.child.kill('SIGCONT');
+      await mia.untilSaved('On Ana’s laptop');
+      await expect.poll(() => textOf(ana, note)).toBe('Agreed: one');
+    });
+
+    await step('the host closes, and the visitor types on and closes the tab', async () => {
+      await ana.end('SIGTERM');
+      await mia.type(' zebra');
+      await mia.get('show-waiting').waitFor();
+      await checkPhone(mia, 'away');
+      await mia.page.close({ runBeforeUnload: true });
+    });
+
+    await step('a new tab opens without the host, and the browser has the text only encrypted', async () => {
+      await mia.scan(url);
+      await mia.get('unreachable').waitFor();
+      expect(await mia.get('text-to-copy').inputValue()).toBe('Agreed: one zebra');
+      const stored = await mia.page.evaluate<string[]>(`Object.entries(localStorage).map(([key, value]) =>
+        key + value + (key.includes('.') ? atob(value) : ''))`);
+      expect(stored.join()).not.toMatch(new RegExp(`zebra|Agreed|Minutes|${new URL(url).hash.slice(1)}`));
+      await checkPhone(mia, 'unreachable');
+    });
+
+    await step('the newest tab takes over, and the text arrives once when the host is back', async () => {
+      const older = mia.page;
+      await mia.scan(url);
+      await older.getByTestId('replaced').waitFor();
+      ana = await desktop.members.restart(ana);
+      await mia.tapBehind('zebra');
+      await mia.type('!');
+      await expect.poll(() => textOf(ana, note)).toBe('Agreed: one zebra!');
+      await older.bringToFront();
+      await older.getByTestId('continue-here').tap();
+      await mia.get('replaced').waitFor();
+      await mia.page.close();
+      mia.page = older;
+      await expect.poll(() => mia.text()).toBe('Agreed: one zebra!');
+    });
+
+    await step('text for a note that was deleted meanwhile is shown for copying', async () => {
+      await mia.tapBehind('zebra');
+      await whileOffline(mia, ' two', () => ana.call('notes.delete', { note }));
+      await mia.get('unshared').waitFor();
+      expect(await mia.get('text-to-copy').inputValue()).toBe('Agreed: one zebra! two');
+      await ana.call('bin.restore', { note });
+      await mia.get('show-returned').tap();
+      await mia.get('copy-text').tap();
+      await mia.get('copy-text').filter({ hasText: 'Copied' }).waitFor();
+      await checkPhone(mia, 'returned');
+      await mia.get('discard-text').tap();
+    });
+
+    await step('so is text for a link that has ended meanwhile', async () => {
+      await share(ana, { scope: { type: 'all' } }); // keeps the port open
+      await mia.tapBehind('zebra');
+      await whileOffline(mia, ' three', () => ana.call('visits.end', { visit }));
+      await mia.get('ended').waitFor();
+      expect(await mia.get('text-to-copy').inputValue()).toBe('Agreed: one zebra! three');
+      expect(await textOf(ana, note)).toBe('Agreed: one zebra!');
+    });
+
+    await step('a cut link and a wrong one are explained', async () => {
+      await mia.scan(url.slice(0, -3));
+      await mia.get('bad-link').waitFor();
+      await mia.scan(url.replace(/#.*/, `#${'x'.repeat(22)}`));
+      await mia.get('ended').waitFor();
+    });
+    expect(mia.errors).toEqual([]);
+  });
+});
+
+async function addNote(member: MemberProcess, title: string, text: string): Promise<string> {
+  const { note } = await member.call('notes.create', { title });
+  await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: text }], committed: true });
+  return note;
+}
+
+async function textOf(member: MemberProcess, note: string): Promise<string> {
+  return (await member.call('notes.read', { note })).text;
+}
+
+async function share(host: MemberProcess, link: Params<'visits.create'>): Promise<{ url: string; visit: string }> {
+  const { urls, visit } = await host.call('visits.create', link);
+  return { url: urls.find((url) => url.includes(lanAddress))!, visit };
+}
+
+/** Types while nothing that the phone sends arrives. Then the connection breaks, and the next one works. */
+async function whileOffline(phone: Phone, text: string, meanwhile: () => Promise<unknown>): Promise<void> {
+  await phone.page.evaluate(`window.send = WebSocket.prototype.send;
+    WebSocket.prototype.send = function () { window.socket = this; }; null`);
+  await phone.type(text);
+  await meanwhile();
+  await phone.page.evaluate('WebSocket.prototype.send = window.send; window.socket.close()');
+}
+
+/** `fill`: a statement that puts something into the clipboard's `data`. */
+async function paste({ page }: Phone, fill: string): Promise<void> {
+  await page.evaluate(`(() => {
+    const data = new DataTransfer();
+    ${fill};
+    document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData: data, bubbles: true, cancelable: true }));
+  })()`);
+}
+
+function isListening(url: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = createConnection(Number(new URL(url).port), lanAddress, () => {
+      socket.destroy();
+      resolve(true);
+    });
+    socket.on('error', () => resolve(false));
+  });
+}
+
+/** Saves screenshots in light and dark, and expects an accessible screen that fits, with targets for fingers. */
+async function checkPhone(phone: Phone, screen: string): Promise<void> {
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await phone.page.emulateMedia({ colorScheme });
+    await screenshot(phone, `${screen}-${colorScheme}`);
+    await expectAccessible(phone, `${screen}-${colorScheme}`);
+  }
+  expect(await phone.smallTargets(), screen).toEqual([]);
+  expect(await phone.page.evaluate('document.querySelector("main").scrollWidth'), screen).toBe(390);
+}
+
+async function screenshot({ page }: Phone, name: string): Promise<void> {
+  await page.screenshot({ path: `test-results/screenshots/visitor-${name}.png` });
+}
