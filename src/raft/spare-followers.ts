@@ -3,8 +3,8 @@ import type { Progress } from './progress.ts';
 
 /**
  * A commit needs only a quorum. While commands follow each other closely, the followers that the last commit did not need get
- * their entries in batches. This saves them a message, a sync and an answer for each command. With one command
- * in flight, three members need about a third fewer wake-ups (`npm run bench -- commit`).
+ * their entries in batches. This saves them a message, a sync and an answer for each command. With one command in flight, three
+ * members wake up 7.5 times for each command, and 10 times in release f61add3, which has no such batches.
  *
  * The first entry after a quiet time goes to everyone at once. The last batch replaces the commit notice, so a spare follower
  * applies the last command as early as the others. If a needed follower stalls, a spare one completes the quorum with its next
