@@ -6,6 +6,7 @@ import { noise } from '@chainsafe/libp2p-noise';
 import type { Logger, MessageStream, Upgrader } from '@libp2p/interface';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { AbstractMessageStream, LengthPrefixedDecoder, type SendResult } from '@libp2p/utils';
+import type { RpcNotification, RpcResponse } from '../api/contract.ts';
 import { visitLimits, visitRefusals, type VisitRefusal } from '../api/visits/visitor.ts';
 import type { LinkKeys } from './link-keys.ts';
 
@@ -37,6 +38,8 @@ export class ChannelEndedError extends Error {
     this.reason = reason;
   }
 }
+
+export type VisitorBatch = readonly (RpcResponse | RpcNotification)[];
 
 /** A message that is not parsed yet. The receiver decides when it has time for that. */
 export interface ChannelMessage {

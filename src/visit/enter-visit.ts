@@ -1,12 +1,14 @@
 /** The visitor's end of the channel, for the page and for scripts. */
 import type { RpcRequest } from '../api/contract.ts';
+import { visitHeartbeatMs, type VisitorGreeting, type VisitorWelcome } from '../api/visits/visitor.ts';
 import {
-  visitHeartbeatMs,
+  Channel,
+  ChannelEndedError,
+  channelPath,
+  type ChannelEnd,
   type VisitorBatch,
-  type VisitorGreeting,
-  type VisitorWelcome,
-} from '../api/visits/visitor.ts';
-import { Channel, ChannelEndedError, channelPath, type ChannelEnd, type VisitSocket } from './channel.ts';
+  type VisitSocket,
+} from './channel.ts';
 import type { LinkKeys } from './link-keys.ts';
 
 /** A connection to the member. It fits `Port` of the window's client. */

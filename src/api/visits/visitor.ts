@@ -2,7 +2,6 @@
  * The visitor's side of a visit. A visitor is a client of the API with few rights: see `visitorRights` in the member. The messages
  * below travel through the encrypted channel of `src/visit/`.
  */
-import type { RpcNotification, RpcResponse } from '../contract.ts';
 import type { VisitAccess } from './visits.ts';
 
 export const visitLimits = {
@@ -37,7 +36,7 @@ export interface VisitorGreeting {
   readonly device: string;
 }
 
-/** The first message of the member. Each later one is a `VisitorBatch`. */
+/** The first message of the member. Each later one is a `VisitorBatch` of responses and events. */
 export interface VisitorWelcome {
   /** The ID of this visitor in `PersonLine`. */
   readonly visitor: string;
@@ -52,8 +51,6 @@ export interface VisitorWelcome {
   readonly access: VisitAccess;
   readonly expiresInMs: number;
 }
-
-export type VisitorBatch = readonly (RpcResponse | RpcNotification)[];
 
 /** The reasons why a member closes a connection, with their WebSocket close codes. */
 export const visitRefusals = {

@@ -20,9 +20,9 @@ export interface DocumentChange {
 
 export type LocalEditResult =
   /** `isTooLong`: edits that made the note too long were undone. */
-  { readonly type: 'accepted'; readonly change: DocumentChange; readonly isTooLong: boolean } | RefusedEdit;
+  { readonly type: 'accepted'; readonly change: DocumentChange; readonly isTooLong: boolean } | LocalRefusal;
 
-export interface RefusedEdit {
+export interface LocalRefusal {
   readonly type: 'refused';
   readonly reason: PushRefusal;
   readonly message: string;
@@ -58,6 +58,6 @@ const refusalMessages: Readonly<Record<PushRefusal, string>> = {
     'The note would be longer than a million characters. Nothing was changed. Shorten it, or go on in another note.',
 };
 
-export function refusedEdit(reason: PushRefusal): RefusedEdit {
+export function refusedEdit(reason: PushRefusal): LocalRefusal {
   return { type: 'refused', reason, message: refusalMessages[reason] };
 }

@@ -11,8 +11,8 @@ import {
   type Params,
   type Results,
 } from '../../../src/api/contract.ts';
-import type { VisitorBatch } from '../../../src/api/visits/visitor.ts';
 import { rebaseAll, type Edit } from '../../../src/notes/text/rebase.ts';
+import type { VisitorBatch } from '../../../src/visit/channel.ts';
 import { channelUrl, enterVisit, type EnteredVisit } from '../../../src/visit/enter-visit.ts';
 import { linkKeys } from '../../../src/visit/link-keys.ts';
 import { CallError } from './harness.ts';

@@ -1,7 +1,7 @@
 import type { ChangeSet } from '@codemirror/state';
 import type { Change, DocumentState } from '../../../api/contract.ts';
 import type { LocalNotes } from '../../../notes/laptop/local-notes.ts';
-import type { LocalEditResult, RefusedEdit } from '../../../notes/session/document-change.ts';
+import type { LocalEditResult, LocalRefusal } from '../../../notes/session/document-change.ts';
 import type { NoteSession } from '../../../notes/session/note-session.ts';
 import { isTitle } from '../../../notes/text/names.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
@@ -353,7 +353,7 @@ export class Documents {
   }
 }
 
-export function refusalError({ reason, message }: RefusedEdit): ApiError {
+export function refusalError({ reason, message }: LocalRefusal): ApiError {
   return new ApiError(reason === 'bad-change' ? 'invalid-request' : reason, message);
 }
 

@@ -1,7 +1,7 @@
 import type { RpcResponse, VisitorLine } from '../../../api/contract.ts';
-import { visitHeartbeatMs, visitLimits, type VisitorBatch, type VisitorWelcome } from '../../../api/visits/visitor.ts';
+import { visitHeartbeatMs, visitLimits, type VisitorWelcome } from '../../../api/visits/visitor.ts';
 import { delay } from '../../../system/clock.ts';
-import type { ChannelEnd, ChannelMessage } from '../../../visit/channel.ts';
+import type { ChannelEnd, ChannelMessage, VisitorBatch } from '../../../visit/channel.ts';
 import { answer, type Handlers } from '../../server/rpc.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { VisitLink } from '../links/links-file.ts';
