@@ -41,9 +41,13 @@ export class ByteReader {
 
   /** Returns the next `length` bytes without copying. */
   bytes(length: number): Uint8Array {
+    this.skip(length);
+    return this.#bytes.subarray(this.#at - length, this.#at);
+  }
+
+  skip(length: number): void {
     if (length > this.#bytes.length - this.#at) throw damaged('a block ends too early');
     this.#at += length;
-    return this.#bytes.subarray(this.#at - length, this.#at);
   }
 
   text(): string {

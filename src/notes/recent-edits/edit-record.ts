@@ -1,6 +1,5 @@
 import { ChangeSet } from '@codemirror/state';
-import type { ByteReader } from '../encoding/byte-reader.ts';
-import { ByteReader as Reader } from '../encoding/byte-reader.ts';
+import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { changesToJson } from '../text/change-json.ts';
 import type { WireChange } from '../text/change-json.ts';
@@ -14,6 +13,12 @@ export interface HistoryEdit extends Edit {
   readonly author: number;
   /** 0: a merge. */
   readonly sequence: number;
+}
+
+/** An edit without its changes. */
+export interface EditOrigin extends Omit<HistoryEdit, 'changes'> {
+  /** True if the edit has not changed the text. */
+  readonly isEmpty: boolean;
 }
 
 /** The properties of a record that need no `ChangeSet`. Lengths are in UTF-16 units; `weight` see `weightOf`. */
@@ -33,7 +38,7 @@ const kinds = { keep: 0, delete: 1, replace: 2 } as const;
 const body = new ByteWriter();
 
 /**
- * Appends an edit as a record, which needs a tenth of the memory of its `ChangeSet`:
+ * Appends an edit as a record:
  *
  *     record  = length of the rest in bytes, author, sequence, continues (0 or 1), part*
  *     part    = length * 4 + kind, and for `replace` the inserted text (not empty)
@@ -46,7 +51,7 @@ export function writeEdit(writer: ByteWriter, edit: HistoryEdit): void {
 }
 
 /** Returns the record without its length. Valid until the next call. */
-export function editBody({ author, sequence, changes, continues }: HistoryEdit): Uint8Array {
+function editBody({ author, sequence, changes, continues }: HistoryEdit): Uint8Array {
   body.clear();
   body.number(author);
   body.number(sequence);
@@ -70,7 +75,7 @@ export function readRecord(reader: ByteReader): Uint8Array {
 
 /** Checks a record for `readEdit`. Throws a `SnapshotError`. */
 export function checkRecord(record: Uint8Array): EditShape {
-  const reader = new Reader(record);
+  const reader = new ByteReader(record);
   const author = reader.number();
   const sequence = reader.number();
   reader.number(1);
@@ -99,12 +104,11 @@ export function checkRecord(record: Uint8Array): EditShape {
   return { author, sequence, lengthBefore, lengthAfter, weight: inserted + places };
 }
 
-/** Requires a record that has passed `checkRecord`. */
+// The functions below require a record that `writeEdit` has written, or that has passed `checkRecord`.
+
 export function readEdit(record: Uint8Array): HistoryEdit {
-  const reader = new Reader(record);
-  const author = reader.number();
-  const sequence = reader.number();
-  const continues = reader.number() === 1;
+  const reader = new ByteReader(record);
+  const { author, sequence, continues } = readHead(reader);
   const json: WireChange = [];
   while (!reader.atEnd) {
     const head = reader.number();
@@ -115,4 +119,31 @@ export function readEdit(record: Uint8Array): HistoryEdit {
     else json.push([length, ...reader.text().split('\n')]);
   }
   return { author, sequence, changes: ChangeSet.fromJSON(json), continues };
+}
+
+export function readOrigin(record: Uint8Array): EditOrigin {
+  const reader = new ByteReader(record);
+  const head = readHead(reader);
+  // Like `ChangeSet.empty`: no part, or one that keeps the whole text.
+  const isEmpty = reader.atEnd || (reader.number() % 4 === kinds.keep && reader.position === record.length);
+  return { ...head, isEmpty };
+}
+
+/** Gives the result of `changedPlaces` without a `ChangeSet`: changed parts that touch each other are one place. */
+export function countPlaces(record: Uint8Array): number {
+  const reader = new ByteReader(record);
+  readHead(reader);
+  let places = 0;
+  let previous: number = kinds.keep;
+  while (!reader.atEnd) {
+    const kind = reader.number() % 4;
+    if (kind === kinds.replace) reader.skip(reader.number());
+    if (kind !== kinds.keep && previous === kinds.keep) places += 1;
+    previous = kind;
+  }
+  return places;
+}
+
+function readHead(reader: ByteReader): Omit<HistoryEdit, 'changes'> {
+  return { author: reader.number(), sequence: reader.number(), continues: reader.number() === 1 };
 }

@@ -1,33 +1,56 @@
-import type { ChangeSet } from '@codemirror/state';
-import { weightOf } from '../text/change-json.ts';
-
-/** The array is only copied when it has this many dropped entries at the front. */
-const compactAfter = 512;
-
-/** The part of `edits` from index `from` up to, but not including, `to`. */
-export interface EditSpan<Edit> {
-  readonly edits: readonly Edit[];
-  readonly from: number;
-  readonly to: number;
+/** The edits of a window at one moment, oldest first. The window never overwrites this part of its arrays. */
+export interface PackedEdits {
+  /** The version after the last edit. */
+  readonly version: number;
+  readonly bytes: Uint8Array;
+  /** The start of each record in `bytes`, and then the end of the last one. */
+  readonly offsets: Uint32Array;
+  /** The weight of each edit, see `weightOf`. */
+  readonly weights: Uint32Array;
 }
+
+export interface EditWindowLimits {
+  readonly length: number;
+  readonly weight: number;
+}
+
+export const noEdits: PackedEdits = {
+  version: 0,
+  bytes: new Uint8Array(0),
+  offsets: new Uint32Array(1),
+  weights: new Uint32Array(0),
+};
+
+/** New arrays have this much room for each used place, so that the copying takes a constant time for each edit. */
+const growth = 1.5;
 
 /**
  * The latest edits of a text, to rebase late edits over them. Version n is the text after n edits. The number and
  * weight of the edits are limited. All members drop the same edits, because only the edits themselves decide.
+ *
+ * Each edit is a record of bytes, which the owner of the window encodes. A keystroke then takes about 25 bytes, and as a
+ * `ChangeSet` about 700.
  */
-export class EditWindow<Edit extends { readonly changes: ChangeSet }> {
-  readonly #maximumLength: number;
-  readonly #maximumWeight: number;
-  #edits: Edit[] = [];
-  /** The number of dropped entries at the front of `#edits`. */
-  #dropped = 0;
-  #weight = 0;
-  #version = 0;
+export class EditWindow {
+  readonly #limits: EditWindowLimits;
+  #version: number;
+  #bytes: Uint8Array;
+  #offsets: Uint32Array;
+  #weights: Uint32Array;
+  /** The edits are at the positions from `#first` to before `#end` of `#offsets` and `#weights`. */
+  #first = 0;
+  #end: number;
+  #weight: number;
 
-  constructor(maximumLength: number, maximumWeight: number, startVersion = 0) {
-    this.#maximumLength = maximumLength;
-    this.#maximumWeight = maximumWeight;
-    this.#version = startVersion;
+  /** `edits` has no spare room, so the first `push` copies it. Several windows can therefore begin with the same edits. */
+  constructor(limits: EditWindowLimits, edits = noEdits) {
+    this.#limits = limits;
+    this.#version = edits.version;
+    this.#bytes = edits.bytes;
+    this.#offsets = edits.offsets;
+    this.#weights = edits.weights;
+    this.#end = edits.weights.length;
+    this.#weight = edits.weights.reduce((sum, weight) => sum + weight, 0);
   }
 
   /** The version after the last edit. */
@@ -37,7 +60,7 @@ export class EditWindow<Edit extends { readonly changes: ChangeSet }> {
 
   /** The oldest version that an edit may still be based on. */
   get oldestVersion(): number {
-    return this.#version - (this.#edits.length - this.#dropped);
+    return this.#version - this.#length;
   }
 
   /** The total weight of the edits. */
@@ -45,37 +68,74 @@ export class EditWindow<Edit extends { readonly changes: ChangeSet }> {
     return this.#weight;
   }
 
-  /** Returns the edits that were dropped, oldest first. */
-  push(edit: Edit): readonly Edit[] {
-    this.#edits.push(edit);
+  /** Copies `record`. Returns the records that were dropped, oldest first. */
+  push(record: Uint8Array, weight: number): readonly Uint8Array[] {
+    const isFull = this.#end === this.#weights.length || this.#offsetOf(this.#end) + record.length > this.#bytes.length;
+    if (isFull) this.#moveToNewArrays(record.length);
+    const start = this.#offsetOf(this.#end);
+    this.#bytes.set(record, start);
+    this.#weights[this.#end] = weight;
+    this.#end += 1;
+    this.#offsets[this.#end] = start + record.length;
     this.#version += 1;
-    this.#weight += weightOf(edit.changes);
-    const dropped: Edit[] = [];
-    while (this.#edits.length - this.#dropped > this.#maximumLength || this.#weight > this.#maximumWeight)
-      dropped.push(this.#dropOldest());
+    this.#weight += weight;
+    return this.#dropAboveLimits();
+  }
+
+  /** Returns the records after `version`, or null if the version is unknown or too old. */
+  since(version: number): readonly Uint8Array[] | null {
+    if (!Number.isSafeInteger(version) || version < this.oldestVersion || version > this.#version) return null;
+    const records: Uint8Array[] = [];
+    for (let at = this.#end - (this.#version - version); at < this.#end; at += 1) records.push(this.#recordAt(at));
+    return records;
+  }
+
+  /** Returns the present edits without copying. */
+  capture(): PackedEdits {
+    return {
+      version: this.#version,
+      bytes: this.#bytes.subarray(0, this.#offsetOf(this.#end)),
+      offsets: this.#offsets.subarray(this.#first, this.#end + 1),
+      weights: this.#weights.subarray(this.#first, this.#end),
+    };
+  }
+
+  get #length(): number {
+    return this.#end - this.#first;
+  }
+
+  #dropAboveLimits(): readonly Uint8Array[] {
+    const dropped: Uint8Array[] = [];
+    while (this.#length > this.#limits.length || this.#weight > this.#limits.weight) {
+      dropped.push(this.#recordAt(this.#first));
+      this.#weight -= this.#weights[this.#first] ?? 0;
+      this.#first += 1;
+    }
+    // After a large paste, small edits would need very long to use up the room.
+    if (this.#offsetOf(this.#first) > this.#bytes.length / 2) this.#moveToNewArrays(0);
     return dropped;
   }
 
-  /** Returns all edits after `version`, or null if the version is unknown or too old. */
-  since(version: number): readonly Edit[] | null {
-    if (!Number.isSafeInteger(version) || version < this.oldestVersion || version > this.#version) return null;
-    return this.#edits.slice(this.#edits.length - (this.#version - version));
+  /** Leaves the dropped edits behind, and makes room for at least one more record of `moreBytes`. */
+  #moveToNewArrays(moreBytes: number): void {
+    const { bytes, offsets, weights } = this.capture();
+    const start = this.#offsetOf(this.#first);
+    const places = Math.ceil((weights.length + 1) * growth);
+    this.#bytes = new Uint8Array(Math.ceil((bytes.length - start + moreBytes) * growth));
+    this.#bytes.set(bytes.subarray(start));
+    this.#offsets = new Uint32Array(places + 1);
+    this.#offsets.set(offsets.map((offset) => offset - start));
+    this.#weights = new Uint32Array(places);
+    this.#weights.set(weights);
+    this.#first = 0;
+    this.#end = weights.length;
   }
 
-  /** Returns the current edits without copying. Later changes do not affect the result. */
-  span(): EditSpan<Edit> {
-    return { edits: this.#edits, from: this.#dropped, to: this.#edits.length };
+  #recordAt(position: number): Uint8Array {
+    return this.#bytes.subarray(this.#offsetOf(position), this.#offsetOf(position + 1));
   }
 
-  #dropOldest(): Edit {
-    const oldest = this.#edits[this.#dropped];
-    if (oldest === undefined) throw new Error('an empty edit window exceeds its limit');
-    this.#weight -= weightOf(oldest.changes);
-    this.#dropped += 1;
-    if (this.#dropped >= compactAfter && this.#dropped * 2 >= this.#edits.length) {
-      this.#edits = this.#edits.slice(this.#dropped);
-      this.#dropped = 0;
-    }
-    return oldest;
+  #offsetOf(position: number): number {
+    return this.#offsets[position] ?? 0;
   }
 }

@@ -1,8 +1,11 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
+import { ByteReader } from '../encoding/byte-reader.ts';
+import { ByteWriter } from '../encoding/byte-writer.ts';
 import { applyChanges } from '../text/apply-changes.ts';
-import { changedPlaces, parseChanges } from '../text/change-json.ts';
-import { EditWindow } from '../recent-edits/edit-window.ts';
+import { changedPlaces, changesToJson, parseChanges, weightOf } from '../text/change-json.ts';
+import type { WireChange } from '../text/change-json.ts';
+import { EditWindow, noEdits } from '../recent-edits/edit-window.ts';
 import { OwnText } from '../text/own-text.ts';
 import { rebaseAll } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
@@ -58,7 +61,9 @@ export class LocalDocument {
   /** Identifies this session of the document. Versions of different epochs are not comparable. */
   readonly epoch: string;
   #text: Text;
-  readonly #window = new EditWindow<LocalUpdate>(localWindow.length, localWindow.weight);
+  #version = 0;
+  /** Null until `keepUpdates`. */
+  #window: EditWindow | null = null;
 
   #scriptText = OwnText.empty;
   #typingAt: number | null = null;
@@ -69,7 +74,12 @@ export class LocalDocument {
   }
 
   get version(): number {
-    return this.#window.version;
+    return this.#version;
+  }
+
+  /** Keeps the latest updates from now on, for windows that are behind. A note that only scripts edit needs none. */
+  keepUpdates(): void {
+    this.#window ??= new EditWindow(localWindow, { ...noEdits, version: this.#version });
   }
 
   /** The position after the last change by a window or a script. */
@@ -138,11 +148,12 @@ export class LocalDocument {
 
   /** Returns the updates after `version`, or null if the window must open the document again. */
   updatesSince(version: number): readonly LocalUpdate[] | null {
-    return this.#window.since(version);
+    if (this.#window === null) return version === this.#version ? [] : null;
+    return this.#window.since(version)?.map(decodeUpdate) ?? null;
   }
 
   #rebased(version: number, pushed: readonly PushedUpdate[], maxPlaces: number): readonly LocalUpdate[] | PushRefusal {
-    const since = this.#window.since(version);
+    const since = this.updatesSince(version);
     if (since === null) return 'stale-document';
     const made = parseUpdates(pushed, since[0]?.changes.length ?? this.#text.length);
     if (made === null) return 'bad-change';
@@ -204,7 +215,8 @@ export class LocalDocument {
   }
 
   #push(update: LocalUpdate): void {
-    this.#window.push(update);
+    this.#version += 1;
+    this.#window?.push(encodeUpdate(update), weightOf(update.changes));
     this.#typingAt &&= update.changes.mapPos(this.#typingAt, -1);
     if (update.clientId !== remoteClientId)
       update.changes.desc.iterChangedRanges((_fromA, _toA, _fromB, toB) => (this.#typingAt = toB));
@@ -213,6 +225,20 @@ export class LocalDocument {
         ? this.#scriptText.afterOwn(update.changes)
         : this.#scriptText.afterOther(update.changes);
   }
+}
+
+const writer = new ByteWriter();
+
+/** JSON, because an update may contain half a surrogate pair, which UTF-8 cannot keep. Valid until the next call. */
+function encodeUpdate({ clientId, changes, continues }: LocalUpdate): Uint8Array {
+  writer.clear();
+  writer.text(JSON.stringify([clientId, changesToJson(changes), continues]));
+  return writer.view();
+}
+
+function decodeUpdate(record: Uint8Array): LocalUpdate {
+  const [clientId, json, continues] = JSON.parse(new ByteReader(record).text()) as [string, WireChange, boolean];
+  return { clientId, changes: ChangeSet.fromJSON(json), continues };
 }
 
 function parseUpdates(pushed: readonly PushedUpdate[], startLength: number): LocalUpdate[] | null {

@@ -209,6 +209,7 @@ export class NoteSession {
     return this.#document.text();
   }
 
+  /** Returns the text for a window. The session can then accept late updates of this version. */
   state(): {
     epoch: string;
     version: number;
@@ -217,6 +218,7 @@ export class NoteSession {
     confirmedVersion: number;
     received: readonly ReceivedUpdates[];
   } {
+    this.#document.keepUpdates();
     return {
       epoch: this.#document.epoch,
       version: this.#document.version,

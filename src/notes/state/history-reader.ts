@@ -1,7 +1,7 @@
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { checkRecord, readRecord } from '../recent-edits/edit-record.ts';
 import type { EditorProgress } from './note-capture.ts';
-import type { HistoryCapture } from '../recent-edits/note-history.ts';
+import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import { damaged } from '../encoding/snapshot-error.ts';
 import { historyBlockBytes } from './state-format.ts';
 import { limits } from '../types.ts';
@@ -16,6 +16,8 @@ export class HistoryReader {
   readonly #editors: readonly EditorProgress[];
   readonly #hasMerges: boolean;
   readonly #blocks: Uint8Array[] = [];
+  readonly #offsets: Uint32Array;
+  readonly #weights: Uint32Array;
   /** The last edit of each editor, by editor number. */
   readonly #last = new Map<number, { readonly sequence: number; readonly version: number }>();
   #read = 0;
@@ -29,6 +31,8 @@ export class HistoryReader {
     this.#count = count;
     this.#version = version;
     this.#editors = editors;
+    this.#offsets = new Uint32Array(count + 1);
+    this.#weights = new Uint32Array(count);
   }
 
   get complete(): boolean {
@@ -38,27 +42,28 @@ export class HistoryReader {
   /** Copies `block`. Throws a `SnapshotError`. */
   read(block: Uint8Array): void {
     const reader = new ByteReader(block);
-    while (!this.complete && reader.position < historyBlockBytes && !reader.atEnd) this.#check(readRecord(reader));
+    const start = this.#offsets[this.#read] ?? 0;
+    while (!this.complete && reader.position < historyBlockBytes && !reader.atEnd) {
+      this.#check(readRecord(reader));
+      this.#offsets[this.#read] = start + reader.position;
+    }
     reader.end();
     if (block.length === 0 || (!this.complete && block.length < historyBlockBytes))
       throw damaged('a history block is too short');
     this.#blocks.push(block.slice());
   }
 
-  finish(textLength: number): HistoryCapture {
+  finish(textLength: number): PackedEdits {
     if ((this.#length ?? textLength) !== textLength) throw damaged('a history does not match its text');
     for (const { number, version } of this.#editors) {
       if (version < (this.#last.get(number)?.version ?? 0)) throw damaged('an edit is newer than its editor allows');
     }
-    return {
-      version: this.#version,
-      packed: { blocks: this.#blocks, count: this.#count, weight: this.#weight },
-      span: { edits: [], from: 0, to: 0 },
-    };
+    return { version: this.#version, bytes: joined(this.#blocks), offsets: this.#offsets, weights: this.#weights };
   }
 
   #check(record: Uint8Array): void {
     const { author, sequence, lengthBefore, lengthAfter, weight } = checkRecord(record);
+    this.#weights[this.#read] = weight;
     this.#read += 1;
     this.#weight += weight;
     if (this.#weight > limits.historyWeight) throw damaged('a history is too heavy');
@@ -76,4 +81,16 @@ export class HistoryReader {
       throw damaged('an edit does not match its editor');
     this.#last.set(author, { sequence, version: this.#version - this.#count + this.#read });
   }
+}
+
+function joined(blocks: readonly Uint8Array[]): Uint8Array {
+  const [first] = blocks;
+  if (first !== undefined && blocks.length === 1) return first;
+  const bytes = new Uint8Array(blocks.reduce((sum, { length }) => sum + length, 0));
+  let end = 0;
+  for (const block of blocks) {
+    bytes.set(block, end);
+    end += block.length;
+  }
+  return bytes;
 }

@@ -4,8 +4,7 @@
  */
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
-import type { HistoryEdit } from '../recent-edits/edit-record.ts';
-import { isTooMuchWork } from '../recent-edits/note-history.ts';
+import type { EditOrigin } from '../recent-edits/edit-record.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
 import { clockAfter } from '../stamps/clock.ts';
 import type { Stamp } from '../stamps/clock.ts';
@@ -20,8 +19,8 @@ export type LinksCommand = Extract<Command, { type: 'update-links' }>;
 /** Tells an update from a merge in the history of a note. Both have the sequence 0, but a merge never continues. */
 export const linkUpdateMark = { sequence: 0, continues: true } as const;
 
-export function isByPerson({ sequence, continues, changes }: HistoryEdit): boolean {
-  return sequence > 0 || (!continues && !changes.empty);
+export function isByPerson({ sequence, continues, isEmpty }: EditOrigin): boolean {
+  return sequence > 0 || (!continues && !isEmpty);
 }
 
 /** Returns the change of the present text. Skips each link that someone has changed since `base`, so a second copy has no effect. */
@@ -35,8 +34,8 @@ export function linkChanges(
   if (places.length > limits.updatedLinks) return 'too-large';
   if (!places.every((place, i) => Number.isSafeInteger(place) && place > (places[i - 1] ?? 1))) return 'bad-change';
   if (!Number.isSafeInteger(base) || base < 0 || base > history.version) return 'bad-base';
-  const since = history.since(base);
-  if (since === null || isTooMuchWork(places.length, since)) return 'base-too-old';
+  const since = history.isTooMuchWork(places.length, base) ? null : history.since(base);
+  if (since === null) return 'base-too-old';
   let end = 0;
   const splices = since
     .reduce((moved, { changes }) => untouched(moved, oldTitle.length, changes), places)

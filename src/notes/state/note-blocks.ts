@@ -1,8 +1,6 @@
 import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
-import type { HistoryEdit } from '../recent-edits/edit-record.ts';
-import { writeEdit } from '../recent-edits/edit-record.ts';
-import type { HistoryCapture } from '../recent-edits/note-history.ts';
+import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import type { NoteCapture } from './note-capture.ts';
 import { stampBytes } from './note-stamps.ts';
 import { cutLength, historyBlockBytes, idLength, stampBlockBytes } from './state-format.ts';
@@ -13,7 +11,7 @@ import type { NoteId } from '../types.ts';
 export function* noteBlocks(block: ByteWriter, note: NoteCapture): Generator<Uint8Array> {
   yield head(block, note);
   yield* textBlocks(block, note.text);
-  yield* historyBlocks(block, note.history);
+  yield* historyBlocks(note.history);
   yield note.revisions.encode();
   if (note.stamps === null) return;
   const stamps = stampBytes(note.stamps, note.editors);
@@ -29,7 +27,7 @@ export function bytesOf(note: NoteCapture): number {
 }
 
 function head(block: ByteWriter, note: NoteCapture): Uint8Array {
-  const { version, packed, span } = note.history;
+  const { version, weights } = note.history;
   block.clear();
   writeId(block, note.id);
   block.text(note.title);
@@ -39,7 +37,7 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
   block.number(note.changedAtMs);
   block.number(note.text.length);
   block.number(version);
-  block.number(packed.count + span.to - span.from);
+  block.number(weights.length);
   if (note.stamps !== null) block.number(note.titles.length - 1);
   for (const [i, { title, index }] of note.titles.entries()) {
     if (i < note.titles.length - 1) block.text(title);
@@ -67,22 +65,14 @@ function* textBlocks(block: ByteWriter, text: Text): Generator<Uint8Array> {
 }
 
 /** A block ends when it reaches `historyBlockBytes`, so that equal histories have equal blocks. */
-function* historyBlocks(block: ByteWriter, { packed, span }: HistoryCapture): Generator<Uint8Array> {
-  // Blocks from a snapshot are written unchanged. Only the last one may still have space.
-  const last = packed.blocks.at(-1);
-  for (const full of packed.blocks.slice(0, -1)) yield full;
-  block.clear();
-  if (last !== undefined) block.bytes(last);
-  for (let i = span.from; i < span.to; i += 1) {
-    if (block.length >= historyBlockBytes) {
-      yield block.view();
-      block.clear();
-    }
-    const edit: HistoryEdit | undefined = span.edits[i];
-    if (edit === undefined) throw new Error('a history span exceeds its list');
-    writeEdit(block, edit);
+function* historyBlocks({ bytes, offsets }: PackedEdits): Generator<Uint8Array> {
+  let [start = 0] = offsets;
+  for (const end of offsets) {
+    if (end - start < historyBlockBytes) continue;
+    yield bytes.subarray(start, end);
+    start = end;
   }
-  if (block.length > 0) yield block.view();
+  if (start < bytes.length) yield bytes.subarray(start);
 }
 
 function wholePiece(units: string): number {

@@ -1,5 +1,5 @@
 import type { Text } from '@codemirror/state';
-import type { HistoryCapture } from '../recent-edits/note-history.ts';
+import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import type { Revisions } from '../revisions/revisions.ts';
 import type { EditorId, HeldTitle, NoteId } from '../types.ts';
 import type { NoteStamps } from './note-stamps.ts';
@@ -31,7 +31,7 @@ export interface NoteCapture {
   readonly isDated: boolean;
   /** Sorted by number. */
   readonly editors: ReadonlyMap<EditorId, EditorProgress>;
-  readonly history: HistoryCapture;
+  readonly history: PackedEdits;
   readonly revisions: Revisions;
   /** Null at feature level 1. */
   readonly stamps: NoteStamps | null;

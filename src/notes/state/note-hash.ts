@@ -6,7 +6,7 @@ import { stampBytes } from './note-stamps.ts';
 /** Hashes a note in small steps. `history`: the hash of its recent edits. */
 export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<void, Hash128> {
   const { id, title, text, changedIndex, changedBy, changedAtMs, editors } = capture;
-  const { version, packed, span } = capture.history;
+  const { version, weights } = capture.history;
   const hasher = new Hasher().text(id).text(title).number(changedIndex).text(changedBy).number(changedAtMs);
   hasher.word(Number(capture.pinned) + 2 * Number(capture.isDated)).number(editors.size);
   for (const [editor, progress] of editors)
@@ -18,7 +18,7 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
       .number(progress.atMs);
   hasher
     .number(version)
-    .number(version - packed.count - (span.to - span.from))
+    .number(version - weights.length)
     .hash(history)
     .bytes(capture.revisions.encode());
   if (capture.stamps !== null) hasher.bytes(stampBytes(capture.stamps, editors));

@@ -4,7 +4,8 @@ import { changesToJson } from '../text/change-json.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import type { LevelRules } from '../feature-levels.ts';
 import { isTitle } from '../text/names.ts';
-import { emptyHistory, NoteHistory } from '../recent-edits/note-history.ts';
+import { noEdits } from '../recent-edits/edit-window.ts';
+import { NoteHistory } from '../recent-edits/note-history.ts';
 import { Revisions } from '../revisions/revisions.ts';
 import type { NotePast } from '../revisions/versions.ts';
 import type { Clock, Writer } from '../stamps/clock.ts';
@@ -103,7 +104,7 @@ export class Note {
       changedAtMs: validTime(atMs),
       isDated: dated === true,
       editors: new Map(),
-      history: emptyHistory,
+      history: noEdits,
       revisions: Revisions.none,
       stamps: hasStamps ? newNote(title, null) : null,
       titles: hasStamps ? [{ title, index: context.index }] : [],
@@ -200,7 +201,7 @@ export class Note {
   /** Afterwards, only edits of the present version are accepted. The revisions stay. */
   forgetHistory(): void {
     if (this.#history.size === 0) return;
-    this.#history = new NoteHistory({ ...emptyHistory, version: this.version });
+    this.#history = new NoteHistory({ ...noEdits, version: this.version });
     this.#changed();
   }
 
@@ -214,7 +215,7 @@ export class Note {
 
   /** Returns the last member other than `member` that changed the text after `version`, or null. */
   changedSince(version: number, member: string): EditorId | null {
-    const edits = this.#history.since(version);
+    const edits = this.#history.originsSince(version);
     // The authors of dropped edits are not known any more.
     if (edits === null) return this.#changedBy;
     const own = this.#editors.get(member)?.number;

@@ -1,6 +1,5 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import type { LevelRules } from '../feature-levels.ts';
-import { isTooMuchWork } from '../recent-edits/note-history.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
 import { changedPlaces, insertedLength, parseChanges } from '../text/change-json.ts';
 import { rebaseOver } from '../text/rebase.ts';
@@ -19,11 +18,11 @@ export function rebaseEdit(
   rules: LevelRules,
 ): ChangeSet | NoEffectReason {
   if (!Number.isSafeInteger(base) || base < ownVersion || base > history.version) return 'bad-base';
-  const since = history.since(base);
-  if (since === null) return 'base-too-old';
+  if (base < history.oldestVersion) return 'base-too-old';
   if (!Array.isArray(json)) return 'bad-change';
   if (json.length > limits.editParts) return 'too-large';
-  if (isTooMuchWork(json.length, since)) return 'base-too-old';
+  const since = history.isTooMuchWork(json.length, base) ? null : history.since(base);
+  if (since === null) return 'base-too-old';
   const made = parseChanges(json, since[0]?.changes.length ?? text.length);
   if (made === null) return 'bad-change';
   if (insertedLength(made) > limits.editLength) return 'too-large';

@@ -7,7 +7,11 @@ import { LocalDocument } from '../../../src/notes/session/local-document.ts';
 import type { LocalUpdate } from '../../../src/notes/session/local-document.ts';
 import { Random, seeds } from '../support/random.ts';
 
-const document = (text = ''): LocalDocument => new LocalDocument('e', Text.of(text.split('\n')));
+function document(text = ''): LocalDocument {
+  const made = new LocalDocument('e', Text.of(text.split('\n')));
+  made.keepUpdates();
+  return made;
+}
 
 describe('the local text', () => {
   it('a push to an older version is rebased over the updates since then', () => {

@@ -1,5 +1,5 @@
 import { damaged } from '../../../notes/encoding/snapshot-error.ts';
-import { emptyHistory } from '../../../notes/recent-edits/note-history.ts';
+import { noEdits } from '../../../notes/recent-edits/edit-window.ts';
 import { InviteTable } from '../../../notes/state/invite-table.ts';
 import { Note } from '../../../notes/state/note.ts';
 import { Notebook } from '../../../notes/state/notebook.ts';
@@ -49,7 +49,7 @@ export class EarlierState {
     for (const [note, { title, text, version, lastChange }] of this.notes) {
       const context = { index: Math.min(lastChange.index, lastIndex), member: lastChange.member };
       const empty = Note.create({ type: 'create-note', note, title }, context).capture();
-      const refusal = notebook.restoreNote({ ...empty, text, history: { ...emptyHistory, version } });
+      const refusal = notebook.restoreNote({ ...empty, text, history: { ...noEdits, version } });
       if (refusal !== null) throw damaged(`a note is invalid (${refusal})`);
     }
     for (const note of this.deleted) notebook.restorePurged(note);
