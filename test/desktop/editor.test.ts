@@ -404,6 +404,18 @@ describe('the editor', () => {
     await expect.poll(() => markdownOf('Returning')).toBe('one two');
   });
 
+  it('can undo in a note that was closed several notes ago', async () => {
+    await write('Long ago', 'tents');
+    await app.insert(' and rope');
+    for (const title of ['One', 'Two', 'Three', 'Four']) await app.createNote(`Meanwhile ${title}`);
+    await app.openNote('Long ago');
+    await app.get('editor').focus();
+    await app.page.keyboard.press('ControlOrMeta+z');
+    await expect.poll(() => app.text()).not.toContain('rope');
+    await app.page.keyboard.press('ControlOrMeta+Shift+Z');
+    await expect.poll(() => app.text()).toBe('tents and rope');
+  });
+
   it('keeps the place and the cursor after another note, another screen and a restart', async () => {
     await write('Middle', Array.from({ length: 400 }, (_, line) => `line ${line}`).join('\n'));
     await app.createNote('Newest');
@@ -427,7 +439,7 @@ describe('the editor', () => {
     await app.start();
     await app.get('editor').waitFor();
     await expect.poll(() => firstVisibleLine(app)).toEqual(before);
-    await app.get('editor').focus();
+    // The text has the focus after a start.
     await app.page.keyboard.type('!');
     expect(await app.text()).toContain('line 190!');
   });

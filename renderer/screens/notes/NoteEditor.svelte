@@ -57,8 +57,8 @@
   let view = $state.raw<EditorView | null>(null);
   let session = $state.raw<DocumentSession | null>(null);
   let phase = $state.raw<SessionState>({ type: 'opening' });
-  /** The title was finished before the editor existed: the next input belongs to the text. */
-  let textIsNext = false;
+  /** The window has just started, or the title was finished before the editor existed: the next input belongs to the text. */
+  let textIsNext = app.notes.takeResumed(note);
   let pendingCount = $state(0);
   const pending = new Steady(() => pendingCount > 0, 2_000);
 
@@ -124,7 +124,13 @@
             EditorView.cursorScrollMargin.of({ x: 5, y: 96 }),
             pendingRanges(() => i18n.messages.notes.pendingMark),
             twoVersions(() => i18n.messages.versions),
-            notePresence({ note, session: opened, member: app.connection, presence: app.presence, shell: app.shell }),
+            notePresence({
+              note,
+              session: () => opened,
+              member: app.connection,
+              presence: app.presence,
+              shell: app.shell,
+            }),
           ],
           openLink: (address) => void app.shell.openLink(address),
         });

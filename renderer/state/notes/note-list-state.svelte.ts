@@ -13,6 +13,8 @@ export class NoteListState {
   #selected = $state<string | null>(null);
   #showsHistory = $state(false);
   #fresh = $state<string | null>(null);
+  /** The note that was open before the last restart or switch, until its editor is shown. */
+  #resumed: string | null = null;
   /** The creation of a note without a title. */
   readonly creating = new Action();
   /** The notes that this window created and has not renamed, with the title and text that they were given. */
@@ -62,6 +64,7 @@ export class NoteListState {
     this.#showsHistory = false;
     this.#selected = note;
     this.#fresh = null;
+    this.#resumed = null;
     if (note !== null) remember(groupKey('note'), note);
   }
 
@@ -77,6 +80,13 @@ export class NoteListState {
   /** A note that was just created without a title: the title comes first. */
   get fresh(): string | null {
     return this.#fresh;
+  }
+
+  /** Returns true once, for the note with which the window has started. The person can go on typing there. */
+  takeResumed(note: string): boolean {
+    const isResumed = this.#resumed === note;
+    this.#resumed = null;
+    return isResumed;
   }
 
   find(note: string): NoteLine | null {
@@ -161,6 +171,7 @@ export class NoteListState {
     // The note that was open before the last restart or switch.
     const last = remembered(groupKey('note'));
     this.#selected = (notes.find(({ note }) => note === last) ?? notes[0])?.note ?? null;
+    if (this.#selected === last) this.#resumed = this.#selected;
     if (this.#selected !== null) remember(groupKey('note'), this.#selected);
   }
 }

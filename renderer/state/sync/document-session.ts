@@ -3,7 +3,7 @@
  * collaborative editing: local changes go to it one batch at a time and count as confirmed when they come back in an
  * event, between the changes of everyone else. Typing never waits for any of it.
  */
-import { Text } from '@codemirror/state';
+import { EditorState, Text } from '@codemirror/state';
 import type { Transaction } from '@codemirror/state';
 import type { DocumentState, Events, NoteSelection } from '../../../src/api/contract.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
@@ -27,6 +27,7 @@ import {
   restart,
   synchronization,
 } from '../../editor/synchronization.ts';
+import { packEditor, unpackEditor, type PackedEditor } from '../../editor/packed-editor.ts';
 import { undoOnce } from '../../editor/undo-once.ts';
 
 export interface SessionOptions {
@@ -47,8 +48,9 @@ export class DocumentSession {
   readonly #options: SessionOptions;
   #view: SessionView;
   #editor: Editor | null = null;
-  /** The editor is from `resume`, and lacks the extensions of a view. */
+  /** The editor is from `resume` or `pack`, and lacks the extensions of a view. */
   #isBare = false;
+  #packed: PackedEditor | null = null;
   #isResting = false;
   #wasEdited = false;
   #state: SessionState = { type: 'opening' };
@@ -130,8 +132,10 @@ export class DocumentSession {
     if (this.#editor !== null && this.#isBare) {
       const { state } = this.#editor;
       const { version, unconfirmed } = progressOf(state);
-      this.#editor = view.makeEditor(state.doc.toString(), synchronization(version, unconfirmed));
+      const unpacked = this.#packed === null ? [] : unpackEditor(this.#packed);
+      this.#editor = view.makeEditor(state.doc.toString(), [synchronization(version, unconfirmed), unpacked]);
       this.#isBare = false;
+      this.#packed = null;
     } else if (this.#editor !== null) this.#editor = view.resumeEditor(this.#editor.state);
     this.#useView(view);
   }
@@ -185,6 +189,18 @@ export class DocumentSession {
     this.#isResting = true;
     this.#state = { type: 'opening' };
     this.#closeAtMember();
+  }
+
+  /** Frees most of the memory of a session at rest. Returns the number of characters that it still keeps. */
+  pack(): number {
+    if (this.#editor !== null && !this.#isBare) {
+      const { state } = this.#editor;
+      const extensions = synchronization(progressOf(state).version);
+      this.#packed = packEditor(state);
+      this.#editor = noView.resumeEditor(EditorState.create({ doc: state.doc, extensions }));
+      this.#isBare = true;
+    }
+    return this.#synced.text.length + (this.#packed?.history?.length ?? 0);
   }
 
   /** Ends the session, even if typed text waits. The caller destroys the editor. */

@@ -28,7 +28,7 @@ export class OpenNotes {
   readonly #sessions = new Map<string, DocumentSession>();
   /** The titles of notes that are still open, but have no editor. */
   readonly #left = new Map<string, string>();
-  /** Closed notes. Edited notes stay as long as the window, because of their undo history. */
+  /** Closed notes with their undo history. The last one was closed last. */
   readonly #resting = new Map<string, DocumentSession>();
   /** Notes whose last changes cannot be kept at present. */
   #unkept: ReadonlySet<string> = new Set();
@@ -184,8 +184,19 @@ export class OpenNotes {
     this.#noteState(note, { type: 'deleted' });
     session.rest();
     this.#resting.set(note, session);
+    this.#limitResting();
+  }
+
+  /** Packs all but the last closed notes, and forgets the oldest ones. */
+  #limitResting(): void {
     const unedited = [...this.#resting].filter(([, { wasEdited }]) => !wasEdited);
     for (const [old] of unedited.slice(0, -mostUnedited)) this.#resting.delete(old);
+    let characters = 0;
+    for (const [note, session] of [...this.#resting].reverse().slice(mostUnpacked)) {
+      const size = session.pack() + charactersPerSession;
+      if (characters + size > mostPackedCharacters) this.#resting.delete(note);
+      else characters += size;
+    }
   }
 
   #end(note: string, session: DocumentSession): void {
@@ -197,6 +208,12 @@ export class OpenNotes {
 }
 
 const mostUnedited = 50;
+/** A person often goes back and forth between a few notes, and packing a long undo history takes some frames. */
+const mostUnpacked = 3;
+/** Enough for the texts and the undo steps of several weeks of writing. */
+const mostPackedCharacters = 10_000_000;
+/** The fixed memory of a packed session, expressed in characters. */
+const charactersPerSession = 4_000;
 const gone: ReadonlySet<FailureCode> = new Set(['not-a-member', 'unknown-note']);
 
 /** True if the note or its group does not exist any more. */

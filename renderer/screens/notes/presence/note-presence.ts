@@ -14,7 +14,8 @@ import type { PresenceState } from '../../../state/notes/presence-state.svelte.t
 
 export interface NotePresenceOptions {
   readonly note: string;
-  readonly session: Pick<DocumentSession, 'selection' | 'toEditor' | 'catchUp'>;
+  /** Not available yet while the editor is made. */
+  readonly session: () => Pick<DocumentSession, 'selection' | 'toEditor' | 'catchUp'>;
   readonly member: Member;
   readonly presence: PresenceState;
   readonly shell: Pick<Shell, 'onClosing'>;
@@ -70,9 +71,9 @@ class NotePresence {
 
   #synchronize(): void {
     // The cursors of others refer to the latest text.
-    this.#options.session.catchUp();
+    this.#options.session().catchUp();
     this.#timer = undefined;
-    const { selection } = this.#options.session;
+    const { selection } = this.#options.session();
     if (selection === null) return; // the next update follows when the note is open
     this.#markMissedText(selection);
     if (JSON.stringify(selection) !== JSON.stringify(this.#reported)) void this.#report(selection);
@@ -104,9 +105,9 @@ class NotePresence {
     if (version === null) return;
     try {
       const { ranges, ...position } = await member.call('notes.insertedSince', { note, version });
-      session.catchUp();
+      session().catchUp();
       const marks = ranges.flatMap(({ from, to, by }) => {
-        const range = session.toEditor({ ...position, anchor: from, head: to });
+        const range = session().toEditor({ ...position, anchor: from, head: to });
         if (range === null || range.anchor >= range.head) return [];
         return [
           { from: range.anchor, to: range.head, title: i18n.messages.presence.writtenBy(presence.person(by).name) },
@@ -120,7 +121,7 @@ class NotePresence {
 
   #showPeople(): void {
     const { note, session, presence } = this.#options;
-    const cursors = showCursors(this.#view, note, session, presence);
+    const cursors = showCursors(this.#view, note, session(), presence);
     if (cursors !== null) this.#scrollToFollowed(cursors);
   }
 

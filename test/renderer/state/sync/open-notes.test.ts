@@ -1,3 +1,6 @@
+import { history, redo, undo } from '@codemirror/commands';
+import { codeFolding, foldedRanges, foldEffect } from '@codemirror/language';
+import type { StateCommand } from '@codemirror/state';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Events } from '../../../../src/api/contract.ts';
 import type { WindowNotice } from '../../../../renderer/state/notices-state.svelte.ts';
@@ -171,6 +174,59 @@ test('an edited note keeps its editor while many other notes are read', async ()
   for (let other = 0; other < 60; other += 1) await read(String(other));
   expect((await read('first')) === first).toBe(false);
   expect((await read(note)) === edited).toBe(true);
+});
+
+describe('a note that was closed long ago', () => {
+  /** Opens a note in an editor with undo and folds, and closes it after `act`. */
+  async function visit(window: Window, visited: string, act = (): void => undefined): Promise<DocumentSession> {
+    const view = window.client.view();
+    window.session = window.notes.enter(visited, {
+      ...view,
+      makeEditor: (text, synchronization) => view.makeEditor(text, [synchronization, history(), codeFolding()]),
+    });
+    await window.client.settle();
+    act();
+    await window.client.settle();
+    window.notes.leave(visited);
+    return window.session;
+  }
+
+  test('gets a new editor with its undo history and folds, and with the later text of others', async () => {
+    const document = new LocalDocument('Camp\ntents');
+    const window = new Window(document);
+    const run = (command: StateCommand): void => {
+      const editor = window.client.editor!;
+      command({ state: editor.state, dispatch: (transaction) => editor.update([transaction]) });
+      window.session!.send();
+    };
+    await visit(window, note, () => {
+      window.type(10, ', rope');
+      const editor = window.client.editor!;
+      editor.update([editor.state.update({ effects: foldEffect.of({ from: 4, to: 10 }) })]);
+    });
+    const closed = window.client.editor!.state;
+    for (let other = 0; other < 10; other += 1) await visit(window, String(other));
+    document.edit(0, 0, 'Bo: ');
+    await visit(window, note, () => {
+      const { state } = window.client.editor!;
+      // A resumed editor would have the same configuration, with everything that its extensions refer to.
+      expect(Reflect.get(state, 'config')).not.toBe(Reflect.get(closed, 'config'));
+      expect(foldedRanges(state).iter()).toMatchObject({ from: 8, to: 14 });
+      run(undo);
+    });
+    expect(document.text.toString()).toBe('Bo: Camp\ntents');
+    for (let other = 0; other < 10; other += 1) await visit(window, String(other));
+    await visit(window, note, () => run(redo));
+    expect(document.text.toString()).toBe('Bo: Camp\ntents, rope');
+  });
+
+  test('is forgotten when the notes that were closed later fill the budget', async () => {
+    const window = new Window(new LocalDocument('x'.repeat(900_000)));
+    const sessions = [];
+    for (let number = 0; number < 20; number += 1) sessions.push(await visit(window, String(number)));
+    expect((await visit(window, '0')) === sessions[0]).toBe(false);
+    expect((await visit(window, '10')) === sessions[10]).toBe(true);
+  });
 });
 
 describe('a closing window', () => {

@@ -1,0 +1,44 @@
+/**
+ * The things that a person expects to find again in a closed note. The whole state of an editor would also keep its syntax tree
+ * and the elements of its window in memory.
+ */
+import { historyField } from '@codemirror/commands';
+import { foldState } from '@codemirror/language';
+import { EditorState } from '@codemirror/state';
+import type { Extension, StateField } from '@codemirror/state';
+import { draftsField } from './comments/threads.ts';
+import { findField } from './find/find-commands.ts';
+import { insertionsOfOthers } from './undo-once.ts';
+
+export interface PackedEditor {
+  /** The steps for undo and redo as JSON, which needs a fraction of the memory. Null: the editor has no history. */
+  readonly history: string | null;
+  readonly fields: Extension;
+}
+
+const keptFields: readonly StateField<unknown>[] = [foldState, draftsField, findField, insertionsOfOthers];
+
+export function packEditor(state: EditorState): PackedEditor {
+  const { history } = state.toJSON({ history: historyField }) as { history?: unknown };
+  return {
+    history: history === undefined ? null : JSON.stringify(history),
+    fields: keptFields.map((field) => beginningWith(field, state.field(field, false))),
+  };
+}
+
+/** Returns the extensions for a new editor with the same text. */
+export function unpackEditor({ history, fields }: PackedEditor): Extension {
+  if (history === null) return fields;
+  const json = {
+    doc: '',
+    selection: EditorState.create().selection.toJSON() as unknown,
+    history: JSON.parse(history) as unknown,
+  };
+  const steps = EditorState.fromJSON(json, {}, { history: historyField }).field(historyField);
+  return [fields, beginningWith(historyField, steps)];
+}
+
+/** A separate function, so that the result refers to nothing but `value`. */
+function beginningWith<Value>(field: StateField<Value>, value: Value | undefined): Extension {
+  return value === undefined ? [] : field.init(() => value);
+}
