@@ -10,7 +10,7 @@ import { outputDirectory, projectDirectory, runScript } from './project.ts';
 import type { Bundle } from './bundles/vite-config.ts';
 
 /** Enough for most tests. */
-export const appBundles: readonly Bundle[] = ['main', 'preload', 'member', 'renderer'];
+export const appBundles: readonly Bundle[] = ['start', 'main', 'preload', 'member', 'renderer'];
 /** The web pages that a member serves to visitors. */
 export const servedPages: readonly Bundle[] = ['visitor-page', 'lab'];
 const allBundles = [...appBundles, ...servedPages];

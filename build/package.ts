@@ -6,6 +6,7 @@
  */
 import { buildIfNeeded } from './build.ts';
 import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime.ts';
+import { writeCodeCaches } from './runtime/code-caches.ts';
 import { buildInstallers, buildUnpacked } from './installers/installers.ts';
 import { runScript, ScriptError } from './project.ts';
 
@@ -19,6 +20,7 @@ await runScript(async () => {
     throw new ScriptError(`A release needs the Electron version of package.json. ${runtime.reason}.`);
   }
   await buildIfNeeded();
+  await writeCodeCaches(runtime);
   const source = await buildUnpacked(runtime);
   if (!isRelease && !process.argv.includes('--installers')) return 0;
 

@@ -1,7 +1,8 @@
 /** The main process: reads the command line, opens the window and keeps the member of each group running. */
+import './interpreted-schemas.ts';
 import os from 'node:os';
 import path from 'node:path';
-import { app, dialog, nativeTheme, session } from 'electron';
+import { app, dialog, Menu, nativeTheme, session } from 'electron';
 import { z } from 'zod';
 import { groupFolders } from '../src/api/shell/groups.ts';
 import { registerAppScheme, serveApp } from './window/app-protocol.ts';
@@ -68,6 +69,8 @@ function run({ profile, memberArguments }: CommandLine): void {
   preparePlatform();
   registerAppScheme();
   restrictPages();
+  // Electron would first build its own menu.
+  Menu.setApplicationMenu(null);
   // Chromium rejects both options together. The start script passes --no-sandbox when it runs as root.
   if (!app.commandLine.hasSwitch('no-sandbox')) app.enableSandbox();
 
@@ -89,7 +92,7 @@ function run({ profile, memberArguments }: CommandLine): void {
       return new MemberProcess({
         ...listener,
         folder: group,
-        script: path.join(__dirname, 'member.cjs'),
+        script: path.join(__dirname, 'start.cjs'),
         args: [...args, ...networkArguments(group, memberArguments)],
         messages,
         log,
@@ -188,13 +191,14 @@ function run({ profile, memberArguments }: CommandLine): void {
   followLifecycle(window, groups);
 
   void app.whenReady().then(() => {
-    // The member takes longer to start than the window.
-    groups.start();
     restrictSession(session.defaultSession);
     serveApp(session.defaultSession, path.join(__dirname, 'renderer'), () => folders.pathOf(folders.shown));
+    // The processes of the window and the member start first, and the rest happens meanwhile. The window takes longest.
+    nativeTheme.themeSource = settings.current.colorScheme;
+    if (!startsHidden()) window.show();
+    groups.start();
     applySettings();
     if (startsHidden()) tray.show(messages());
-    else window.show();
     watchPower(groups);
   });
 }

@@ -1,7 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import Bin from './screens/notes/Bin.svelte';
-  import Copy from './screens/group/copies/Copy.svelte';
   import BackgroundQuestion from './screens/frame/closing/BackgroundQuestion.svelte';
   import Closing from './screens/frame/closing/Closing.svelte';
   import ImportQuestion from './screens/frame/closing/ImportQuestion.svelte';
@@ -19,27 +17,19 @@
   import Spinner from './ui/feedback/Spinner.svelte';
   import UpdateBanner from './screens/frame/UpdateBanner.svelte';
   import Toast from './ui/feedback/Toast.svelte';
-  import LabBar from './screens/live/LabBar.svelte';
-  import { practiceAddress } from './lab/practice/practice-state.svelte.ts';
   import type { AppState } from './state/app-state.svelte.ts';
   import { provideApp } from './state/app-state.svelte.ts';
   import { i18n } from './i18n/i18n.svelte.ts';
   import { runKeyCommand, runMouseCommand } from './screens/commands/commands.ts';
-  import People from './screens/group/People.svelte';
   import { removeEmptyNotes } from './state/notes/empty-notes.ts';
-  import Network from './screens/group/network/Network.svelte';
   import Notes from './screens/notes/Notes.svelte';
   import ReadOnly from './screens/group/read-only/ReadOnly.svelte';
   import Elsewhere from './screens/group/recovery/Elsewhere.svelte';
-  import FoundTexts from './screens/group/recovery/FoundTexts.svelte';
-  import MissingLaptops from './screens/group/recovery/MissingLaptops.svelte';
   import RemoveGuests from './screens/group/invites/RemoveGuests.svelte';
   import RecoveryBanners from './screens/group/recovery/RecoveryBanners.svelte';
   import SearchPalette from './screens/frame/search/SearchPalette.svelte';
-  import Settings from './screens/settings/Settings.svelte';
   import Sidebar from './screens/frame/sidebar/Sidebar.svelte';
   import SidebarRail from './screens/frame/sidebar/SidebarRail.svelte';
-  import ForMe from './screens/notes/for-me/ForMe.svelte';
   import Welcome from './screens/group/welcome/Welcome.svelte';
 
   let { app }: { app: AppState } = $props();
@@ -125,39 +115,49 @@
     {:else if status.phase.type === 'read-only'}
       <ReadOnly phase={status.phase} />
     {:else if copy !== null && app.screen !== 'found' && app.screen !== 'network'}
-      {#key copy.copy}<Copy line={copy} />{/key}
+      {#await import('./screens/group/copies/Copy.svelte') then { default: Copy }}
+        {#key copy.copy}<Copy line={copy} />{/key}
+      {/await}
     {:else if app.screen === 'found'}
-      <FoundTexts {status} />
+      {#await import('./screens/group/recovery/FoundTexts.svelte') then { default: FoundTexts }}
+        <FoundTexts {status} />
+      {/await}
     {:else if app.groups.isPrivate && cluster !== null && ['people', 'cluster', 'network'].includes(app.screen)}
       <PrivateNotes />
     {:else if app.screen === 'network'}
-      <Network {status} />
-    {:else if app.screen === 'practice'}
-      {#await import('./lab/practice/Practice.svelte') then { default: Practice }}
-        <Practice
-          practice={app.practice}
-          toast={app.toast}
-          copyLink={(moment: string) => app.shell.copyText(`${practiceAddress}#${moment}`)}><LabBar /></Practice
-        >
+      {#await import('./screens/group/network/Network.svelte') then { default: Network }}
+        <Network {status} />
       {/await}
+    {:else if app.screen === 'practice'}
+      {#await import('./screens/live/AppPractice.svelte') then { default: AppPractice }}<AppPractice />{/await}
     {:else if cluster === null}
       <Welcome {status} />
     {:else if undecided !== undefined}
       <Elsewhere {cluster} elsewhere={undecided} />
     {:else if app.screen === 'missing'}
-      <MissingLaptops {cluster} />
+      {#await import('./screens/group/recovery/MissingLaptops.svelte') then { default: MissingLaptops }}
+        <MissingLaptops {cluster} />
+      {/await}
     {:else if app.screen === 'notes'}
       <Notes />
     {:else if app.screen === 'for-me'}
-      <ForMe />
+      {#await import('./screens/notes/for-me/ForMe.svelte') then { default: ForMe }}
+        <ForMe />
+      {/await}
     {:else if app.screen === 'bin'}
-      <Bin />
+      {#await import('./screens/notes/Bin.svelte') then { default: Bin }}
+        <Bin />
+      {/await}
     {:else if app.screen === 'people'}
-      <People {status} {cluster} />
+      {#await import('./screens/group/People.svelte') then { default: People }}
+        <People {status} {cluster} />
+      {/await}
     {:else if app.screen === 'cluster'}
       {#await import('./screens/live/Live.svelte') then { default: Live }}<Live {status} {cluster} />{/await}
     {:else}
-      <Settings {status} />
+      {#await import('./screens/settings/Settings.svelte') then { default: Settings }}
+        <Settings {status} />
+      {/await}
     {/if}
     <Notices />
     <Toast toast={app.toast} />

@@ -11,9 +11,10 @@ import { bundleLicences } from './licences.ts';
 import { wordLists } from './word-lists.ts';
 import { appVersion, outputDirectory, pinnedElectronVersion, projectDirectory } from '../project.ts';
 
-export type Bundle = 'main' | 'preload' | 'member' | 'renderer' | 'visitor-page' | 'lab' | 'command';
+export type Bundle = 'start' | 'main' | 'preload' | 'member' | 'renderer' | 'visitor-page' | 'lab' | 'command';
 
 export const bundleConfigs: Readonly<Record<Bundle, () => InlineConfig>> = {
+  start: () => nodeBundle('start', path.join(projectDirectory, 'electron', 'start', 'start.ts')),
   main: () => nodeBundle('main', path.join(projectDirectory, 'electron', 'main.ts')),
   preload: () => nodeBundle('preload', path.join(projectDirectory, 'electron', 'preload.ts')),
   member: () => nodeBundle('member', path.join(projectDirectory, 'src', 'member', 'main.ts')),
@@ -118,7 +119,16 @@ function nodeBundle(name: string, entry: string, chunkFileNames?: string): Inlin
       minify: false,
       rolldownOptions: {
         external: ['electron', ...builtinModules, /^node:/],
-        output: { format: 'cjs', entryFileNames: `${name}.cjs`, comments: false, ...chunks },
+        output: {
+          format: 'cjs',
+          entryFileNames: `${name}.cjs`,
+          comments: false,
+          // A script with a code cache has no loader for `import()`.
+          dynamicImportInCjs: false,
+          // V8 keeps the source in memory, with two bytes for each character if one of them needs that.
+          minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+          ...chunks,
+        },
       },
     },
   };

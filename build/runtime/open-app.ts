@@ -17,8 +17,7 @@ export async function openApp(): Promise<number> {
 
 /** @param commands the commands to propose: for a member without a window, and for the app */
 export function requireDisplay(commands: { readonly member: string; readonly app: string }): void {
-  if (process.platform !== 'linux') return;
-  if (isSet('DISPLAY') || isSet('WAYLAND_DISPLAY')) return;
+  if (hasDisplay()) return;
   throw new ScriptError(
     'No window can open, because neither DISPLAY nor WAYLAND_DISPLAY is set.\n\n' +
       'A member also works without a window:\n\n' +
@@ -27,13 +26,17 @@ export function requireDisplay(commands: { readonly member: string; readonly app
   );
 }
 
+export function hasDisplay(): boolean {
+  return process.platform !== 'linux' || isSet('DISPLAY') || isSet('WAYLAND_DISPLAY');
+}
+
 function isSet(name: string): boolean {
   const value = process.env[name];
   return value !== undefined && value !== '';
 }
 
 /** Removes a variable that the terminals of some editors set, and that turns Electron into plain Node. */
-function electronEnvironment(): NodeJS.ProcessEnv {
+export function electronEnvironment(): NodeJS.ProcessEnv {
   const environment = { ...process.env };
   delete environment['ELECTRON_RUN_AS_NODE'];
   return environment;

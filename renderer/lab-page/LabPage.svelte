@@ -4,7 +4,8 @@
   import type { Settings } from '../../src/api/shell/shell.ts';
   import Segments from '../ui/Segments.svelte';
   import Toast from '../ui/feedback/Toast.svelte';
-  import { practiceAddress, PracticeState } from '../lab/practice/practice-state.svelte.ts';
+  import { practiceAddress } from '../lab/practice/practice-address.ts';
+  import { PracticeState } from '../lab/practice/practice-state.svelte.ts';
   import Practice from '../lab/practice/Practice.svelte';
   import WordsSwitch from '../lab/WordsSwitch.svelte';
   // Inline, because browsers start no worker from a file on disk.

@@ -7,8 +7,6 @@ import { removeEmptyNotes } from './notes/empty-notes.ts';
 import { NoteTrail, type TrailDirection, type TrailStop } from './notes/note-trail.svelte.ts';
 import { FilesState } from './files/files-state.svelte.ts';
 import { ImagesState } from './files/images-state.ts';
-import { PracticeState } from '../lab/practice/practice-state.svelte.ts';
-import LabThread from '../lab/practice/worker.ts?worker';
 import { OpenNotes } from './sync/open-notes.ts';
 import { ListFilter } from './notes/list-filter.svelte.ts';
 import { changeEach } from './organizing/note-actions.ts';
@@ -72,7 +70,6 @@ export class AppState {
   readonly copies: CopiesState;
   readonly files: FilesState;
   readonly openedFiles: OpenedFilesState;
-  readonly practice = new PracticeState(LabThread);
   readonly listFilter = new ListFilter(this.connection);
   readonly unread: UnreadNotes;
   readonly sidebar = new SidebarState();
@@ -111,7 +108,7 @@ export class AppState {
     this.closing = new ClosingState(shell, this.openNotes, this);
     this.copies = new CopiesState(this.connection);
     this.files = new FilesState(shell);
-    this.invitations = new InvitationsState(this, (link) => this.#openMoment(link));
+    this.invitations = new InvitationsState(this, (link) => void this.#openMoment(link));
     this.openedFiles = new OpenedFilesState(this.connection, shell, this.toast);
     shell.onGroupWanted((folder) => {
       if (folder !== this.groups.shown) void this.closing.switchTo(folder);
@@ -263,8 +260,9 @@ export class AppState {
     });
   }
 
-  #openMoment(link: string): void {
-    if (this.practice.openMoment(link)) this.show('practice');
+  async #openMoment(link: string): Promise<void> {
+    const { appPractice } = await import('../lab/practice/app-practice.ts');
+    if (appPractice.openMoment(link)) this.show('practice');
     else this.toast.show(i18n.messages.lab.openMoment.invalid);
   }
 

@@ -29,9 +29,6 @@ import { updatedView, type LabFrame, type LabRequest, type TaskState } from './s
 import { translated } from './translated.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 
-/** A link to a moment is this address or that of the web page, `#`, and the encoded moment. */
-export const practiceAddress = 'raftpad://practice';
-
 /** The window loads the reader of such links only with the screen. */
 const runPrefix: typeof runLinkPrefix = 'run;';
 

@@ -1,6 +1,7 @@
 <!-- A saved recording of any cluster. Works without a group. -->
 <script lang="ts">
   import type { RecordingFile } from '../../../src/api/shell/shell.ts';
+  import { appPractice } from '../../lab/practice/app-practice.ts';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import LabBar from './LabBar.svelte';
   import { command } from '../commands/commands.ts';
@@ -22,7 +23,7 @@
     const bytes = file.bytes ?? new ArrayBuffer(0);
     // A recording is compressed, and a run of `raftpad check` is plain JSON.
     if (new TextDecoder().decode(bytes.slice(0, 1)) === '{') {
-      app.practice.openedRun = { file: new Blob([bytes]) };
+      appPractice.openedRun = { file: new Blob([bytes]) };
       return app.show('practice');
     }
     decodeRecording(bytes).then(

@@ -2,7 +2,7 @@ import type { InvitationLine } from '../../../src/api/contract.ts';
 import { wasLeftBehind } from '../../../src/api/cluster/left-behind.ts';
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
 import type { Arrival, Shell } from '../../../src/api/shell/shell.ts';
-import { practiceAddress } from '../../lab/practice/practice-state.svelte.ts';
+import { practiceAddress } from '../../lab/practice/practice-address.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
 import type { GroupsState } from './groups-state.svelte.ts';

@@ -1,0 +1,82 @@
+/**
+ * Runs a bundle with V8's code cache, which halves the processor time of a member's start (`bench keystroke --parts start`).
+ *
+ * A cache is code. It therefore lies next to its bundle, and never in the profile: in a packaged app, the fuses protect both alike.
+ */
+import { createHash } from 'node:crypto';
+import { accessSync, constants, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire, wrap } from 'node:module';
+import path from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { Script } from 'node:vm';
+
+type ModuleFunction = (exports: object, require: NodeJS.Require, module: object, file: string, folder: string) => void;
+
+const digestBytes = 32;
+
+/** Like `require`, for a CommonJS bundle without exports. */
+export function runBundle(file: string): void {
+  const run = compileBundle(file).runInThisContext() as ModuleFunction;
+  const exports = {};
+  run(exports, createRequire(file), { exports }, file, path.dirname(file));
+}
+
+/** Uses the cache of the bundle. If that is missing or outdated, and the folder can be changed, writes a new one. */
+export function compileBundle(file: string): Script {
+  const bundle = readFileSync(file);
+  const source = wrap(bundle.toString());
+  const cacheFile = `${file}.cache`;
+  const cachedData = readCache(cacheFile, bundle);
+  if (cachedData !== null) return new Script(source, { filename: file, cachedData });
+  if (!canWriteIn(path.dirname(file))) return new Script(source, { filename: file });
+  const script = compileAllFunctions(source, file);
+  writeCache(cacheFile, bundle, script.createCachedData());
+  return script;
+}
+
+/** V8 otherwise compiles a function at its first call, and the cache would lack it. */
+function compileAllFunctions(source: string, filename: string): Script {
+  setFlagsFromString('--no-lazy');
+  try {
+    return new Script(source, { filename });
+  } finally {
+    setFlagsFromString('--lazy');
+  }
+}
+
+function readCache(cacheFile: string, bundle: Buffer): Buffer | null {
+  try {
+    const stored = readFileSync(cacheFile);
+    const data = stored.subarray(digestBytes);
+    return digestOf(bundle, data).equals(stored.subarray(0, digestBytes)) ? data : null;
+  } catch {
+    return null;
+  }
+}
+
+function writeCache(cacheFile: string, bundle: Buffer, data: Buffer): void {
+  // Several apps may start at once.
+  const temporary = `${cacheFile}.${process.pid}`;
+  try {
+    writeFileSync(temporary, Buffer.concat([digestOf(bundle, data), data]));
+    renameSync(temporary, cacheFile);
+  } catch {
+    // The disk is full, for example. The next start tries again.
+    rmSync(temporary, { force: true });
+  }
+}
+
+/** V8 itself compares only the length of the source, and crashes on a damaged cache. */
+function digestOf(bundle: Buffer, data: Buffer): Buffer {
+  const engine = [process.versions.v8, process.versions.electron, process.platform, process.arch].join();
+  return createHash('sha256').update(engine).update(bundle).update(data).digest();
+}
+
+function canWriteIn(folder: string): boolean {
+  try {
+    accessSync(folder, constants.W_OK);
+    return !folder.includes(`.asar${path.sep}`);
+  } catch {
+    return false;
+  }
+}
