@@ -6,10 +6,13 @@ import { fill } from '../member/support/filled-log.ts';
 import { everyoneVotes, type ControlClient } from '../member/support/harness.ts';
 import { catchUpMs } from './catch-up.ts';
 import { compared, median, quantile, type Figures } from './figures.ts';
+import { inTurns } from './in-turns.ts';
 import { memberOf } from './member-of.ts';
 import { environmentFor } from './on-display.ts';
 import { recordSpans, type Span } from './spans.ts';
 import type { BenchOptions, Report } from './types.ts';
+
+export const keystrokeParts = ['drafts', 'other-window', 'start', 'long-note'] as const;
 
 const lettersPerRound = 20;
 const sharedTitle = 'Packing list';
@@ -26,56 +29,56 @@ export interface Pair {
  * Measures typing in real apps. Cluster and notes are created through the members, and windows open the only note by
  * themselves. So the benchmark also measures versions with another interface.
  */
-export async function keystroke({ against, rounds }: BenchOptions): Promise<Report> {
+export async function keystroke({ against, rounds, parts }: BenchOptions): Promise<Report> {
   const desktops = [new Desktop()];
   if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
   const pairs: Pair[] = [];
   const turns = rounds ?? 10;
+  const has = (part: (typeof keystrokeParts)[number]): boolean => parts?.includes(part) ?? true;
   try {
-    const withoutMajority = await measureWithoutMajority(turns);
+    const figures = has('drafts') ? await measureWithoutMajority(turns) : {};
     for (const desktop of desktops) pairs.push(await startPair(desktop));
-    const shownAfterMs = await inTurns(pairs, turns, measureOtherWindow);
-    const startsMs = await inTurns(pairs, turns, async ({ ana }) => [await measureStart(ana)]);
-    for (const pair of pairs) await lengthenNote(pair);
-    if (process.platform !== 'darwin') await untilSpellingIsChecked(pairs[0]);
-    const spans = await inTurns(pairs, turns, measureLongNote);
-    const megabytes = await Promise.all(pairs.map(({ ana }) => memoryMb(ana)));
-    const [ours = {}, theirs] = pairs.map((_, side) => {
-      const [elapsedMs, cpuMs] = (['elapsedMs', 'cpuMs'] as const).map((clock) =>
-        spans[side]?.map((span) => span[clock]),
-      );
-      return {
-        'keystroke.p50Ms': quantile(shownAfterMs[side] ?? [], 0.5),
-        'keystroke.p99Ms': quantile(shownAfterMs[side] ?? [], 0.99),
-        'keystroke.firstLetterMs': median(startsMs[side] ?? []),
-        'keystroke.longNote.p50Ms': quantile(elapsedMs ?? [], 0.5),
-        'keystroke.longNote.p95Ms': quantile(elapsedMs ?? [], 0.95),
-        'keystroke.longNote.cpu.p50Ms': quantile(cpuMs ?? [], 0.5),
-        'keystroke.longNote.cpu.p95Ms': quantile(cpuMs ?? [], 0.95),
-        'keystroke.memoryMb': megabytes[side] ?? NaN,
-      };
-    });
-    return { figures: { ...compared(ours, theirs ?? {}), ...withoutMajority } };
+    const add = ([ours = {}, theirs = {}]: Figures[]): void => void Object.assign(figures, compared(ours, theirs));
+    if (has('other-window')) add(await otherWindowFigures(pairs, turns));
+    if (has('start')) add(await startFigures(pairs, turns));
+    if (has('long-note')) add(await longNoteFigures(pairs, turns));
+    return { figures };
   } finally {
     for (const { bosMember } of pairs) bosMember.close();
     for (const desktop of desktops) await desktop.close();
   }
 }
 
-/** Returns the samples of each pair. The first round only warms up. */
-export async function inTurns<Sample>(
-  pairs: readonly Pair[],
-  rounds: number,
-  measure: (pair: Pair) => Promise<Sample[]>,
-): Promise<Sample[][]> {
-  const sides = pairs.map((pair) => ({ pair, samples: new Array<Sample>() }));
-  for (let round = 0; round <= rounds; round += 1) {
-    for (const { pair, samples } of round % 2 === 0 ? sides : [...sides].reverse()) {
-      const measured = await measure(pair);
-      if (round > 0) samples.push(...measured);
-    }
-  }
-  return sides.map(({ samples }) => samples);
+// Each of the next functions returns the figures of each pair.
+
+async function otherWindowFigures(pairs: readonly Pair[], rounds: number): Promise<Figures[]> {
+  return (await inTurns(pairs, rounds, measureOtherWindow)).map((shownAfterMs) => ({
+    'keystroke.p50Ms': quantile(shownAfterMs, 0.5),
+    'keystroke.p99Ms': quantile(shownAfterMs, 0.99),
+  }));
+}
+
+async function startFigures(pairs: readonly Pair[], rounds: number): Promise<Figures[]> {
+  const starts = await inTurns(pairs, rounds, async ({ ana }) => [await measureStart(ana)]);
+  return starts.map((tookMs) => ({ 'keystroke.firstLetterMs': median(tookMs) }));
+}
+
+async function longNoteFigures(pairs: readonly Pair[], rounds: number): Promise<Figures[]> {
+  for (const pair of pairs) await lengthenNote(pair);
+  if (process.platform !== 'darwin') await untilSpellingIsChecked(pairs[0]);
+  const spans = await inTurns(pairs, rounds, measureLongNote);
+  const megabytes = await Promise.all(pairs.map(({ ana }) => memoryMb(ana)));
+  return spans.map((letters, side) => {
+    const elapsedMs = letters.map((span) => span.elapsedMs);
+    const cpuMs = letters.map((span) => span.cpuMs);
+    return {
+      'keystroke.longNote.p50Ms': quantile(elapsedMs, 0.5),
+      'keystroke.longNote.p95Ms': quantile(elapsedMs, 0.95),
+      'keystroke.longNote.cpu.p50Ms': quantile(cpuMs, 0.5),
+      'keystroke.longNote.cpu.p95Ms': quantile(cpuMs, 0.95),
+      'keystroke.memoryMb': megabytes[side] ?? NaN,
+    };
+  });
 }
 
 /** Compares two laptops of five, which share a draft, with two that have a majority. Measures only this version. */
@@ -170,8 +173,8 @@ export async function measureOtherWindow({ ana, bo }: Pair): Promise<number[]> {
 export async function measureStart(app: DesktopApp): Promise<number> {
   await app.close();
   const startedAtMs = performance.now();
-  await app.start();
   // Locators wait up to half a second before they look again.
+  await app.startWithoutWaiting();
   await app.page.evaluate(untilFrameWith(`document.querySelector('[data-testid=editor]')`));
   await focusText(app);
   await app.page.keyboard.type('Y');

@@ -1,41 +1,46 @@
 /**
- * `npm run bench -- NAME [FILE] [--json] [--against etcd|CHECKOUT] [--rounds N] [--seconds S]`: measures real member processes
+ * `npm run bench -- NAME [FILE] [--json] [--against etcd|VERSION] [--rounds N] [--seconds S]`: measures real member processes
  * with real disk writes. docs/bench.md explains the figures.
  */
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { run } from '../../build/project.ts';
+import { run, runScript } from '../../build/project.ts';
 import { inOwnNetwork, requireOwnNetwork } from '../namespace.ts';
 import { check } from './check.ts';
 import { classParts, wholeClass } from './class/class.ts';
 import { command } from './command.ts';
 import { commit } from './commit.ts';
+import { compare } from './compare/compare.ts';
 import { failover } from './failover.ts';
 import { table } from './figures.ts';
 import { groups } from './groups/groups.ts';
 import { idle } from './idle.ts';
 import { install } from './install.ts';
-import { keystroke } from './keystroke.ts';
+import { keystroke, keystrokeParts } from './keystroke.ts';
 import { notes } from './notes.ts';
 import { environmentFor, onDisplay } from './on-display.ts';
 import { organize } from './organize.ts';
+import { withCheckouts } from './other-version.ts';
 import { practice } from './practice.ts';
 import { recording } from './recording.ts';
 import { reopen } from './reopen.ts';
 import { search } from './search.ts';
 import { checkoutKey, sideBySide } from './side-by-side.ts';
 import { snapshot } from './snapshot.ts';
+import { soak, soakParts } from './soak/soak.ts';
 import { trace } from './trace.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report>>> = {
+  compare,
   commit,
   failover,
   class: wholeClass,
   reopen,
   install,
   keystroke,
+  soak,
   idle,
   groups,
   practice,
@@ -49,16 +54,19 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   trace,
 };
 
-const withApps = ['keystroke', 'organize', 'idle', 'groups', 'practice', 'recording'];
+const withApps = ['compare', 'keystroke', 'soak', 'organize', 'idle', 'groups', 'practice', 'recording'];
 /** These benchmarks run both versions themselves, in turns. */
-const takingTurns = ['commit', 'class', 'keystroke', 'organize', 'snapshot'];
+const takingTurns = ['compare', 'commit', 'class', 'keystroke', 'soak', 'organize', 'snapshot'];
 
-const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|CHECKOUT] [--rounds N] [--seconds S]
+const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|VERSION] [--rounds N] [--seconds S]
 
-NAME is one of: ${Object.keys(benches).join(', ')}. CHECKOUT is a folder with another version of Raftpad, built.
+NAME is one of: ${Object.keys(benches).join(', ')}.
+VERSION is a commit, or a folder with another version of Raftpad, built. The benchmark compare needs it.
 FILE is an editing trace, for the benchmark trace.
 The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].
 The benchmark groups also takes [--parts crowd] [--members 40].
+The benchmark keystroke also takes [--parts ${keystrokeParts.join(',')}].
+The benchmark soak also takes [--parts ${soakParts.join(',')}] [--edits 500000] [--keys 100000] [--changes 1000] [--notes 200].
 The benchmark organize also takes [--notes 5000].`;
 
 /** Set for the process that runs inside the namespace. */
@@ -75,47 +83,61 @@ const { values, positionals } = parseArgs({
     'wifi-members': { type: 'string' },
     parts: { type: 'string' },
     notes: { type: 'string' },
+    edits: { type: 'string' },
+    keys: { type: 'string' },
+    changes: { type: 'string' },
   },
 });
 const [name = '', file = null] = positionals;
 const bench = benches[name];
-if (bench === undefined) {
+if (bench === undefined || (name === 'compare' && values.against === undefined)) {
   console.error(usage);
   process.exit(64);
 }
+const numberOf = (value: string | undefined): number | null => (value === undefined ? null : Number(value));
 const options = {
   file: file === null ? null : resolve(file),
   against: values.against ?? null,
-  rounds: values.rounds === undefined ? null : Number(values.rounds),
-  seconds: values.seconds === undefined ? null : Number(values.seconds),
+  rounds: numberOf(values.rounds),
+  seconds: numberOf(values.seconds),
   members: values.members?.split(',').map(Number) ?? null,
-  wifiMembers: values['wifi-members'] === undefined ? null : Number(values['wifi-members']),
+  wifiMembers: numberOf(values['wifi-members']),
   parts: values.parts?.split(',') ?? null,
-  notes: values.notes === undefined ? null : Number(values.notes),
+  notes: numberOf(values.notes),
+  edits: numberOf(values.edits),
+  keys: numberOf(values.keys),
+  changes: numberOf(values.changes),
 };
 
-if (process.env[insideKey] === undefined) {
+await runScript(async () => {
+  if (process.env[insideKey] === undefined) return await prepareAndRun();
+  requireOwnNetwork();
+  return print(await bench(options));
+});
+
+/** Builds all versions, and runs this program again in a network of its own. Returns the exit status. */
+async function prepareAndRun(): Promise<number> {
   const build = [join(import.meta.dirname, '../../build/build.ts'), '--if-needed', '--command'];
-  const itself = [process.execPath, fileURLToPath(import.meta.url), ...process.argv.slice(2)];
   // Only the result goes to stdout.
   const built = await run(process.execPath, build, { stdio: ['ignore', 2, 2] });
-  if (built === 0 && options.against !== null && !takingTurns.includes(name)) {
-    print(await sideBySide(name, options.against, options));
-  } else if (built === 0) {
-    const hasApps = withApps.includes(name);
-    const [program = '', ...args] = inOwnNetwork(hasApps ? await onDisplay(itself) : itself);
-    const environment = hasApps ? await environmentFor(process.env[checkoutKey]) : process.env;
-    process.exitCode = await run(program, args, { env: { ...environment, [insideKey]: '1' } });
-  } else process.exitCode = built;
-} else {
-  requireOwnNetwork();
-  print(await bench(options));
+  if (built !== 0) return built;
+  const against = options.against === null ? null : await withCheckouts(options.against);
+  if (against !== null && !takingTurns.includes(name)) return print(await sideBySide(name, against, options));
+  // The last value of an option counts.
+  const given = [...process.argv.slice(2), ...(against === null ? [] : ['--against', against])];
+  const itself = [process.execPath, fileURLToPath(import.meta.url), ...given];
+  const hasApps = withApps.includes(name);
+  const [program = '', ...args] = inOwnNetwork(hasApps ? await onDisplay(itself) : itself);
+  const environment = hasApps ? await environmentFor(process.env[checkoutKey]) : process.env;
+  return await run(program, args, { env: { ...environment, [insideKey]: '1' } });
 }
 
-function print({ figures, remarks = [] }: Report): void {
+/** Returns the exit status. */
+function print({ figures, remarks = [], hasFailed = false }: Report): number {
   const text = [table(figures), ...remarks].join('\n');
   if (values.json) {
     console.error(text);
     console.log(JSON.stringify({ bench: name, figures }));
   } else console.log(text);
+  return hasFailed ? 1 : 0;
 }

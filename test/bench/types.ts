@@ -1,7 +1,7 @@
 import type { Figures } from './figures.ts';
 
 export interface BenchOptions {
-  /** `etcd`, or another checkout: measured in the same run for comparison. */
+  /** `etcd`, or another built checkout: measured in the same run for comparison. */
   readonly against: string | null;
   /** The number of measurements. Null: the default of the benchmark. */
   readonly rounds: number | null;
@@ -13,12 +13,18 @@ export interface BenchOptions {
   readonly members: readonly number[] | null;
   readonly wifiMembers: number | null;
   readonly parts: readonly string[] | null;
-  /** For `organize`: the number of notes. Null: the default. */
+  /** For `organize` and `soak`: the number of notes. Null: the default. */
   readonly notes: number | null;
+  /** For `soak`: the edits of the member, and the keys and the changes of the note in the window. Null: the default. */
+  readonly edits: number | null;
+  readonly keys: number | null;
+  readonly changes: number | null;
 }
 
 export interface Report {
   readonly figures: Figures;
   /** Lines that explain the figures. */
   readonly remarks?: readonly string[];
+  /** The command then ends with status 1. */
+  readonly hasFailed?: boolean;
 }

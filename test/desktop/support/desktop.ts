@@ -96,10 +96,15 @@ export class DesktopApp {
   }
 
   async start(): Promise<this> {
-    this.#app = await this.launch();
-    this.page.setDefaultTimeout(patienceMs);
+    await this.startWithoutWaiting();
     await this.page.locator('main').first().waitFor();
     return this;
+  }
+
+  /** Resolves as soon as the window has a page, which may still be empty. */
+  async startWithoutWaiting(): Promise<void> {
+    this.#app = await this.launch();
+    this.page.setDefaultTimeout(patienceMs);
   }
 
   protected launch(): Promise<RunningApp> {

@@ -39,7 +39,8 @@ async function resolveCommit(commit: string): Promise<string> {
 
 async function buildIn(directory: string, hash: string): Promise<void> {
   const step = async (command: string, args: readonly string[], shell = false): Promise<void> => {
-    if ((await run(command, args, { cwd: directory, shell })) !== 0)
+    // Standard output stays free for the result of the caller.
+    if ((await run(command, args, { cwd: directory, shell, stdio: ['ignore', 2, 2] })) !== 0)
       throw new ScriptError(`Could not build commit ${hash}: "${command} ${args.join(' ')}" failed.`);
   };
   await step('git', ['clone', '--quiet', '--shared', '--no-checkout', projectDirectory, '.']);

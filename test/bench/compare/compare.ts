@@ -1,0 +1,22 @@
+import { commit } from '../commit.ts';
+import { keystroke } from '../keystroke.ts';
+import { soakMember } from '../soak/member.ts';
+import type { BenchOptions, Report } from '../types.ts';
+import { headlines, lossesIn } from './headlines.ts';
+
+/** Compares the headline figures with those of another version. The sizes keep the run below ten minutes. */
+export async function compare(given: BenchOptions): Promise<Report> {
+  const options = { ...given, rounds: given.rounds ?? 10 };
+  const measured = {
+    ...(await commit({ ...options, members: [3], seconds: given.seconds ?? 1 })).figures,
+    ...(await keystroke({ ...options, parts: ['other-window', 'start', 'long-note'] })).figures,
+    ...(await soakMember({ ...options, edits: given.edits ?? 60_000 })),
+  };
+  const names = Object.keys(headlines).flatMap((name) => [name, `${name}.ratio`]);
+  const losses = lossesIn(measured);
+  return {
+    figures: Object.fromEntries(names.map((name) => [name, measured[name] ?? NaN])),
+    remarks: losses.length > 0 ? losses : ['No headline figure is over 15 % worse.'],
+    hasFailed: losses.length > 0,
+  };
+}

@@ -1,0 +1,28 @@
+import type { Figures } from '../figures.ts';
+
+/** A headline figure may be this much worse than in the other version. */
+const tolerance = 0.15;
+
+/** The figures that a change must not make worse, and their better direction. */
+export const headlines = {
+  'commit.3.1.p50Ms': 'lower',
+  'commit.3.64.perSecond': 'higher',
+  'commit.3.512.perSecond': 'higher',
+  'keystroke.p50Ms': 'lower',
+  'keystroke.firstLetterMs': 'lower',
+  'keystroke.longNote.cpu.p50Ms': 'lower',
+  'keystroke.memoryMb': 'lower',
+  'soak.member.edit.cpuMicros': 'lower',
+  'soak.member.rssMb': 'lower',
+  'soak.member.restart.ms': 'lower',
+} as const satisfies Record<string, 'lower' | 'higher'>;
+
+/** Returns a sentence for each headline figure that is too much worse, or has no `NAME.ratio`. */
+export function lossesIn(figures: Figures): string[] {
+  return Object.entries(headlines).flatMap(([name, better]) => {
+    const ratio = figures[`${name}.ratio`] ?? NaN;
+    if (!Number.isFinite(ratio)) return `${name} was not measured in both versions.`;
+    const isWithin = better === 'lower' ? ratio <= 1 + tolerance : ratio >= 1 - tolerance;
+    return isWithin ? [] : `${name} is ${(Math.abs(ratio - 1) * 100).toFixed(1)} % worse.`;
+  });
+}

@@ -1,0 +1,111 @@
+import { resolve } from 'node:path';
+import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
+import { compared, median, prefixed, rounded, type Figures } from '../figures.ts';
+import { inTurns } from '../in-turns.ts';
+import type { BenchOptions } from '../types.ts';
+import { cpuSeconds, pidOf, rssMb, sleep, time } from '../usage.ts';
+
+const timeoutMs = 600_000;
+/** Ten edits make a line. */
+const line = [...Array.from({ length: 9 }, () => 'words '), 'last.\n'];
+
+/** A member that is alone in its group, and the script that writes its notes. */
+interface Writer {
+  readonly member: MemberProcess;
+  readonly notes: readonly { readonly note: string; edits: number; length: number }[];
+}
+
+interface Round {
+  readonly editMicros: number;
+  readonly rssMb: number;
+}
+
+/** Compares a member after many small edits with the same member after a restart. */
+export async function soakMember({ against, rounds, seconds, edits, notes }: BenchOptions): Promise<Figures> {
+  const laptops = new Laptops();
+  const [roundCount, noteCount] = [rounds ?? 10, notes ?? 200];
+  const editsPerNote = Math.ceil((edits ?? 500_000) / roundCount / noteCount);
+  try {
+    const writers = [await startWriter(laptops, null, noteCount)];
+    if (against !== null) writers.push(await startWriter(laptops, against, noteCount));
+    // Without a warm-up, the compiler would make the first edits look dear.
+    const warmUp = (writer: Writer): Promise<Round> => write(writer, Math.ceil(editsPerNote / 2));
+    const measured = await inTurns(writers, roundCount, async (writer) => [await write(writer, editsPerNote)], warmUp);
+    await sleep(seconds ?? 5);
+    const running = writers.map(({ member }) => rssMb(pidOf(member)));
+    const restarts = await inTurns(
+      writers.map(({ member }) => ({ member })),
+      Math.min(roundCount, against === null ? 3 : Infinity),
+      async (side) => [await restart(laptops, side)],
+    );
+    const [ours = {}, theirs = {}] = writers.map((_, side) =>
+      prefixed('soak.member', figuresOf(measured[side] ?? [], running[side] ?? NaN, restarts[side] ?? [])),
+    );
+    return compared(ours, theirs);
+  } finally {
+    await laptops.close();
+  }
+}
+
+function figuresOf(rounds: readonly Round[], runningMb: number, restarts: readonly Restart[]): Figures {
+  const micros = rounds.map(({ editMicros }) => editMicros);
+  // Two rounds at each end, because a round has a snapshot more or less.
+  const [firstMicros, lastMicros] = [median(micros.slice(0, 2)), median(micros.slice(-2))];
+  const restartedMb = median(restarts.map(({ rssMb }) => rssMb));
+  return {
+    rssMb: runningMb,
+    highestRssMb: Math.max(...rounds.map(({ rssMb }) => rssMb)),
+    'restart.rssMb': restartedMb,
+    timesRestart: runningMb / restartedMb,
+    'restart.ms': median(restarts.map(({ ms }) => ms)),
+    'edit.cpuMicros': median(micros),
+    'edit.firstCpuMicros': firstMicros,
+    'edit.lastCpuMicros': lastMicros,
+    'edit.timesFirst': lastMicros / firstMicros,
+  };
+}
+
+async function startWriter(laptops: Laptops, checkout: string | null, noteCount: number): Promise<Writer> {
+  const version = checkout === null ? {} : { bundle: resolve(checkout, 'out/member.cjs') };
+  const [member] = await laptops.clusterOf([{ name: 'Shelf', ...version }]);
+  const created = await Promise.all(
+    Array.from({ length: noteCount }, (_, number) =>
+      member!.call('notes.create', { title: `Note ${number}`, timeoutMs }),
+    ),
+  );
+  return { member: member!, notes: created.map(({ note }) => ({ note, edits: 0, length: 0 })) };
+}
+
+/** Appends words to all notes at once. Each edit waits for its commit, because the member would join waiting edits. */
+async function write({ member, notes }: Writer, editsPerNote: number): Promise<Round> {
+  const before = cpuSeconds(pidOf(member));
+  await Promise.all(
+    notes.map(async (written) => {
+      for (let left = editsPerNote; left > 0; left -= 1) {
+        const insert = line[written.edits % line.length]!;
+        const splices = [{ from: written.length, to: written.length, insert }];
+        await member.call('notes.edit', { note: written.note, splices, committed: true, timeoutMs });
+        written.edits += 1;
+        written.length += insert.length;
+      }
+    }),
+  );
+  const editMicros = ((cpuSeconds(pidOf(member)) - before) * 1e6) / (editsPerNote * notes.length);
+  const round = { editMicros, rssMb: rssMb(pidOf(member)) };
+  console.error(`${notes[0]!.edits * notes.length} edits: ${rounded(editMicros)} µs each, ${rounded(round.rssMb)} MB`);
+  return round;
+}
+
+interface Restart {
+  readonly ms: number;
+  readonly rssMb: number;
+}
+
+async function restart(laptops: Laptops, side: { member: MemberProcess }): Promise<Restart> {
+  await side.member.end('SIGTERM');
+  const ms = await time(async () => {
+    side.member = await laptops.restart(side.member);
+    await side.member.call('notes.list', { linearizable: true, timeoutMs });
+  });
+  return { ms, rssMb: rssMb(pidOf(side.member)) };
+}

@@ -1,0 +1,120 @@
+import type { CDPSession } from 'playwright-core';
+import { Desktop, patienceMs, type DesktopApp } from '../../desktop/support/desktop.ts';
+import { compared, prefixed, rounded, type Figures } from '../figures.ts';
+import { memberOf } from '../member-of.ts';
+import type { BenchOptions } from '../types.ts';
+import { cpuSeconds, memoryMb, sleep } from '../usage.ts';
+
+/**
+ * `\b` is Backspace, and `<` and `>` are arrows. The editor joins keys that come quickly into one step for undo, unless the
+ * cursor has moved. The arrows therefore take the place of a person's pauses.
+ */
+const typedLine =
+  'We meet at the stat<>ion and take the trian\b\b\bain <>to the **lake**, <>with food for three days.\n';
+const namedKeys: Readonly<Record<string, { key: string; windowsVirtualKeyCode: number }>> = {
+  '\b': { key: 'Backspace', windowsVirtualKeyCode: 8 },
+  '\n': { key: 'Enter', windowsVirtualKeyCode: 13 },
+  '<': { key: 'ArrowLeft', windowsVirtualKeyCode: 37 },
+  '>': { key: 'ArrowRight', windowsVirtualKeyCode: 39 },
+};
+/** The window has loaded all its code, and has filled its caches, after this part of the work. */
+const earlyShare = 0.05;
+
+/** Compares the memory of a window after many keys and changes of the note with its early memory. */
+export async function soakWindow({ keys, changes, notes, seconds }: BenchOptions): Promise<Figures> {
+  const changeCount = changes ?? 1_000;
+  const keysPerVisit = Math.ceil((keys ?? 100_000) / changeCount);
+  const desktop = new Desktop();
+  try {
+    const app = await desktop.start('Ana', '--no-mdns');
+    const titles = await createNotes(app, notes ?? 200);
+    const page = await app.page.context().newCDPSession(app.page);
+    const work = async (from: number, to: number): Promise<Usage> => {
+      const pid = await windowPid(app);
+      const before = cpuSeconds(pid);
+      for (let visit = from; visit < to; visit += 1) {
+        await openNote(app, titles[visit % titles.length]!);
+        await type(page, visit, keysPerVisit);
+      }
+      await app.untilSaved();
+      const keyMicros = ((cpuSeconds(pid) - before) * 1e6) / ((to - from) * keysPerVisit);
+      const usage = { keyMicros, ...(await memoryAtRest(page, pid, seconds ?? 5)) };
+      console.error(`${to} changes: ${JSON.stringify(compared(usage, {}))}`);
+      return usage;
+    };
+    const earlyVisits = Math.ceil(changeCount * earlyShare);
+    const early = await work(0, earlyVisits);
+    const late = await work(earlyVisits, changeCount);
+    return prefixed('soak.window', {
+      ...prefixed('early', compared(early, {})),
+      ...compared(late, {}),
+      timesEarly: rounded(late.memoryMb / early.memoryMb),
+      heapTimesEarly: rounded(late.heapMb / early.heapMb),
+    });
+  } finally {
+    await desktop.close();
+  }
+}
+
+type Usage = Readonly<Record<'keyMicros' | 'memoryMb' | 'heapMb' | 'nodes' | 'listeners', number>>;
+
+async function createNotes(app: DesktopApp, count: number): Promise<string[]> {
+  const titles = Array.from({ length: count }, (_, number) => `Note ${number}.`);
+  const member = await memberOf(app);
+  try {
+    await member.call('create', { clusterName: 'Field team', name: 'Ana' });
+    await Promise.all(titles.map((title) => member.call('notes.create', { title, timeoutMs: 60_000 })));
+  } finally {
+    member.close();
+  }
+  await app.get('editor').waitFor();
+  return titles;
+}
+
+/** Clicks within the page, because a locator would take longer than the window. */
+async function openNote({ page }: DesktopApp, title: string): Promise<void> {
+  await page.evaluate(`(async () => {
+    const deadlineMs = performance.now() + ${patienceMs};
+    const nextFrame = () => {
+      if (performance.now() > deadlineMs) throw new Error('${title} did not open');
+      return new Promise(requestAnimationFrame);
+    };
+    const rows = () => [...document.querySelectorAll('[data-testid=note-item]')];
+    const row = () => rows().find(({ textContent }) => textContent.includes('${title}'));
+    while (row() === undefined) {
+      rows().at(-1).scrollIntoView(); // the list draws more rows
+      await nextFrame();
+    }
+    row().click();
+    const editor = () => document.querySelector('[data-testid=editor]');
+    while (document.querySelector('[data-testid=note-title]')?.value !== '${title}' || editor() === null) await nextFrame();
+    editor().focus();
+  })()`);
+  await page.keyboard.press('ControlOrMeta+End');
+}
+
+/** Sends real key events, without waiting for each one. */
+async function type(page: CDPSession, visit: number, count: number): Promise<void> {
+  const keys = Array.from({ length: count }, (_, number) => typedLine[(visit * count + number) % typedLine.length]!);
+  await Promise.all(
+    keys.map((key) =>
+      page.send('Input.dispatchKeyEvent', { type: 'keyDown', ...(namedKeys[key] ?? { key, text: key }) }),
+    ),
+  );
+}
+
+async function windowPid(app: DesktopApp): Promise<number> {
+  return await app.electron.evaluate(({ BrowserWindow }) =>
+    BrowserWindow.getAllWindows()[0]!.webContents.getOSProcessId(),
+  );
+}
+
+/** Collects the garbage first, as Chromium does in a window that is left alone. */
+async function memoryAtRest(page: CDPSession, pid: number, seconds: number): Promise<Omit<Usage, 'keyMicros'>> {
+  await page.send('HeapProfiler.collectGarbage');
+  await sleep(seconds);
+  await page.send('HeapProfiler.collectGarbage');
+  const { usedSize } = await page.send('Runtime.getHeapUsage');
+  const { nodes, jsEventListeners } = await page.send('Memory.getDOMCounters');
+  return { memoryMb: memoryMb(pid), heapMb: usedSize / 1e6, nodes, listeners: jsEventListeners };
+}
