@@ -1,7 +1,8 @@
 import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/inter/wght-italic.css';
 import { mount } from 'svelte';
-import './i18n/all-languages.ts';
+import { i18n } from './i18n/i18n.svelte.ts';
+import { loadTexts } from './i18n/needed-languages.ts';
 import App from './App.svelte';
 import './app.css';
 import { AppState } from './state/app-state.svelte.ts';
@@ -13,10 +14,15 @@ const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
 
 guardDoubleClicks();
-const app = new AppState(window.raftpad);
-mount(App, { target, props: { app } });
-window.raftpad.onMenuCommand((command) => runMenuCommand(app, command));
+// No `await` at the top: the late texts import this script, and would wait for its end.
+void loadTexts(i18n.language, 'plain').then(() => start(target));
 
-// Listen first, then ask: the shell answers with a port, and with a fresh one after every restart of the member.
-listenForMemberPort((port) => app.connection.connect(port));
-void app.start();
+function start(target: HTMLElement): void {
+  const app = new AppState(window.raftpad);
+  window.raftpad.onMenuCommand((command) => runMenuCommand(app, command));
+  // Listen first, then ask: the shell answers with a port, and with a fresh one after every restart of the member.
+  listenForMemberPort((port) => app.connection.connect(port));
+  // The shell answers while the first screen is made.
+  void app.start();
+  mount(App, { target, props: { app } });
+}

@@ -41,6 +41,8 @@ export function openWindow(options: WindowOptions): BrowserWindow {
       nodeIntegration: false,
       webSecurity: true,
       navigateOnDragDrop: false,
+      // The second start already uses the code cache, instead of the fourth.
+      v8CacheOptions: 'bypassHeatCheck',
       spellcheck: process.platform === 'darwin',
     },
   });

@@ -1,4 +1,4 @@
-/** Gives `i18n` both languages, with plain words and with the terms of Raft. A page imports this file first. */
+/** Gives `i18n` both languages, with plain words and with the terms of Raft. */
 import { languages } from '../../src/api/shell/languages.ts';
 import { en } from './en/index.ts';
 import { i18n } from './i18n.svelte.ts';

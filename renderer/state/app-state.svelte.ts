@@ -301,7 +301,9 @@ export class AppState {
   }
 
   async start(): Promise<void> {
-    await Promise.all([this.settings.load(), this.groups.load().then(() => this.member.start())]);
+    // An editor keeps the texts with which it was made.
+    await Promise.all([this.settings.load(), this.groups.load()]);
+    await this.member.start();
   }
 }
 

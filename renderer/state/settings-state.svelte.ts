@@ -1,5 +1,6 @@
 import type { AvailableUpdate, Settings, Shell, ShellInfo, ShellSettings } from '../../src/api/shell/shell.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
+import { loadTexts } from '../i18n/needed-languages.ts';
 
 /** The window's own settings and what the shell says about itself. */
 export class SettingsState {
@@ -24,16 +25,20 @@ export class SettingsState {
     return this.#update;
   }
 
+  /** Resolves when the window has the texts of the chosen language. */
   async load(): Promise<void> {
-    this.#shell.onSettings((settings) => this.#take(settings));
-    this.#take(await this.#shell.getSettings());
-    this.#info = await this.#shell.info();
-    this.#shell.onUpdate((update) => (this.#update = update));
-    this.#update = await this.#shell.update();
+    const shell = this.#shell;
+    shell.onSettings((settings) => void this.#take(settings));
+    shell.onUpdate((update) => (this.#update = update));
+    await Promise.all([
+      shell.getSettings().then((settings) => this.#take(settings)),
+      shell.info().then((info) => (this.#info = info)),
+      shell.update().then((update) => (this.#update = update)),
+    ]);
   }
 
   async change(changes: Partial<Settings>): Promise<void> {
-    this.#take(await this.#shell.setSettings(changes));
+    await this.#take(await this.#shell.setSettings(changes));
   }
 
   get releasePage(): string | null {
@@ -44,8 +49,9 @@ export class SettingsState {
     if (this.releasePage !== null) await this.#shell.openLink(this.releasePage);
   }
 
-  #take(settings: ShellSettings): void {
+  async #take(settings: ShellSettings): Promise<void> {
     this.#current = settings;
-    i18n.use(settings.resolvedLanguage, settings.words);
+    await loadTexts(settings.resolvedLanguage, settings.words);
+    if (this.#current === settings) i18n.use(settings.resolvedLanguage, settings.words);
   }
 }

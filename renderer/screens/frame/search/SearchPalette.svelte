@@ -47,7 +47,8 @@
 
   $effect(() => {
     const { query, hits } = answer;
-    list.scrollTop = 0;
+    // Scrolling makes the browser lay out the whole window.
+    if (untrack(() => app.search.isOpen)) list.scrollTop = 0;
     elsewhere.clear();
     // The whole name of a command comes before the notes that only mention it.
     const isCommand = isQuery && untrack(() => isName(query, commands[0]?.label ?? ''));
@@ -83,7 +84,7 @@
   async function select(index: number): Promise<void> {
     selected = index;
     await tick();
-    list.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
+    if (app.search.isOpen) list.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'nearest' });
   }
 
   /** A person may press Enter before the search for the last letter has ended. */
