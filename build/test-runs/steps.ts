@@ -26,6 +26,7 @@ const slowUnitPaths = [
   'test/bench/',
   'test/command/group',
   'test/command/notes',
+  'test/command/share',
   'test/check/',
   'test/crash/',
   'test/docs/api-examples',
