@@ -12,7 +12,8 @@ export const sharingEn = {
     all: 'Share all notes with a browser',
     lab: 'Share the practice lab with a class',
   },
-  shareTag: 'Share this tag with a browser…',
+  shareTag: 'Share with a browser…',
+  shareAll: 'Share all notes…',
   shareLab: 'Share with a class…',
   lead: 'People on this network scan a code, and need no app. It works while Raftpad runs on this laptop.',
   access: 'What visitors may do',
@@ -21,6 +22,7 @@ export const sharingEn = {
     write: { name: 'Read and write', description: 'They type and comment.' },
   },
   make: 'Create the code',
+  refused: 'Nothing was shared. This laptop has too many links, or no free port. End a link, and try again.',
 
   rights(access: VisitAccess, isOneNote: boolean): string {
     const subject = isOneNote ? 'this note, including its comments' : 'these notes, including their comments';

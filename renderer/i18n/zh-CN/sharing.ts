@@ -9,7 +9,8 @@ export const sharingZhCN: typeof sharingEn = {
     all: '把全部笔记分享到浏览器',
     lab: '把练习页分享给全班',
   },
-  shareTag: '把此标签分享到浏览器…',
+  shareTag: '分享到浏览器…',
+  shareAll: '分享全部笔记…',
   shareLab: '分享给全班…',
   lead: '同一网络中的人扫码即可，无需安装应用。这台电脑上的 Raftpad 运行时才能访问。',
   access: '网页访客的权限',
@@ -18,6 +19,7 @@ export const sharingZhCN: typeof sharingEn = {
     write: { name: '可编辑', description: '可以输入和评论。' },
   },
   make: '生成二维码',
+  refused: '没有分享任何内容。这台电脑的链接太多，或者没有空闲的端口。请结束一个链接后再试。',
 
   rights: (access, isOneNote) =>
     `任何拿到此二维码的人都能${access === 'write' ? '阅读和修改' : '阅读'}${isOneNote ? '这篇' : '这些'}笔记，包括其中的评论。篡改此网络的人也能做到。机密内容请使用应用。`,

@@ -20,7 +20,8 @@
     title={t.sharedWith(visitors)}
     data-testid="shared-mark"
     onclick={() => shares.show(links)}
-    ><Icon name="phone" size={16} /><span>{t.shared}</span>{#if visitors > 0}{visitors}{/if}</button
+    ><Icon name="phone" size={16} /><span>{t.shared}{visitors > 0 ? ' ·' : ''}</span
+    >{#if visitors > 0}{visitors}{/if}</button
   >
 {/if}
 

@@ -134,6 +134,14 @@
   .fold {
     margin-block: -6px;
   }
+  /* End stays in sight in a small window, and with a whole class in the list. The dialog has a padding of 20 px. */
+  div.actions {
+    position: sticky;
+    bottom: -20px;
+    margin-bottom: -20px;
+    padding-block: 8px 20px;
+    background: var(--raised);
+  }
   .another {
     margin-inline: -13px auto;
   }

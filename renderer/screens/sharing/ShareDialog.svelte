@@ -77,6 +77,5 @@
     flex-wrap: wrap;
     justify-content: flex-end;
     gap: 8px;
-    margin-top: 4px;
   }
 </style>

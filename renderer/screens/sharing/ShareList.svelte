@@ -5,13 +5,11 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
-  import { command } from '../commands/commands.ts';
   import { subjectOf, termsOf } from './share-words.ts';
 
   const app = useApp();
   const { shares } = app;
   const t = $derived(i18n.messages);
-  const shareAll = $derived(command(app, 'share-all'));
   const ending = new Action();
   let closeButton: HTMLButtonElement;
 
@@ -59,7 +57,7 @@
       type="button"
       class="button"
       data-testid="share-all"
-      onclick={() => (shares.page = { type: 'new', scope: { type: 'all' } })}>{shareAll.label}</button
+      onclick={() => (shares.page = { type: 'new', scope: { type: 'all' } })}>{t.sharing.shareAll}</button
     >
   {/if}
   <button type="button" class="button primary" data-testid="close-button" bind:this={closeButton} onclick={closeDialog}

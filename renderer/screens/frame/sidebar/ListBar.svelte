@@ -37,7 +37,9 @@
         ><Icon name="phone" />{t.sharing.shareTag}</button
       >
     {:else if scope === undefined}
-      <CommandItem id="share-all" data-testid="share-all-notes" />
+      <button type="button" role="menuitem" onclick={() => app.shares.share({ type: 'all' })}
+        ><Icon name="phone" />{t.sharing.shareAll}</button
+      >
     {/if}
     {#if app.tags.canUndo}
       <button type="button" role="menuitem" data-testid="undo-tags" onclick={() => void app.tags.undo()}
