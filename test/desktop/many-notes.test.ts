@@ -131,6 +131,18 @@ describe('a person who keeps many notes in order', () => {
     expect(await focused()).toBe('empty-bin');
   });
 
+  it('keeps a renamed note in sight in a list by title', async () => {
+    await Promise.all(Array.from({ length: 20 }, (_, n) => member.call('notes.create', { title: `Day ${n}` })));
+    await app.get('list-menu').click();
+    await app.get('sort-by-title').click();
+    await app.createNote('Agenda');
+    await expect
+      .poll(async () => (await row('Agenda').boundingBox())!.y > (await tag('trip').boundingBox())!.y)
+      .toBe(true);
+    await app.get('list-menu').click();
+    await app.get('sort-by-changed').click();
+  });
+
   it('begins minutes from a template, and duplicates them', async () => {
     await app.get('list-menu').click();
     await app.get('from-template').click();

@@ -40,7 +40,12 @@
   /** Changes when the person opens a note, or moves it by editing or pinning it. The edits of others never scroll the list. */
   const openRow = $derived.by((): string | null => {
     const line = notes?.find(({ note }) => note === app.notes.selected);
-    return line === undefined ? null : JSON.stringify([line.note, line.pinned, filter?.scope]);
+    return line === undefined ? null : JSON.stringify([line.note, line.pinned, filter?.scope, shown.order]);
+  });
+  /** In a list by title, a note moves when the person names it. */
+  const ownTitle = $derived.by((): string | null => {
+    const line = shown.order === 'title' ? app.notes.find(app.notes.selected ?? '') : null;
+    return line !== null && line.changedByMember === app.member.self ? line.title : null;
   });
   const isNewest = $derived(notes?.[0]?.note === app.notes.selected && notes[0].changedByMember === app.member.self);
 
@@ -57,6 +62,9 @@
   });
   $effect(() => {
     if (isNewest) void untrack(() => reveal(app.notes.selected));
+  });
+  $effect(() => {
+    if (ownTitle !== null) void untrack(() => reveal(app.notes.selected));
   });
 
   /** Draws the row of a note, and scrolls to it. */
