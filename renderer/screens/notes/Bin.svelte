@@ -11,7 +11,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { FileSpace } from '../../state/files/file-space.ts';
   import AwaitedLaptops from '../shared/AwaitedLaptops.svelte';
-  import { plainPreview } from './plain-preview.ts';
+  import { previewBelowTitle } from './plain-preview.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -61,7 +61,7 @@
               <div>
                 <h2>{title}</h2>
                 <small>{deletion(line)}</small>
-                <p>{plainPreview(line.preview) || t.notes.noText}</p>
+                <p>{previewBelowTitle(line) || t.notes.noText}</p>
               </div>
               <button
                 type="button"

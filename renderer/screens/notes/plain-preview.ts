@@ -31,6 +31,12 @@ export function plainPreview(preview: string): string {
   return text.replace(directionControls, '');
 }
 
+/** Returns the words for the line below a title. Notes from other apps often begin with their title as a heading, which is left out. */
+export function previewBelowTitle({ title, preview }: { readonly title: string; readonly preview: string }): string {
+  const [whole, heading] = [plainPreview(preview), /^\s*#{1,6} +(.*)/.exec(preview)?.[1]?.trim()];
+  return (heading === title && whole.startsWith(title) && whole.slice(title.length).trim()) || whole;
+}
+
 /** Closes the construct in which a preview was cut off. */
 function withEnding(preview: string): string {
   const closed = preview

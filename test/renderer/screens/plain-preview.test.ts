@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plainPreview } from '../../../renderer/screens/notes/plain-preview.ts';
+import { plainPreview, previewBelowTitle } from '../../../renderer/screens/notes/plain-preview.ts';
 
 it.each([
   [
@@ -22,4 +22,13 @@ it.each([
   ['2 * 3 = 6, C# and issue #4, a - b', '2 * 3 = 6, C# and issue #4, a - b'],
 ])('the list shows %j as %j', (preview, shown) => {
   expect(plainPreview(preview)).toBe(shown);
+});
+
+it.each([
+  ['# Camp\n\nBring **tents**', 'Bring tents'],
+  ['# Camp in June\nTents', 'Camp in June Tents'],
+  ['Camp is fun', 'Camp is fun'],
+  ['# Camp\n%%only a remark%%', 'Camp'],
+])('below the title Camp, %j reads %j', (preview, expected) => {
+  expect(previewBelowTitle({ title: 'Camp', preview })).toBe(expected);
 });

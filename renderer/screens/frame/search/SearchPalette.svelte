@@ -11,7 +11,7 @@
   import { commandOfKey } from '../../commands/commands.ts';
   import { isName } from './command-words.ts';
   import { commandsFor } from './palette-commands.ts';
-  import { plainPreview } from '../../notes/plain-preview.ts';
+  import { previewBelowTitle } from '../../notes/plain-preview.ts';
   import MarkedText from './MarkedText.svelte';
 
   const app = useApp();
@@ -116,7 +116,7 @@
 </script>
 
 {#snippet noteOption({ line, titleMatches, match }: SearchHit, index: number)}
-  {@const context = match?.context ?? plainPreview(line.preview)}
+  {@const context = match?.context ?? previewBelowTitle(line)}
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
   <div
     class="option"

@@ -7,7 +7,7 @@
   import { seenComments } from '../../../state/notes/seen-comments.svelte.ts';
   import { visitorCount } from '../../../state/notes/shares-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
-  import { plainPreview } from '../../notes/plain-preview.ts';
+  import { previewBelowTitle } from '../../notes/plain-preview.ts';
   import PeopleDots from '../../notes/presence/PeopleDots.svelte';
   import { nearFirstMatch } from '../search/highlighted.ts';
   import MarkedText from '../search/MarkedText.svelte';
@@ -59,7 +59,7 @@
   {#if hit?.match}
     <span><MarkedText {...nearFirstMatch(hit.match.context, hit.match.contextMatches)} /></span>
   {:else}
-    <span>{plainPreview(line.preview) || t.notes.noText}</span>
+    <span>{previewBelowTitle(line) || t.notes.noText}</span>
   {/if}
   {#if links.length > 0}
     {@const visitors = visitorCount(links)}
