@@ -33,7 +33,7 @@ export class ForMeState {
     this.query = new NoteQuery(connection, () => this.#ask());
   }
 
-  showMore(list: keyof ForMeLists): void {
+  showMore(list: Exclude<keyof ForMeLists, 'isComplete'>): void {
     this.#limits[list] += moreLines;
     void this.query.load();
   }
