@@ -1,14 +1,13 @@
 <!-- A page with a large title and a sentence. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import icon from '../../../build/icons/icon.svg';
 
   let { title, text, testId, children }: { title: string; text: string; testId: string; children: Snippet } = $props();
 </script>
 
 <div class="greeting" data-testid={testId}>
   <div class="column">
-    <p class="brand"><img src={icon} alt="" width="32" height="32" />Raftpad</p>
+    <p class="brand">Raftpad</p>
     <div class="words" role="status">
       <h1 class="title">{title}</h1>
       <p class="lead">{text}</p>
@@ -41,5 +40,11 @@
     gap: 8px;
     color: var(--ink-2);
     font-weight: 600;
+  }
+  .brand::before {
+    content: '';
+    width: 32px;
+    height: 32px;
+    background: url('../../../build/icons/icon.svg') center / contain;
   }
 </style>
