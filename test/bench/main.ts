@@ -31,6 +31,7 @@ import { snapshot } from './snapshot.ts';
 import { soak, soakParts } from './soak/soak.ts';
 import { trace } from './trace.ts';
 import type { BenchOptions, Report } from './types.ts';
+import { visitors } from './visitors.ts';
 
 const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report>>> = {
   compare,
@@ -43,6 +44,7 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   soak,
   idle,
   groups,
+  visitors,
   practice,
   recording,
   check,
@@ -54,7 +56,7 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   trace,
 };
 
-const withApps = ['compare', 'keystroke', 'soak', 'organize', 'idle', 'groups', 'practice', 'recording'];
+const withApps = ['compare', 'keystroke', 'soak', 'organize', 'idle', 'groups', 'visitors', 'practice', 'recording'];
 /** These benchmarks run both versions themselves, in turns. */
 const takingTurns = ['compare', 'commit', 'class', 'keystroke', 'soak', 'organize', 'snapshot'];
 
@@ -67,6 +69,7 @@ The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts 
 The benchmark groups also takes [--parts crowd] [--members 40].
 The benchmark keystroke also takes [--parts ${keystrokeParts.join(',')}].
 The benchmark soak also takes [--parts ${soakParts.join(',')}] [--edits 500000] [--keys 100000] [--changes 1000] [--notes 200].
+The benchmark visitors also takes [--members 30], the number of visitors.
 The benchmark organize also takes [--notes 5000].`;
 
 /** Set for the process that runs inside the namespace. */
