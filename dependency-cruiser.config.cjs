@@ -140,7 +140,10 @@ module.exports = {
       name: 'build-stands-apart',
       severity: 'error',
       from: { path: '^build/' },
-      to: { path: '^(src|electron|renderer|test)/', pathNot: '^src/(command/|simulation/(mutations/|lab/bugs\\.ts$))' },
+      to: {
+        path: '^(src|electron|renderer|test)/',
+        pathNot: '^src/(command/|wire/message-writer\\.ts$|simulation/(mutations/|lab/bugs\\.ts$))',
+      },
     },
     {
       name: 'only-electron-imports-electron',
