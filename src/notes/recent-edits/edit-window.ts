@@ -28,8 +28,8 @@ const growth = 1.5;
  * The latest edits of a text, to rebase late edits over them. Version n is the text after n edits. The number and
  * weight of the edits are limited. All members drop the same edits, because only the edits themselves decide.
  *
- * Each edit is a record of bytes, which the owner of the window encodes. A keystroke then takes about 25 bytes, and as a
- * `ChangeSet` about 700.
+ * Each edit is a record of bytes, which the owner of the window encodes. A keystroke then takes about 40 bytes, and as a
+ * `ChangeSet` about 600.
  */
 export class EditWindow {
   readonly #limits: EditWindowLimits;
