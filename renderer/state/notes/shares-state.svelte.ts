@@ -15,6 +15,7 @@ export class SharesState {
   readonly #connection: MemberConnection;
   #list = $state.raw<VisitList>({ visits: [], port: null });
   /** Each row of the list asks for its note. */
+  // eslint-disable-next-line svelte/prefer-svelte-reactivity -- lookup tables that never change
   readonly #noteSets = $derived(this.links.map(({ notes }) => (notes === 'all' ? notes : new Set(notes))));
 
   constructor(connection: MemberConnection) {

@@ -140,11 +140,11 @@ function call<M extends Method>(
   params: unknown,
   client: Client,
 ): Results[M] | Promise<Results[M]> {
-  // The schema and the handler belong to the same method, but the compiler cannot derive that from two look-ups.
-  const handler = handlers[method] as Handler<M> | undefined;
+  const handler: Handler<M> | undefined = handlers[method];
   if (handler === undefined) throw new ApiError('not-for-visitors', `This link does not allow “${method}”.`);
   const parsed = methods[method].safeParse(params);
   if (!parsed.success) throw new ApiError('invalid-request', `${method}: ${describe(parsed.error)}`);
+  // The schema and the handler belong to the same method, but the compiler cannot derive that from two look-ups.
   return handler(parsed.data as Validated<M>, client);
 }
 
