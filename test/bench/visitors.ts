@@ -100,10 +100,10 @@ async function openAtLine(client: VisitorClient, note: string, line: number): Pr
   return editor;
 }
 
-/** Like the page, a script waits for no answer, and reports its cursor. */
+/** Like the page, a script waits for no answer, and reports its cursor every two seconds. */
 function typeAsScript(script: VisitorEditor, letter: number): void {
   void script.type(letter % 6 === 5 ? ' ' : 'o');
-  void script.show();
+  if (letter % (2 * lettersPerSecond) === 0) void script.show();
 }
 
 /** Each letter has a random time within its turn, so that the visitors are not in step with each other or with the member. */

@@ -6,6 +6,8 @@ import type { VisitState } from '../state/visit-state.svelte.ts';
 
 /** Leaves most of a visitor's 20 calls a second to the text. */
 const reportMs = 200;
+/** The host moves a cursor with the text, so a report only corrects it now and then. */
+const whileTypingMs = 2_000;
 
 /** Shows the cursors of other people, and tells them that of a writer. */
 export function cursors(visit: VisitState, note: string): Extension {
@@ -13,6 +15,8 @@ export function cursors(visit: VisitState, note: string): Extension {
   const plugin = ViewPlugin.define((view) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let reported = '';
+    /** 0 if the person has moved the cursor. */
+    let nextReportAtMs = 0;
     const showOthers = (): void => {
       const session = text.openNotes.sessionOf(note);
       if (session !== undefined) showCursors(view, note, session, presence);
@@ -20,8 +24,11 @@ export function cursors(visit: VisitState, note: string): Extension {
     const report = (): void => {
       const selection = text.openNotes.sessionOf(note)?.selection ?? null;
       if (JSON.stringify(selection) === reported) return;
+      if (reported !== '' && performance.now() < nextReportAtMs) return update();
+      nextReportAtMs = performance.now() + whileTypingMs;
       reported = JSON.stringify(selection);
-      if (selection !== null) presence.show(selection).catch(() => (reported = ''));
+      if (selection === null) nextReportAtMs = 0;
+      else presence.show(selection).catch(() => (reported = ''));
     };
     const update = (): void => {
       timer ??= setTimeout(() => {
@@ -33,7 +40,10 @@ export function cursors(visit: VisitState, note: string): Extension {
     const stopListening = [presence.onMoved(showOthers), visit.connection.onConnected(() => (reported = ''))];
     update();
     return {
-      update,
+      update({ selectionSet, docChanged }) {
+        if (selectionSet && !docChanged) nextReportAtMs = 0;
+        update();
+      },
       destroy() {
         clearTimeout(timer);
         for (const stop of stopListening) stop();

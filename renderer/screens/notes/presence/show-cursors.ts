@@ -3,13 +3,18 @@ import { peopleOf, showPeople, type PersonCursor } from '../../../editor/people/
 import type { PresenceState } from '../../../state/notes/presence-state.svelte.ts';
 import type { DocumentSession } from '../../../state/sync/document-session.ts';
 
+/** While a crowd types, an editor that postpones edits would never have the version of the cursors. */
+const longestGapMs = 500;
+const shownAtMs = new WeakMap<EditorView, number>();
+
 /** Shows the cursors of the other people in a note, and returns them. Null: the editor has another version, so try again later. */
 export function showCursors(
   view: EditorView,
   note: string,
-  session: Pick<DocumentSession, 'toEditor'>,
+  session: Pick<DocumentSession, 'toEditor' | 'catchUp'>,
   presence: PresenceState,
 ): readonly PersonCursor[] | null {
+  if (performance.now() - (shownAtMs.get(view) ?? 0) > longestGapMs) session.catchUp();
   const cursors: PersonCursor[] = [];
   for (const { member, selection, ...line } of presence.lines) {
     if (line.note !== note || selection === null) continue;
@@ -17,6 +22,7 @@ export function showCursors(
     if (shown === null) return null;
     cursors.push({ ...presence.person(member), ...shown });
   }
+  shownAtMs.set(view, performance.now());
   if (!isSame(cursors, peopleOf(view.state))) view.dispatch({ effects: showPeople.of(cursors) });
   return cursors;
 }

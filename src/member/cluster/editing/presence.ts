@@ -37,6 +37,8 @@ interface LocalPerson {
 const sendIntervalMs = 100;
 /** Limits the work that the messages of a malicious member or visitor cause. */
 const receiveIntervalMs = 50;
+/** Each list of cursors names everyone and goes to everyone, so a crowd of visitors gets fewer lists. */
+const crowd = { visitors: 8, pauseMsPerVisitor: 25 };
 
 /**
  * The notes that people look at, and their selections. Members send them directly to each other, outside the log. Each member also
@@ -54,7 +56,7 @@ export class Presence {
   readonly #received = new Map<string, RemotePerson>();
   readonly #receiving: Throttle;
   readonly #sending: Throttle;
-  readonly #visitorsMoved: Throttle;
+  readonly #announcing: Throttle;
   /** The selection in the window of this laptop, and the connection of that window. */
   #shown: (LocalPerson & { readonly client: object }) | null = null;
   readonly #visitors = new Map<string, Required<LocalPerson>>();
@@ -71,16 +73,27 @@ export class Presence {
     this.#options = options;
     this.#places = new NotePlaces(options);
     this.#receiving = new Throttle(clock, receiveIntervalMs, () => this.#takeReceived());
-    this.#visitorsMoved = new Throttle(clock, receiveIntervalMs, () => memberEvents.presenceChanged.emit());
+    this.#announcing = new Throttle(
+      clock,
+      () => Math.max(receiveIntervalMs, this.crowdPauseMs),
+      () => memberEvents.presenceChanged.emit(),
+    );
     this.#sending = new Throttle(
       clock,
-      () => connected.stretch(sendIntervalMs),
+      () => Math.max(connected.stretch(sendIntervalMs), this.crowdPauseMs),
       () => this.#send(),
     );
   }
 
   stop(): void {
-    for (const throttle of [this.#receiving, this.#sending, this.#visitorsMoved]) throttle.stop();
+    for (const throttle of [this.#receiving, this.#sending, this.#announcing]) throttle.stop();
+  }
+
+  /** The time between two reports about people. 0: there are few visitors, at this laptop and at the others. */
+  get crowdPauseMs(): number {
+    const visitors =
+      this.#visitors.size + [...this.#others.values()].filter(({ visitor }) => visitor !== undefined).length;
+    return visitors < crowd.visitors ? 0 : visitors * crowd.pauseMsPerVisitor;
   }
 
   /** The window of `client` shows this selection, or no note. */
@@ -99,7 +112,7 @@ export class Presence {
     if (selection !== null) this.#visitors.set(visitor.id, { visitor, selection });
     else if (!this.#visitors.delete(visitor.id)) return;
     this.#sending.ask();
-    this.#visitorsMoved.ask();
+    this.#announcing.ask();
   }
 
   /** Tells the other members which tags the links of this laptop share. */
@@ -172,11 +185,11 @@ export class Presence {
   edited(note: string): void {
     const hasVisitors = [...this.#visitors.values()].some(({ selection }) => selection.note === note);
     if (this.#shown?.selection.note === note || hasVisitors) this.#sending.ask();
-    if (hasVisitors) this.#visitorsMoved.ask();
+    if (hasVisitors) this.#announcing.ask();
     const here = [...this.#others].filter(([, { place }]) => place?.note === note);
     if (here.length === 0) return;
     for (const [key, person] of here) this.#put(key, person);
-    if (!this.#takeReceived()) this.#options.memberEvents.presenceChanged.emit();
+    if (!this.#takeReceived()) this.#announce();
   }
 
   /** The draft of the note may have begun, changed or ended. */
@@ -228,8 +241,13 @@ export class Presence {
       this.#put(key, person);
       hasChanged = true;
     }
-    if (hasChanged) this.#options.memberEvents.presenceChanged.emit();
+    if (hasChanged) this.#announce();
     return hasChanged;
+  }
+
+  #announce(): void {
+    if (this.crowdPauseMs > 0) this.#announcing.ask();
+    else this.#options.memberEvents.presenceChanged.emit();
   }
 
   #send(): void {

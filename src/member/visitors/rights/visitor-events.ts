@@ -27,6 +27,8 @@ export class VisitorEvents {
   readonly #stops: readonly (() => void)[];
   #pending = noEvents();
   #sentStatus = '';
+  /** Until this time, a batch has only edits. See `Presence.crowdPauseMs`. */
+  #onlyEditsUntilMs = -Infinity;
 
   constructor(view: VisitorView) {
     const { events } = view.host;
@@ -44,7 +46,11 @@ export class VisitorEvents {
 
   get isDue(): boolean {
     const { documents, notes, attachments, states } = this.#pending;
-    return documents.length + notes.size + attachments.size + states.size > 0;
+    return documents.length + attachments.size > 0 || (notes.size + states.size > 0 && !this.#sendsOnlyEdits);
+  }
+
+  get #sendsOnlyEdits(): boolean {
+    return this.#view.host.clock.awakeMs() < this.#onlyEditsUntilMs;
   }
 
   get hasOwnEdit(): boolean {
@@ -70,15 +76,22 @@ export class VisitorEvents {
   }
 
   async take(): Promise<RpcNotification[]> {
-    const pending = this.#pending;
-    this.#pending = noEvents();
+    const pending = this.#takePending();
     const batch = [...this.#statusEvents(pending), ...(await this.#sharedEvents(pending))];
     return batch.filter(({ method }) => this.#view.topics.has(method));
   }
 
+  #takePending(): PendingEvents {
+    const all = this.#pending;
+    this.#pending = noEvents();
+    if (!this.#sendsOnlyEdits) return all;
+    this.#pending = { ...this.#pending, notes: all.notes, states: all.states };
+    return { ...noEvents(), documents: all.documents, attachments: all.attachments };
+  }
+
   #documentChanged(event: Events['document']): void {
     if (!this.#view.openNotes.has(event.note)) return;
-    this.#pending.documents.push(event);
+    addEvent(this.#pending.documents, event);
     // An editor draws only cursors that refer to its version of the text.
     if (event.type === 'updates') this.#pending.states.add('presence');
   }
@@ -116,7 +129,9 @@ export class VisitorEvents {
   /** Returns the edits and the cursors, which belong to the same versions. Closes the notes that are not shared any more. */
   async #openNoteEvents({ documents, states }: PendingEvents): Promise<RpcNotification[]> {
     const view = this.#view;
-    const people = states.has('presence') ? view.parts.presence.people(view.openNotes, view.id) : null;
+    const { presence: everyone, clock } = view.parts;
+    if (states.size > 0) this.#onlyEditsUntilMs = clock.awakeMs() + everyone.crowdPauseMs;
+    const people = states.has('presence') ? everyone.people(view.openNotes, view.id) : null;
     const shared = await view.shared([...new Set([...view.openNotes, ...(people ?? []).map(({ note }) => note)])]);
     const lost = [...view.openNotes].filter((note) => !shared.has(note));
     for (const note of lost) view.close(note);
@@ -169,4 +184,16 @@ export class VisitorEvents {
       ...(files.length + goneFiles.length > 0 ? [notification('files', { files, deleted: goneFiles })] : []),
     ];
   }
+}
+
+/** Joins an event with the edits before it, if it continues them. Only the last pending ranges matter. */
+function addEvent(events: Events['document'][], event: Events['document']): void {
+  const last = events.at(-1);
+  if (last?.type !== 'updates' || event.type === 'deleted') return void events.push(event);
+  const version = event.type === 'updates' ? event.fromVersion : event.version;
+  const isNext =
+    last.note === event.note && last.epoch === event.epoch && last.fromVersion + last.updates.length === version;
+  if (!isNext || (event.type === 'updates' && event.by !== last.by)) return void events.push(event);
+  const updates = event.type === 'updates' ? [...last.updates, ...event.updates] : last.updates;
+  events.splice(-1, 1, { ...last, updates, pending: event.pending });
 }

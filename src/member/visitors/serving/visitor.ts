@@ -39,6 +39,7 @@ export class Visitor {
   #nextCallAtMs = -Infinity;
   #sentAtMs = 0;
   #isBatchQueued = false;
+  #batchAtMs = -Infinity;
 
   constructor(host: VisitorHost, socket: GuardedSocket, identity: VisitorIdentity) {
     this.link = identity.link;
@@ -66,10 +67,13 @@ export class Visitor {
 
   /** Call this every `intervalMs`. */
   tick(intervalMs: number): void {
-    if (this.#host.clock.awakeMs() + intervalMs - this.#sentAtMs >= visitHeartbeatMs) this.#send([]);
-    if (this.#isBatchQueued || !this.#events.isDue) return;
+    const nowMs = this.#host.clock.awakeMs();
+    if (nowMs + intervalMs - this.#sentAtMs >= visitHeartbeatMs) this.#send([]);
+    // A visitor who types gets batches with the answers.
+    const hasRecentBatch = nowMs - this.#batchAtMs < intervalMs;
+    if (this.#isBatchQueued || hasRecentBatch || !this.#events.isDue) return;
     this.#isBatchQueued = true;
-    void this.#inTurn(() => this.#sendEvents()).then(() => (this.#isBatchQueued = false));
+    void this.#inTurn(async () => this.#sendAny(await this.#events.take())).then(() => (this.#isBatchQueued = false));
   }
 
   #welcome(): VisitorWelcome {
@@ -117,13 +121,14 @@ export class Visitor {
     // Validating a million wrong values would take seconds.
     if (!hasFewValues(request)) return this.leave('too-large');
     const response = await answer(this.#handlers, this.#view, request);
-    if (response !== null) this.#send([withoutDetails(response)]);
+    const responses = response === null ? [] : [withoutDetails(response)];
+    if (!this.#events.hasOwnEdit) return this.#sendAny(responses);
     // An editor sends its next letters only after the event that confirms the last ones.
-    if (this.#events.hasOwnEdit) await this.#sendEvents();
+    this.#batchAtMs = this.#host.clock.awakeMs();
+    this.#sendAny([...responses, ...(await this.#events.take())]);
   }
 
-  async #sendEvents(): Promise<void> {
-    const batch = await this.#events.take();
+  #sendAny(batch: VisitorBatch): void {
     if (batch.length > 0) this.#send(batch);
   }
 
