@@ -46,10 +46,15 @@ interface Origin {
   readonly isUndoable?: boolean;
 }
 
-/** The member's text moves on by a change from outside of this editor. */
-export function receive(state: EditorState, edit: Edit, origin: Origin = {}, versions = 1): Transaction {
+/** The member's text moves on to the next version by a change from outside of this editor. */
+export function receive(state: EditorState, edit: Edit, origin: Origin = {}): Transaction {
+  return receiveAll(state, [edit], origin);
+}
+
+/** Like `receive` for each edit, in one transaction. */
+export function receiveAll(state: EditorState, edits: readonly Edit[], origin: Origin): Transaction {
   const { version, unconfirmed } = state.field(field);
-  return changeFromOutside(state, edit, { version: version + versions, unconfirmed }, origin);
+  return changeFromOutside(state, edits, { version: version + edits.length, unconfirmed }, origin);
 }
 
 /**
@@ -60,19 +65,26 @@ export function restart(
   state: EditorState,
   { version, unconfirmed, difference }: Progress & { readonly difference: ChangeSet },
 ): Transaction {
-  return changeFromOutside(state, { changes: difference, continues: false }, { version, unconfirmed });
+  return changeFromOutside(state, [{ changes: difference, continues: false }], { version, unconfirmed });
 }
 
 function changeFromOutside(
   state: EditorState,
-  edit: Edit,
+  incoming: readonly Edit[],
   { version, unconfirmed }: Progress,
   { by, isUndoable = false }: Origin = {},
 ): Transaction {
-  const { edits, accepted } = rebaseAll(unconfirmed, edit);
+  let edits = unconfirmed;
+  let changes = state.changes();
+  // Own edits are rebased over one change at a time, as the member does.
+  for (const edit of incoming) {
+    const rebased = rebaseAll(edits, edit);
+    edits = rebased.edits;
+    changes = changes.compose(rebased.accepted.changes);
+  }
   return state.update({
-    changes: accepted.changes,
-    selection: selectionAfter(state, accepted.changes),
+    changes,
+    selection: selectionAfter(state, changes),
     annotations: [
       progress.of({ version, unconfirmed: edits }),
       Transaction.remote.of(true),

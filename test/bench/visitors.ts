@@ -8,7 +8,8 @@ import { VisitorClient, type VisitorEditor } from '../member/support/visitor-cli
 import { quantile, rounded } from './figures.ts';
 import type { BenchOptions, Report } from './types.ts';
 
-const lettersPerSecond = 5;
+/** About 36 words a minute, which is usual on a phone. */
+const lettersPerSecond = 3;
 /** Only the phone types this letter. */
 const phoneLetter = 'X';
 const settlingMs = 60_000;
@@ -30,6 +31,9 @@ export async function visitors({ members, seconds }: BenchOptions): Promise<Repo
     for (let number = 1; number < count; number += 1)
       clients.push(await VisitorClient.enter(url, { name: `Visitor ${number}` }));
     const scripts = await Promise.all(clients.map((client, index) => openAtLine(client, note, index + 2)));
+    // People tap into the text before they type.
+    await Promise.all(scripts.map((script) => script.show()));
+    await bo.get('person-cursor').first().waitFor();
     await phone.page.evaluate(recordKeys);
     await bo.page.evaluate(recordFrames);
 

@@ -9,21 +9,30 @@ import { people, peopleOf, type ShownCursor } from './people.ts';
 
 const drawPeople = StateEffect.define();
 
-/** Draws cursors one frame after the text, so that they do not delay the letters of other people. */
+/** Measuring many cursors takes longer than drawing the text, so they are drawn less often. */
+const manyCursors = { from: 8, pauseMs: 400 };
+
+/** Draws cursors at least one frame after the text, so that they do not delay the letters of other people. */
 const drawAfterText = ViewPlugin.define((view) => {
+  let isPlanned = false;
   let frame = 0;
+  let pause: ReturnType<typeof setTimeout> | undefined;
+  const draw = (): void => {
+    isPlanned = false;
+    view.dispatch({ effects: drawPeople.of(null) });
+  };
   return {
     update({ docChanged, startState, state }) {
       const isChanged = peopleOf(startState) !== peopleOf(state) || (docChanged && peopleOf(state).length > 0);
-      if (!isChanged || frame !== 0) return;
-      frame = requestAnimationFrame(() => {
-        frame = requestAnimationFrame(() => {
-          frame = 0;
-          view.dispatch({ effects: drawPeople.of(null) });
-        });
-      });
+      if (!isChanged || isPlanned) return;
+      isPlanned = true;
+      if (peopleOf(state).length >= manyCursors.from) pause = setTimeout(draw, manyCursors.pauseMs);
+      else frame = requestAnimationFrame(() => (frame = requestAnimationFrame(draw)));
     },
-    destroy: () => cancelAnimationFrame(frame),
+    destroy() {
+      cancelAnimationFrame(frame);
+      clearTimeout(pause);
+    },
   };
 });
 

@@ -147,7 +147,8 @@
         if (pending.holds) view?.dispatch(showPending(ranges));
       },
       onState: (next) => (phase = next),
-      whenIdle: (callback) => requestIdleCallback(callback, { timeout: 100 }),
+      // A stream of edits is drawn about twenty times a second.
+      whenIdle: (callback) => setTimeout(() => requestIdleCallback(callback, { timeout: 60 }), 40),
     });
     session = opened;
     const measure = new ResizeObserver(measureHeading);

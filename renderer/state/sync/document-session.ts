@@ -23,7 +23,7 @@ import {
   confirmOwn,
   endOfOwnText,
   progressOf,
-  receive,
+  receiveAll,
   restart,
   synchronization,
 } from '../../editor/synchronization.ts';
@@ -330,18 +330,17 @@ export class DocumentSession {
     const known = progressOf(editor.state).version - event.fromVersion;
     if (event.epoch !== this.#epoch || known < 0) return void this.open();
     const transactions: Transaction[] = [];
-    // Own edits must be rebased over each update singly, as the member does.
-    const mayJoin = progressOf(editor.state).unconfirmed.length === 0 && this.#asked === null;
-    for (const { clientId, edit, versions, by } of editorSteps(event.updates.slice(known), mayJoin)) {
+    const standsAlone = (clientId: string): boolean => clientId === this.#options.clientId || this.#asked !== null;
+    for (const { clientId, edits, by } of editorSteps(event.updates.slice(known), standsAlone)) {
       const state = transactions.at(-1)?.state ?? editor.state;
       const isOwn = clientId === this.#options.clientId;
       const asked = clientId === memberClientId ? this.#asked : null;
       if (asked !== null) asked.hasChanged = true;
       const origin = { by, isUndoable: asked !== null };
-      const transaction = isOwn ? confirmOwn(state) : receive(state, edit, origin, versions);
+      const transaction = isOwn ? confirmOwn(state) : receiveAll(state, edits, origin);
       transactions.push(transaction);
       if (isOwn) this.#inFlight = Math.max(0, this.#inFlight - 1);
-      this.#synced.received(edit, isOwn, transaction.state);
+      this.#synced.received(edits, isOwn, transaction.state);
     }
     if (transactions.length > 0) {
       editor.update(transactions);

@@ -34,11 +34,14 @@ export class SyncedText {
     return this.#confirmed;
   }
 
-  /** `after`: the editor when it has received the change. */
-  received({ changes, continues }: Edit, isOwn: boolean, after: EditorState): void {
-    const number = isOwn ? ++this.#confirmed : null;
-    if (this.#confirmed > this.#persisted) this.#recent.push({ changes, continues, before: this.#text, number });
-    this.#text = progressOf(after).unconfirmed.length === 0 ? after.doc : changes.apply(this.#text);
+  /** `after`: the editor when it has received the edits. */
+  received(edits: readonly Edit[], isOwn: boolean, after: EditorState): void {
+    const isShown = progressOf(after).unconfirmed.length === 0;
+    for (const edit of edits) {
+      const number = isOwn ? ++this.#confirmed : null;
+      if (this.#confirmed > this.#persisted) this.#recent.push({ ...edit, before: this.#text, number });
+      this.#text = isShown && edit === edits.at(-1) ? after.doc : edit.changes.apply(this.#text);
+    }
   }
 
   /** The first `count` own changes are on disk. They may not have come back yet. */

@@ -45,6 +45,9 @@ type SessionMode =
   /** The session stays at its base: it skips accepted edits and sends nothing. Windows can keep typing. */
   | { readonly type: 'needs-line-merge' };
 
+/** Visitors who begin within this time share a revision. Otherwise the first letters of a class would need sixty commits in a row. */
+const sharedRevisionMs = 3_000;
+
 /**
  * An open note on this laptop: the confirmed text, the uncommitted commands, and the resulting local text. `LocalNotes`
  * passes on, in log order, all changes of the note. While a draft exists, it takes the place of the confirmed text.
@@ -56,6 +59,7 @@ export class NoteSession {
   #mode: SessionMode;
   #confirmed: Text;
   #received: readonly ReceivedUpdates[];
+  #visitRevisionAtMs = -Infinity;
 
   private constructor({ waiting, confirmed, received, draft, needsLineMerge }: SessionParts, epoch: string) {
     this.note = waiting.note;
@@ -289,7 +293,10 @@ export class NoteSession {
     const visitor = visitorOf(updates[0]?.clientId ?? '');
     const isFirst = !this.#received.some(({ clientId }) => visitorOf(clientId) === visitor);
     const result = this.#document.pushReviewed(version, updates, kept);
-    if (isFirst && result.type === 'accepted') this.beginRevision(atMs);
+    if (isFirst && result.type === 'accepted' && Math.abs(atMs - this.#visitRevisionAtMs) >= sharedRevisionMs) {
+      this.#visitRevisionAtMs = atMs;
+      this.beginRevision(atMs);
+    }
     return this.#pushed(result, atMs);
   }
 

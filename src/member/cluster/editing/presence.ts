@@ -38,7 +38,7 @@ const sendIntervalMs = 100;
 /** Limits the work that the messages of a malicious member or visitor cause. */
 const receiveIntervalMs = 50;
 /** Each list of cursors names everyone and goes to everyone, so a crowd of visitors gets fewer lists. */
-const crowd = { visitors: 8, pauseMsPerVisitor: 25 };
+export const crowd = { visitors: 8, pauseMsPerVisitor: 25 };
 
 /**
  * The notes that people look at, and their selections. Members send them directly to each other, outside the log. Each member also

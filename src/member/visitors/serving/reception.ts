@@ -5,8 +5,9 @@ import type { MemberStatus, VisitorLine } from '../../../api/contract.ts';
 import { visitHeartbeatMs, visitLimits, type VisitorGreeting } from '../../../api/visits/visitor.ts';
 import { fitName } from '../../../notes/text/names.ts';
 import { wholePairsLength } from '../../../notes/text/unicode.ts';
-import { nextTurn, type LaptopClock, type Timer } from '../../../system/clock.ts';
+import type { LaptopClock, Timer } from '../../../system/clock.ts';
 import type { Channel } from '../../../visit/channel.ts';
+import { crowd } from '../../cluster/editing/presence.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -15,6 +16,7 @@ import type { SharedNotes } from '../links/shared-notes.ts';
 import { VisitorEdits } from '../rights/visitor-edits.ts';
 import { VisitorStatus } from '../rights/visitor-status.ts';
 import { GuardedSocket } from './guarded-socket.ts';
+import { Turns } from './turns.ts';
 import { Visitor, type VisitorHost } from './visitor.ts';
 
 export interface ReceptionOptions {
@@ -45,12 +47,12 @@ export class Reception {
   /** Also the connections that have not greeted yet. */
   readonly #sockets = new Map<GuardedSocket, VisitLink>();
   readonly #visitors = new Map<string, Visitor>();
-  readonly #turns = new SerialQueue();
   #timer: Timer | undefined;
   #pingedAtMs = 0;
 
   constructor(options: ReceptionOptions) {
     const { clock, events, shared } = options;
+    const turns = new Turns(clock, () => this.#visitors.size >= crowd.visitors);
     this.#options = options;
     this.#host = {
       clock,
@@ -60,7 +62,7 @@ export class Reception {
       status: new VisitorStatus(options.status),
       edits: new VisitorEdits(shared),
       searches: new SerialQueue(),
-      ownTurn: () => this.#turns.run(() => nextTurn(clock)),
+      ownTurn: () => turns.next(),
     };
   }
 

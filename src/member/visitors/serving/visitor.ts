@@ -11,7 +11,7 @@ import { VisitorView, type VisitorIdentity, type VisitorParts } from '../rights/
 import type { GuardedSocket } from './guarded-socket.ts';
 
 export interface VisitorHost extends VisitorParts {
-  /** Resolves in a turn in which no other visitor begins to work, so that a heartbeat waits for one visitor at most. */
+  /** See `Turns`. */
   ownTurn(): Promise<void>;
 }
 
