@@ -26,6 +26,7 @@ export class LocalDocument {
 
   constructor(text: string) {
     this.#member = new MemberText('1', Text.of(text.split('\n')));
+    this.#member.keepUpdates();
   }
 
   get text(): Text {
@@ -87,6 +88,7 @@ export class LocalDocument {
   restart(): void {
     this.epoch++;
     this.#member = new MemberText(`${this.epoch}`, this.text);
+    this.#member.keepUpdates();
     for (const client of this.#clients) client.disconnect();
   }
 
