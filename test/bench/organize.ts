@@ -60,7 +60,8 @@ async function measureSteps(app: DesktopApp): Promise<Figures> {
     await app.reload();
     const later = {
       'organize.tree.laterMs': await timeOfTree(app, 'tree'),
-      'organize.forMe.laterMs': await timeOfForMe(app),
+      'organize.forMe.newWindowMs': await timeOfForMe(app),
+      'organize.forMe.laterMs': await timeOfForMeAgain(app),
     };
     const searching = await whileProbing(member, async () => ({
       'organize.allHitsMs': await time(() =>
@@ -124,6 +125,13 @@ async function timesOfFirstForMe(app: DesktopApp): Promise<Figures> {
 async function timeOfForMe(app: DesktopApp): Promise<number> {
   const open = `(${elementOf('nav-for-me')}.click(), ${untilFrameWith(elementOf('task'))})`;
   return timeBetween(app, untilFrameWith(elementOf('nav-for-me')), open);
+}
+
+async function timeOfForMeAgain(app: DesktopApp): Promise<number> {
+  await app.get('note-item').first().click();
+  await untilShown(app, 'editor');
+  await sleep(1);
+  return timeOfForMe(app);
 }
 
 async function timeOfRename(member: ControlClient): Promise<Figures> {

@@ -21,6 +21,9 @@ const moreLines = 200;
 const firstReadingMs = 500;
 const firstListingMs = 60;
 
+/** A page that opens again shows these until its new answer arrives. */
+const lastLists = new WeakMap<MemberConnection, ForMeLists>();
+
 /** The lists of the page "For me". Each begins with a few lines, so that thousands of tasks do not delay the page. */
 export class ForMeState {
   readonly query: NoteQuery<ForMeLists>;
@@ -31,6 +34,16 @@ export class ForMeState {
   constructor(connection: MemberConnection) {
     this.#connection = connection;
     this.query = new NoteQuery(connection, () => this.#ask());
+  }
+
+  /** Null until the first answer in this window. */
+  get lists(): ForMeLists | null {
+    return this.query.answer ?? lastLists.get(this.#connection) ?? null;
+  }
+
+  stop(): void {
+    this.query.stop();
+    if (this.query.answer !== null) lastLists.set(this.#connection, this.query.answer);
   }
 
   showMore(list: Exclude<keyof ForMeLists, 'isComplete'>): void {

@@ -10,6 +10,7 @@ import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 import type { ListFilter } from '../notes/list-filter.svelte.ts';
 import { NoteQuery } from '../notes/note-query.svelte.ts';
+import { lastTree, rememberTree } from './last-tree.ts';
 import { allBranches } from './tag-rows.ts';
 
 /** A dialog that asks for the name of a tag. */
@@ -41,6 +42,7 @@ export class TagsState {
   readonly #unfolded = new SvelteSet<string>();
   #isFolded = $state(false);
   #tree = $state.raw<NoteQuery<Results['tags.tree']> | null>(null);
+  #lastTree = $state.raw<Results['tags.tree'] | null>(null);
   #progress = $state.raw<TagProgress | null>(null);
   #last = $state.raw<UndoableChange | null>(null);
 
@@ -51,9 +53,9 @@ export class TagsState {
     connection.on('retagging', (progress) => (this.#progress = progress));
   }
 
-  /** Null until the first answer. */
+  /** Until the first answer: the last tree of this group, or null. */
   get tree(): Results['tags.tree'] | null {
-    return this.#tree?.answer ?? null;
+    return this.#tree?.answer ?? this.#lastTree;
   }
 
   get branches(): readonly TagBranch[] {
@@ -75,13 +77,15 @@ export class TagsState {
     const unfolded = remembered(groupKey('unfolded-tags'));
     for (const tag of Array.isArray(unfolded) ? unfolded : []) this.#unfolded.add(String(tag));
     this.#isFolded = remembered(groupKey('tree-folded')) === true;
+    this.#lastTree = lastTree();
     this.#tree = new NoteQuery(this.#connection, () => this.#askForTree());
   }
 
-  /** After a start, the member reads all notes. With thousands of them, the tags of the latest ones appear first. */
+  /** After a start, the member reads all notes. With thousands of them and no last tree, the tags of the latest ones appear first. */
   async #askForTree(): Promise<Results['tags.tree']> {
     const tree = await this.#connection.call('tags.tree', this.tree === null ? { withinMs: firstTreeMs } : {});
-    if (!tree.isComplete) setTimeout(() => void this.#tree?.load());
+    if (tree.isComplete) rememberTree(tree);
+    else setTimeout(() => void this.#tree?.load());
     return tree;
   }
 

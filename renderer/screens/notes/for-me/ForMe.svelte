@@ -15,8 +15,8 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const page = new ForMeState(app.connection);
-  const lists = $derived(page.query.answer);
-  onDestroy(() => page.query.stop());
+  const lists = $derived(page.lists);
+  onDestroy(() => page.stop());
 
   async function tick(task: TaskLine): Promise<void> {
     await page.setDone(task, true);
@@ -43,11 +43,11 @@
   {/each}
 {/snippet}
 
-<main class="screen" data-testid="for-me" aria-busy={lists?.isComplete !== true}>
+<main class="screen" data-testid="for-me" aria-busy={page.query.answer?.isComplete !== true}>
   <div class="sheet">
     <div>
       <h1 class="title">{command(app, 'for-me').label}</h1>
-      {#if lists === null && page.query.failure !== null}
+      {#if page.query.answer === null && page.query.failure !== null}
         <p class="error" role="alert">{t.failures[page.query.failure]}</p>
         <button type="button" class="button" onclick={() => void page.query.load()}>{t.app.tryAgain}</button>
       {:else if lists === null}

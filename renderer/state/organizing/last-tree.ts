@@ -1,0 +1,24 @@
+/** The tree of tags that a window showed last. It stands in the sidebar at once, while the member reads the notes. */
+import type { Results, TagBranch } from '../../../src/api/contract.ts';
+import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
+
+type TagTree = Results['tags.tree'];
+
+export function rememberTree({ tags }: TagTree): void {
+  remember(groupKey('last-tags'), tags);
+}
+
+/** Null: the window knows no tag. */
+export function lastTree(): TagTree | null {
+  const tags = remembered(groupKey('last-tags'));
+  return areBranches(tags) && tags.length > 0 ? { tags, untagged: 0, isComplete: false } : null;
+}
+
+function areBranches(value: unknown): value is TagBranch[] {
+  return Array.isArray(value) && value.every(isBranch);
+}
+
+function isBranch(value: unknown): boolean {
+  const { tag, name, notes, children } = (value ?? {}) as Partial<Record<keyof TagBranch, unknown>>;
+  return typeof tag === 'string' && typeof name === 'string' && typeof notes === 'number' && areBranches(children);
+}

@@ -1,0 +1,22 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { lastTree, rememberTree } from '../../../renderer/state/organizing/last-tree.ts';
+import { groupKey, remember, useMemoryOf } from '../../../renderer/ui/window-memory.ts';
+
+afterEach(() => {
+  useMemoryOf(null);
+  vi.unstubAllGlobals();
+});
+
+it('the last tree of a group returns as an incomplete one, unless it is damaged', () => {
+  const stored = new Map<string, string>();
+  vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
+  const child = { tag: 'trip/spain', name: 'Trip/Spain', notes: 1, children: [] };
+  const tags = [{ tag: 'trip', name: 'Trip', notes: 2, children: [child] }];
+  rememberTree({ tags, untagged: 3, isComplete: true });
+  expect(lastTree()).toMatchObject({ tags, isComplete: false });
+
+  useMemoryOf('class');
+  expect(lastTree()).toBe(null);
+  remember(groupKey('last-tags'), [{ ...child, children: [null] }]);
+  expect(lastTree()).toBe(null);
+});
