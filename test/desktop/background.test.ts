@@ -49,7 +49,7 @@ describe('the app', () => {
     vi.stubEnv('RAFTPAD_RELEASE_PAGE', `http://127.0.0.1:${(releasePage.address() as AddressInfo).port}/releases`);
     const bundle = desktop.file('newer-member.cjs');
     const program = await readFile(process.env['RAFTPAD_MEMBER']!, 'utf8');
-    await writeFile(bundle, program.replace(`version: "${appVersion}"`, 'version: "7.1.0"'));
+    await writeFile(bundle, program.replaceAll(`"${appVersion}"`, '"7.1.0"'));
     [app, boris, chenxi] = await Promise.all([
       desktop.start('Anneke', '--no-mdns'),
       desktop.members.start({ name: 'Boris' }),

@@ -177,7 +177,7 @@ describe('notes as files', () => {
     const folder = await writeFolder(desktop.file('Mirror'), {});
     await ana.chooseInDialogs(folder);
     await runCommand('Mirror the notes');
-    await ana.page.locator('#mirror-switch:focus').press('Enter');
+    await ana.page.locator('[data-testid=mirror-switch]:focus').press('Enter');
     await ana.get('mirror').getByText('Up to date').waitFor();
     expect(await markdownIn(folder)).toMatchObject(sameBytes);
 

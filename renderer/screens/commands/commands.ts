@@ -156,12 +156,9 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   'import-archive': { icon: 'import', run: (app) => app.files.import('archive') },
   mirror: {
     icon: 'copy',
-    async run(app) {
+    run(app) {
       app.show('settings');
-      await tick();
-      const button = document.getElementById('mirror-switch');
-      button?.scrollIntoView({ block: 'center' });
-      button?.focus();
+      app.files.isMirrorWanted = true;
     },
   },
   guide: { icon: 'info', run: (app) => (app.help = 'guide') },

@@ -17,6 +17,7 @@
   const switching = new Action();
   const slow = new Steady(() => checking.busy, 400);
   const failure = $derived(switching.failure ?? checking.failure);
+  let mirrorSwitch = $state<HTMLButtonElement>();
   let mirror = $state.raw<MirrorLine | null>(null);
   /** Only a running mirror takes long to check. */
   const isOn = $derived(mirror !== null || slow.holds);
@@ -38,6 +39,12 @@
   }
 
   onMount(check);
+  $effect(() => {
+    if (!app.files.isMirrorWanted || mirrorSwitch === undefined) return;
+    app.files.isMirrorWanted = false;
+    mirrorSwitch.scrollIntoView({ block: 'center' });
+    mirrorSwitch.focus();
+  });
 </script>
 
 <!-- People change the files in other programs. -->
@@ -84,8 +91,12 @@
     </div>
   {/if}
   <div class="actions">
-    <button type="button" class="button" id="mirror-switch" data-testid="mirror-switch" onclick={() => void toggle()}
-      >{isOn ? t.mirrorStop : t.mirrorStart}</button
+    <button
+      type="button"
+      class="button"
+      data-testid="mirror-switch"
+      bind:this={mirrorSwitch}
+      onclick={() => void toggle()}>{isOn ? t.mirrorStop : t.mirrorStart}</button
     >
     {#if slow.holds}<Spinner label={t.mirrorChecking} />{/if}
   </div>

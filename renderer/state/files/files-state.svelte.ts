@@ -11,6 +11,8 @@ export type FileTask =
 export class FilesState {
   /** An import goes on when the person starts the next task. */
   runningImports = 0;
+  /** True until the settings have loaded, and given the focus to the switch of the mirror. */
+  isMirrorWanted = $state(false);
   #task = $state.raw<FileTask | null>(null);
   readonly #shell: Shell;
 
