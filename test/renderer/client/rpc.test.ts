@@ -73,6 +73,7 @@ describe('the connection to the member', () => {
           'images',
           'files',
           'retagging',
+          'visits',
           'notice',
           'peerTest',
         ],
