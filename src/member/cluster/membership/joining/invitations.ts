@@ -68,7 +68,8 @@ export class Invitations implements InviteRegistry {
   /** To be called when the invites in the log or their ages have changed. */
   changed(): void {
     this.#options.ages.update();
-    this.#expireLater(this.#options.notes.invites().filter(isOpen));
+    const open = this.#options.notes.invites().filter(isOpen);
+    this.#expireLater(open.map((invite) => this.#leftMs(invite)));
   }
 
   stop(): void {
@@ -272,23 +273,28 @@ export class Invitations implements InviteRegistry {
   }
 
   /** Every member ends expired invites in the log, because a member of an earlier release forgets their ages at each start. */
-  #expireLater(open: readonly Invite[], soonestMs = 0): void {
+  #expireLater(waitsMs: readonly number[]): void {
     this.stop();
-    if (open.length === 0) return;
-    const nextMs = Math.min(...open.map((invite) => this.#leftMs(invite)));
-    this.#timer = this.#options.clock.after(Math.max(soonestMs, nextMs), () => this.#expire()).unref();
+    if (waitsMs.length === 0) return;
+    const nextMs = Math.max(0, Math.ceil(Math.min(...waitsMs)));
+    this.#timer = this.#options.clock.after(nextMs, () => this.#expire()).unref();
   }
 
   #expire(): void {
     if (isObserver(this.#options.consensus.status().configuration, this.#options.network.self)) return;
     const open = this.#options.notes.invites().filter(isOpen);
-    for (const { id: invite } of open.filter((each) => this.#leftMs(each) <= 0)) {
-      // This fails without a majority, and is retried. No member accepts the invite meanwhile.
-      this.#options.consensus
-        .run({ type: 'end-invite', invite, how: 'expired' }, what, stepTimeoutMs)
-        .catch(() => undefined);
-    }
-    this.#expireLater(open, retryMs);
+    this.#expireLater(open.map((invite) => this.#endIfOver(invite)));
+  }
+
+  /** Returns the time until the invite needs another look. A timer may come early, so even the next invite may have time left. */
+  #endIfOver(invite: Invite): number {
+    const leftMs = this.#leftMs(invite);
+    if (leftMs > 0) return leftMs;
+    // This fails without a majority, and is retried. No member accepts the invite meanwhile.
+    this.#options.consensus
+      .run({ type: 'end-invite', invite: invite.id, how: 'expired' }, what, stepTimeoutMs)
+      .catch(() => undefined);
+    return retryMs;
   }
 }
 

@@ -188,6 +188,15 @@ describe('Invitations', () => {
     expect(invites.find(second)).not.toBeNull();
   });
 
+  it('an invite ends in the log on time, even if its timer comes a moment early', async () => {
+    vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] });
+    await invites.create(1_000, timeoutMs);
+    const now = performance.now.bind(performance);
+    vi.spyOn(performance, 'now').mockImplementation(() => now() - 0.5);
+    await vi.advanceTimersByTimeAsync(1_010);
+    expect(cluster.list().map(({ state }) => state.type)).toEqual(['expired']);
+  });
+
   it('an expired invite stays expired after a restart', async () => {
     vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] });
     const id = await idOf((await invites.create(60_000, timeoutMs)).link);
