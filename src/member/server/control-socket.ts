@@ -1,9 +1,10 @@
 import { chmod, unlink } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
-import type { EventTopic, RpcNotification, RpcResponse } from '../../api/contract.ts';
+import type { EventTopic } from '../../api/contract.ts';
 import { controlSocketPath } from '../../system/control-socket-path.ts';
 import { absolutePath } from './chosen-files.ts';
 import { ApiError, messageOf } from '../errors.ts';
+import { LineWriter } from './line-writer.ts';
 import { answer, failure, notification, type Client, type Handlers } from './rpc.ts';
 
 const limits = {
@@ -12,8 +13,6 @@ const limits = {
   lineBytes: 8 * 1024 * 1024,
   /** The number of unanswered requests at which a connection pauses. */
   requestsInFlight: 4096,
-  /** A client that leaves more answers unread is disconnected. */
-  unreadBytes: 32 * 1024 * 1024,
   /** A client that leaves more unread gets no frequent events. */
   behindBytes: 1024 * 1024,
 } as const;
@@ -186,43 +185,4 @@ class LineSplitter {
     this.#held += part.length;
     return this.#held <= this.#limit;
   }
-}
-
-/**
- * Combines all messages that one event causes into one system call. This allows several times more calls per
- * second.
- */
-class LineWriter {
-  readonly #socket: Socket;
-  #lines: string[] = [];
-
-  constructor(socket: Socket) {
-    this.#socket = socket;
-  }
-
-  write(message: RpcResponse | RpcNotification): void {
-    if (this.#lines.length === 0) process.nextTick(() => this.#flush());
-    this.#lines.push(JSON.stringify(message).replace(/[\u2028\u2029]/g, escapeSeparator));
-  }
-
-  /** Sends the remaining messages and closes the sending side. */
-  end(): void {
-    this.#flush();
-    this.#socket.end();
-  }
-
-  #flush(): void {
-    if (this.#lines.length === 0) return;
-    const text = `${this.#lines.join('\n')}\n`;
-    this.#lines = [];
-    if (!this.#socket.writable) return;
-    this.#socket.write(text);
-    // Unread answers fill the memory of this process.
-    if (this.#socket.writableLength > limits.unreadBytes) this.#socket.destroy();
-  }
-}
-
-/** JSON allows these two characters in strings, but many readers, such as Node's readline, end a line there. */
-function escapeSeparator(character: string): string {
-  return character === '\u2028' ? '\\u2028' : '\\u2029';
 }
