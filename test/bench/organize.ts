@@ -1,4 +1,6 @@
-import { resolve } from 'node:path';
+import { once } from 'node:events';
+import { join, resolve } from 'node:path';
+import { Worker } from 'node:worker_threads';
 import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import type { ControlClient } from '../member/support/harness.ts';
@@ -49,9 +51,11 @@ async function measureSteps(app: DesktopApp): Promise<Figures> {
   await app.start();
   await app.page.evaluate(recordAppearances);
   const member = await memberOf(app);
+  const probe = new Worker(join(import.meta.dirname, 'delay-probe.ts'), { workerData: join(app.dataFolder, 'member') });
   try {
+    await once(probe, 'message');
     await untilShown(app, 'editor');
-    const reading = await whileProbing(member, async () => ({
+    const reading = await whileProbing(probe, async () => ({
       'organize.tree.firstMs': await timeOfTree(app, 'tree'),
       'organize.tree.completeMs': await timeOfTree(app, 'completeTree'),
       ...(await timesOfFirstForMe(app)),
@@ -63,12 +67,12 @@ async function measureSteps(app: DesktopApp): Promise<Figures> {
       'organize.forMe.newWindowMs': await timeOfForMe(app),
       'organize.forMe.laterMs': await timeOfForMeAgain(app),
     };
-    const searching = await whileProbing(member, async () => ({
+    const searching = await whileProbing(probe, async () => ({
       'organize.allHitsMs': await time(() =>
         member.call('search', { text: 'tents -rope', operators: true, all: true }),
       ),
     }));
-    const renaming = await whileProbing(member, () => timeOfRename(member));
+    const renaming = await whileProbing(probe, () => timeOfRename(member));
     return {
       ...reading.figures,
       ...later,
@@ -79,6 +83,7 @@ async function measureSteps(app: DesktopApp): Promise<Figures> {
       'organize.rename.longestDelayMs': renaming.longestDelayMs,
     };
   } finally {
+    await probe.terminate();
     member.close();
   }
 }
@@ -144,20 +149,17 @@ async function timeOfRename(member: ControlClient): Promise<Figures> {
   return { 'organize.renameMs': renameMs, 'organize.undoMs': await time(() => member.call('tags.undo', { change })) };
 }
 
-/** Reads a register every few milliseconds during `work`. A heartbeat waits as long as such a call. */
+/** A heartbeat waits as long as a call of `delay-probe.ts`. */
 async function whileProbing(
-  member: ControlClient,
+  probe: Worker,
   work: () => Promise<Figures>,
 ): Promise<{ readonly figures: Figures; readonly longestDelayMs: number }> {
-  let [isWorking, longestDelayMs] = [true, 0];
-  const probe = async (): Promise<void> => {
-    while (isWorking) {
-      longestDelayMs = Math.max(longestDelayMs, await time(() => member.call('registers.get', { name: 'any' })));
-      await sleep(0.005);
-    }
+  const takeLongestDelay = async (): Promise<number> => {
+    probe.postMessage(null);
+    return ((await once(probe, 'message')) as [number])[0];
   };
-  const [figures] = await Promise.all([work().finally(() => (isWorking = false)), probe()]);
-  return { figures, longestDelayMs };
+  await takeLongestDelay();
+  return { figures: await work(), longestDelayMs: await takeLongestDelay() };
 }
 
 /** Yields notes of about 2,000 characters with tags, links and tasks. Each third one has front matter. */
