@@ -14,7 +14,8 @@ export interface SearchQuery {
 /** A Chinese keyboard types other quotation marks, and a wide colon. */
 const quote = '"“”„「」';
 const phrase = `[${quote}][^${quote}]*[${quote}]?`;
-const term = new RegExp(String.raw`(?:-|tag[:：])*${phrase}|\S+`, 'giu');
+/** With the flag `u`, V8 needs 36 ms to compile this, and heartbeats wait for that. */
+const term = new RegExp(String.raw`(?:-|tag[:：])*${phrase}|\S+`, 'gi');
 const tagOperator = /^(-?)tag[:：](.*)$/isu;
 const taskOperator = /^(-?)is[:：]task$/iu;
 /** `--force`, `->` and the bullet of `- milk` are text. */
