@@ -6,7 +6,7 @@ type Message = RpcResponse | RpcNotification;
 
 /** A client that leaves more answers unread is disconnected. */
 const unreadBytes = 32 * 1024 * 1024;
-/** So many hits of a search take about 5 ms. */
+/** A piece with this many hits of a search takes about 5 ms. */
 const itemsPerPiece = 250;
 
 /**
