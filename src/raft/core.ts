@@ -200,6 +200,8 @@ export interface Core {
   snapshot: SnapshotMetadata | null;
   /** The number of entries before the latest snapshot that the log keeps for slower followers. */
   readonly trailingEntries: number;
+  /** True: applied entries are kept in less memory. */
+  readonly packsEntries: boolean;
   /** See the input `disk-space`. */
   diskSpace: { readonly entries: boolean; readonly commands: boolean };
   /** See the input `rest`. */

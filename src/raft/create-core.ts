@@ -26,6 +26,8 @@ export interface RaftOptions {
   readonly now: number;
   /** The number of entries before the latest snapshot that the log keeps. Default: `limits.trailingEntries`. */
   readonly trailingEntries?: number;
+  /** False: each entry stays one object, by which a simulation recognizes it on all members. Default: true. */
+  readonly packsEntries?: boolean;
   /** The number of members that this member admits as the leader. Default: `limits.members`. */
   readonly mostMembers?: () => number;
   /** Default: all. */
@@ -69,6 +71,7 @@ export function createCore(options: RaftOptions): Core {
     sessions: new SessionTable(snapshot?.sessions),
     snapshot,
     trailingEntries: options.trailingEntries ?? limits.trailingEntries,
+    packsEntries: options.packsEntries ?? true,
     diskSpace: { entries: true, commands: true },
     isResting: false,
     receiving: null,

@@ -1,27 +1,40 @@
+import { pack } from './packed-entries.ts';
 import type { EntryRun, LogEntry } from './types.ts';
 
+/** Entries are packed once this many can be. */
+const fewestToPack = 128;
+
+/** A run, and the position of its first entry in the list. */
+interface PlacedRun {
+  readonly from: number;
+  readonly run: EntryRun;
+}
+
 /**
- * The entries of a log. Restored entries stay in their `EntryRun`, which may create the objects only on access. New
+ * The entries of a log. Restored and packed entries are in runs, which may create the objects only on access. New
  * entries are in an array after them.
  */
 export class EntryList {
-  private restored: EntryRun = [];
+  private runs: PlacedRun[] = [];
+  /** The number of entries in all runs. */
+  private recentFrom = 0;
   private recent: LogEntry[] = [];
 
   get length(): number {
-    return this.restored.length + this.recent.length;
+    return this.recentFrom + this.recent.length;
   }
 
   at(position: number): LogEntry | undefined {
-    const { length } = this.restored;
     if (position < 0) return undefined; // an array would count from its end
-    return position < length ? this.restored.at(position) : this.recent[position - length];
+    if (position >= this.recentFrom) return this.recent[position - this.recentFrom];
+    const placed = this.runAt(position);
+    return placed?.run.at(position - placed.from);
   }
 
   /** Returns the existing entries from `from` up to, but not including, `to`. */
   slice(from: number, to: number): readonly LogEntry[] {
-    const { restored, recent } = this;
-    if (from >= restored.length) return recent.slice(from - restored.length, Math.max(to - restored.length, 0));
+    const { recentFrom, recent } = this;
+    if (from >= recentFrom) return recent.slice(from - recentFrom, Math.max(to - recentFrom, 0));
     const entries: LogEntry[] = [];
     for (let position = from; position < to; position += 1) {
       const entry = this.at(position);
@@ -32,7 +45,7 @@ export class EntryList {
 
   /** Replaces all entries. */
   restore(run: EntryRun): void {
-    this.restored = run.slice(0, run.length); // the caller may change its own run later
+    this.placeRuns([run.slice(0, run.length)]); // the caller may change its own run later
     this.recent = [];
   }
 
@@ -40,14 +53,49 @@ export class EntryList {
     for (const entry of entries) this.recent.push(entry);
   }
 
+  /** Lets the entries before `position` take less memory. `at` then returns equal entries, but not the same objects. */
+  packBefore(position: number): void {
+    const count = position - this.recentFrom;
+    if (count >= fewestToPack) this.addRun(pack(this.recent.splice(0, count)));
+  }
+
   truncate(length: number): void {
-    this.recent.length = Math.max(0, Math.min(this.recent.length, length - this.restored.length));
-    if (length < this.restored.length) this.restored = this.restored.slice(0, length);
+    this.recent.length = Math.max(0, Math.min(this.recent.length, length - this.recentFrom));
+    if (length < this.recentFrom) this.keepOfRuns(0, length);
   }
 
   dropFirst(count: number): void {
-    const { length } = this.restored;
-    if (count > length) this.recent = this.recent.slice(count - length);
-    this.restored = this.restored.slice(Math.min(count, length), length);
+    if (count > this.recentFrom) this.recent = this.recent.slice(count - this.recentFrom);
+    this.keepOfRuns(count, this.recentFrom);
+  }
+
+  /** Keeps the entries of the runs from `first` up to, but not including, `end`. They move to position 0. */
+  private keepOfRuns(first: number, end: number): void {
+    const touched = this.runs.filter(({ from, run }) => from < end && from + run.length > first);
+    this.placeRuns(
+      touched.map(({ from, run }) => run.slice(Math.max(first - from, 0), Math.min(end - from, run.length))),
+    );
+  }
+
+  private placeRuns(runs: readonly EntryRun[]): void {
+    this.runs = [];
+    this.recentFrom = 0;
+    for (const run of runs) this.addRun(run);
+  }
+
+  private addRun(run: EntryRun): void {
+    this.runs.push({ from: this.recentFrom, run });
+    this.recentFrom += run.length;
+  }
+
+  /** Returns the last run that begins at or before `position`. */
+  private runAt(position: number): PlacedRun | undefined {
+    let [low, high] = [0, this.runs.length - 1];
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2);
+      if ((this.runs[middle]?.from ?? 0) <= position) low = middle;
+      else high = middle - 1;
+    }
+    return this.runs[low];
   }
 }

@@ -207,6 +207,11 @@ export class Log {
     this.baseTerm = term;
   }
 
+  /** Lets the entries up to and including `through` take less memory, once they are handed to the disk. */
+  pack(through: LogIndex): void {
+    this.list.packBefore(Math.min(through, this.writtenIndex) - this.base);
+  }
+
   /** Removes all entries and continues after this durable snapshot. */
   reset(snapshot: SnapshotMetadata): void {
     this.startAfter(snapshot);

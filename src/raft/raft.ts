@@ -183,6 +183,7 @@ export class Raft {
     reads.settleReads(core);
     snapshots.compactLog(core);
     replication.replicate(core);
+    if (core.packsEntries) core.log.pack(core.appliedIndex);
     membership.stepDownIfRemoved(core);
     stalledDisk.stepDownWithStalledDisk(core);
     this.redirectAfterLeaderChange();

@@ -87,6 +87,7 @@ export function startRun(
       joinedAt,
       now: localMs,
       trailingEntries,
+      packsEntries: false,
       extensions,
       entriesPerMessage,
     }),

@@ -1,0 +1,82 @@
+import { asLogIndex, asSequence, asTerm } from './types.ts';
+import type { CommandEntry, EntryRun, LogEntry, MemberId, Term } from './types.ts';
+
+/** A payload of this size is worth a buffer of its own. */
+const largePayloadBytes = 16_384;
+
+/** The fields of consecutive entries, each in one array. */
+interface Columns {
+  readonly firstIndex: number;
+  readonly terms: readonly Term[];
+  /** The author of a small command, or any other entry as it is. */
+  readonly authors: readonly (MemberId | LogEntry)[];
+  readonly sequences: readonly number[];
+  /** The end of each payload in `payloads`. The next one begins there. */
+  readonly ends: readonly number[];
+  readonly payloads: Uint8Array;
+}
+
+/**
+ * Copies consecutive entries into a few arrays. A new payload is a view into a received message, or into a pool of buffers, and keeps
+ * all of that in memory. When people type, that can be 64 kB for each letter.
+ */
+export function pack(entries: readonly LogEntry[]): EntryRun {
+  const payloads = new Uint8Array(entries.reduce((sum, entry) => sum + (isSmall(entry) ? entry.payload.length : 0), 0));
+  const ends: number[] = [];
+  let end = 0;
+  for (const entry of entries) {
+    if (isSmall(entry)) {
+      payloads.set(entry.payload, end);
+      end += entry.payload.length;
+    }
+    ends.push(end);
+  }
+  const columns: Columns = {
+    firstIndex: entries[0]?.index ?? 0,
+    terms: entries.map(({ term }) => term),
+    authors: entries.map((entry) => (isSmall(entry) ? entry.member : entry)),
+    sequences: entries.map((entry) => (isSmall(entry) ? entry.sequence : 0)),
+    ends,
+    payloads,
+  };
+  return new PackedEntries(columns, 0, entries.length);
+}
+
+function isSmall(entry: LogEntry): entry is CommandEntry {
+  return entry.kind === 'command' && entry.payload.length < largePayloadBytes;
+}
+
+/** A part of the columns. An object for a small command is only created on access. */
+class PackedEntries implements EntryRun {
+  readonly length: number;
+  private readonly columns: Columns;
+  private readonly from: number;
+
+  constructor(columns: Columns, from: number, to: number) {
+    this.columns = columns;
+    this.from = from;
+    this.length = to - from;
+  }
+
+  at(position: number): LogEntry | undefined {
+    if (position < 0 || position >= this.length) return undefined;
+    const { firstIndex, terms, authors, sequences, ends, payloads } = this.columns;
+    const row = this.from + position;
+    const member = authors[row];
+    if (typeof member !== 'string') return member;
+    const payload = payloads.subarray(row === 0 ? 0 : ends[row - 1], ends[row]);
+    const [term, sequence] = [asTerm(terms[row] ?? 0), asSequence(sequences[row] ?? 0)];
+    return { kind: 'command', index: asLogIndex(firstIndex + row), term, member, sequence, payload };
+  }
+
+  slice(from: number, to: number): EntryRun {
+    return new PackedEntries(this.columns, this.from + from, this.from + to);
+  }
+
+  *[Symbol.iterator](): Generator<LogEntry> {
+    for (let position = 0; position < this.length; position += 1) {
+      const entry = this.at(position);
+      if (entry !== undefined) yield entry;
+    }
+  }
+}
