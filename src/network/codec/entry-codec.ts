@@ -12,6 +12,7 @@ import type {
 import { asLogIndex, asMemberId, asSequence, asTerm } from '../../raft/types.ts';
 import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
+import { encodeCommandEntries } from './command-entries.ts';
 
 /** A larger configuration is treated as damaged. */
 export const maxMembers = 256;
@@ -30,7 +31,8 @@ export function encodeEntries(entries: readonly LogEntry[]): Uint8Array {
   if (last?.entries.length === entries.length && entries.every((entry, at) => entry === last.entries[at])) {
     return last.bytes;
   }
-  const bytes = raftpad.Entries.encode(entriesToWire(entries));
+  const hasOnlyCommands = entries.every((entry) => entry.kind === 'command');
+  const bytes = hasOnlyCommands ? encodeCommandEntries(entries) : raftpad.Entries.encode(entriesToWire(entries));
   if (last === null) queueMicrotask(() => (lastEncoded = null));
   lastEncoded = { entries, bytes };
   return bytes;
