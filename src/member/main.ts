@@ -1,7 +1,7 @@
 import '../network/transport/polyfills.ts';
-import { setFlagsFromString } from 'node:v8';
 import { invite, status } from '../command/group/status.ts';
 import { listenNowhere } from '../network/transport/addresses.ts';
+import { limitHeapGrowth } from '../system/heap-growth.ts';
 import { parseMemberCommand, usage, type MemberCommand } from './command-line.ts';
 import { ApiError, messageOf } from './errors.ts';
 import { applyGroupOption, GroupOptionError, rejectInviteOfLaterEpoch } from './group-option.ts';
@@ -22,8 +22,6 @@ const exitUsage = 64;
 const exitUpdate = 65;
 /** After this time, the process ends without a graceful shutdown. That is as safe as a crash. */
 const stopLimitMs = 5_000;
-/** V8 collects old garbage when the heap has grown by this much. By itself, it waits for up to four times the size. */
-const heapGrowthPercent = 50;
 
 async function main(): Promise<void> {
   const [first, ...rest] = process.argv.slice(2);
@@ -47,7 +45,7 @@ function readCommand(): MemberCommand {
 }
 
 async function runMember({ options, metricsPort, group }: Extract<MemberCommand, { type: 'run' }>): Promise<void> {
-  setFlagsFromString(`--heap-growing-percent=${heapGrowthPercent}`);
+  limitHeapGrowth();
   const parent = parentPort();
   const chosen = new ChosenFiles();
   let member: Member | undefined;
