@@ -1,7 +1,7 @@
 import { pack } from './packed-entries.ts';
 import type { EntryRun, LogEntry } from './types.ts';
 
-/** Entries are packed once this many can be. */
+/** Packing waits for this many entries. */
 const fewestToPack = 128;
 
 /** A run, and the position of its first entry in the list. */

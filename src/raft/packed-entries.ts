@@ -17,11 +17,14 @@ interface Columns {
 }
 
 /**
- * Copies consecutive entries into a few arrays. A new payload is a view into a received message, or into a pool of buffers, and keeps
+ * Copies consecutive entries into a few arrays. Example: the payloads `ab` and `c` become `abc`, with the ends 2 and 3.
+ *
+ * A new payload is a view into a received message, or into a pool of buffers, and keeps
  * all of that in memory. When people type, that can be 64 kB for each letter.
  */
 export function pack(entries: readonly LogEntry[]): EntryRun {
-  const payloads = new Uint8Array(entries.reduce((sum, entry) => sum + (isSmall(entry) ? entry.payload.length : 0), 0));
+  const smallBytes = entries.filter(isSmall).reduce((sum, { payload }) => sum + payload.length, 0);
+  const payloads = new Uint8Array(smallBytes);
   const ends: number[] = [];
   let end = 0;
   for (const entry of entries) {

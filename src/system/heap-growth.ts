@@ -2,7 +2,7 @@ import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
 const largeHeapPercent = 50;
-/** With less, a member under load collects its old garbage several times a second, and commits a quarter less. */
+/** With 15 MB, a member under load collects its old garbage several times a second, and its commits are a quarter slower. */
 const smallestGrowthBytes = 80 * 1024 * 1024;
 
 /** Lets V8 collect old garbage when a large heap has grown by half. By itself, it waits for up to four times the size. */

@@ -1,7 +1,8 @@
 /**
  * A shortcut of `entry-codec.ts` for a message that contains only commands. It writes the same bytes, but knows each length before
- * the content, and needs no object for each level of the schema. Without it, the leader needs 18 % more processor
- * time (`bench commit`, 64 writes in flight).
+ * the content, and needs no object for each level of the schema.
+ *
+ * Without it, the leader of three members needs 18 % more processor time with 64 writes in flight, and 5 % more with 512.
  */
 import type { CommandEntry, MemberId } from '../../raft/types.ts';
 import { encodeMessage, varintBytes, type MessageWriter } from '../../wire/message-writer.ts';
