@@ -12,6 +12,8 @@ const line = [...Array.from({ length: 9 }, () => 'words '), 'last.\n'];
 /** A member that is alone in its group, and the script that writes its notes. */
 interface Writer {
   readonly member: MemberProcess;
+  /** Null for this version. */
+  readonly checkout: string | null;
   readonly notes: readonly { readonly note: string; edits: number; length: number }[];
 }
 
@@ -28,9 +30,9 @@ export async function soakMember({ against, rounds, seconds, edits, notes }: Ben
   try {
     const writers = [await startWriter(laptops, null, noteCount)];
     if (against !== null) writers.push(await startWriter(laptops, against, noteCount));
-    // Without a warm-up, the compiler would make the first edits look dear.
-    const warmUp = (writer: Writer): Promise<Round> => write(writer, Math.ceil(editsPerNote / 2));
-    const measured = await inTurns(writers, roundCount, async (writer) => [await write(writer, editsPerNote)], warmUp);
+    const measured = await writeInTurns(writers, roundCount, editsPerNote);
+    const ageing: Figures[] = [];
+    for (const writer of writers) ageing.push(await compareWithNewMember(laptops, writer, roundCount, editsPerNote));
     await sleep(seconds ?? 5);
     const running = writers.map(({ member }) => rssMb(pidOf(member)));
     const restarts = await inTurns(
@@ -39,7 +41,10 @@ export async function soakMember({ against, rounds, seconds, edits, notes }: Ben
       async (side) => [await restart(laptops, side)],
     );
     const [ours = {}, theirs = {}] = writers.map((_, side) =>
-      prefixed('soak.member', figuresOf(measured[side] ?? [], running[side] ?? NaN, restarts[side] ?? [])),
+      prefixed('soak.member', {
+        ...figuresOf(measured[side] ?? [], running[side] ?? NaN, restarts[side] ?? []),
+        ...ageing[side],
+      }),
     );
     return compared(ours, theirs);
   } finally {
@@ -48,9 +53,6 @@ export async function soakMember({ against, rounds, seconds, edits, notes }: Ben
 }
 
 function figuresOf(rounds: readonly Round[], runningMb: number, restarts: readonly Restart[]): Figures {
-  const micros = rounds.map(({ editMicros }) => editMicros);
-  // Two rounds at each end, because a round has a snapshot more or less.
-  const [firstMicros, lastMicros] = [median(micros.slice(0, 2)), median(micros.slice(-2))];
   const restartedMb = median(restarts.map(({ rssMb }) => rssMb));
   return {
     rssMb: runningMb,
@@ -58,11 +60,41 @@ function figuresOf(rounds: readonly Round[], runningMb: number, restarts: readon
     'restart.rssMb': restartedMb,
     timesRestart: runningMb / restartedMb,
     'restart.ms': median(restarts.map(({ ms }) => ms)),
-    'edit.cpuMicros': median(micros),
+    'edit.cpuMicros': median(rounds.map(({ editMicros }) => editMicros)),
+  };
+}
+
+/** The speed of a machine drifts within minutes. So the first edits are those of a new member, which takes turns with the old one. */
+async function compareWithNewMember(
+  laptops: Laptops,
+  old: Writer,
+  roundCount: number,
+  editsPerNote: number,
+): Promise<Figures> {
+  const young = await startWriter(laptops, old.checkout, old.notes.length);
+  await warmUp(young, editsPerNote);
+  const editsPerTurn = Math.ceil(editsPerNote / 5);
+  const turns = await inTurns([young, old], roundCount, async (writer) => [await write(writer, editsPerTurn)]);
+  await young.member.end('SIGTERM');
+  // Not the median, because only some turns contain a snapshot.
+  const [firstMicros = NaN, lastMicros = NaN] = turns.map(
+    (own) => own.reduce((sum, { editMicros }) => sum + editMicros, 0) / own.length,
+  );
+  return {
     'edit.firstCpuMicros': firstMicros,
     'edit.lastCpuMicros': lastMicros,
     'edit.timesFirst': lastMicros / firstMicros,
   };
+}
+
+function writeInTurns(writers: readonly Writer[], roundCount: number, editsPerNote: number): Promise<Round[][]> {
+  const measure = async (writer: Writer): Promise<Round[]> => [await write(writer, editsPerNote)];
+  return inTurns(writers, roundCount, measure, (writer) => warmUp(writer, editsPerNote));
+}
+
+/** Writes half a round. Without it, the compiler would make the first edits look dear. */
+function warmUp(writer: Writer, editsPerNote: number): Promise<Round> {
+  return write(writer, Math.ceil(editsPerNote / 2));
 }
 
 async function startWriter(laptops: Laptops, checkout: string | null, noteCount: number): Promise<Writer> {
@@ -73,7 +105,7 @@ async function startWriter(laptops: Laptops, checkout: string | null, noteCount:
       member!.call('notes.create', { title: `Note ${number}`, timeoutMs }),
     ),
   );
-  return { member: member!, notes: created.map(({ note }) => ({ note, edits: 0, length: 0 })) };
+  return { member: member!, checkout, notes: created.map(({ note }) => ({ note, edits: 0, length: 0 })) };
 }
 
 /** Appends words to all notes at once. Each edit waits for its commit, because the member would join waiting edits. */
