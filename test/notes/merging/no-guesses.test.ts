@@ -71,6 +71,7 @@ stories('a merge states nothing that nobody wrote', [
   ['a third Chinese name', '请联系王小明。', ['{明>红}'], ['{王>李}'], '请联系李小明。 ‖ 请联系王小红。', 'two-versions'],
   ['a third English name', 'Ask Anna Smith now', ['{Anna>Maria}'], ['{Smith>Jones}'], 'Ask Anna Jones now ‖ Ask Maria Smith now', 'two-versions'],
   ['a third date', '我们3月14日出发', ['{3>4}'], ['{14>20}'], '我们3月20日出发 ‖ 我们4月14日出发', 'two-versions'],
+  ['a third amount', 'We pay twelve hundred euros', ['{twelve>fifteen}'], ['{hundred>thousand}'], 'We pay fifteen hundred euros ‖ We pay twelve thousand euros', 'two-versions'],
   ['a third telephone number', 'Please ring me on 0171 555 1234', ['{0171>0160}'], ['{1234>9876}'], 'Please ring me on 0160 555 1234 ‖ Please ring me on 0171 555 9876', 'two-versions'],
   ['but a Chinese time and place merge', '我们九点在门口集合', ['{九>十}'], ['{门口>车站}'], '我们十点在车站集合', 'doubt'],
 ]);

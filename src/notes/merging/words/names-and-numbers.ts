@@ -11,8 +11,8 @@ import { hasWords, isUnspaced } from './tokens.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
 
 const number =
-  /^(?:\d.*|[〇零一二两三四五六七八九十百千万亿]+|one|two|three|four|five|six|seven|eight|nine|ten|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundred|thousand|million)$/i;
-const withinNumber = /^[\s–:：年月点时]$/;
+  /^(?:\d.*|[〇零一二两三四五六七八九十百千万亿]+|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|(?:thir|four|fif|six|seven|eigh|nine)teen|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundred|thousand|million)$/i;
+const numberSeparator = /^[\s–:：年月点时]$/;
 const mostTokensBetween = 5;
 const longestChineseName = 3;
 
@@ -42,11 +42,11 @@ function partOf(base: readonly string[], { from, to, insert }: WordChange): Chan
 function isOneNumber(parts: readonly ChangedPart[], between: readonly string[]): boolean {
   return (
     parts.every(replacesNumber) &&
-    between.every((token) => token !== '\n' && (isNumber(token) || withinNumber.test(token)))
+    between.every((token) => token !== '\n' && (isNumber(token) || numberSeparator.test(token)))
   );
 }
 
-/** Two corrected spellings still mean the same person. */
+/** Capitalised words next to each other form one name. Two corrected spellings still mean the same person, and so may merge. */
 function isOneName(parts: readonly ChangedPart[], between: readonly string[]): boolean {
   const isCapitalised = (token: string): boolean => /^\p{Lu}/u.test(token);
   const replacesName = (part: ChangedPart): boolean =>
