@@ -6,7 +6,7 @@ import { isJustTyped } from './typing-state.ts';
 
 /**
  * Other apps end a line with a backslash, which is hidden only while the paragraph goes on. A key that would reveal the backslash
- * removes it, because each line break counts here anyway.
+ * removes it, because Raftpad shows every line break anyway.
  *
  *     'a\⏎b‸' Backspace → 'a⏎‸'
  */
@@ -15,7 +15,8 @@ export const dropHardBreaks: Extension = EditorState.transactionFilter.of((trans
   if (!isTextKey(transaction)) return transaction;
   const revealed = new Set<number>();
   changes.iterChangedRanges((from, to) => {
-    for (const line of linesBetween(startState, Math.max(0, startState.doc.lineAt(from).from - 1), to)) {
+    const endOfPreviousLine = Math.max(0, startState.doc.lineAt(from).from - 1);
+    for (const line of linesBetween(startState, endOfPreviousLine, to)) {
       if (!endsWithHardBreak(startState, line.to) || isJustTyped(startState, line.to)) continue;
       const end = changes.mapPos(line.to, -1, MapMode.TrackBefore);
       if (end !== null && isParsed(transaction.state, end) && !endsWithHardBreak(transaction.state, end))

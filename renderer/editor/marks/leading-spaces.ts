@@ -7,7 +7,7 @@ import { nodeAround } from './nodes.ts';
 import type { Rewrite } from './rewrite.ts';
 
 /**
- * A further space behind a marker would raise the indentation that the later lines of the item need. So the space goes.
+ * An extra space after the marker of a list would raise the indentation that the later lines of the item need. So the space goes.
  *
  *     '- a‸ b⏎  - c' Backspace → '- ‸b⏎  - c'
  */
@@ -34,6 +34,7 @@ export function keepParagraph(state: EditorState, rewrite: Rewrite, range: Sourc
   const spaces = spacesBeforeText(rewrite, textFrom);
   if (spaces === null || spaces.to - spaces.from <= mostSpaces) return;
   if (marker !== '' || frameAt(state, range.from) !== null) return;
+  // A deletion over several lines can pull the paragraph of its last line up.
   const beginsParagraph = [line, state.doc.lineAt(range.to)].some(({ from, text }) => {
     const paragraph = nodeAround(state, from + text.trimEnd().length, -1, /^(?:Paragraph|Setext)/);
     return paragraph !== null && paragraph.from >= line.from;

@@ -9,7 +9,7 @@ import { nodeAround } from './nodes.ts';
 export interface Cell extends SourceRange {
   /** Everything between the bars. */
   readonly between: SourceRange;
-  /** The same, but for the hidden space beside each bar. */
+  /** The same without the hidden space beside each bar. */
   readonly shown: SourceRange;
 }
 
@@ -47,7 +47,8 @@ export function cellsOf(state: EditorState, line: Line): Cell[] {
     row.name === 'TableDelimiter'
       ? [...line.text.matchAll(/\|/g)].map(({ index }) => line.from + index)
       : row.getChildren('TableDelimiter').map(({ from }) => from);
-  return [row.from - 1, ...bars].flatMap((bar, index) => {
+  const beforeRow = row.from - 1; // acts as a bar
+  return [beforeRow, ...bars].flatMap((bar, index) => {
     const between = { from: bar + 1, to: bars[index] ?? line.to };
     const text = state.sliceDoc(between.from, between.to);
     // The outer bars are optional.
@@ -58,7 +59,7 @@ export function cellsOf(state: EditorState, line: Line): Cell[] {
 function cellOf({ selection }: EditorState, between: SourceRange, text: string): Cell {
   const spaces = text.trim() === '' ? Math.min(1, text.length) : text.length - text.trimStart().length;
   const from = between.from + spaces;
-  // In `|a|`, a typed space is the last character before the bar.
+  // In `|a|`, a typed space is the last character before the bar. It stays visible while the cursor is after it.
   const isPadded = text.length > 1 && text.endsWith(' ') && selection.main.head !== between.to;
   const shown = { from: between.from + Math.min(1, spaces), to: between.to - (isPadded ? 1 : 0) };
   return { from, to: from + text.trim().length, between, shown };

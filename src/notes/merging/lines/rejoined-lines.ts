@@ -1,7 +1,7 @@
 /**
- * Two laptops can each merge the same split into a line. If the split was an edit that was made again, the new part counts as common,
- * but the shortened line does not. So the bases have the words of that part twice. If one side joins the parts again, each side seems
- * to delete another copy:
+ * After two laptops have merged the same split of a line, the base can hold both the whole line and its second part. This happens if
+ * the split was a repeated edit (`stamps/repeated-edits.ts`). If one side then joins the parts again, each side seems to delete
+ * another copy of that part:
  *
  *     base              side 0           side 1            result
  *     Pack up. Go.      Pack all up.     Pack up. Go.      Pack all up.
@@ -25,13 +25,14 @@ export function keepRejoinedLines({ places, stamp }: AlignedLines, passages: rea
       .map((place) => ({ place, words: WordBag.of(textOn(place, other)) }));
     if (deleted.length === 0) continue;
     for (const { host, base, lines } of passages) {
-      const takenOut = WordBag.of(base ?? '').without(wordsIn(lines[other]));
-      const dropped = wordsIn(lines[side]).without(wordsIn(host.result));
-      if (dropped.size === 0) continue;
+      const removedByOtherSide = WordBag.of(base ?? '').without(wordsIn(lines[other]));
+      const lostInMerge = wordsIn(lines[side]).without(wordsIn(host.result));
+      if (lostInMerge.size === 0) continue;
       for (const { place, words } of deleted) {
         if (!effort.spend(words.size)) return;
         const line = place.lines[other];
-        if (line === null || words.shared(dropped) === 0 || 3 * words.shared(takenOut) < 2 * words.size) continue;
+        const isPartOfPassage = 3 * words.shared(removedByOtherSide) >= 2 * words.size;
+        if (line === null || !isPartOfPassage || words.shared(lostInMerge) === 0) continue;
         // Under its old edit, the line would count as a copy and be deleted again by the next merge.
         place.result = [{ ...line, edit: lines[side][0]?.edit ?? null, stamp }];
         host.finding ??= 'doubt';

@@ -16,21 +16,22 @@ import { wordsOf } from '../words/tokens.ts';
 /** Returns `merged`, or a more careful result. The head of a table is no entry, so callers leave it out. */
 export function guardEntries(base: string, texts: Both<string>, merged: MergedText): MergedText {
   if (texts[0] === texts[1] || texts.includes(base) || ![base, ...texts].every(saysSomething)) return merged;
-  const risks = sides.map((side) => (isRow(base) ? riskInRow : riskInItem)(base, texts, side));
+  const risks = sides.map((side) => (isRow(base) ? riskInRow : riskInLine)(base, texts, side));
   if (risks.includes('two-entries')) return { versions: texts, needsReading: true, areTwoEntries: true };
   if (risks.includes('two-versions')) return unmerged(texts);
   return risks.includes('doubt') ? { ...merged, needsReading: true } : merged;
 }
 
+/** `two-entries`: both lines stay. `two-versions`: a person chooses one. `doubt`: the merged line stays, with a notice. */
 type Risk = 'two-entries' | 'two-versions' | 'doubt' | null;
 
 /** Judges the other side's change against the words that `side` has changed. */
-function riskInItem(base: string, texts: Both<string>, side: Side): Risk {
+function riskInLine(base: string, texts: Both<string>, side: Side): Risk {
   const [own, other] = [texts[side], texts[otherSide(side)]];
   if (hasSameWords(base, own)) return null;
   const changesState = isDone(other) !== isDone(base) && isDone(other) !== isDone(own);
   if (changesState) return isReplaced(base, own) && !isReplaced(base, other) ? 'two-entries' : 'doubt';
-  // A person who deletes a line and types another one writes a new line. The result must not differ if all keys come as one edit.
+  // A person who deletes a line and types another one writes a new line. The same holds if the deletion and the typing arrive as one edit.
   if (isWrittenAnew(base, own) && !isReplaced(base, other) && !hasSameWords(own, other)) return 'two-entries';
   const changesBody = splitMarker(other).body !== splitMarker(base).body;
   return isListItem(base) && changesBody && !hasSameWords(own, other) && isReplaced(base, own) ? 'doubt' : null;
