@@ -31,6 +31,8 @@ it('text that was typed alone brings a deleted note back, or becomes a new note 
 
   const [anaBack] = await Promise.all([laptops.restart(ana), laptops.restart(bo)]);
   await anaBack.until('there is a leader', ({ cluster }) => cluster?.writable === true);
+  // A restarted member knows its leader before it has applied the last entries again. A linearizable read waits for them.
+  expect(await titles(anaBack)).toEqual(['List', 'Plan']);
   await anaBack.call('notes.delete', { note: list });
   await anaBack.call('bin.empty', {});
   await anaBack.call('notes.delete', { note: plan });
