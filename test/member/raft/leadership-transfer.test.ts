@@ -1,7 +1,10 @@
+import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Notice } from '../../../src/api/contract.ts';
 import { LeadershipTransfer } from '../../../src/member/raft/leadership-transfer.ts';
 import { asMemberId, type MemberId, type TransferOutcome } from '../../../src/raft/types.ts';
+import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
+import { readLog } from '../../../src/storage/log/log-reader.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { CallError, everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
 import { missingOrDoubled, Writer } from '../support/writer.ts';
@@ -188,8 +191,10 @@ describe('with real members', () => {
 
 /** Another member led before the removal, so no member waited for an election timeout. */
 async function expectRemovalBySuccessor(member: MemberProcess, termBefore: number): Promise<void> {
-  const { entries } = await member.call('log', { limit: 200 });
-  const removal = entries.find(({ what }) => what.type === 'configuration' && what.changes[0]?.change === 'remove');
+  // The call `log` returns only the last 200 entries, and the writers can add more than that after the removal.
+  await member.end('SIGKILL');
+  const { entries } = await readLog(join(member.dataDirectory, 'log'), nodeFiles);
+  const removal = [...entries].find((entry) => entry.kind === 'configuration' && entry.changes[0]?.type === 'remove');
   expect(removal?.term).toBeGreaterThan(termBefore);
 }
 
