@@ -52,9 +52,18 @@ export function receiveTimeoutNow(core: Core, from: MemberId, successor: MemberI
   return null;
 }
 
-/** Repeats the vote request for a voter that connects during a campaign and may have missed it. */
+/**
+ * Repeats the request for a voter that connects during a campaign and may have missed it.
+ *
+ * Both ends of a connection see it open at the same moment. Two pre-candidates would grant each other's requests, and then
+ * split the vote. So the one with the greater ID leaves time for the other's election, and starts a new pre-vote after it.
+ */
 export function voterConnected(core: Core, peer: MemberId): void {
-  if (isVoter(core.log.configuration, peer)) requestVote(core, peer);
+  if (!isVoter(core.log.configuration, peer)) return;
+  const { role } = core;
+  const givesWay = role.type === 'pre-candidate' && peer < core.self && core.timing.giveWayMs > 0;
+  if (givesWay) role.electionDeadlineMs = Math.min(role.electionDeadlineMs, endOfGivingWayMs(core));
+  else requestVote(core, peer);
 }
 
 /**
@@ -102,8 +111,12 @@ function giveWayTo(core: Core, rival: MemberId): void {
     campaignWithin(core, 0);
   }
   if (core.role.type === 'leader') return;
-  const earliestMs = core.nowMs + giveWayMs + core.random() * leaderLostDelayMs;
-  core.role.electionDeadlineMs = Math.max(core.role.electionDeadlineMs, earliestMs);
+  core.role.electionDeadlineMs = Math.max(core.role.electionDeadlineMs, endOfGivingWayMs(core));
+}
+
+/** The random part separates several members that give way at once. */
+function endOfGivingWayMs(core: Core): number {
+  return core.nowMs + core.timing.giveWayMs + core.random() * leaderLostDelayMs;
 }
 
 /** Returns Infinity if no leader is missed. */

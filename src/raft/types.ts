@@ -529,8 +529,8 @@ export interface Timing {
   /** The longest pause between two batches for a follower that commits do not need; see `spare-followers.ts`. 0: no batches. */
   readonly spareBatchMs: number;
   /**
-   * The time for which a member that has lost its leader does not campaign after it has granted a pre-vote. Enough for a round
-   * trip and a sync. 0: it campaigns regardless.
+   * The time that a member without a leader leaves for the election of another one; see `election.ts`. Enough for a round trip
+   * and a sync. 0: it campaigns regardless.
    */
   readonly giveWayMs: number;
   /** A voter that was silent for this time becomes a learner, as long as a majority can decide so. */

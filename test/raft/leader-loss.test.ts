@@ -169,6 +169,28 @@ describe('After the loss of their leader', () => {
   });
 });
 
+describe('When two members without a leader connect', () => {
+  /** The member has asked for pre-votes in vain, and now gets a connection to `peer`. */
+  function connecting(self: MemberId, peer: MemberId): TestMember {
+    const member = new TestMember({ self, random: () => 0.5 });
+    while (member.status.role !== 'pre-candidate') member.pass(10);
+    member.clear();
+    member.step({ type: 'peer-connected', peer });
+    return member;
+  }
+
+  it('only the one with the smaller ID asks at once, so that they do not split the vote', () => {
+    expect(connecting(A, B).sent(B)).toMatchObject([{ type: 'pre-vote-request' }]);
+    expect(connecting(B, A).sent(A)).toEqual([]);
+  });
+
+  it('the other one asks soon if no election follows', () => {
+    const member = connecting(B, A);
+    member.pass(timing.giveWayMs + 60);
+    expect(member.sent(A)).toMatchObject([{ type: 'pre-vote-request' }]);
+  });
+});
+
 describe('CheckQuorum', () => {
   it('a leader without answers from a quorum steps down within an election timeout', () => {
     const leader = TestMember.leader();
