@@ -74,6 +74,7 @@ export class Member {
   readonly #fileWork: FileWork;
   readonly #lastSeen: LastSeen;
   readonly #mdns: boolean;
+  #hasAnnouncedSleep = false;
 
   /** Throws errors whose message is for people. */
   static async start(options: MemberOptions, ports = systemPorts): Promise<Member> {
@@ -188,10 +189,17 @@ export class Member {
 
   /** Gives up the vote of this laptop before the system sleeps. */
   async sleep(limitMs = shutdownLimitMs): Promise<ShutdownResult> {
+    this.#hasAnnouncedSleep = true;
     return (await this.lifecycle.cluster?.parts.shutdown.sleep(limitMs, stillAwakeMs)) ?? 'alone';
   }
 
+  /**
+   * Asks for the vote again, over new connections. The old ones can outlive a short sleep, but are stuck for up to as long again:
+   * TCP doubles its pause before each repetition of a lost packet.
+   */
   wake(): void {
+    if (this.#hasAnnouncedSleep) this.#parts.network.reconnect();
+    this.#hasAnnouncedSleep = false;
     this.lifecycle.cluster?.parts.shutdown.wake();
   }
 

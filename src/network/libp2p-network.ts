@@ -156,6 +156,12 @@ class LibP2PNetwork implements Network {
     else this.#links.reconnectAll();
   }
 
+  reconnect(): void {
+    if (this.#stopped) return;
+    this.#host.closeAll('this laptop connects again');
+    this.#links.reconnectAll();
+  }
+
   nearby(): readonly NearbyPeer[] {
     return this.#discovery.nearby.list();
   }

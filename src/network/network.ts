@@ -48,6 +48,8 @@ export interface Network {
    * connects again.
    */
   setUnplugged(isUnplugged: boolean): void;
+  /** Closes all connections, and dials the members again. */
+  reconnect(): void;
   /** Signs with the identity key. Returns 64 bytes, Ed25519. */
   sign(bytes: Uint8Array): Promise<Uint8Array>;
   nearby(): readonly NearbyPeer[];

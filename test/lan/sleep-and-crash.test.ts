@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { everyoneVotes } from '../member/support/harness.ts';
 import { Clients } from './support/clients.ts';
@@ -11,6 +12,14 @@ const transferLeadership = (successor: Laptop, requester: Laptop): Promise<unkno
   vi.waitFor(() => requester.member.call('handOver', { to: successor.id }), { timeout: 60_000 });
 
 const allExcept = (one: Laptop, laptops: readonly Laptop[]): Laptop[] => laptops.filter((laptop) => laptop !== one);
+
+/** Returns the two ends of each open TCP connection, as Linux lists them for the namespace of the laptop. */
+async function connectionsOf({ member }: Laptop): Promise<string[]> {
+  const established = '01';
+  const table = await readFile(`/proc/${member.child.pid}/net/tcp`, 'utf8');
+  const rows = table.split('\n').map((line) => line.trim().split(/\s+/));
+  return rows.filter((row) => row[3] === established).map(([, local, remote]) => `${local} ${remote}`);
+}
 
 test('a leader that sleeps during an election votes and commits lines within 5 s after it wakes, and no line is lost', async () => {
   lan = await Lan.open();
@@ -38,6 +47,25 @@ test('a leader that sleeps during an election votes and commits lines within 5 s
     console.log(`${sleeper.name}, the old leader, votes and writes ${Math.round(tookMs)} ms after it woke`);
     expect(tookMs).toBeLessThan(lan.allowedMs(5_000, sinceMs));
   }
+  expect(await clients.stop(laptops)).toEqual([]);
+});
+
+test('a laptop that wakes after an announced sleep replaces its connections, and writes again', async () => {
+  lan = await Lan.open();
+  const laptops = await lan.cluster('Ana', 'Bo', 'Chen');
+  const clients = await Clients.start(laptops);
+  const sleeper = laptops[1]!;
+  const before = await connectionsOf(sleeper);
+  expect(before.length).toBeGreaterThanOrEqual(2);
+  await sleeper.member.call('sleep', {});
+  await sleeper.sleep();
+  await clients.commitMore(5, allExcept(sleeper, laptops));
+  await sleeper.wake();
+  await sleeper.member.call('wake', {});
+  await clients.commitMore(5, [sleeper]);
+  await everyoneVotes(membersOf(laptops), laptops.length, 30_000);
+  const after = await connectionsOf(sleeper);
+  expect(after.filter((connection) => before.includes(connection))).toEqual([]);
   expect(await clients.stop(laptops)).toEqual([]);
 });
 

@@ -180,6 +180,10 @@ class Endpoint implements Network {
     throw new Error('unplugging is not simulated');
   }
 
+  reconnect(): void {
+    throw new Error('sleep is not simulated');
+  }
+
   sign(): Promise<Uint8Array> {
     return Promise.resolve(new Uint8Array(64));
   }

@@ -59,6 +59,10 @@ export class Endpoint implements Network, NetworkHost {
     this.#isUnplugged = isUnplugged;
   }
 
+  reconnect(): void {
+    throw new Error('a sleep with notice is not simulated');
+  }
+
   isConnected(peer: MemberId): boolean {
     return this.streams.has(peer);
   }
