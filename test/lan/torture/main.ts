@@ -20,8 +20,10 @@ const repeatedShareLimit = 0.005;
 const pauseLimitMs = 3_000;
 /** For rounds of graceful faults only. */
 const gracefulPauseLimitMs = 2_000;
-/** A merge waits up to 20 s for a pause in the typing, and the clients never pause. */
-const linePauseLimitMs = 20_000 + pauseLimitMs;
+/** The clients add their lines at one place and never pause, so a merge waits for 4 s. */
+const linePauseLimitMs = 4_000 + pauseLimitMs;
+/** A hostile member also changes lines. Then a merge waits for 20 s. */
+const hostileLinePauseLimitMs = 20_000 + pauseLimitMs;
 
 const { values } = parseArgs({
   options: {
@@ -68,6 +70,10 @@ async function inside(): Promise<void> {
       console.error('A majority was connected, but nothing was committed for too long.');
       process.exitCode = 1;
     }
+    if (figures.longestWithoutLineMs >= linePauseLimitMs) {
+      console.error('A majority was connected, but no line was committed for too long.');
+      process.exitCode = 1;
+    }
     if (figures.minorities.repeatedLines > repeatedShareLimit * figures.minorities.lines) {
       console.error('Minorities repeated too many lines.');
       process.exitCode = 1;
@@ -81,7 +87,7 @@ async function insideHostile(): Promise<void> {
   const options = { seed, totalMs: minutes * 60_000, roundMs: hostileRoundMs, leaderlessMs: 8_000 };
   const figures = await attackHonestMembers(options, console.log);
   console.log(JSON.stringify(figures, null, 2));
-  if (figures.longestWithoutLeaderMs < pauseLimitMs && figures.longestWithoutLineMs < linePauseLimitMs) return;
+  if (figures.longestWithoutLeaderMs < pauseLimitMs && figures.longestWithoutLineMs < hostileLinePauseLimitMs) return;
   console.error('The honest members committed nothing for too long after the removal of the hostile member.');
   process.exitCode = 1;
 }

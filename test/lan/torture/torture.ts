@@ -39,6 +39,7 @@ export interface TortureFigures {
   readonly persisted: number;
   readonly longestPauseMs: Readonly<Record<FaultRoundKind, number>>;
   readonly longest: Pause | null;
+  readonly longestWithoutLineMs: number;
   readonly minorities: MinorityFigures;
 }
 
@@ -65,7 +66,7 @@ export async function torture(
   const counts = Object.fromEntries(faults.map((fault) => [fault, 0])) as Record<Fault, number>;
   const longestPauseMs: Record<FaultRoundKind, number> = { 'one by one': 0, 'a majority stays': 0, anything: 0 };
   const endMs = performance.now() + totalMs;
-  let [rounds, committed, persisted] = [0, 0, 0];
+  let [rounds, committed, persisted, longestWithoutLineMs] = [0, 0, 0, 0];
   let longest: Pause | null = null;
   let minorities: MinorityFigures = { splits: 0, lines: 0, repeatedLines: 0, longestAgreementMs: 0 };
   while (performance.now() < endMs) {
@@ -88,7 +89,7 @@ export async function torture(
     const roundEndMs = Math.min(endMs, performance.now() + roundMs);
     if (kind === 'one by one') await round.oneByOne(roundEndMs, voters);
     else await round.atRandom(roundEndMs, kind === 'a majority stays');
-    const pause = pauses.stop();
+    const { ofWrites: pause, ofLinesMs } = pauses.stop();
     await round.end();
     await allRecovered(laptops, observers);
     const violations = await clients.stop(laptops);
@@ -100,11 +101,13 @@ export async function torture(
     const pauseMs = pause?.durationMs ?? 0;
     if (pauseMs > (longest?.durationMs ?? 0)) longest = pause;
     longestPauseMs[kind] = Math.max(longestPauseMs[kind], pauseMs);
-    log(`round ${rounds}, ${kind}, ${votes}: ${clients.committed} lines committed, longest pause ${pauseMs} ms`);
+    longestWithoutLineMs = Math.max(longestWithoutLineMs, ofLinesMs);
+    const paused = `longest pause ${pauseMs} ms, of the lines ${ofLinesMs} ms`;
+    log(`round ${rounds}, ${kind}, ${votes}: ${clients.committed} lines committed, ${paused}`);
     if (pause !== null && pauseMs > reportedPauseMs)
       log(`  ${JSON.stringify(pause)}, after ${round.eventsBefore(pause)}`);
   }
-  return { counts, rounds, committed, persisted, longestPauseMs, longest, minorities };
+  return { counts, rounds, committed, persisted, longestPauseMs, longest, longestWithoutLineMs, minorities };
 }
 
 function sumOf(a: MinorityFigures, b: MinorityFigures): MinorityFigures {

@@ -1,10 +1,12 @@
+import { CallError } from '../../member/support/harness.ts';
 import type { Clients } from '../support/clients.ts';
 import { StarvationMeter, type Starvation } from '../support/cpu-starvation.ts';
 import type { Laptop } from '../support/lan.ts';
 
 const sampleMs = 25;
+const probeAfterMs = 200;
 
-/** A period in which no line was committed. */
+/** A period in which nothing was committed. */
 export interface Pause {
   readonly durationMs: number;
   /** By `performance.now()`. */
@@ -17,15 +19,29 @@ export interface Pause {
   readonly members: Readonly<Record<string, string>>;
 }
 
-/** Measures the longest pause in which a majority of the voters was available and connected. */
+export interface LongestPauses {
+  readonly ofWrites: Pause | null;
+  /** The longest time without a committed line. */
+  readonly ofLinesMs: number;
+}
+
+/**
+ * Measures the longest pauses in which a majority of the voters was available and connected.
+ *
+ * After a change of the leader, the line of a client can be in a draft, whose merge waits for a pause in the typing. If that is the
+ * last client, nobody tries to write. So during a pause of the lines, probes set a register at each available laptop.
+ */
 export class WritePauses {
   readonly #laptops: readonly Laptop[];
   readonly #clients: Clients;
   readonly #isAvailable: (laptop: Laptop) => boolean;
   readonly #timer: NodeJS.Timeout;
   readonly #starvation: StarvationMeter;
-  #sinceMs = performance.now();
+  readonly #probed = new Set<Laptop>();
+  #lineAtMs = performance.now();
+  #probeAtMs = -Infinity;
   #longest: Pause | null = null;
+  #longestOfLinesMs = 0;
 
   constructor(laptops: readonly Laptop[], clients: Clients, isAvailable: (laptop: Laptop) => boolean) {
     this.#laptops = laptops;
@@ -35,24 +51,39 @@ export class WritePauses {
     this.#timer = setInterval(() => this.#sample(), sampleMs);
   }
 
-  /** Ends the measurement and returns the longest pause. */
-  stop(): Pause | null {
+  stop(): LongestPauses {
     clearInterval(this.#timer);
     this.#starvation.stop();
-    return this.#longest;
+    return { ofWrites: this.#longest, ofLinesMs: this.#longestOfLinesMs };
   }
 
   #sample(): void {
     const nowMs = performance.now();
     if (!this.#isMajorityConnected()) {
-      this.#sinceMs = nowMs;
+      this.#lineAtMs = nowMs;
       return;
     }
-    this.#sinceMs = Math.max(this.#sinceMs, this.#clients.committedAtMs);
-    const durationMs = Math.round(nowMs - this.#sinceMs);
+    this.#lineAtMs = Math.max(this.#lineAtMs, this.#clients.committedAtMs);
+    this.#longestOfLinesMs = Math.max(this.#longestOfLinesMs, Math.round(nowMs - this.#lineAtMs));
+    const sinceMs = Math.max(this.#lineAtMs, this.#probeAtMs);
+    const durationMs = Math.round(nowMs - sinceMs);
+    if (durationMs > probeAfterMs) for (const laptop of this.#laptops) void this.#probe(laptop);
     if (durationMs <= (this.#longest?.durationMs ?? 0)) return;
-    const starvation = this.#starvation.since(this.#sinceMs);
+    const starvation = this.#starvation.since(sinceMs);
     this.#longest = { durationMs, endedAtMs: nowMs, starvation, members: this.#states() };
+  }
+
+  async #probe(laptop: Laptop): Promise<void> {
+    if (this.#probed.has(laptop) || !this.#isAvailable(laptop)) return;
+    this.#probed.add(laptop);
+    try {
+      await laptop.member.call('registers.set', { name: 'probe', value: '' });
+      this.#probeAtMs = performance.now();
+    } catch (error) {
+      if (!(error instanceof CallError)) throw error;
+    } finally {
+      this.#probed.delete(laptop);
+    }
   }
 
   #isMajorityConnected(): boolean {
