@@ -6,7 +6,7 @@ interface RunChunk {
   readonly runs: readonly LineRun[];
 }
 
-const runsPerChunk = 128;
+const runsPerChunk = 32;
 
 /**
  * The IDs and stamps of a text's lines, which count from 0. An object never changes. A change shares all chunks but one with its
