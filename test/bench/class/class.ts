@@ -9,7 +9,7 @@ import { Classroom } from './classroom.ts';
 import { probeLink } from './link-probe.ts';
 import { Typists } from './typists.ts';
 
-export const classParts = ['idle', 'typing', 'mdns', 'failover', 'wifi'];
+export const classParts = ['idle', 'typing', 'watching', 'mdns', 'failover', 'wifi'];
 
 const wifi = { delayMs: 20, jitterMs: 10, lossPercent: 2 };
 /** The time for the work that follows the last join, such as raising the feature level. */
@@ -72,6 +72,7 @@ async function onCable(
       joinSeconds,
       ...(parts.includes('idle') ? prefixed('idle', await idle(room, seconds ?? 30)) : {}),
       ...(parts.includes('typing') ? prefixed('typing', await typing(room, typists, seconds ?? 30)) : {}),
+      ...(parts.includes('watching') ? prefixed('watching', await watching(room, seconds ?? 30)) : {}),
     };
   };
   const [worked, counted] = await Promise.all([work(), counter === null ? {} : mdns(counter, seconds ?? 60)]);
@@ -91,18 +92,22 @@ async function onWifi(room: Classroom, size: number, seconds: number): Promise<F
 }
 
 async function idle(room: Classroom, seconds: number): Promise<Figures> {
+  const packetsBefore = room.sentPackets();
   const used = await room.cpuSecondsDuring(() => sleep(seconds));
   const percent = (cpuSeconds: number): number => (100 * cpuSeconds) / seconds;
   return {
     'all.cpuPercent': percent(used.all),
     'leader.cpuPercent': percent(used.leader),
     'follower.cpuPercent': percent(median([...used.followers.values()])),
+    packetsPerSecond: (room.sentPackets() - packetsBefore) / seconds,
   };
 }
 
 async function typing(room: Classroom, typists: Typists, seconds: number): Promise<Figures> {
   const termBefore = await room.highestTerm();
+  const packetsBefore = room.sentPackets();
   const used = await room.cpuSecondsDuring(() => typists.type(seconds));
+  const packets = room.sentPackets() - packetsBefore;
   const elections = (await room.highestTerm()) - termBefore;
   const perLetter = (cpuSeconds: number): number => (1000 * cpuSeconds) / typists.letterCount;
   return {
@@ -110,9 +115,21 @@ async function typing(room: Classroom, typists: Typists, seconds: number): Promi
     'leader.cpuMs': perLetter(used.leader),
     'follower.cpuMs': perLetter(median([...used.followers.values()])),
     'typist.cpuMs': perLetter(median(typists.members.flatMap((member) => used.followers.get(member) ?? []))),
+    packetsPerLetter: packets / typists.letterCount,
     elections,
     ...(await typists.figures()),
   };
+}
+
+/** Repeats the parts `idle` and `typing` while all members show the live view. */
+async function watching(room: Classroom, seconds: number): Promise<Figures> {
+  const typists = await Typists.open(room.members);
+  await room.setWatching(true);
+  await sleep(settlingSeconds);
+  const idleFigures = await idle(room, seconds);
+  const typingFigures = await typing(room, typists, seconds);
+  await room.setWatching(false);
+  return { ...prefixed('idle', idleFigures), ...prefixed('typing', typingFigures) };
 }
 
 /** Call it when the last member has started. All packets until a minute later count for the first minute. */

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import type { EventTopic } from '../../../src/api/events.ts';
 import { Lan, membersOf } from '../../lan/support/lan.ts';
 import type { Machine, VirtualNetwork } from '../../lan/support/virtual-network.ts';
 import { CallError, everyoneVotes, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
@@ -72,6 +74,17 @@ export class Classroom {
     };
   }
 
+  /** Returns the TCP packets that the machines of all members have sent so far. */
+  sentPackets(): number {
+    return this.members.reduce((sum, member) => sum + tcpPacketsOf(pidOf(member)), 0);
+  }
+
+  /** Lets the client of each member receive the events of all members, as the live view does. */
+  async setWatching(isWatching: boolean): Promise<void> {
+    const topics: EventTopic[] = isWatching ? ['status', 'notice', 'trace'] : ['status', 'notice'];
+    await Promise.all(this.members.map((member) => member.call('subscribe', { topics })));
+  }
+
   async highestTerm(): Promise<number> {
     const statuses = await Promise.all(this.members.map((member) => member.now()));
     return Math.max(...statuses.map(({ cluster }) => cluster?.term ?? NaN));
@@ -90,6 +103,13 @@ export class Classroom {
   close(): Promise<void> {
     return this.#lan.close();
   }
+}
+
+/** Linux counts for each network namespace, in one line of names and one of values. */
+function tcpPacketsOf(pid: number): number {
+  const lines = readFileSync(`/proc/${pid}/net/snmp`, 'utf8').split('\n');
+  const [names = [], values = []] = lines.filter((line) => line.startsWith('Tcp:')).map((line) => line.split(' '));
+  return Number(values[names.indexOf('OutSegs')]);
 }
 
 /** All guests use one invite at the same moment. A version without such invites admits one guest after the other. */
