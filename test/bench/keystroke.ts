@@ -11,6 +11,7 @@ import { memberOf } from './member-of.ts';
 import { environmentFor } from './on-display.ts';
 import { recordSpans, type Span } from './spans.ts';
 import type { BenchOptions, Report } from './types.ts';
+import { memoryMb } from './usage.ts';
 
 export const keystrokeParts = ['drafts', 'other-window', 'start', 'long-note'] as const;
 
@@ -67,7 +68,7 @@ async function longNoteFigures(pairs: readonly Pair[], rounds: number): Promise<
   for (const pair of pairs) await lengthenNote(pair);
   if (process.platform !== 'darwin') await untilSpellingIsChecked(pairs[0]);
   const spans = await inTurns(pairs, rounds, measureLongNote);
-  const megabytes = await Promise.all(pairs.map(({ ana }) => memoryMb(ana)));
+  const megabytes = await Promise.all(pairs.map(({ ana }) => memoryOfApp(ana)));
   return spans.map((letters, side) => {
     const elapsedMs = letters.map((span) => span.elapsedMs);
     const cpuMs = letters.map((span) => span.cpuMs);
@@ -246,12 +247,10 @@ We meet in the morning at the **station** and take the train to [the lake](https
 const part = section.repeat(Math.floor(100_000 / section.length));
 const middle = part.length * 4 + part.indexOf('morning');
 
-/** In megabytes, of all processes of the app. Shared memory counts several times. */
-async function memoryMb(app: DesktopApp): Promise<number> {
-  const kibibytes = await app.electron.evaluate((electron) =>
-    electron.app.getAppMetrics().reduce((sum, { memory }) => sum + memory.workingSetSize, 0),
-  );
-  return (kibibytes * 1024) / 1e6;
+/** Without program files. With them, the first app on a display would also count the graphics driver that GTK tries there. */
+async function memoryOfApp(app: DesktopApp): Promise<number> {
+  const pids = await app.electron.evaluate((electron) => electron.app.getAppMetrics().map(({ pid }) => pid));
+  return pids.reduce((sum, pid) => sum + memoryMb(pid), 0);
 }
 
 /** CodeMirror's `EditorView`. `EditorView.findFromDOM` reads the same property. */
