@@ -16,6 +16,8 @@ import { memoryMb } from './usage.ts';
 export const keystrokeParts = ['drafts', 'other-window', 'start', 'long-note'] as const;
 
 const lettersPerRound = 20;
+/** Long enough for an idle member to collect its garbage. */
+const restMs = 20_000;
 const sharedTitle = 'Packing list';
 
 /** Two apps of one version that show the same note. Ana types. */
@@ -247,10 +249,19 @@ We meet in the morning at the **station** and take the train to [the lake](https
 const part = section.repeat(Math.floor(100_000 / section.length));
 const middle = part.length * 4 + part.indexOf('morning');
 
-/** Without program files. With them, the first app on a display would also count the graphics driver that GTK tries there. */
+/**
+ * Leaves out what differs between two runs of one version: the garbage of the window, the benchmark's own tracing, and program files.
+ * The first app on a display also loads the graphics driver that GTK tries there.
+ */
 async function memoryOfApp(app: DesktopApp): Promise<number> {
-  const pids = await app.electron.evaluate((electron) => electron.app.getAppMetrics().map(({ pid }) => pid));
-  return pids.reduce((sum, pid) => sum + memoryMb(pid), 0);
+  const page = await app.page.context().newCDPSession(app.page);
+  await page.send('HeapProfiler.collectGarbage');
+  await wait(restMs);
+  await page.send('HeapProfiler.collectGarbage');
+  const processes = await app.electron.evaluate((electron) => electron.app.getAppMetrics());
+  const own = processes.filter(({ name }) => name !== 'Tracing Service');
+  console.error(own.map(({ name, type, pid }) => `${name ?? type} ${Math.round(memoryMb(pid))} MB`).join(', '));
+  return own.reduce((sum, { pid }) => sum + memoryMb(pid), 0);
 }
 
 /** CodeMirror's `EditorView`. `EditorView.findFromDOM` reads the same property. */
