@@ -11,13 +11,12 @@ import { memberOf } from './member-of.ts';
 import { environmentFor } from './on-display.ts';
 import { recordSpans, type Span } from './spans.ts';
 import type { BenchOptions, Report } from './types.ts';
-import { memoryMb } from './usage.ts';
+import { memoryMb, restWindow } from './usage.ts';
 
 export const keystrokeParts = ['drafts', 'other-window', 'start', 'long-note'] as const;
 
 const lettersPerRound = 20;
-/** Long enough for an idle member to collect its garbage. */
-const restMs = 20_000;
+const restSeconds = 20;
 const sharedTitle = 'Packing list';
 
 /** Two apps of one version that show the same note. Ana types. */
@@ -254,10 +253,7 @@ const middle = part.length * 4 + part.indexOf('morning');
  * The first app on a display also loads the graphics driver that GTK tries there.
  */
 async function memoryOfApp(app: DesktopApp): Promise<number> {
-  const page = await app.page.context().newCDPSession(app.page);
-  await page.send('HeapProfiler.collectGarbage');
-  await wait(restMs);
-  await page.send('HeapProfiler.collectGarbage');
+  await restWindow(await app.page.context().newCDPSession(app.page), restSeconds);
   const processes = await app.electron.evaluate((electron) => electron.app.getAppMetrics());
   const own = processes.filter(({ name }) => name !== 'Tracing Service');
   console.error(own.map(({ name, type, pid }) => `${name ?? type} ${Math.round(memoryMb(pid))} MB`).join(', '));

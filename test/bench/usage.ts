@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { CDPSession } from 'playwright-core';
 
 /** Returns the processor time of all threads of a process, in seconds. Linux counts it in hundredths. */
 export function cpuSeconds(pid: number): number {
@@ -21,6 +22,13 @@ export function rssMb(pid: number): number {
 export function memoryMb(pid: number): number {
   const parts = readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8').matchAll(/^Pss_(?:Anon|Shmem):\s+(\d+) kB$/gm);
   return [...parts].reduce((sum, [, kibibytes]) => sum + (Number(kibibytes) * 1024) / 1e6, 0);
+}
+
+/** Waits, and collects the garbage of a window, as Chromium does when it is left alone. */
+export async function restWindow(page: CDPSession, seconds: number): Promise<void> {
+  await page.send('HeapProfiler.collectGarbage');
+  await sleep(seconds);
+  await page.send('HeapProfiler.collectGarbage');
 }
 
 export function pidOf({ child }: { readonly child: { readonly pid?: number | undefined } }): number {

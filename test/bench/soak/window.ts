@@ -3,7 +3,7 @@ import { Desktop, patienceMs, type DesktopApp } from '../../desktop/support/desk
 import { compared, prefixed, rounded, type Figures } from '../figures.ts';
 import { memberOf } from '../member-of.ts';
 import type { BenchOptions } from '../types.ts';
-import { cpuSeconds, memoryMb, sleep } from '../usage.ts';
+import { cpuSeconds, memoryMb, restWindow } from '../usage.ts';
 
 /**
  * `\b` is Backspace, and `<` and `>` are arrows. The editor joins keys that come quickly into one step for undo, unless the
@@ -109,11 +109,8 @@ async function windowPid(app: DesktopApp): Promise<number> {
   );
 }
 
-/** Collects the garbage first, as Chromium does in a window that is left alone. */
 async function memoryAtRest(page: CDPSession, pid: number, seconds: number): Promise<Omit<Usage, 'keyMicros'>> {
-  await page.send('HeapProfiler.collectGarbage');
-  await sleep(seconds);
-  await page.send('HeapProfiler.collectGarbage');
+  await restWindow(page, seconds);
   const { usedSize } = await page.send('Runtime.getHeapUsage');
   const { nodes, jsEventListeners } = await page.send('Memory.getDOMCounters');
   return { memoryMb: memoryMb(pid), heapMb: usedSize / 1e6, nodes, listeners: jsEventListeners };
