@@ -190,7 +190,11 @@ it('a person who types during a merge by line continues in the own version', asy
   expect(await laptops.settle()).toMatch(/\nBo: ten\n.*\n> Bo: eight\n$/);
 });
 
-it.each(seeds(40))('each character arrives once, despite crashes and snapshots (RAFTPAD_SEED=%i)', async (seed) => {
+/** In these runs, a crash closes the note, and the window opens it again later than the member could. */
+const lateReopenings = [1848, 173057265];
+const crashSeeds = [...new Set([...seeds(40), ...lateReopenings])];
+
+it.each(crashSeeds)('each character arrives once, despite crashes and snapshots (RAFTPAD_SEED=%i)', async (seed) => {
   // With a short history, the base of the waiting edits is gone at the return.
   const losesBase = seed % 2 === 0;
   Object.assign(limits, { historyLength: losesBase ? 30 : historyLength });
@@ -204,7 +208,7 @@ it.each(seeds(40))('each character arrives once, despite crashes and snapshots (
   await laptops.run(100, [ana, bo]);
   await laptops.wait(61_000);
   // After a crash between the writes of the outbox and of the commit index, the note stays closed, and its window keeps the text.
-  const isClosed = ana.documents.local(note) === null;
+  const isClosed = ana.windows[0]!.session.state.type === 'failed';
   for (let count = losesBase ? 31 : random.below(10); count > 0; count -= 1) {
     laptops.type(bo, random.pick(['Bo', 'Shared'] as const));
     await laptops.settle();
@@ -215,10 +219,12 @@ it.each(seeds(40))('each character arrives once, despite crashes and snapshots (
 
   const text = await laptops.meet();
   const sorted = (characters: string): string[] => [...(characters.match(/\p{sc=Han}/gu) ?? [])].sort();
-  // Two versions of a line both contain what did merge.
-  const once = level === 1 ? sorted(text) : [...new Set(sorted(text))];
+  // Two versions of a line both contain what did merge: by word, or in a window that opened the note again.
+  const isMergedByLine = level === 1 && !isClosed;
+  const once = isMergedByLine ? sorted(text) : [...new Set(sorted(text))];
   expect(once, text).toEqual(sorted(Object.values(typed).join('')));
-  if (!isClosed && level === 1) expect(text).toMatch(/^Ana:.*\nShared:.+\n> \*\*Ana · .*\*\*\n> Shared:.+\n\nBo:.*$/);
+  for (const line of text.split('\n')) expect(sorted(line), text).toEqual([...new Set(sorted(line))]);
+  if (isMergedByLine) expect(text).toMatch(/^Ana:.*\nShared:.+\n> \*\*Ana · .*\*\*\n> Shared:.+\n\nBo:.*$/);
   expect(ana.windows[0]!.text).toBe(text);
   expect(ana.documents.waitingCount()).toBe(0);
   expect([...ana.outbox.keys()]).toEqual([note]);
