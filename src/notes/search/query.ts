@@ -15,7 +15,7 @@ export interface SearchQuery {
 const quote = '"“”„「」';
 const phrase = `[${quote}][^${quote}]*[${quote}]?`;
 /** With the flag `u`, V8 needs 36 ms to compile this, and heartbeats wait for that. */
-const term = new RegExp(String.raw`(?:-|tag[:：])*${phrase}|\S+`, 'gi');
+const term = new RegExp(`(?:-|tag[:：])*${phrase}|\\S+`, 'gi');
 const tagOperator = /^(-?)tag[:：](.*)$/isu;
 const taskOperator = /^(-?)is[:：]task$/iu;
 /** `--force`, `->` and the bullet of `- milk` are text. */

@@ -31,12 +31,13 @@ export interface NoteComment {
 }
 
 const threadId = '[a-z\\d]{6}';
+const separator = ' · ';
 /**
  * In `{==}{>>`, the brace is the last character of a passage. A comment contains no `{>>`, so one that lacks its end hides nothing,
  * and the time is linear.
  */
 export const criticPattern = String.raw`(?:\{>>#${threadId}<<\})?\{==(?!=?\}\{>>)|==\}|\{>>(?:(?!\{>>)[^])*?<<\}`;
-export const signaturePattern = String.raw`\{>>([^{}\n]{0,400}?) · (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ) · (${threadId}): `;
+export const signaturePattern = String.raw`\{>>([^{}\n]{0,400}?)${separator}(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ)${separator}(${threadId}): `;
 const anyMark = new RegExp(criticPattern, 'g');
 const signed = new RegExp(`^${signaturePattern}`);
 

@@ -18,8 +18,9 @@ export interface NoteLink {
 /** Letters and emoji. */
 const tagLetter = String.raw`\p{L}_\p{Extended_Pictographic}\p{Regional_Indicator}`;
 const tagName = String.raw`[${tagLetter}\p{N}][${tagLetter}\p{M}\p{N}\p{Emoji_Modifier}\u200d/-]{0,99}(?<![/-])`;
+const chinesePunctuation = '，。、；：！？（）';
 /** Chinese has no spaces, so a tag may follow a Chinese character or punctuation mark. `#12` is a number. */
-const tag = String.raw`#(?<=(?:^|[\s\p{sc=Han}，。、；：！？（）*]|==|~~)#)(?=[\p{N}/-]{0,99}[${tagLetter}])${tagName}`;
+const tag = String.raw`#(?<=(?:^|[\s\p{sc=Han}${chinesePunctuation}*]|==|~~)#)(?=[\p{N}/-]{0,99}[${tagLetter}])${tagName}`;
 const link = String.raw`\[\[(?! *\]\])[^\[\]\n]{1,600}\]\]`;
 const tagHere = new RegExp(tag, 'uy');
 const linkHere = new RegExp(link, 'uy');

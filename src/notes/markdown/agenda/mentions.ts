@@ -6,8 +6,10 @@ const mostSuggestions = 8;
 /** These scripts have no spaces between words. */
 const unspaced = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}\p{sc=Thai}]`;
 const wordPart = String.raw`(?:(?!${unspaced})[\p{L}\p{M}\p{N}])`;
-/** Matches in `(@Ana)` and `请@陈明`, but not in `bo@ana.org` or `/@ana`. Chinese input methods type the wide sign. */
-const sign = new RegExp(String.raw`(?<!${wordPart}|[/\\@])[@＠]`, 'gu');
+/** Chinese input methods type the wide sign. */
+const atSigns = '@＠';
+/** Matches in `(@Ana)` and `请@陈明`, but not in `bo@ana.org` or `/@ana`. */
+const sign = new RegExp(String.raw`(?<!${wordPart}|[/\\@])[${atSigns}]`, 'gu');
 const endsInWord = new RegExp(`${wordPart}$`, 'u');
 const continuesWord = new RegExp(`^[-_]?${wordPart}`, 'u');
 

@@ -4,7 +4,9 @@
  */
 
 /** Chinese and Japanese have no spaces between words. */
-const unspaced = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー]`;
+const unspaced = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー]/u.source;
+const chineseStops = '，。';
+const apostrophes = `'’`;
 const letter = String.raw`(?:(?!${unspaced})[\p{L}\p{N}\p{M}\u200c\u200d])`;
 const pictograph = String.raw`\p{Extended_Pictographic}[\p{M}\p{Emoji_Modifier}\u{e0020}-\u{e007f}]*`;
 
@@ -16,13 +18,13 @@ const token = new RegExp(
     String.raw`\[\[[^\[\]\n]{1,600}\]\]`, // a link to a note
     String.raw`\[(?:[ xX]|\^[^\[\]\s]{1,50})\]`, // a box or a footnote
     String.raw`\]\([^()\n]{0,1000}\)`, // a link's target
-    String.raw`(?:https?://|www\.)[^\s|<>()，。]*[^\s|<>()，。.,;:!?*]`, // an address
+    String.raw`(?:https?://|www\.)[^\s|<>()${chineseStops}]*[^\s|<>()${chineseStops}.,;:!?*]`, // an address
     String.raw`</?[a-z]{1,10} ?/?>`, // an HTML tag
     String.raw`\\.`, // an escaped character
     String.raw`\p{Regional_Indicator}{2}|[#*]\ufe0f?\u20e3|${pictograph}(?:\u200d${pictograph})*`, // an emoji
     '[〇零一二两三四五六七八九十百千万亿]+', // a Chinese number
     String.raw`${unspaced}\p{M}*`, // a Chinese or Japanese character
-    String.raw`[#@]?${letter}+(?:(?:['’./@_-]|(?<=\d)[,:](?=\d))${letter}+)*`, // a word, a tag or a number
+    String.raw`[#@]?${letter}+(?:(?:[${apostrophes}./@_-]|(?<=\d)[,:](?=\d))${letter}+)*`, // a word, a tag or a number
     String.raw`[^\S\n]+`, // spaces
     String.raw`(?<mark>[*_~=%.-])\k<mark>*`, // a run of one mark
     String.raw`[^]\p{M}*`, // any other character
