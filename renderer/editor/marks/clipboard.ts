@@ -1,3 +1,4 @@
+/** `keep-marks.ts` explains the words and the form of the examples. */
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
@@ -17,9 +18,10 @@ import { Rewrite } from './rewrite.ts';
 export function copiedText(state: EditorState): string {
   const { main } = state.selection;
   const [first, last] = [lineMarksAt(state, main.from), lineMarksAt(state, main.to)];
-  const hasLines = first.line.from < last.line.from && frameAt(state, main.from) === null;
-  let from = hasLines && main.from <= first.textFrom ? first.line.from : main.from;
-  let to = hasLines && main.to <= last.textFrom && main.to < last.line.to ? last.line.from : main.to;
+  const copiesLineMarks = first.line.from < last.line.from && frameAt(state, main.from) === null;
+  let from = copiesLineMarks && main.from <= first.textFrom ? first.line.from : main.from;
+  // A selection that ends before the text of a line leaves out the marks of that line.
+  let to = copiesLineMarks && main.to <= last.textFrom && main.to < last.line.to ? last.line.from : main.to;
   const cutAt = (at: number): Pair[] =>
     pairsAround(state, at).filter((pair) => pair.kind !== 'symbol' && !contains(pair, main));
   const [opened, closed] = [cutAt(from), cutAt(to)];

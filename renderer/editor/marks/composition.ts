@@ -10,7 +10,7 @@ import { setStyles, typingState } from './typing-state.ts';
 
 interface Composition {
   readonly before: EditorState;
-  /** Leads from `before` to `start`. */
+  /** Makes room for the word, for example by deleting the selection. Leads from `before` to `start`. */
   readonly room: ChangeSet;
   readonly start: EditorState;
 }
@@ -53,8 +53,9 @@ export function endComposition(view: EditorView, text: string): void {
   const { styles } = wanted.field(typingState);
   const isSame = wanted.doc.eq(view.state.doc);
   if (isSame && styles.length === 0) return;
+  const undoComposition = room.compose(word).invert(before.doc);
   view.dispatch({
-    changes: isSame ? [] : room.compose(word).invert(before.doc).compose(changes),
+    changes: isSame ? [] : undoComposition.compose(changes),
     selection: wanted.selection,
     effects: [...(styles.length === 0 ? [] : [setStyles.of(styles)]), ...effects],
     // This event joins the word's step of undo.

@@ -67,6 +67,7 @@ const outsideOfFolds = EditorState.transactionFilter.of((transaction) => {
   };
 });
 
+/** An arrow from the start of a fold crosses the fold. Any other move into a fold stops at its start. */
 function headOutsideOfFolds(state: EditorState, { anchor, head, empty }: SelectionRange, isClick: boolean): number {
   const { doc } = state;
   const fold = foldHiding(state, head);

@@ -89,7 +89,8 @@ function emptySummary(transaction: Transaction, sections: readonly DetailsSectio
 }
 
 /**
- * Returns changes of the text after the key. If one tag of a section goes, all of them go, and the text stays.
+ * Returns changes of the text after the key. If one tag of a section goes, all of them go, and the text stays. If none goes,
+ * a tag that had its own line keeps it.
  *
  *     '<details>⏎<summary>a</summary>⏎b⏎</details>‸' Backspace → 'a⏎b⏎‸'
  *     '<details>⏎<summary>‸a</summary>⏎b⏎</details>⏎c' Backspace → '‸a⏎b⏎c'

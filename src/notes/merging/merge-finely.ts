@@ -56,6 +56,7 @@ export function mergeFinely(theirs: StampedNote, own: StampedNote, nextStamp: ()
   };
 }
 
+/** Each rule changes the alignment for the next ones. Moves and columns come before the merge of texts, and the order of lines after it. */
 function applyRules(alignment: AlignedLines, sign: Signer): void {
   const effort = new Effort();
   takeBackEarlyMerges(alignment, effort);

@@ -50,12 +50,15 @@ function changedLayout(head: LinePlace, rows: readonly LinePlace[]): Layout | nu
   return { base, ofSides, merged: mergeColumns(base, ofSides[0], ofSides[1]) };
 }
 
-/** Gives the merged columns to the base of a row, and to its text on the sides that changed it. */
+/**
+ * Gives the merged columns to the base of a row, and to its text on the sides that changed it. A row that does not fit them is
+ * doubted. A row that one side deleted stays deleted if the other side only changed the columns.
+ */
 function alignRow(row: LinePlace, changers: readonly Side[], layout: Layout, stamp: Stamp): void {
   const oldBase = row.base;
-  const oldCells = cellsOf(oldBase ?? '');
-  const removed = forBoth((side) => removedCells(oldCells, cellsOf(textOn(row, side))));
-  if (oldBase !== null) row.base = reshape(oldBase, layout.base, layout, oldCells)?.text ?? oldBase;
+  const baseCells = cellsOf(oldBase ?? '');
+  const removed = forBoth((side) => removedCells(baseCells, cellsOf(textOn(row, side))));
+  if (oldBase !== null) row.base = reshape(oldBase, layout.base, layout, baseCells)?.text ?? oldBase;
   for (const side of changers) {
     const line = row.lines[side];
     if (line === null) continue;
@@ -110,7 +113,7 @@ function columnsOf(head: LinePlace, rows: readonly LinePlace[], side: Side): Col
   for (const isSameColumn of rules)
     for (const j of names.keys())
       columns[j] ??= [...old.keys()].find((i) => !columns.includes(i) && isSameColumn(i, j)) ?? null;
-  // Two new columns without a name are different columns.
+  // Two new columns without a name are different columns. Their made-up names begin with a bar, as no real name does.
   const nameOf = (j: number): string =>
     names[j] === '' || names.indexOf(names[j] ?? '') < j ? `|${side} ${j}` : (names[j] ?? '');
   return columns.map((column, j) => column ?? nameOf(j));

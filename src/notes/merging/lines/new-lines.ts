@@ -66,8 +66,8 @@ function leadersOn(
 }
 
 /**
- * Quotes stay below their first version. Then come the equal lines at the start of both runs, then the items and rows that continue
- * the list above, then new paragraphs, and a new section last:
+ * Quoted second versions stay below their first version. Then come the equal lines at the start of both runs, then the items and rows
+ * that continue the list above, then new paragraphs, and a new section last:
  *
  *     base     side 0    side 1    result
  *     - tea    - tea     - tea     - tea
@@ -78,12 +78,14 @@ function arrange(gap: LinePlace[], stamp: Stamp): LinePlace[] {
   const runs = [...groupBy(gap, ({ owner }) => owner).values()].sort((a, b) => b.length - a.length);
   const [longer, shorter] = runs;
   if (longer === undefined || shorter === undefined) return gap;
+  // Each `take…` removes its lines from the runs.
   const quotes = runs.flatMap(takeQuotes);
   const start = takeEqualStart(longer, shorter, stamp);
   const items = [takeItems(longer), takeItems(shorter)] as const;
   keepEqualItemsOnce(items, stamp);
   doubtEqualLines([...items[0], ...longer], [...items[1], ...shorter]);
-  return [quotes, start, ...items, ...runs.sort((a, b) => rankOf(a) - rankOf(b))].flat();
+  const remaining = runs.sort((a, b) => rankOf(a) - rankOf(b));
+  return [quotes, start, ...items, ...remaining].flat();
 }
 
 function rankOf(run: Run): number {

@@ -97,6 +97,7 @@ function mergeRulerCell(base: string, cells: Both<string>): MergedText {
   return agreed(realigned ?? changedOne(base, cells));
 }
 
+/** If both sides changed the text, either may win. Sorting, here and above, makes the winner independent of who merges. */
 function changedOne(base: string, texts: Both<string>): string {
   return texts.filter((text) => text !== base).sort()[0] ?? base;
 }
