@@ -25,6 +25,12 @@ export const bundleConfigs: Readonly<Record<Bundle, () => InlineConfig>> = {
   command: () => nodeBundle('command', path.join(projectDirectory, 'build', 'command.ts'), 'command-[name].cjs'),
 };
 
+/**
+ * V8 keeps the source in memory, with two bytes for each character if one of them needs that. Escapes save 13 % of the memory of a
+ * window (`bench keystroke`).
+ */
+const oneByteSource = { asciiOnly: true };
+
 function rendererConfig(): InlineConfig {
   return {
     ...shared,
@@ -42,8 +48,13 @@ function rendererConfig(): InlineConfig {
       modulePreload: { polyfill: false },
       assetsInlineLimit: 0,
       chunkSizeWarningLimit: 3000,
-      // The main process answers each request, so the window starts sooner with one script than with twenty.
-      rolldownOptions: { output: { codeSplitting: { groups: [{ name: 'app', tags: ['$initial'] }] } } },
+      rolldownOptions: {
+        output: {
+          // The main process answers each request, so the window starts sooner with one script than with twenty.
+          codeSplitting: { groups: [{ name: 'app', tags: ['$initial'] }] },
+          minify: { compress: true, mangle: true, codegen: { removeWhitespace: true, ...oneByteSource } },
+        },
+      },
     },
   };
 }
@@ -125,8 +136,7 @@ function nodeBundle(name: string, entry: string, chunkFileNames?: string): Inlin
           comments: false,
           // A script with a code cache has no loader for `import()`.
           dynamicImportInCjs: false,
-          // V8 keeps the source in memory, with two bytes for each character if one of them needs that.
-          minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+          minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, ...oneByteSource } },
           ...chunks,
         },
       },
