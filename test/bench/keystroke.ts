@@ -16,7 +16,8 @@ import { memoryMb, restWindow } from './usage.ts';
 export const keystrokeParts = ['drafts', 'other-window', 'start', 'long-note'] as const;
 
 const lettersPerRound = 20;
-const restSeconds = 20;
+/** V8 decides when an idle member frees its garbage. After 20 s, that can still be half of its memory. */
+const restSeconds = 120;
 const sharedTitle = 'Packing list';
 
 /** Two apps of one version that show the same note. Ana types. */
