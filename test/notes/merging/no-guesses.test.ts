@@ -21,6 +21,17 @@ stories('a shorter entry stays beside a longer one', [
   ['as a longer name', 'Ask Jo now', ['Jo{>e}'], ['Jo{>el}'], 'Ask Joe now ‖ Ask Joel now', 'two-versions'],
 ]);
 
+// prettier-ignore
+stories('punctuation that both add at one place', [
+  ['ends a longer sentence once', 'Bring tea', ['tea{>.}'], ['tea{> and cups.}'], 'Bring tea and cups.', 'silent'],
+  ['stands once before a new sentence', 'Bring tea', ['tea{>.}'], ['tea{>. Then go.}'], 'Bring tea. Then go.', 'silent'],
+  ['stands once between two new sentences', 'Bring tea', ['tea{>. Pay.}'], ['tea{>. Go.}'], 'Bring tea. Go. Pay.', 'silent'],
+  ['stands once in an enumeration', 'Coming: Ana', ['Ana{>,}'], ['Ana{>, Bo}'], 'Coming: Ana, Bo', 'silent'],
+  ['stands once in Chinese', '带茶', ['茶{>。}'], ['茶{>和杯子。}'], '带茶和杯子。', 'silent'],
+  ['stands once behind a replaced word', 'We bring some tea', ['tea{>.}'], ['{tea>coffee.}'], 'We bring some coffee.', 'silent'],
+  ['is a choice if it differs', 'Bring tea', ['tea{>?}'], ['tea{> and cups.}'], 'Bring tea and cups. ‖ Bring tea?', 'two-versions'],
+]);
+
 const food = '## Food\n- tea\n- bread\n\n';
 const minutes = '## Decisions\n\nWe keep the hall.\n\n- Ines drives\n- Omar cooks';
 

@@ -41,7 +41,7 @@ export function mergeGroup(base: readonly string[], { from, to, changes }: Chang
 /** Returns both changes if they only touch, one change if they overlap, or null if they do not fit together. */
 function fitTogether(base: readonly string[], left: WordChange, right: WordChange): WordChange[] | null {
   const onlyTouch = right.from >= left.to && right.to > left.from;
-  if (onlyTouch) return canTouch(left, right) ? [left, right] : null;
+  if (onlyTouch) return sideBySide(left, right);
   const insert = combinedText(base, left, right);
   if (insert === null) return null;
   const isRewrite = left.isRewrite === true || right.isRewrite === true;
@@ -49,9 +49,25 @@ function fitTogether(base: readonly string[], left: WordChange, right: WordChang
 }
 
 /** In `We meet at nine`, “ten” for “nine” and “ sharp” behind it give `We meet at ten sharp`. */
-function canTouch(left: WordChange, right: WordChange): boolean {
-  const glues = wouldGlue(left.insert.at(-1) ?? '', right.insert[0] ?? '', true);
-  return !glues && fitsNextTo(left, right) && fitsNextTo(right, left);
+function sideBySide(left: WordChange, right: WordChange): WordChange[] | null {
+  if (!fitsNextTo(left, right) || !fitsNextTo(right, left)) return null;
+  const insert = continuation(left.insert, right.insert);
+  return insert === null ? null : [left, { ...right, insert }];
+}
+
+const punctuation = /^(?:\.+|[!?,;:。！？，；：、])$/;
+
+/**
+ * Returns the tokens of `second` as they stand directly behind `first`, or null if the two cannot be read that way.
+ *
+ *     “ and cups.” and “. Go.”    “ and cups. Go.”
+ *     “ and cups.” and “?”        null
+ *     “eight” and “ten”           null, because nothing separates the words
+ */
+function continuation(first: readonly string[], second: readonly string[]): readonly string[] | null {
+  const [end, start] = [first.at(-1) ?? '', second[0] ?? ''];
+  if (punctuation.test(end) && punctuation.test(start)) return end === start ? second.slice(1) : null;
+  return wouldGlue(end, start, true) ? null : second;
 }
 
 function fitsNextTo({ insert }: WordChange, other: WordChange): boolean {
@@ -75,7 +91,8 @@ function combinedText(base: readonly string[], a: WordChange, b: WordChange): st
 const separator = /^\s*[,;，、；]/;
 
 /**
- * Two insertions at one place both stay, even if one begins like the other. Two answers to one question are a choice (null).
+ * Two insertions at one place both stay. If the longer one begins with the shorter one, a whole entry or sentence counts once, and
+ * a part of one is a choice (null), except in an enumeration. Two answers behind a colon are a choice too.
  *
  *     Coming: Ana    “, Chris” and “, Christina”    Coming: Ana, Chris, Christina
  *     Coming: Ana    “, Bo” and “, Bo, Chen”        Coming: Ana, Bo, Chen
@@ -91,9 +108,9 @@ function bothInsertions(previous: string, texts: Both<string>): string | null {
     if (!isEnumeration) return null;
   }
   if (/^[:：]$/.test(previous) && texts.every(hasWords) && !areSentences) return null;
-  const [first, second] = inReadingOrder(previous, texts);
-  // Nothing separates “ten” and “eight” after `We meet at `.
-  if (wouldGlue(first, second, true)) return null;
+  const [first, later] = inReadingOrder(previous, texts);
+  const second = continuation(tokensOf(first), tokensOf(later))?.join('');
+  if (second === undefined) return null;
   const needsSpace = /[.!?,;]$/.test(first) && wouldGlue('a', second);
   return first + (needsSpace ? ' ' : '') + second;
 }
@@ -104,17 +121,23 @@ function endsAtEntry(start: string, rest: string): boolean {
   return isWholeSentence || rest.trim() === '' || (separator.test(start) && separator.test(rest));
 }
 
-/** A closing mark comes first, then words that continue the sentence, then its end, and an opening mark last. */
+/** The parts of a text around the end of a sentence, in the order in which they are read. */
+const readingOrder = ['closing-mark', 'words', 'last-words', 'stop', 'next-words', 'opening-mark'] as const;
+
+/** Behind `Bring tea`, “. Then go.” and “ and cups” give `Bring tea and cups. Then go.` Equal parts go by the alphabet. */
 function inReadingOrder(previous: string, [a, b]: Both<string>): Both<string> {
-  const followsSpace = previous.trim() === '';
-  const rank = (text: string): number => {
-    const tokens = tokensOf(text);
-    if (tokens.every(isPairedMark)) return followsSpace ? 4 : 0;
-    // Behind a space, a whole sentence goes before words that belong to the next sentence.
-    if (followsSpace) return tokens.some(endsSentence) ? 1 : 2;
-    if (endsSentence(tokens[0] ?? '')) return 3;
-    return tokens.some(endsSentence) ? 2 : 1;
-  };
+  const rank = (text: string): number => readingOrder.indexOf(partOfSentence(previous, text));
   const isInOrder = rank(a) === rank(b) ? a < b : rank(a) < rank(b);
   return isInOrder ? [a, b] : [b, a];
+}
+
+function partOfSentence(previous: string, insertion: string): (typeof readingOrder)[number] {
+  const followsSpace = previous.trim() === '';
+  const tokens = tokensOf(insertion);
+  if (tokens.every(isPairedMark)) return followsSpace ? 'opening-mark' : 'closing-mark';
+  const hasEnd = tokens.some(endsSentence);
+  // Behind a space, words without an end belong to the text that follows.
+  if (followsSpace) return hasEnd ? 'last-words' : 'next-words';
+  if (endsSentence(tokens[0] ?? '')) return 'stop';
+  return hasEnd ? 'last-words' : 'words';
 }
