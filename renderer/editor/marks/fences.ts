@@ -60,32 +60,52 @@ function closeNewBlock({ startState, state, changes }: Transaction, changed: Sou
   return { from: hasRest ? changed.to : last.to, insert: lineBreak + partnerOf(fence) + (hasRest ? lineBreak : '') };
 }
 
+/** Mends a block that had both fences before the edit. `oldBlock` and `oldRange` are positions in the old text. */
+function keepClosed({ state, changes }: Transaction, oldBlock: ClosedBlock, oldRange: SourceRange): ChangeSpec | null {
+  const openingAt = changes.mapPos(oldBlock.from, 1);
+  const closing = { from: changes.mapPos(oldBlock.closing.from, 1), to: changes.mapPos(oldBlock.closing.to, -1) };
+  const closingLine = state.doc.lineAt(closing.to);
+  const block = blockBeginning(state, state.doc.lineAt(openingAt));
+
+  const endsInSameLine = block?.closing && contains(closingLine, block.closing);
+  const areFencesInOneLine = openingAt >= closingLine.from;
+  if (endsInSameLine || areFencesInOneLine) return null;
+  if (oldRange.to > oldBlock.closing.from) return block && closeAgain(state, block, closingLine);
+  return block?.fence === oldBlock.fence ? closeEarlier(state, block, closing) : matchOpening(state, block, closing);
+}
+
 /**
- * The closing fence follows the opening one. A closing fence that is typed out of habit replaces the one below it, and one in the
- * middle divides the block.
+ * The opening fence has changed, or is gone. The closing fence does the same.
  *
  *     '‸' "````" → '````‸⏎````'
+ *     '> ~~~‸⏎> a⏎> ~~~' "~" → '> ~~~~‸⏎> a⏎> ~~~~'
  *     '‸' "```" Backspace → '``‸'
  *     '‸⏎a' "$$b$$" → '$$b$$‸⏎a'
+ */
+function matchOpening(state: EditorState, block: FencedBlock | null, closing: SourceRange): ChangeSpec {
+  if (block !== null) return { ...closing, insert: partnerOf(block.fence) };
+  return lineOfLoneFence(state, closing) ?? closing;
+}
+
+/**
+ * A new fence closes the block above its old end. Directly above, it was typed out of habit, and replaces the old fence. In the
+ * middle, it divides the block.
+ *
  *     '```⏎a⏎‸⏎```' "```" → '```⏎a⏎```‸'
  *     '```⏎‸⏎a⏎```' "```" → '```⏎```‸⏎```⏎a⏎```'
  */
-function keepClosed({ state, changes }: Transaction, before: ClosedBlock, changed: SourceRange): ChangeSpec | null {
-  const { doc } = state;
-  const block = blockBeginning(state, doc.lineAt(changes.mapPos(before.from, 1)));
-  const closing = { from: changes.mapPos(before.closing.from, 1), to: changes.mapPos(before.closing.to, -1) };
-  const line = doc.lineAt(closing.to);
-  if (block?.closing && contains(line, block.closing)) return null;
-  // Joined lines have made a pair of the fences.
-  if (changes.mapPos(before.from, 1) >= line.from) return null;
-  if (changed.to > before.closing.from) return block && closeAgain(state, block, line);
-  const isAlone = !/[^\s>]/.test(state.sliceDoc(line.from, closing.from) + state.sliceDoc(closing.to, line.to));
-  const withoutClosing = isAlone ? { from: Math.max(0, line.from - 1), to: line.to } : closing;
-  if (block === null) return withoutClosing;
-  if (block.fence !== before.fence) return { ...closing, insert: partnerOf(block.fence) };
-  if (block.closing === null || block.closing.from > line.to) return null;
-  const end = doc.lineAt(block.closing.to);
-  return isAlone && end.to + 1 === line.from ? withoutClosing : { from: end.to, insert: block.lineBreak + block.fence };
+function closeEarlier(state: EditorState, block: FencedBlock, oldClosing: SourceRange): ChangeSpec | null {
+  if (block.closing === null || block.closing.from > state.doc.lineAt(oldClosing.to).to) return null;
+  const end = state.doc.lineAt(block.closing.to).to;
+  const oldLine = lineOfLoneFence(state, oldClosing);
+  return oldLine?.from === end ? oldLine : { from: end, insert: block.lineBreak + block.fence };
+}
+
+/** Returns the line of a fence with the line break before it, or null if the line also has text. */
+function lineOfLoneFence(state: EditorState, fence: SourceRange): SourceRange | null {
+  const line = state.doc.lineAt(fence.to);
+  const hasText = /[^\s>]/.test(state.sliceDoc(line.from, fence.from) + state.sliceDoc(fence.to, line.to));
+  return hasText ? null : { from: Math.max(0, line.from - 1), to: line.to };
 }
 
 /**

@@ -89,15 +89,20 @@ function intoFrame(state: EditorState, frame: Frame, at: number, text: string): 
   return { at: frame.last.to, text: inNewLine };
 }
 
+/** Nine digits and a full stop. */
+const longestMarker = 10;
+
 /**
- * People type a marker out of habit, although Enter has written one. The typed marker replaces that one.
+ * People type a marker out of habit, although Enter has written one. A typed bullet replaces any marker, and a typed number only a
+ * number: behind a bullet, it may begin a date.
  *
  *     '- ‸' "* " → '* ‸'
  *     '- [ ] ‸' "[x] " → '- [x] ‸'
+ *     '- ‸' "1. " → '- 1. ‸'
  */
 function typedMarker(state: EditorState, marks: LineMarks, at: number, text: string): Insertion | null {
   const { marker, box, heading, textFrom } = marks;
-  if (text !== ' ' || marker === '' || heading !== '' || at - textFrom > 10) return null;
+  if (text !== ' ' || marker === '' || heading !== '' || at - textFrom > longestMarker) return null;
   const typed = state.sliceDoc(textFrom, at);
   const boxFrom = textFrom - box.length;
   if (/^\[[ xX]\]$/.test(typed)) return { at, text, replaces: { from: boxFrom, to: textFrom } };

@@ -63,11 +63,13 @@ function removalBelow(state: EditorState, { name, last }: Frame, to: number): So
 }
 
 /**
- * Text that stays keeps the marks of its line. If text of the first and the last line stays, the first line wins.
+ * Text that stays keeps the marks of its line. If text of the first and the last line stays, the first line wins. It also wins
+ * over a last line without a marker or a heading, even if that is a quote.
  *
  *     '# a‸b⏎- c‸d' Backspace → '# a‸d'
  *     '# ‸ab⏎- c‸d' Backspace → '- ‸d'
  *     '# ‸ab⏎- c‸d' "e" → '# e‸d'
+ *     '## ‸ab⏎> c‸d' Backspace → '## ‸d'
  */
 function removalOfLines(state: EditorState, { from, to }: SourceRange, isReplaced: boolean): SourceRange[] {
   const [first, last] = [lineMarksAt(state, from), lineMarksAt(state, to)];
@@ -84,7 +86,7 @@ function removalOfLines(state: EditorState, { from, to }: SourceRange, isReplace
     const isLastUntouched = last.textFrom > last.line.from && to <= last.textFrom;
     return [{ from: start, to: isLastUntouched ? last.line.from - 1 : end }];
   }
-  // Only text of the last line stays. That text keeps its own marker or heading, and otherwise takes the unselected first marks.
+  // Only text of the last line stays. Without a marker or a heading, it takes the marks of the first line, unless those are deleted.
   if (!includesFirstMarks && last.marker + last.heading === '') return [{ from: start, to: end }];
   return [
     { from: first.line.from, to: last.line.from },

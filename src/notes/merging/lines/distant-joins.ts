@@ -1,6 +1,7 @@
 /**
  * A side can move a line and then join it to another line, or write on in it. Then it is neither a plain move nor a join of
- * neighbours. Its words must still not stand twice, so these rules look for the old text within other lines. Both give a notice.
+ * neighbours. Its words must still not stand twice, so these rules look for the old text within other lines. A line that they
+ * change gets a notice.
  */
 import type { Stamp } from '../../stamps/clock.ts';
 import type { StampedLine } from '../../stamps/lines.ts';
@@ -62,6 +63,7 @@ function holderOf(old: string, candidates: readonly LinePlace[], side: Side, eff
 
 /**
  * One side has put the line into `holder`, and the other side has changed it. The change applies there, or becomes a second version.
+ * A line that got another box, or lost all its words, stays where it is.
  *
  *     base        side 0               side 1               result
  *     Pack up.    Pack up. Go home.    Pack up.             Pack up. Go straight home.
@@ -85,6 +87,7 @@ function carryChange(place: LinePlace, holder: LinePlace, context: Context): voi
     const text = isLiteral ? target.text.replace(bodyOf(base), () => bodyOf(changed.text)) : changed.text;
     addVersion(holder, { ...changed, text }, context);
   }
+  // The notice goes to the authors of both lines.
   holder.lines[place.owner ?? 0] ??= changed;
   place.result = [];
 }
@@ -114,7 +117,7 @@ function keepOneCopy(body: string, holders: Both<LinePlace>, context: Context): 
 
 /**
  * An old line keeps the text rather than a new one, and the middle of a line rather than an edge, where the text is easy to take out.
- * The order of the sides must not decide, because it depends on the way back.
+ * The order of the sides must not decide, because it depends on which laptop merges first.
  */
 function keeperFirst(body: string, [first, second]: Both<LinePlace>): Both<LinePlace> {
   const rank = (place: LinePlace): number => {

@@ -45,7 +45,10 @@ function mergeText(base: string, texts: Both<string>, effort: Effort): MergedTex
   return { versions: forBoth(versionOf), needsReading };
 }
 
-/** Returns null for `# Plan` and `- Plan`. Other numbers, indents and kinds of bullets are not worth a question: one side wins. */
+/**
+ * Merges indent, bullet and box, each by itself. Returns null for `# Plan` and `- Plan`. Two numbers, indents or kinds of bullets are
+ * not worth a question: the later one in the alphabet wins.
+ */
 function mergeMarker(base: Marker, [a, b]: Both<Marker>): string | null {
   const kindOf = (part: string): string =>
     part
@@ -58,7 +61,9 @@ function mergeMarker(base: Marker, [a, b]: Both<Marker>): string | null {
     return new Set(changed.map(kindOf)).size > 1 ? null : (changed.at(-1) ?? old);
   });
   const marker = parts.join('');
-  return !parts.includes(null) && splitMarker(marker).body === '' ? marker : null;
+  // One side's heading and the other side's box do not form a marker.
+  const isOneMarker = splitMarker(marker).body === '';
+  return !parts.includes(null) && isOneMarker ? marker : null;
 }
 
 /**
