@@ -1,14 +1,18 @@
-import { PerformanceObserver } from 'node:perf_hooks';
+import { constants, PerformanceObserver, type PerformanceEntry } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 
+const megabyte = 1024 * 1024;
 const largeHeapPercent = 50;
 /**
  * The most that a small heap may grow. If it could only grow by half, a member under load would collect its old garbage several times
  * a second, and its commits would be a quarter slower.
  */
-const smallHeapGrowthBytes = 200 * 1024 * 1024;
+const smallHeapGrowthBytes = 200 * megabyte;
 /** V8's own limit. */
 const mostPercent = 300;
+/** A requested collection stops the process, for about a millisecond per surviving megabyte. Heartbeats wait for that. */
+const mostSurvivingBytes = 100 * megabyte;
 
 /** Lets V8 collect old garbage when a large heap has grown by half. By itself, it waits for up to four times the size. */
 export function limitHeapGrowth(): void {
@@ -24,6 +28,47 @@ export function limitHeapGrowth(): void {
 export function heapGrowthPercent(usedBytes: number): number {
   const percent = Math.round((100 * smallHeapGrowthBytes) / usedBytes);
   return Math.min(mostPercent, Math.max(largeHeapPercent, percent));
+}
+
+/**
+ * Frees the garbage of a small heap once the process rests. V8 does that only if it has collected during the work. Work that stays
+ * within the allowed growth would otherwise leave its garbage for good.
+ */
+export function collectGarbageAtRest(checkEveryMs = 20_000): void {
+  let survivedBytes = oldGenerationBytes();
+  let earlierBytes = survivedBytes;
+  new PerformanceObserver((list) => {
+    if (list.getEntries().some(isOfWholeHeap)) survivedBytes = oldGenerationBytes();
+  }).observe({ entryTypes: ['gc'] });
+  setInterval(() => {
+    const usedBytes = oldGenerationBytes();
+    if (isTimeToCollect({ survivedBytes, earlierBytes, usedBytes })) collectGarbage();
+    earlierBytes = usedBytes;
+  }, checkEveryMs).unref();
+}
+
+/** The size of the old generation after its last collection, at the previous check, and now. */
+interface HeapSizes {
+  readonly survivedBytes: number;
+  readonly earlierBytes: number;
+  readonly usedBytes: number;
+}
+
+/** Example: 24 MB survived the last collection, and the heap has stayed at 60 MB since the previous check. */
+export function isTimeToCollect({ survivedBytes, earlierBytes, usedBytes }: HeapSizes): boolean {
+  const isResting = Math.abs(usedBytes - earlierBytes) < megabyte;
+  const hasGrownByHalf = usedBytes > 1.5 * survivedBytes;
+  return isResting && hasGrownByHalf && survivedBytes <= mostSurvivingBytes;
+}
+
+function isOfWholeHeap({ detail }: PerformanceEntry & { readonly detail?: { readonly kind?: number } }): boolean {
+  return detail?.kind === constants.NODE_PERFORMANCE_GC_MAJOR;
+}
+
+/** The flag gives the function `gc` only to new contexts. */
+function collectGarbage(): void {
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc()');
 }
 
 function oldGenerationBytes(): number {

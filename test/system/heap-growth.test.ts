@@ -1,5 +1,7 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
-import { heapGrowthPercent } from '../../src/system/heap-growth.ts';
+import { heapGrowthPercent, isTimeToCollect } from '../../src/system/heap-growth.ts';
 
 const megabyte = 1024 * 1024;
 const growthMb = (usedMb: number): number => (usedMb * heapGrowthPercent(usedMb * megabyte)) / 100;
@@ -14,4 +16,32 @@ it('a smaller heap may grow by 200 MB', () => {
 
 it('no heap may grow further than V8 allows by itself', () => {
   expect([10, 50].map(growthMb)).toEqual([30, 150]);
+});
+
+it.each([
+  ['a small heap that has grown and rests is collected', 24, 60, 60.5, true],
+  ['a heap that still grows is not', 24, 55, 60, false],
+  ['a heap with little garbage is not', 24, 30, 30, false],
+  ['a large heap is not, because that would delay heartbeats', 150, 300, 300, false],
+])('%s', (_name, survivedMb, earlierMb, usedMb, isCollected) => {
+  const sizes = {
+    survivedBytes: survivedMb * megabyte,
+    earlierBytes: earlierMb * megabyte,
+    usedBytes: usedMb * megabyte,
+  };
+  expect(isTimeToCollect(sizes)).toBe(isCollected);
+});
+
+it('a resting process frees its garbage', async () => {
+  const script = `
+    import { collectGarbageAtRest } from '${new URL('../../src/system/heap-growth.ts', import.meta.url).href}';
+    collectGarbageAtRest(10);
+    const garbage = new WeakRef(Array.from({ length: 1_000_000 }, (_, index) => ({ index })));
+    // The turns of the loop are counted, so a stalled machine gets as many checks as a fast one.
+    for (let turn = 0; turn < 20; turn += 1) await new Promise((resolve) => setTimeout(resolve, 10));
+    console.log(garbage.deref() === undefined ? 'freed' : 'kept');`;
+  // With this limit, V8 has no reason to collect by itself.
+  const options = ['--initial-old-space-size=500', '--input-type=module'];
+  const { stdout } = await promisify(execFile)(process.execPath, [...options, '--eval', script]);
+  expect(stdout.trim()).toBe('freed');
 });
