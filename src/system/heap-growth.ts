@@ -1,5 +1,5 @@
 import { constants, PerformanceObserver, type PerformanceEntry } from 'node:perf_hooks';
-import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
 const megabyte = 1024 * 1024;
@@ -11,7 +11,7 @@ const largeHeapPercent = 50;
 const smallHeapGrowthBytes = 200 * megabyte;
 /** V8's own limit. */
 const mostPercent = 300;
-/** A requested collection stops the process, for about a millisecond per surviving megabyte. Heartbeats wait for that. */
+/** A requested collection stops the process, for 1 to 2 ms per surviving megabyte. Heartbeats wait for that. */
 const mostSurvivingBytes = 100 * megabyte;
 
 /** Lets V8 collect old garbage when a large heap has grown by half. By itself, it waits for up to four times the size. */
@@ -35,26 +35,28 @@ export function heapGrowthPercent(usedBytes: number): number {
  * within the allowed growth would otherwise leave its garbage for good.
  */
 export function collectGarbageAtRest(checkEveryMs = 20_000): void {
-  let survivedBytes = oldGenerationBytes();
+  let survivedBytes = bytesWithBuffers();
   let earlierBytes = survivedBytes;
   new PerformanceObserver((list) => {
-    if (list.getEntries().some(isOfWholeHeap)) survivedBytes = oldGenerationBytes();
+    // Buffers are freed a little after the collection, so a later measurement can be lower.
+    const mostBytes = list.getEntries().some(isOfWholeHeap) ? Infinity : survivedBytes;
+    survivedBytes = Math.min(mostBytes, bytesWithBuffers());
   }).observe({ entryTypes: ['gc'] });
   setInterval(() => {
-    const usedBytes = oldGenerationBytes();
+    const usedBytes = bytesWithBuffers();
     if (isTimeToCollect({ survivedBytes, earlierBytes, usedBytes })) collectGarbage();
     earlierBytes = usedBytes;
   }, checkEveryMs).unref();
 }
 
-/** The size of the old generation after its last collection, at the previous check, and now. */
+/** The size of the old generation with its buffers: after the last collection, at the previous check, and now. */
 interface HeapSizes {
   readonly survivedBytes: number;
   readonly earlierBytes: number;
   readonly usedBytes: number;
 }
 
-/** Example: 24 MB survived the last collection, and the heap has stayed at 60 MB since the previous check. */
+/** Example: 30 MB survived the last collection, and the heap has stayed at 60 MB since the previous check. */
 export function isTimeToCollect({ survivedBytes, earlierBytes, usedBytes }: HeapSizes): boolean {
   const isResting = Math.abs(usedBytes - earlierBytes) < megabyte;
   const hasGrownByHalf = usedBytes > 1.5 * survivedBytes;
@@ -69,6 +71,10 @@ function isOfWholeHeap({ detail }: PerformanceEntry & { readonly detail?: { read
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');
+}
+
+function bytesWithBuffers(): number {
+  return oldGenerationBytes() + getHeapStatistics().external_memory;
 }
 
 function oldGenerationBytes(): number {
