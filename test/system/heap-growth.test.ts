@@ -32,11 +32,14 @@ it.each([
   expect(isTimeToCollect(sizes)).toBe(isCollected);
 });
 
-it('a resting process frees its garbage', async () => {
+it.each([
+  ['objects', 'Array.from({ length: 1_000_000 }, (_, index) => ({ index }))'],
+  ['buffers', 'new ArrayBuffer(16_000_000)'],
+])('a resting process frees its unused %s', async (_kind, garbage) => {
   const script = `
     import { collectGarbageAtRest } from '${new URL('../../src/system/heap-growth.ts', import.meta.url).href}';
     collectGarbageAtRest(10);
-    const garbage = new WeakRef(Array.from({ length: 1_000_000 }, (_, index) => ({ index })));
+    const garbage = new WeakRef(${garbage});
     // The turns of the loop are counted, so a stalled machine gets as many checks as a fast one.
     for (let turn = 0; turn < 20; turn += 1) await new Promise((resolve) => setTimeout(resolve, 10));
     console.log(garbage.deref() === undefined ? 'freed' : 'kept');`;
