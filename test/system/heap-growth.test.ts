@@ -10,12 +10,12 @@ it('a large heap may grow by half', () => {
   expect([400, 1_000].map(growthMb)).toEqual([200, 500]);
 });
 
-it('a smaller heap may grow by 200 MB', () => {
-  expect([80, 100, 200].map(growthMb)).toEqual([200, 200, 200]);
+it('a smaller heap may grow by 50 MB', () => {
+  expect([20, 50, 100].map(growthMb)).toEqual([50, 50, 50]);
 });
 
 it('no heap may grow further than V8 allows by itself', () => {
-  expect([10, 50].map(growthMb)).toEqual([30, 150]);
+  expect([10, 15].map(growthMb)).toEqual([30, 45]);
 });
 
 it.each([

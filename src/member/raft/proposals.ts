@@ -11,6 +11,7 @@ export interface AppliedCommand {
 }
 
 interface ProposalWaiter {
+  readonly sequence: Sequence;
   readonly command: LogCommand;
   readonly settle: (result: AppliedCommand | ApiError) => void;
   /** Names the command in the error message of a timeout. */
@@ -24,7 +25,11 @@ interface ProposalWaiter {
 export class Proposals {
   readonly #clock: LaptopClock;
   readonly #propose: (payload: Uint8Array) => Sequence;
-  readonly #waiters = new Map<Sequence, ProposalWaiter>();
+  /**
+   * Oldest first. V8 keeps the removed entries of a `Map` until it collects the whole heap. That costs a seventh of the commits with 512
+   * in flight (`bench commit`).
+   */
+  #waiters: ProposalWaiter[] = [];
   /** One timer for all waiters. It fires at the first deadline or before. Nearly every command is applied long before its own. */
   #timer: Timer | null = null;
   #timerAtMs = Infinity;
@@ -52,31 +57,32 @@ export class Proposals {
     // The waiter is registered in time: applying needs a durable write, which takes a turn of the event loop.
     const sequence = this.#propose(encodeCommand(command));
     const deadlineMs = this.#clock.awakeMs() + timeoutMs;
-    this.#waiters.set(sequence, { command, settle, what, timeoutMs, deadlineMs });
+    this.#waiters.push({ sequence, command, settle, what, timeoutMs, deadlineMs });
     this.#wakeBy(deadlineMs);
   }
 
   get hasWaiting(): boolean {
-    return this.#waiters.size > 0;
+    return this.#waiters.length > 0;
   }
 
   /** Returns the numbers under which a command waits. */
   sequencesOf(command: Command): Sequence[] {
-    return [...this.#waiters].filter(([, waiter]) => waiter.command === command).map(([sequence]) => sequence);
+    return this.#waiters.filter((waiter) => waiter.command === command).map(({ sequence }) => sequence);
   }
 
   applied(sequence: Sequence, result: AppliedCommand): void {
-    const waiter = this.#waiters.get(sequence);
-    if (waiter === undefined) return;
-    this.#waiters.delete(sequence);
+    const at = this.#waiters.findIndex((waiter) => waiter.sequence >= sequence);
+    const waiter = this.#waiters[at];
+    if (waiter?.sequence !== sequence) return;
+    // Results usually come in order. With 10,000 waiters, `shift` is 50 times as fast as `splice`.
+    if (at === 0) this.#waiters.shift();
+    else this.#waiters.splice(at, 1);
     waiter.settle(result);
   }
 
   /** A snapshot contains the effects of all commands up to `last`. Their results are unknown. */
   coveredBySnapshot(last: Sequence): void {
-    for (const [sequence, waiter] of [...this.#waiters]) {
-      if (sequence > last) continue;
-      this.#waiters.delete(sequence);
+    for (const waiter of this.#take(({ sequence }) => sequence <= last)) {
       waiter.settle(
         new ApiError(
           'timeout',
@@ -88,8 +94,13 @@ export class Proposals {
 
   stop(reason: ApiError): void {
     this.#clearTimer();
-    for (const waiter of this.#waiters.values()) waiter.settle(reason);
-    this.#waiters.clear();
+    for (const waiter of this.#take(() => true)) waiter.settle(reason);
+  }
+
+  #take(isTaken: (waiter: ProposalWaiter) => boolean): ProposalWaiter[] {
+    const taken = this.#waiters.filter(isTaken);
+    this.#waiters = this.#waiters.filter((waiter) => !isTaken(waiter));
+    return taken;
   }
 
   #wakeBy(deadlineMs: number): void {
@@ -102,16 +113,9 @@ export class Proposals {
   #onTimer(): void {
     this.#clearTimer();
     const nowMs = this.#clock.awakeMs();
-    let nextMs = Infinity;
-    for (const [sequence, { settle, what, timeoutMs, deadlineMs }] of this.#waiters) {
-      if (deadlineMs > nowMs) {
-        nextMs = Math.min(nextMs, deadlineMs);
-      } else {
-        this.#waiters.delete(sequence);
-        settle(timeoutError(what, timeoutMs));
-      }
-    }
-    this.#wakeBy(nextMs);
+    const overdue = this.#take(({ deadlineMs }) => deadlineMs <= nowMs);
+    for (const { settle, what, timeoutMs } of overdue) settle(timeoutError(what, timeoutMs));
+    this.#wakeBy(this.#waiters.reduce((firstMs, { deadlineMs }) => Math.min(firstMs, deadlineMs), Infinity));
   }
 
   #clearTimer(): void {

@@ -78,6 +78,15 @@ it('applied commands, and commands without a timeout, do not time out', async ()
   expect(outcomes.at(-1)).toBe('endless');
 });
 
+it('the late result of a command that timed out does not answer the next one', async () => {
+  run('first', 100);
+  run('second', 1_000);
+  await vi.advanceTimersByTimeAsync(200);
+  proposals.applied(asSequence(1), applied);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(outcomes).toEqual(['first timeout']);
+});
+
 it('all waiting commands share one timer', () => {
   for (let count = 0; count < 1_000; count += 1) run(`${count}`, 10_000);
   expect(waitingTimers.size).toBe(1);

@@ -1,0 +1,31 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { expect, it } from 'vitest';
+
+const source = (file: string): string => new URL(`../../../src/${file}`, import.meta.url).href;
+
+it('answered commands do not fill the old generation of the heap', async () => {
+  const script = `
+    import { getHeapSpaceStatistics } from 'node:v8';
+    import { Proposals } from '${source('member/raft/proposals.ts')}';
+    import { systemClock } from '${source('system/clock.ts')}';
+    import { allocateAllObjectsYoung } from '${source('system/heap-growth.ts')}';
+    allocateAllObjectsYoung();
+    const oldBytes = () => getHeapSpaceStatistics().find(({ space_name }) => space_name === 'old_space').space_used_size;
+    let sequence = 0;
+    const proposals = new Proposals(systemClock, () => ++sequence);
+    const [commands, inFlight] = [100_000, 500];
+    gc();
+    const bytesBefore = oldBytes();
+    while (sequence < commands) {
+      proposals.start({ type: 'name-cluster', name: 'Room ' + sequence }, () => undefined);
+      proposals.applied(sequence - inFlight, { index: sequence, outcome: { type: 'applied' } });
+    }
+    console.log((oldBytes() - bytesBefore) / commands);`;
+  // With this limit, V8 does not collect the old generation by itself.
+  const options = ['--initial-old-space-size=500', '--expose-gc', '--input-type=module'];
+  const { stdout } = await promisify(execFile)(process.execPath, [...options, '--eval', script]);
+  const bytesPerCommand = Number.parseFloat(stdout);
+  // About 10 bytes. A `Map` of waiters leaves 200.
+  expect(bytesPerCommand).toBeLessThan(60);
+});
