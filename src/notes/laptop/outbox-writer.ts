@@ -37,7 +37,7 @@ export class OutboxWriter {
   /** The versions of the saved base texts. */
   readonly #bases = new Map<NoteId, number>();
   /** Null: the note leaves the outbox. */
-  readonly #changed = new Map<NoteId, NoteSession | null>();
+  #changed = new Map<NoteId, NoteSession | null>();
   /** Changed entries that belong to no note. */
   readonly #others = new Map<string, Uint8Array>();
   #nextRecord = 0;
@@ -121,7 +121,7 @@ export class OutboxWriter {
     this.#others.clear();
     const write = { found: this.#found, records };
     [this.#afterPresent, this.#afterNext, this.#found] = [this.#afterNext, [], []];
-    this.#changed.clear();
+    this.#changed = new Map();
     return write;
   }
 
@@ -132,9 +132,8 @@ export class OutboxWriter {
   }
 
   #write(note: NoteId, session: NoteSession | null, records: OutboxChanges): void {
-    const keys = this.#keysOf(note);
     const put = (key: string, value: Uint8Array): void => {
-      keys.add(key);
+      this.#keysOf(note).add(key);
       records.push([key, value]);
     };
     const previous = this.#drafts.get(note);
@@ -145,13 +144,13 @@ export class OutboxWriter {
       this.#bases.set(note, base.version);
       put(baseKey(note), encodeJson({ ...base, text: base.text.toString() }));
     }
-    const range = stored === null ? {} : { records: [stored.first, stored.count] };
-    const bytes = session === null ? null : encodeJson({ ...session.toSave(), ...range });
+    const bytes = session === null ? null : encodeSession(session, stored);
     if (bytes === null) this.#sessions.delete(note);
     else this.#sessions.set(note, bytes);
     records.push([note, bytes]);
 
-    if (stored !== null && stored.first === previous?.first) return;
+    const keys = this.#keys.get(note);
+    if (keys === undefined || (stored !== null && stored.first === previous?.first)) return;
     const needed = [stored && draftKey(note, stored.first), base && baseKey(note)];
     for (const key of keys) if (!needed.includes(key) && keys.delete(key)) records.push([key, null]);
     if (keys.size === 0) this.#keys.delete(note);
@@ -188,4 +187,9 @@ export class OutboxWriter {
     this.#keys.set(note, keys);
     return keys;
   }
+}
+
+function encodeSession(session: NoteSession, draft: StoredDraft | null): Uint8Array {
+  const saved = session.toSave();
+  return encodeJson(draft === null ? saved : { ...saved, records: [draft.first, draft.count] });
 }

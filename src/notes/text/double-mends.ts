@@ -31,7 +31,8 @@ export class DoubleMends {
     this.#text = text;
   }
 
-  edited(changes: ChangeSet, source: EditSource, atMs: number): void {
+  /** @param after the text after the changes. If the caller has it, the note is in memory only once */
+  edited(changes: ChangeSet, source: EditSource, atMs: number, after = applyChanges(changes, this.#text)): void {
     const recent = this.#insertions.filter((each) => Math.abs(atMs - each.atMs) < unnoticedMs);
     const added = source === 'merge' ? [] : insertionsIn(changes).map((each) => ({ ...each, source, atMs }));
     const kept = added.filter((each) => each.source !== 'own' || this.#wasDeleted(each.text));
@@ -41,7 +42,7 @@ export class DoubleMends {
       if (to - from >= shortestDeletion) deleted.push(this.#text.sliceString(from, to));
     });
     if (deleted.length > 0) this.#deletions = [...this.#deletions, ...deleted].slice(-mostDeletions);
-    this.#text = applyChanges(changes, this.#text);
+    this.#text = after;
   }
 
   /** Returns the ranges to delete, in order. Each pair of insertions is reported once. */

@@ -69,9 +69,10 @@ export class MendWatch {
       const remote = event.by === undefined || event.by === this.#options.self ? 'merge' : 'other';
       const own = watched.isRestoring ? 'restore' : 'own';
       const source: EditSource = clientId === remoteClientId ? remote : own;
-      watched.mends.edited(ChangeSet.fromJSON(changes), source, this.#options.clock.dateMs());
+      watched.version += 1;
+      const after = watched.version === session.position().version ? session.text : undefined;
+      watched.mends.edited(ChangeSet.fromJSON(changes), source, this.#options.clock.dateMs(), after);
     }
-    watched.version += event.updates.length;
     // The notes must not be changed while they report a change.
     queueMicrotask(() => void this.#deleteSecondCopies(event.note, session));
   }
