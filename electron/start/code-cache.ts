@@ -12,7 +12,7 @@ import { Script } from 'node:vm';
 
 type ModuleFunction = (exports: object, require: NodeJS.Require, module: object, file: string, folder: string) => void;
 
-const digestBytes = 32;
+const digestBytes = 20;
 
 /** Like `require`, for a CommonJS bundle without exports. */
 export function runBundle(file: string): void {
@@ -66,10 +66,13 @@ function writeCache(cacheFile: string, bundle: Buffer, data: Buffer): void {
   }
 }
 
-/** V8 itself compares only the length of the source, and crashes on a damaged cache. */
+/**
+ * V8 itself compares only the length of the source, and crashes on a damaged cache. The digest only detects accidents, so SHA-1 is
+ * enough. SHA-256 takes more than twice as long.
+ */
 function digestOf(bundle: Buffer, data: Buffer): Buffer {
   const engine = [process.versions.v8, process.versions.electron, process.platform, process.arch].join();
-  return createHash('sha256').update(engine).update(bundle).update(data).digest();
+  return createHash('sha1').update(engine).update(bundle).update(data).digest();
 }
 
 function canWriteIn(folder: string): boolean {
