@@ -48,7 +48,7 @@ export async function visitors({ members, seconds }: BenchOptions): Promise<Repo
       ...scripts.map(({ text }) => text),
     ]);
     const tookMs = await timesToWindow(phone, bo, letters);
-    const typed = (texts[0] ?? '').replace(/^\d+:|\n/gm, '').length;
+    const typed = (texts[0] ?? '').length - numberedLines(count).length;
     const figures = {
       'visitors.pageKb': rounded(bytes / 1000),
       'visitors.letter.p50Ms': rounded(quantile(tookMs, 0.5)),
@@ -82,11 +82,15 @@ async function shareNote(desktop: Desktop, lines: number): Promise<SharedNote> {
   await bo.join(ana, 'Bo');
   await everyoneVotes(laptops, 3);
   const { note } = await ana.call('notes.create', { title: 'Lecture' });
-  const insert = Array.from({ length: lines }, (_, index) => `${index + 1}:`).join('\n');
+  const insert = numberedLines(lines);
   await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }], committed: true });
   await bo.openNote('Lecture');
   const { urls } = await ana.call('visits.create', { scope: { type: 'note', note }, access: 'write' });
   return { laptops, bo, note, url: urls.find((url) => url.includes(lanAddress))! };
+}
+
+function numberedLines(count: number): string {
+  return Array.from({ length: count }, (_, index) => `${index + 1}:`).join('\n');
 }
 
 /** Puts the cursor into the first line. Returns the bytes that the empty browser has loaded by then. */
