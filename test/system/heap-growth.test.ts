@@ -48,3 +48,27 @@ it.each([
   const { stdout } = await promisify(execFile)(process.execPath, [...options, '--eval', script]);
   expect(stdout.trim()).toBe('freed');
 });
+
+it('objects begin young, even if earlier ones from the same code lived long', async () => {
+  const script = `
+    import { getHeapSpaceStatistics } from 'node:v8';
+    import { allocateAllObjectsYoung } from '${new URL('../../src/system/heap-growth.ts', import.meta.url).href}';
+    allocateAllObjectsYoung();
+    const oldBytes = () => getHeapSpaceStatistics().find(({ space_name }) => space_name === 'old_space').space_used_size;
+    const count = 1_000_000;
+    function fill(places) {
+      for (let index = 0; index < count; index += 1) places[index % places.length] = { index };
+    }
+    fill(new Array(count));
+    gc({ type: 'minor' });
+    gc({ type: 'minor' });
+    const bytesBefore = oldBytes();
+    fill(new Array(1));
+    console.log((oldBytes() - bytesBefore) / count);`;
+  // V8 decides about long-lived objects only while the young generation has its full size.
+  const sizes = ['--initial-old-space-size=500', '--min-semi-space-size=1', '--max-semi-space-size=1'];
+  const options = [...sizes, '--expose-gc', '--input-type=module'];
+  const { stdout } = await promisify(execFile)(process.execPath, [...options, '--eval', script]);
+  const oldBytesPerObject = Number.parseFloat(stdout);
+  expect(oldBytesPerObject).toBeLessThan(4);
+});
