@@ -121,7 +121,7 @@ export class OutboxWriter {
     this.#others.clear();
     const write = { found: this.#found, records };
     [this.#afterPresent, this.#afterNext, this.#found] = [this.#afterNext, [], []];
-    this.#changed = new Map();
+    this.#changed = new Map(); // after `clear`, V8 would keep the entries until it collects the whole heap
     return write;
   }
 

@@ -31,7 +31,7 @@ export class DoubleMends {
     this.#text = text;
   }
 
-  /** @param after the text after the changes. If the caller has it, the note is in memory only once */
+  /** @param after the session's text after the changes. Sharing this object avoids a second copy of the note */
   edited(changes: ChangeSet, source: EditSource, atMs: number, after = applyChanges(changes, this.#text)): void {
     const recent = this.#insertions.filter((each) => Math.abs(atMs - each.atMs) < unnoticedMs);
     const added = source === 'merge' ? [] : insertionsIn(changes).map((each) => ({ ...each, source, atMs }));
