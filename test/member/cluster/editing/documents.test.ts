@@ -43,7 +43,9 @@ it.each(['edit', 'rename'] as const)(
     await expect.poll(() => documents.waitingCount(), { timeout: 30_000 }).toBe(0);
 
     expect(next === 'edit' ? machine.text : machine.note(note)!.title).toContain('new');
-    expect(machine.text).toMatch(/^x+\n(new )?kept$/);
+    // New lines at one place are ordered by their IDs, which depend on the time of the edit.
+    const ownLine = next === 'edit' ? 'new kept' : 'kept';
+    expect(machine.text.split('\n').sort()).toEqual([ownLine, 'x'.repeat(limits.historyLength + 1)]);
     expect(notices).toEqual([]);
     documents.stop();
   },
