@@ -193,10 +193,10 @@ function run({ profile, memberArguments }: CommandLine): void {
   void app.whenReady().then(() => {
     restrictSession(session.defaultSession);
     serveApp(session.defaultSession, path.join(__dirname, 'renderer'), () => folders.pathOf(folders.shown));
-    // The processes of the window and the member start first, and the rest happens meanwhile. The window takes longest.
+    // The processes of the member and the window start first, and the rest happens meanwhile. The member takes longest.
+    groups.start();
     nativeTheme.themeSource = settings.current.colorScheme;
     if (!startsHidden()) window.show();
-    groups.start();
     applySettings();
     if (startsHidden()) tray.show(messages());
     watchPower(groups);
