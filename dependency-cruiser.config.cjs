@@ -107,6 +107,13 @@ module.exports = {
       to: { path: ['^(electron|renderer|build|test)/', '^node_modules/electron/'] },
     },
     {
+      name: 'import-loads-late',
+      comment: 'A member starts without running the code that imports notes. Use `await import()`.',
+      severity: 'error',
+      from: { path: '^src/member/', pathNot: '^src/member/files/import/' },
+      to: { path: '^src/member/files/import/', dependencyTypesNot: ['dynamic-import', 'type-only'] },
+    },
+    {
       name: 'electron-uses-only-the-api',
       comment: 'The main process contains no Raft logic. It uses only the API, and replaces files as the storage does.',
       severity: 'error',

@@ -15,7 +15,6 @@ import { notesSource, type NotesSources } from './shared/notes-source.ts';
 import { startFromOwnCopy } from './own-cluster.ts';
 import { withLocalChanges } from './local-backup.ts';
 import type { Imported } from './import/add-notes.ts';
-import { importNotes } from './import/note-import.ts';
 import { systemClock } from '../../system/clock.ts';
 import type { MemberParts } from '../lifecycle/current-cluster.ts';
 import { saveFoundTexts } from '../lifecycle/found/save-found-texts.ts';
@@ -93,6 +92,7 @@ export class Backups {
 
   import(path: string, mark: string, timeoutMs: number): Promise<Imported> {
     return this.#options.work.run('reading', async () => {
+      const { importNotes } = await import('./import/note-import.ts');
       const cluster = this.#options.lifecycle.requireCluster();
       const { file } = await openBackup(path);
       const notes = await this.#notesIn(file);

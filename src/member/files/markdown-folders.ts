@@ -5,7 +5,7 @@ import { noEffectError } from '../raft/proposals.ts';
 import { fileError } from '../shared/file-errors.ts';
 import type { FileWork } from './shared/file-work.ts';
 import { exportNotes } from './export/note-export.ts';
-import { importFolder, previewFolder, type FolderImportOptions } from './import/note-import.ts';
+import type { FolderImportOptions } from './import/note-import.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
 import { requireOutside } from './shared/user-files.ts';
 
@@ -52,15 +52,17 @@ export class MarkdownFolders {
     });
   }
 
-  preview(path: string): Promise<ImportPreview> {
-    return previewFolder(path);
+  async preview(path: string): Promise<ImportPreview> {
+    const { previewFolder } = await import('./import/note-import.ts');
+    return await previewFolder(path);
   }
 
   import(path: string, options: Omit<FolderImportOptions, 'progress' | 'signal'>): Promise<ImportReport> {
     const { signal } = this.#cancellation;
-    return this.#options.work.run('importing', () => {
+    return this.#options.work.run('importing', async () => {
+      const { importFolder } = await import('./import/note-import.ts');
       const progress = this.#options.work.progress('importing');
-      return importFolder(this.#options.lifecycle.requireNotes(), path, { ...options, progress, signal });
+      return await importFolder(this.#options.lifecycle.requireNotes(), path, { ...options, progress, signal });
     });
   }
 
