@@ -4,12 +4,17 @@ import { soakMember } from '../soak/member.ts';
 import type { BenchOptions, Report } from '../types.ts';
 import { headlines, lossesIn } from './headlines.ts';
 
+/** The time to the other window scatters most: 200 letters gave 1.17 for two versions that 1,200 letters showed to be equal. */
+const otherWindowRoundsFactor = 3;
+
 /** Compares the headline figures with those of another version. The sizes keep the run below ten minutes. */
 export async function compare(given: BenchOptions): Promise<Report> {
   const options = { ...given, rounds: given.rounds ?? 10 };
+  const otherWindowRounds = otherWindowRoundsFactor * options.rounds;
   const measured = {
     ...(await commit({ ...options, members: [3], seconds: given.seconds ?? 1 })).figures,
-    ...(await keystroke({ ...options, parts: ['other-window', 'start', 'long-note'] })).figures,
+    ...(await keystroke({ ...options, parts: ['other-window'], rounds: otherWindowRounds })).figures,
+    ...(await keystroke({ ...options, parts: ['start', 'long-note'] })).figures,
     ...(await soakMember({ ...options, edits: given.edits ?? 60_000 })),
   };
   const names = Object.keys(headlines).flatMap((name) => [name, `${name}.ratio`]);
