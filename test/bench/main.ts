@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { run, runScript } from '../../build/project.ts';
+import { findBrowser } from '../../build/runtime/browser.ts';
 import { inOwnNetwork, requireOwnNetwork } from '../namespace.ts';
 import { check } from './check.ts';
 import { classParts, wholeClass } from './class/class.ts';
@@ -126,6 +127,8 @@ async function prepareAndRun(): Promise<number> {
   if (built !== 0) return built;
   const against = options.against === null ? null : await withCheckouts(options.against);
   if (against !== null && !takingTurns.includes(name)) return print(await sideBySide(name, against, options));
+  // A missing browser cannot be installed from inside the namespace.
+  if (name === 'visitors') await findBrowser();
   // The last value of an option counts.
   const given = [...process.argv.slice(2), ...(against === null ? [] : ['--against', against])];
   const itself = [process.execPath, fileURLToPath(import.meta.url), ...given];
