@@ -4,7 +4,7 @@ import { soakMember } from '../soak/member.ts';
 import type { BenchOptions, Report } from '../types.ts';
 import { headlines, lossesIn } from './headlines.ts';
 
-/** The time to the other window scatters most: 200 letters gave 1.17 for two versions that 1,200 letters showed to be equal. */
+/** The time to the other window scatters most. In ten rounds, equal versions can differ by more than the tolerance. */
 const otherWindowRoundsFactor = 3;
 
 /** Compares the headline figures with those of another version. The sizes keep the run below ten minutes. */
