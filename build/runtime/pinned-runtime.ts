@@ -1,5 +1,6 @@
 /** Finds or downloads the `electron` version of package.json. */
 import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
@@ -7,7 +8,7 @@ import { cacheDirectory, pinnedElectronVersion, projectDirectory, run } from '..
 
 /** The download is stopped after this time without progress. A slow download continues. */
 const stallLimitMs = 20_000;
-/** No new download is tried for this time after a failure, so that later starts do not wait again. */
+/** A failure is remembered for this time, so that later starts with an older runtime do not wait again. */
 const retryAfterMs = 60 * 60 * 1000;
 
 /** The npm package of Raftpad has no dependencies, and its folder may belong to root. It keeps Electron in the cache. */
@@ -34,7 +35,7 @@ export function findPinned(): string | null {
   }
 }
 
-/** Returns the error of the last download if it failed less than `retryAfterMs` ago. */
+/** Returns the error of the last download from the present mirror if it failed less than `retryAfterMs` ago. */
 export async function recentFailure(): Promise<string | null> {
   try {
     const { mtimeMs } = await stat(failureFile());
@@ -134,6 +135,10 @@ async function bytesIn(directory: string): Promise<number> {
   return bytes;
 }
 
+/** Each mirror has its own file. npm passes its setting `electron_mirror` on as a variable too. */
 function failureFile(): string {
-  return path.join(cacheDirectory(), `electron-${pinnedElectronVersion}-unreachable`);
+  const mirrors = Object.entries(process.env).filter(([name]) => /electron_mirror$/i.test(name));
+  const suffix =
+    mirrors.length === 0 ? '' : `-${createHash('sha256').update(mirrors.join()).digest('hex').slice(0, 8)}`;
+  return path.join(cacheDirectory(), `electron-${pinnedElectronVersion}-unreachable${suffix}`);
 }

@@ -1,6 +1,11 @@
+import childProcess from 'node:child_process';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { describeRuntime, findElectronRuntime, type RuntimeProbes } from '../../build/runtime/electron-runtime.ts';
+import { downloadPinned, recentFailure } from '../../build/runtime/pinned-runtime.ts';
+import { replaceBuiltIn } from '../replace-built-in.ts';
 
 interface Machine {
   readonly override?: string;
@@ -81,6 +86,32 @@ describe('the Electron runtime', () => {
     const { probes, downloads } = machine({ pinned: 'failed recently', registry: 'cached' });
     await expect(findElectronRuntime(probes)).resolves.toMatchObject({ source: 'registry' });
     expect(downloads).toEqual([]);
+  });
+
+  it.each(['darwin', 'win32', 'linux'] as const)(
+    'is downloaded again at once on %s if no older one is there',
+    async (platform) => {
+      const { probes, downloads } = machine({ pinned: 'failed recently', platform });
+      await findElectronRuntime(probes).catch(() => undefined);
+      expect(downloads[0]).toBe('download');
+    },
+  );
+
+  it('is downloaded again at once from another mirror', async ({ onTestFinished }) => {
+    const cache = await mkdtemp(path.join(tmpdir(), 'raftpad-cache-'));
+    onTestFinished(async () => {
+      vi.unstubAllEnvs();
+      await rm(cache, { recursive: true });
+    });
+    vi.stubEnv('XDG_CACHE_HOME', cache);
+    vi.stubEnv('ELECTRON_MIRROR', 'first');
+    // The installer is a program that fails.
+    const { spawn } = childProcess;
+    replaceBuiltIn(childProcess, 'spawn', () => spawn(process.execPath, ['-e', 'throw new Error("no route")']));
+    await downloadPinned();
+    expect(await recentFailure()).toContain('no route');
+    vi.stubEnv('ELECTRON_MIRROR', 'second');
+    expect(await recentFailure()).toBeNull();
   });
 
   it.each([
