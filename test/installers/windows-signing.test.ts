@@ -4,8 +4,9 @@ import { expect, it } from 'vitest';
 import { windowsSigning } from '../../build/installers/windows-signing.ts';
 import { projectDirectory } from '../../build/project.ts';
 
+const workflow = readFileSync(path.join(projectDirectory, '.github', 'workflows', 'release.yml'), 'utf8');
+
 it('the variables of the release workflow choose the signing service', () => {
-  const workflow = readFileSync(path.join(projectDirectory, '.github', 'workflows', 'release.yml'), 'utf8');
   const variables = [...workflow.matchAll(/^ +(AZURE_SIGNING_(\w+)):/gm)].map(
     ([, name = '', word]) => [name, word] as const,
   );
@@ -15,6 +16,13 @@ it('the variables of the release workflow choose the signing service', () => {
     certificateProfileName: 'PROFILE',
     publisherName: 'PUBLISHER',
   });
+});
+
+it('only the machine for Windows on x64 gets the secrets of the service, whose tools fail on Arm', () => {
+  const machines = /machine: \[(.*)\]/.exec(workflow)![1]!.split(', ');
+  const signing = machines.filter((machine) => /^windows-(?!.*arm)/.test(machine));
+  const conditions = [...workflow.matchAll(/\{\{ (.*)secrets\.AZURE_/g)].map(([, condition]) => condition);
+  expect([...new Set(conditions)]).toEqual(signing.map((machine) => `matrix.machine == '${machine}' && `));
 });
 
 it('empty secrets mean no signature, and a forgotten one stops the build', () => {
