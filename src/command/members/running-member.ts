@@ -10,7 +10,7 @@ import type {
   RpcNotification,
   RpcResponse,
 } from '../../api/contract.ts';
-import { controlSocketPath } from '../../system/control-socket-path.ts';
+import { controlSocketPaths } from '../../system/control-socket-path.ts';
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
 
 /** A member that hangs must not make a check for monitoring hang too. */
@@ -44,13 +44,15 @@ export class RunningMember {
 
   /** Returns null if no member that this account may use runs in the folder. */
   static async connect(dataDirectory: string): Promise<RunningMember | null> {
-    const socket = createConnection(controlSocketPath(dataDirectory));
-    try {
-      await once(socket, 'connect');
-    } catch {
-      return null;
+    for (const path of controlSocketPaths(dataDirectory)) {
+      const socket = createConnection(path);
+      const isConnected = await once(socket, 'connect').then(
+        () => true,
+        () => false,
+      );
+      if (isConnected) return new RunningMember(dataDirectory, socket);
     }
-    return new RunningMember(dataDirectory, socket);
+    return null;
   }
 
   private constructor(dataDirectory: string, socket: Socket) {

@@ -1,7 +1,7 @@
 import { chmod, unlink } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
 import type { EventTopic } from '../../api/contract.ts';
-import { controlSocketPath } from '../../system/control-socket-path.ts';
+import { controlSocketPath, controlSocketPaths } from '../../system/control-socket-path.ts';
 import { absolutePath } from './chosen-files.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { LineWriter } from './line-writer.ts';
@@ -46,7 +46,7 @@ export async function serveControlSocket(
   }
   if (process.platform !== 'win32') await unlink(path).catch(() => undefined);
   const sockets = new Set<Socket>();
-  const server = createServer({ allowHalfOpen: true }, (socket) => {
+  const accept = (socket: Socket): void => {
     socket.on('error', () => undefined); // the event `close` follows
     // On Windows, other accounts can connect to the pipe, but cannot write. They must not take all places.
     const silent =
@@ -62,24 +62,27 @@ export async function serveControlSocket(
     sockets.add(socket);
     socket.once('close', () => sockets.delete(socket));
     serveConnection(socket, handlers, attach);
-  });
+  };
+  const servers: Server[] = [];
+  const close = async (): Promise<void> => {
+    const closed = servers.map((server) => new Promise((resolve) => server.close(resolve)));
+    for (const socket of sockets) socket.destroy();
+    await Promise.all(closed);
+  };
   try {
-    await listen(server, path);
+    for (const each of controlSocketPaths(dataDirectory)) {
+      const server = createServer({ allowHalfOpen: true }, accept);
+      servers.push(server);
+      await listen(server, each);
+    }
     if (process.platform !== 'win32') await chmod(path, 0o600);
   } catch (error) {
-    server.close();
+    await close();
     throw new ControlSocketError(`The control socket ${path} could not be opened: ${messageOf(error)}`, {
       cause: error,
     });
   }
-  return {
-    path,
-    close: () =>
-      new Promise((resolve) => {
-        server.close(() => resolve());
-        for (const socket of sockets) socket.destroy();
-      }),
-  };
+  return { path, close };
 }
 
 function listen(server: Server, path: string): Promise<void> {

@@ -1,0 +1,58 @@
+/**
+ * Linux plays Windows here. The name of a pipe becomes a socket in the current folder, and a symbolic link is another spelling.
+ *
+ * @module-tag linux
+ */
+import { once } from 'node:events';
+import { mkdir, mkdtemp, realpath, rm, symlink } from 'node:fs/promises';
+import { createConnection, createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { RunningMember } from '../../src/command/members/running-member.ts';
+import { serveControlSocket } from '../../src/member/server/control-socket.ts';
+import type { Handlers } from '../../src/member/server/rpc.ts';
+import { controlSocketPath } from '../../src/system/control-socket-path.ts';
+
+const usual = { platform: process.platform, folder: process.cwd() };
+let folder: string;
+
+beforeEach(async () => {
+  folder = await realpath(await mkdtemp(join(tmpdir(), 'raftpad-pipes-')));
+  process.chdir(folder);
+  await mkdir('Data');
+  for (const spelling of ['data', 'DATA']) await symlink('Data', spelling);
+  Object.defineProperty(process, 'platform', { value: 'win32' });
+});
+afterEach(async () => {
+  Object.defineProperty(process, 'platform', { value: usual.platform });
+  process.chdir(usual.folder);
+  await rm(folder, { recursive: true });
+});
+
+async function startMember(spelling: string): Promise<void> {
+  const socket = await serveControlSocket(spelling, {} as Handlers, () => () => undefined);
+  onTestFinished(() => socket.close());
+}
+
+it.each([
+  ['Data', 'data'],
+  ['data', 'Data'],
+  ['data', 'DATA'],
+])('on Windows, the member in %s is found under %s', async (started, asked) => {
+  await startMember(started);
+  expect(await RunningMember.connect(asked)).not.toBeNull();
+});
+
+it('a program of an earlier release finds a member under the spelling of its start', async () => {
+  await startMember('data');
+  const socket = createConnection(controlSocketPath('data'));
+  await expect(once(socket, 'connect')).resolves.toEqual([]);
+});
+
+it('the command finds a member of an earlier release under the spelling of its start', async () => {
+  const member = createServer((socket) => socket.destroy()).listen(controlSocketPath('data'));
+  onTestFinished(() => void member.close());
+  await once(member, 'listening');
+  expect(await RunningMember.connect('data')).not.toBeNull();
+});
