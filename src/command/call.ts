@@ -1,6 +1,6 @@
 import { findMember, memberOptions } from './members/find-member.ts';
 import { CommandFailure } from './shared/failure.ts';
-import { readInput } from './shared/input.ts';
+import { fileOption, isTextGiven, readInput } from './shared/input.ts';
 import { subcommand } from './shared/subcommand.ts';
 
 export const call = subcommand({
@@ -9,19 +9,27 @@ export const call = subcommand({
     'Calls a method of the API (docs/api.md) with the parameters in JSON, and prints its result as JSON.\n' +
     'With - in place of JSON, the parameters come from standard input.',
   examples: ['raftpad call tags.list', `raftpad call tags.notes '{"tag":"travel"}'`],
-  options: memberOptions,
-  async run({ operands: [method = '', json = '{}'], options, terminal }) {
-    const params = parsed(json === '-' ? await readInput() : json);
+  options: { ...fileOption, ...memberOptions },
+  async run({ operands: [method = '', ...words], options, terminal }) {
+    const params = parsed(await jsonOf(words, options.file));
     const { member } = await findMember(options);
     terminal.json(await member.request(method, params));
     return 'done';
   },
 });
 
+async function jsonOf(words: readonly string[], file: string | undefined): Promise<string> {
+  if (isTextGiven(words, file)) return words.join(' ');
+  return words.length === 0 && file === undefined ? '{}' : await readInput(file);
+}
+
 function parsed(json: string): unknown {
   try {
     return JSON.parse(json);
   } catch (error) {
-    throw new CommandFailure('usage', `The parameters are not JSON. ${(error as SyntaxError).message}`);
+    const advice = json.includes('"')
+      ? ''
+      : '\nIf your shell removes the quotes, as Windows PowerShell does, use --file.';
+    throw new CommandFailure('usage', `The parameters are not JSON. ${(error as SyntaxError).message}${advice}`);
   }
 }

@@ -14,9 +14,10 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { outputDirectory } from '../../build/project.ts';
 import { decodeRunFile } from '../../src/api/checked-run/run-link.ts';
+import { writeFolder } from '../member/support/folders.ts';
 
 const node = process.execPath;
 const command = [join(outputDirectory, 'command.cjs'), 'check'];
@@ -66,13 +67,53 @@ it('reports a mistake with its rule, its damage and the prints, the same each ti
 });
 
 it.each([
-  [['python3', 'raft.py'], 'after --'],
+  [['--seed', '7'], 'End with the command'],
+  [['--sed', '7', node], "Unknown option '--sed'"],
   [['--stage', 'snapshots', '--', node], '--stage must be one of'],
   [['--seed', '1.5', '--', node], '--seed must be a whole number'],
   [['--each', '--', node], 'at least one folder'],
   [['--start', 'cobol'], 'Choose python, javascript, go'],
 ])('explains the wrong arguments %j', async (args, sentence) => {
   expect(await check(...args)).toEqual({ status: 64, stdout: '', stderr: expect.stringContaining(sentence) });
+});
+
+describe('in the shells of Windows', () => {
+  /** Ends at once, so the report shows its arguments. */
+  const printsArguments = [node, '-e', 'console.error(process.argv.slice(1).join(" "))'];
+
+  it('the command needs no -- before it, and keeps its own options', async () => {
+    const { stdout } = await check('--seed', '7', ...printsArguments, '--', '--runs', 'many');
+    expect(stdout).toContain('| --runs many');
+  });
+
+  it.each([
+    ['class/*', ['class/ana (1)', 'class/bo']],
+    ['cl?ss/*(1)/', ['class/ana (1)']],
+    ['*/bo', ['class/bo']],
+    ['class/bo class/list.txt .', ['class/bo', '.']],
+  ])('--each expands %s itself, and finds the command behind it', async (words, folders) => {
+    await writeFolder(join(folder, 'class'), { 'bo/a': '', 'ana (1)/a': '', '.git/a': '', 'list.txt': '' });
+    // Windows calls every file executable, but its shells pass no matched files.
+    const given = words.split(' ').filter((word) => process.platform !== 'win32' || !word.endsWith('.txt'));
+    const { stdout } = await check('--each', ...given, node, '-e', 'process.exit(3)');
+    expect(parse(stdout, { columns: true })).toMatchObject(
+      folders.map((each) => ({
+        folder: expect.toBeOneOf([each, join(each)]),
+        explanation: expect.stringContaining('status 3'),
+      })),
+    );
+  });
+
+  it('a pattern without a match checks nothing', async () => {
+    expect(await check('--each', '.', 'clas/*', node)).toMatchObject({ status: 66, stdout: '' });
+  });
+
+  it('the prints of Python are not in the code page of the system', { tags: 'python' }, async ({ onTestFinished }) => {
+    vi.stubEnv('PYTHONIOENCODING', 'gbk');
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const { stdout } = await check('python3', '-c', 'import sys; print("选举", file=sys.stderr)');
+    expect(stdout).toContain('| 选举');
+  });
 });
 
 describe('a starter', () => {

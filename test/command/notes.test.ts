@@ -2,6 +2,7 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { subcommands } from '../../src/command/subcommands.ts';
+import { writeFolder } from '../member/support/folders.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { readText, writeNote } from '../member/support/notes.ts';
 import { ended, Shell } from './support/shell.ts';
@@ -29,6 +30,26 @@ describe('notes from a shell', () => {
       new RegExp(`^${id}\t[-0-9]{10} [:0-9]{5}\tShopping\n$`),
     );
     expect(await shell.output('search', 'milk', 'tag:food')).toContain(`${id}\tShopping\t`);
+  });
+
+  it('new, append and call read a file, also one that Windows PowerShell has written', async () => {
+    const files = { utf8: '买牛\n', utf16: Buffer.from('\ufeffGröße\r\n', 'utf16le'), json: '{"named":"Sizes"}' };
+    const folder = await writeFolder(await laptops.folder(), files);
+    const file = (name: string) => ['--file', path.join(folder, name)];
+    expect(await shell.run('new', 'Sizes', ...file('missing'))).toMatchObject(failure(66, 'could not be read'));
+    expect(await shell.run('new', 'Sizes', 'text', ...file('utf8'))).toMatchObject(failure(64, 'too many'));
+    await shell.output('new', 'Sizes', ...file('utf8'));
+    await shell.output('append', 'Sizes', ...file('utf16'));
+    expect(await shell.output('cat', 'Sizes')).toBe('买牛\nGröße\n');
+    expect(JSON.parse(await shell.output('call', 'notes.list', ...file('json'))).notes).toHaveLength(1);
+  });
+
+  it('works or gives advice after PowerShell has removed -- or quotes', async () => {
+    await writeNote(shelf, 'Small', 'tents');
+    await writeNote(shelf, 'Large', 'tents draft');
+    expect(await shell.output('search', 'tents', '-draft')).toMatch(/^\S+\tSmall\t.*\n$/);
+    expect(await shell.run('append', 'Small', '--draft')).toMatchObject(failure(64, "'--' before it, with the quotes"));
+    expect(await shell.run('call', 'tags.notes', '{tag:travel}')).toMatchObject(failure(64, '--file'));
   });
 
   it('append adds whole lines while its input stays open', async () => {

@@ -1,14 +1,14 @@
-import { existsSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { checkStages, type CheckedRun } from '../../api/checked-run/checked-run.ts';
 import { encodeRunFile, runFileExtension } from '../../api/checked-run/run-link.ts';
 import { checkProgram, type CheckPlan } from '../../check/search/check-program.ts';
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
-import { subcommand, type Invocation, type Subcommand } from '../shared/subcommand.ts';
+import { asksForHelp, operandsIn, subcommand, type Invocation, type Subcommand } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
 import { launchProgram } from './program-process.ts';
 import { csvHeader, csvRow, linkTo, reportJson, reportLines, stageLine } from './report.ts';
 import { starterLanguages, writeStarter } from './starters/starters.ts';
+import { looksLikeSubmission, submissionFolders } from './submissions.ts';
 
 const defaultFile = `failed.${runFileExtension}`;
 /** With `--each`, one submission gets the time of this many slow answers. */
@@ -31,9 +31,9 @@ const optionTable = {
   each: { help: 'run the command in each FOLDER, and print CSV' },
 } as const;
 
-/** The folders and the command are both lists, so only `--` separates them. */
 export const check: Subcommand = (name, args) => {
-  const dashes = args.includes('--') ? args.indexOf('--') : args.length;
+  const end = endOfOwnArguments(args);
+  const command = args.slice(args[end] === '--' ? end + 1 : end);
   return subcommand({
     operands: '[FOLDER…] -- [COMMAND…]',
     description:
@@ -45,9 +45,22 @@ export const check: Subcommand = (name, args) => {
       'raftpad check --each submissions/* --seed 4711 -- python3 raft.py > grades.csv',
     ],
     options: optionTable,
-    run: (invocation) => runCheck(invocation, args.slice(dashes + 1)),
-  })(name, args.slice(0, dashes));
+    run: (invocation) => runCheck(invocation, command),
+  })(name, args.slice(0, end));
 };
+
+/**
+ * Returns the index of `--`, or else of the first word of the command. PowerShell removes the first `--` before npm's wrapper
+ * sees it, so these mean the same: `--each a b -- node raft.mjs` and `--each a b node raft.mjs`.
+ */
+function endOfOwnArguments(args: readonly string[]): number {
+  const dashes = args.includes('--') ? args.indexOf('--') : args.length;
+  const before = args.slice(0, dashes);
+  const hasFolders = before.includes('--each');
+  if (asksForHelp(before) || (hasFolders && dashes < args.length)) return dashes;
+  const program = operandsIn(before, optionTable).find(({ value }) => !hasFolders || !looksLikeSubmission(value));
+  return program?.index ?? dashes;
+}
 
 async function runCheck(
   { operands: folders, options, terminal }: Invocation<typeof optionTable>,
@@ -60,8 +73,8 @@ async function runCheck(
     terminal.result(starter, [`Wrote ${starter.file}. Fill in its handlers, and run: ${starter.command}`]);
     return 'done';
   }
-  if (!command[0] || (folders.length > 0 && !options.each))
-    throw mistake('Put the command that starts your program after --, as in: raftpad check -- python3 raft.py');
+  if (!command[0])
+    throw mistake('End with the command that starts your program, as in: raftpad check -- python3 raft.py');
   if (options.each && options.out !== undefined) throw mistake('--each writes no files, so it takes no --out.');
 
   const plan = {
@@ -93,7 +106,7 @@ async function checkOne(file: string, { command, plan, patienceMs, terminal }: J
 }
 
 async function checkEach(paths: readonly string[], { command, plan, patienceMs, terminal }: Job): Promise<ExitReason> {
-  const folders = existingFolders(paths, terminal);
+  const folders = submissionFolders(paths, terminal);
   let result: ExitReason = 'done';
   if (!terminal.isJson) terminal.result(null, [csvHeader(plan.stages)]);
   for (const [position, folder] of folders.entries()) {
@@ -108,19 +121,6 @@ async function checkEach(paths: readonly string[], { command, plan, patienceMs, 
     if (verdict.failure !== null) result = 'failed';
   }
   return result;
-}
-
-/** Skips files, because a pattern such as `submissions/*` can match some. */
-function existingFolders(paths: readonly string[], terminal: Terminal): string[] {
-  const folders: string[] = [];
-  for (const each of paths) {
-    if (!existsSync(each))
-      throw new CommandFailure('notFound', `The folder “${each}” does not exist. Nothing was checked.`);
-    if (statSync(each).isDirectory()) folders.push(each);
-    else terminal.remark(`Skipped “${each}”, which is no folder.`);
-  }
-  if (folders.length === 0) throw mistake('--each needs at least one folder before --.');
-  return folders;
 }
 
 /** The report is useful without the file, so a failure only earns a remark. */

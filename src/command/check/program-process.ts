@@ -21,6 +21,13 @@ const watchMs = 100;
 const graceMs = 300;
 const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
+const pythonSettings = {
+  // Python otherwise walks through a set of strings in another order at each start.
+  PYTHONHASHSEED: '0',
+  // On Windows, Python otherwise prints in the code page of the system.
+  PYTHONIOENCODING: 'utf-8',
+};
+
 interface Question {
   readonly askedAtMs: number;
   resolve(answer: unknown): void;
@@ -39,8 +46,7 @@ export function launchProgram(options: ProcessOptions): RaftProgram {
       stdio: ['pipe', 'pipe', prints.descriptor],
       // With a process group of its own, the children of the program can be killed too.
       detached: process.platform !== 'win32',
-      // Python otherwise walks through a set of strings in another order at each start.
-      env: { ...process.env, PYTHONHASHSEED: '0' },
+      env: { ...process.env, ...pythonSettings },
     });
     return new ProgramProcess(child, prints, options);
   } catch (error) {

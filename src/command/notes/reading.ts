@@ -46,10 +46,11 @@ export const cat = subcommand({
 
 export const search = subcommand({
   operands: 'WORD…',
+  dashedOperand: /^-[^-]/,
   description:
-    'Searches as the app does, also for "phrases", tag:NAME and is:task. After --, -WORD leaves notes out.\n' +
+    'Searches as the app does, also for "phrases", tag:NAME and is:task. -WORD leaves notes out.\n' +
     'Prints the ID, the title and the first match of each note, with tabs between them. The best note comes first.',
-  examples: ['raftpad search boats tag:travel', 'raftpad search -- tents -draft | head -n 3'],
+  examples: ['raftpad search boats tag:travel', 'raftpad search tents -draft | head -n 3'],
   options: memberOptions,
   async run({ operands, options, terminal }) {
     const { member } = await findMember(options);

@@ -2,21 +2,22 @@
 import { limits } from '../../notes/types.ts';
 import { findMember, memberOptions, warnOfProblems } from '../members/find-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
-import { readInput, readInputLines } from '../shared/input.ts';
+import { fileOption, isTextGiven, readInput, readInputLines } from '../shared/input.ts';
 import { isSameName } from '../shared/names.ts';
 import { subcommand } from '../shared/subcommand.ts';
+import type { Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
 
 const committedOption = { committed: { help: 'wait until a majority has the text, for at most 10 s' } } as const;
 
 export const create = subcommand({
   operands: 'TITLE [TEXT…]',
-  description: 'Creates a note and prints its ID. Without TEXT, the text comes from a file or pipe on standard input.',
-  examples: ['raftpad new "Fridge log" "Degrees in the lab"', 'raftpad new Minutes < minutes.md'],
-  options: { ...committedOption, ...memberOptions },
+  description: 'Creates a note and prints its ID. Without TEXT, the text comes from --file, or from a pipe.',
+  examples: ['raftpad new "Fridge log" "Degrees in the lab"', 'raftpad new Minutes --file minutes.md'],
+  options: { ...fileOption, ...committedOption, ...memberOptions },
   async run({ operands: [title = '', ...words], options, terminal }) {
     const { member, status } = await findMember(options);
-    const text = await textOfNewNote(words);
+    const text = await textOfNewNote(words, options.file);
     if (text.length > limits.noteLength)
       throw new CommandFailure('refused', 'A note has at most a million characters. Nothing was created.');
     const { notes } = await member.call('notes.list', {});
@@ -37,27 +38,39 @@ export const append = subcommand({
   operands: 'NOTE [TEXT…]',
   description:
     'Adds whole lines to the end of a note, also while people type in it. NOTE is its title or ID.\n' +
-    'Without TEXT, the lines come from standard input, and are added as they arrive.',
+    'Without TEXT, the lines come from --file, or from standard input as they arrive.',
   examples: ['raftpad append Shopping "- [ ] Milk"', 'tail -f sensor.log | raftpad append "Fridge log"'],
-  options: { ...committedOption, ...memberOptions },
+  options: { ...fileOption, ...committedOption, ...memberOptions },
   async run({ operands: [wanted = '', ...words], options, terminal }) {
     const { member, status } = await findMember(options);
     const note = await findNote(member, wanted);
     warnOfProblems(status, terminal);
-    const isFromInput = words.length === 0 || isDash(words);
-    if (isFromInput && process.stdin.isTTY) terminal.remark('Type the lines. Ctrl+D ends, or Ctrl+Z on Windows.');
     let index: number | null = null;
-    for await (const text of isFromInput ? readInputLines() : [words.join(' ')])
+    for await (const text of linesToAppend(words, options.file, terminal))
       ({ index } = await member.call('notes.append', { note, text, committed: options.committed }));
     terminal.result({ note, index }, []);
     return 'done';
   },
 });
 
-async function textOfNewNote(words: readonly string[]): Promise<string> {
-  if (isDash(words)) return await readInput();
-  if (words.length > 0) return `${words.join(' ')}\n`;
-  return process.stdin.isTTY ? '' : await readInput();
+async function textOfNewNote(words: readonly string[], file: string | undefined): Promise<string> {
+  if (isTextGiven(words, file)) return `${words.join(' ')}\n`;
+  const isEmptyNote = words.length === 0 && file === undefined && process.stdin.isTTY;
+  return isEmptyNote ? '' : await readInput(file);
 }
 
-const isDash = (words: readonly string[]): boolean => words.length === 1 && words[0] === '-';
+async function* linesToAppend(
+  words: readonly string[],
+  file: string | undefined,
+  terminal: Terminal,
+): AsyncGenerator<string> {
+  if (isTextGiven(words, file)) {
+    yield words.join(' ');
+  } else if (file !== undefined) {
+    const text = await readInput(file);
+    if (text !== '') yield text;
+  } else {
+    if (process.stdin.isTTY) terminal.remark('Type the lines. Ctrl+D ends, or Ctrl+Z on Windows.');
+    yield* readInputLines();
+  }
+}

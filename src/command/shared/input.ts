@@ -1,3 +1,4 @@
+import { createReadStream } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { CommandFailure } from './failure.ts';
 
@@ -6,16 +7,27 @@ const maxLength = 8 * 1024 * 1024;
 /** A file arrives within this time, and so becomes one edit. */
 const gatherMs = 250;
 
-/** Reads standard input to its end. Throws CommandFailure. */
-export async function readInput(): Promise<string> {
+/** PowerShell has no `<`, and the pipes of its version 5 turn all but ASCII into `?`. */
+export const fileOption = { file: { value: 'FILE', help: 'read this file instead of standard input' } } as const;
+
+/** Returns true if the operands are the text. `-` stands for the input. Throws CommandFailure if a file is named too. */
+export function isTextGiven(operands: readonly string[], file: string | undefined): boolean {
+  const isGiven = operands.length > 1 || (operands.length === 1 && operands[0] !== '-');
+  if (isGiven && file !== undefined)
+    throw new CommandFailure('usage', `With --file, “${operands[0] ?? ''}” is one argument too many.`);
+  return isGiven;
+}
+
+/** Reads the file, or else standard input, to its end. Throws CommandFailure. */
+export async function readInput(file?: string): Promise<string> {
   let text = '';
-  for await (const part of decodedInput()) text = withinLimit(text + part);
+  for await (const part of decoded(file === undefined ? process.stdin : bytesOf(file))) text = withinLimit(text + part);
   return text;
 }
 
 /** Yields the whole lines of standard input soon after they arrive, several at a time. Throws CommandFailure. */
 export async function* readInputLines(): AsyncGenerator<string> {
-  const parts = decodedInput();
+  const parts = decoded(process.stdin);
   let next = parts.next();
   let pending = '';
   let due: Promise<'due'> | null = null;
@@ -42,7 +54,18 @@ export async function* readInputLines(): AsyncGenerator<string> {
   }
 }
 
-async function* decodedInput(): AsyncGenerator<string> {
+async function* bytesOf(file: string): AsyncGenerator<Buffer> {
+  try {
+    yield* createReadStream(file);
+  } catch (error) {
+    throw new CommandFailure(
+      'notFound',
+      `The file could not be read. Nothing was changed. ${(error as Error).message}`,
+    );
+  }
+}
+
+async function* decoded(input: AsyncIterable<Buffer>): AsyncGenerator<string> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   const decode = (bytes?: Buffer): string => {
     // Windows programs begin UTF-16 with this mark.
@@ -54,7 +77,7 @@ async function* decodedInput(): AsyncGenerator<string> {
       throw new CommandFailure('usage', `The input is not text in UTF-8. Nothing more was written. ${advice}`);
     }
   };
-  for await (const bytes of process.stdin as AsyncIterable<Buffer>) yield decode(bytes);
+  for await (const bytes of input) yield decode(bytes);
   yield decode();
 }
 

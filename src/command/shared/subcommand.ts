@@ -1,4 +1,4 @@
-import { parseArgs } from 'node:util';
+import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { CommandFailure, exitStatus, type ExitReason } from './failure.ts';
 import { Terminal } from './terminal.ts';
 
@@ -19,6 +19,8 @@ export interface Invocation<Options extends OptionTable> {
 export interface SubcommandDeclaration<Options extends OptionTable> {
   /** Also decides how many are allowed: `NOTE` is required, `[NOTE]` is optional, and `TEXT…` takes the rest. */
   readonly operands: string;
+  /** Matches the operands that begin like an option, and still need no `--` before them. */
+  readonly dashedOperand?: RegExp;
   readonly description: string;
   readonly examples: readonly string[];
   /** Every subcommand also has `--json` and `--help`. */
@@ -48,7 +50,7 @@ export function subcommand<const Options extends OptionTable>(declaration: Subco
     for (const stream of [process.stdout, process.stderr]) stream.on('error', handleOutputError);
     const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
     const terminal = new Terminal(ownArgs.includes('--json'));
-    if (ownArgs.includes('--help') || ownArgs.includes('-h')) {
+    if (asksForHelp(ownArgs)) {
       terminal.text(helpOf(name, declaration));
       return exitStatus.done;
     }
@@ -66,6 +68,14 @@ export function subcommand<const Options extends OptionTable>(declaration: Subco
   };
 }
 
+export const asksForHelp = (args: readonly string[]): boolean => args.includes('--help') || args.includes('-h');
+
+/** Returns the arguments that are neither options nor their values. Leaves mistakes to `subcommand`. */
+export function operandsIn(args: readonly string[], options: OptionTable): { index: number; value: string }[] {
+  const { tokens } = parseArgs({ args, options: typesOf(options), strict: false, tokens: true });
+  return tokens.filter((token) => token.kind === 'positional');
+}
+
 /** A reader such as `head` closes the pipe when it has enough. Windows reports that as `EOF`. */
 function handleOutputError(error: NodeJS.ErrnoException): void {
   if (error.code === 'EPIPE' || error.code === 'EOF') return;
@@ -80,20 +90,13 @@ function parse<Options extends OptionTable>(
 ): Omit<Invocation<Options>, 'terminal'> {
   const mistake = (what: string): CommandFailure =>
     new CommandFailure('usage', `${what}\n${usageOf(name, declaration)}\n“raftpad ${name} --help” explains it.`);
-  const table: OptionTable = { ...declaration.options, ...commonOptions };
-  const types = Object.entries(table).map(
-    ([option, { value }]) =>
-      [
-        option,
-        value === undefined ? ({ type: 'boolean', default: false } as const) : ({ type: 'string' } as const),
-      ] as const,
-  );
-  const masked = args.map((each) => (textWithDash.test(each) ? mask + each : each));
+  const isText = (each: string): boolean => textWithDash.test(each) || declaration.dashedOperand?.test(each) === true;
+  const masked = args.map((each) => (isText(each) ? mask + each : each));
   let parsed;
   try {
-    parsed = parseArgs({ args: masked, options: Object.fromEntries(types), allowPositionals: true });
+    parsed = parseArgs({ args: masked, options: typesOf(declaration.options), allowPositionals: true });
   } catch (error) {
-    throw mistake(error instanceof Error ? error.message : String(error));
+    throw mistake(explanationOf(error as NodeJS.ErrnoException));
   }
   const operands = parsed.positionals.map(unmasked);
   const values = Object.entries(parsed.values).map(([option, value]) => [
@@ -108,6 +111,22 @@ function parse<Options extends OptionTable>(
       `“${operands[expected.length] ?? ''}” is one argument too many. Put quotes around a text with spaces.`,
     );
   return { operands, options: Object.fromEntries(values) as OptionValues<Options> };
+}
+
+function typesOf(options: OptionTable): NonNullable<ParseArgsConfig['options']> {
+  const table: OptionTable = { ...options, ...commonOptions };
+  return Object.fromEntries(
+    Object.entries(table).map(([option, { value }]) => [
+      option,
+      value === undefined ? { type: 'boolean', default: false } : { type: 'string' },
+    ]),
+  );
+}
+
+/** Node advises `--` before an unknown option, which PowerShell may just have removed. */
+function explanationOf({ code, message }: NodeJS.ErrnoException): string {
+  if (code !== 'ERR_PARSE_ARGS_UNKNOWN_OPTION') return message;
+  return `${message.replace(/\. To specify.*/s, '')}. If this is a text, put '--' before it, with the quotes.`;
 }
 
 const unmasked = (argument: string): string => argument.replace(mask, '');
