@@ -8,7 +8,7 @@ const untitled = z.string().max(40).optional();
 export const folderMethods = {
   /**
    * Creates a folder in `path` with a Markdown file for each note, and their attachments. `note`, `notes`: exports only
-   * these. `copy`: exports a kept copy (`copies.list`) instead of the current notes.
+   * these. `copy`: exports a kept copy (`copies.list`) instead of the current notes. `createPath`: creates `path` if it is missing.
    */
   'notes.export': z
     .object({
@@ -17,13 +17,14 @@ export const folderMethods = {
       note: noteId.optional(),
       notes: z.array(noteId).min(1).max(100_000).optional(),
       copy: copyId.optional(),
+      createPath: z.boolean().optional(),
     })
     .strict(),
   /** Tells what `notes.import` would read in `path`. Changes nothing, and needs no majority. */
   'notes.previewImport': z.object({ path }).strict(),
   /**
-   * Adds the Markdown files in the folder or ZIP file `path`, with their attachments. `folderTags`: gives each note its
-   * folder as a nested tag. Otherwise like `backup.import`.
+   * Adds the Markdown file `path`, or those in that folder or ZIP file with their attachments. `folderTags`: gives each
+   * note its folder as a nested tag. Otherwise like `backup.import`.
    */
   'notes.import': z
     .object({ path, mark: z.string().max(40).optional(), folderTags: z.boolean().optional(), ...wait })

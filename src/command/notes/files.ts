@@ -1,7 +1,6 @@
 /** `raftpad import`, `export` and `backup`. */
 import { existsSync, statSync } from 'node:fs';
-import { cp, mkdir, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import type { ImportRemark, ImportReport } from '../../api/contract.ts';
 import { safeFileName } from '../../api/files/file-names.ts';
@@ -14,7 +13,6 @@ import { counted, oneLine, type Terminal } from '../shared/terminal.ts';
 import { findNote, localTime } from './find-note.ts';
 
 const backupEnding = '.raftpad';
-const textEnding = /\.(md|markdown|txt)$/i;
 /** Follows the title of an imported note if another note has it. */
 const mark = ' (imported)';
 
@@ -34,9 +32,7 @@ export const importNotes = subcommand({
       terminal.result(result, [importSummary(result.imported, result.skipped)]);
       return 'done';
     }
-    const importFrom = (folder: string): Promise<ImportReport> =>
-      importFolder(member, terminal, folder, options['folder-tags']);
-    const report = await (isFile && textEnding.test(source) ? inOwnFolder(source, importFrom) : importFrom(source));
+    const report = await importFolder(member, terminal, source, options['folder-tags']);
     terminal.result(report, [
       importSummary(report.imported.length, report.skipped),
       ...report.remarks.map(remarkLine),
@@ -57,8 +53,12 @@ export const exportNotes = subcommand({
     const parent = absolute(given);
     const { member, status } = await findMember(options);
     const note = options.note === undefined ? undefined : await findNote(member, options.note);
-    await mkdir(parent, { recursive: true }).catch(() => undefined); // the member reports the reason
-    const result = await callWithFile(member, terminal, 'notes.export', { path: parent, note, untitled: 'Untitled' });
+    const namesBefore = await readdir(parent).catch((): string[] => []);
+    // A folder that this process created could belong to another account than the member.
+    const params = { path: parent, note, untitled: 'Untitled', ...(!existsSync(parent) && { createPath: true }) };
+    const result = await callWithFile(member, terminal, 'notes.export', params);
+    const isNewHere = existsSync(result.folder) && !namesBefore.includes(path.basename(result.folder));
+    if (!isNewHere) throw unseenFailure(result.folder);
     reportWritten(result.folder, result, terminal);
     warnOfProblems(status, terminal);
     return 'done';
@@ -81,7 +81,10 @@ export const backup = subcommand({
     } else if (!file.toLowerCase().endsWith(backupEnding) && existsSync(file)) {
       await terminal.confirm(`The backup replaces ${file}, whose name does not end in ${backupEnding}.`, options.yes);
     }
-    reportWritten(file, await callWithFile(member, terminal, 'backup.save', { path: file, local: true }), terminal);
+    const stampBefore = stampOf(file);
+    const result = await callWithFile(member, terminal, 'backup.save', { path: file, local: true });
+    if (stampOf(file) === stampBefore) throw unseenFailure(file);
+    reportWritten(file, result, terminal);
     warnOfProblems(status, terminal);
     return 'done';
   },
@@ -109,20 +112,6 @@ async function importFolder(
   }
 }
 
-/** A member imports only whole folders. */
-async function inOwnFolder<T>(file: string, use: (folder: string) => Promise<T>): Promise<T> {
-  const folder = await mkdtemp(path.join(tmpdir(), 'raftpad-import-'));
-  try {
-    const copy = path.join(folder, path.basename(file).replace(textEnding, '.md'));
-    await cp(file, copy, { preserveTimestamps: true, dereference: true }).catch((error: unknown) => {
-      throw new CommandFailure('notFound', `The file could not be read: ${(error as Error).message}`);
-    });
-    return await use(folder);
-  } finally {
-    await rm(folder, { recursive: true, force: true });
-  }
-}
-
 function importSummary(imported: number, skipped: number): string {
   return `Imported ${counted(imported, 'note')}.${skipped > 0 ? ` The group had ${skipped} already.` : ''}`;
 }
@@ -131,10 +120,19 @@ function remarkLine({ file, kind, detail }: ImportRemark): string {
   return oneLine(`  ${file}: ${kind.replaceAll('-', ' ')}${detail === undefined ? '' : ` (${detail})`}`);
 }
 
+/** Returns a value that changes when a file is created or replaced. */
+function stampOf(file: string): string {
+  if (!existsSync(file)) return '';
+  const { ino, ctimeMs } = statSync(file);
+  return `${ino} ${ctimeMs}`;
+}
+
+/** A service has its own /tmp, which vanishes when the service stops. This process may see an older file at the same path. */
+function unseenFailure(written: string): CommandFailure {
+  return new CommandFailure('cannotWrite', `The member wrote ${written} where only it can see it. ${ownRightsAdvice}`);
+}
+
 function reportWritten(written: string, result: { readonly missingImages: number }, terminal: Terminal): void {
-  // A service has its own /tmp, which vanishes when the service stops.
-  if (!existsSync(written))
-    throw new CommandFailure('cannotWrite', `The member wrote ${written} where only it can see it. ${ownRightsAdvice}`);
   terminal.result(result, [written]);
   if (result.missingImages > 0)
     terminal.remark(

@@ -1,3 +1,4 @@
+import { mkdir } from 'node:fs/promises';
 import type { ImportPreview, ImportReport, Params, Results } from '../../api/contract.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { temporaryIn } from '../../storage/files/temporary-names.ts';
@@ -25,11 +26,16 @@ export class MarkdownFolders {
 
   export(
     parent: string,
-    { untitled = '', copy, note: only, notes: several }: Omit<Params<'notes.export'>, 'path'>,
+    { untitled = '', copy, note: only, notes: several, createPath }: Omit<Params<'notes.export'>, 'path'>,
   ): Promise<Results['notes.export']> {
     return this.#options.work.run('exporting', async () => {
       const { directory, lifecycle } = this.#options;
       const { notes: state, cluster, attachments, shown } = await notesSource(this.#options, copy);
+      if (createPath === true) {
+        await mkdir(parent, { recursive: true }).catch((error: unknown) => {
+          throw fileError(error, 'file-unwritable');
+        });
+      }
       await requireOutside(directory.path, temporaryIn(parent));
       // Unlike a backup, an export contains drafts and waiting edits, because the person sees them.
       const list = copy === undefined && lifecycle.readOnly === null ? lifecycle.requireNotes().parts.noteList : shown;

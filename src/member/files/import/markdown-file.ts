@@ -8,7 +8,7 @@ import { bearPage, isBundleText } from './apps/bear.ts';
 import { hasLogseqTitle, isLogseqBackup, logseqPage, type LogseqGraph } from './apps/logseq.ts';
 import { isNotionName, isNotionTable, notionPage, notionTable, withoutNotionIds } from './apps/notion.ts';
 import { propertyOf } from './note-dates.ts';
-import type { SourceFiles } from './sources/source-files.ts';
+import { markdownEnding, type SourceFiles } from './sources/source-files.ts';
 
 export interface MarkdownFile extends AppPage {
   /** True if the text in UTF-8 differs from the file. */
@@ -27,8 +27,6 @@ export interface FileContext {
 
 type ReasonToLeaveOut = 'hidden' | 'unreadable' | 'too-long';
 
-/** Notepad adds `.txt` to `Plan.md`. */
-const markdownEnding = /\.(?:(?:md|markdown)\.txt|md|markdown|txt)\s*$/i;
 /** Joplin cuts file names at this length. */
 const joplinNameLength = 50;
 

@@ -26,7 +26,7 @@ export function previewFolder(path: string): Promise<ImportPreview> {
   return withFolder(path, undefined, (folder) => Promise.resolve(folder.preview()));
 }
 
-/** Adds the Markdown files of a folder or a ZIP file, and their attachments. Throws like `withFolder` and `addNotes`. */
+/** Adds a Markdown file, or those of a folder or a ZIP file with their attachments. Throws like `withFolder` and `addNotes`. */
 export function importFolder(cluster: Cluster, path: string, options: FolderImportOptions): Promise<ImportReport> {
   const { signal, folderTags = false } = options;
   return withFolder(path, signal, async (folder) => {

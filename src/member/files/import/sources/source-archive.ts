@@ -31,7 +31,7 @@ export async function listArchive(path: string): Promise<SourceFiles> {
     if (error instanceof ApiError || /^E[A-Z]+$/.test(errorCode(error) ?? '')) throw error;
     throw new ApiError(
       'file-unreadable',
-      `This is neither a folder nor an undamaged ZIP file (${messageOf(error)}). Nothing was imported.`,
+      `This is no folder, Markdown file or undamaged ZIP file (${messageOf(error)}). Nothing was imported.`,
     );
   }
 }

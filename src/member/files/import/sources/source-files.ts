@@ -9,6 +9,9 @@ export interface SourceFile {
   modifiedAtMs(): Promise<number>;
 }
 
+/** Notepad adds `.txt` to `Plan.md`. */
+export const markdownEnding = /\.(?:(?:md|markdown)\.txt|md|markdown|txt)\s*$/i;
+
 /** Ends the search early if someone chooses a whole disk. */
 export const maxEntries = 100_000;
 

@@ -1,5 +1,5 @@
-import { lstat, opendir } from 'node:fs/promises';
-import { join, posix } from 'node:path';
+import { lstat, open, opendir, realpath } from 'node:fs/promises';
+import { basename, join, posix } from 'node:path';
 import type { ImportRemark } from '../../../../api/contract.ts';
 import { errorCode } from '../../../../storage/errors.ts';
 import { ApiError } from '../../../errors.ts';
@@ -28,6 +28,13 @@ export async function listFolder(root: string): Promise<SourceFiles> {
     }
   }
   return new SourceFiles(files, leftOut);
+}
+
+/** Lists a file without its neighbours. Follows a symbolic link, because a person named it. Throws errors of the system. */
+export async function listOneFile(path: string): Promise<SourceFiles> {
+  // Among many files, an unreadable one is only a remark. Here it fails the import.
+  await (await open(path)).close();
+  return new SourceFiles(new Map([[basename(path), fileAt(await realpath(path))]]), []);
 }
 
 function fileAt(path: string): SourceFile {

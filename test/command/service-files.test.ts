@@ -1,0 +1,49 @@
+/** The member runs like the documented service, which does not see the temporary folder of the command. */
+import { mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { notesOf, writeNote } from '../member/support/notes.ts';
+import { Shell } from './support/shell.ts';
+
+describe('with a member that has its own temporary folder', { tags: 'linux' }, () => {
+  const laptops = new Laptops();
+  let shelf: MemberProcess;
+  let shell: Shell;
+  let temporary: string;
+
+  beforeAll(async () => {
+    temporary = await laptops.folder();
+    const within = ['unshare', '-rm', 'sh', '-c', 'mount -t tmpfs none "$0" && exec "$@"', temporary];
+    shelf = await laptops.start({ name: 'Shelf', within });
+    await shelf.call('create', { clusterName: 'Camp' });
+    await writeNote(shelf, 'Plan', 'Tents');
+    shell = new Shell({ RAFTPAD_DATA_DIR: shelf.dataDirectory, TMPDIR: temporary });
+  });
+  afterAll(() => laptops.close());
+
+  it('import adds one file under the name of its link, without its neighbours', async () => {
+    const files = await laptops.folder();
+    await writeFile(path.join(files, 'March.md'), 'Book the bus\n');
+    await symlink('March.md', path.join(files, 'Minutes.md'));
+    await shell.output('import', path.join(files, 'Minutes.md'));
+    expect(await notesOf(shelf)).toEqual([
+      ['Minutes', 'Book the bus\n'],
+      ['Plan', 'Tents'],
+    ]);
+  });
+
+  it('export leaves it to the member to create a folder, and notices one that only the member sees', async () => {
+    expect(await shell.run('export', path.join(temporary, 'new'))).toMatchObject(unseen);
+    expect(await readdir(temporary)).not.toContain('new');
+  });
+
+  it('export and backup do not take an older copy for the one that the member wrote', async () => {
+    await mkdir(path.join(temporary, 'Camp'));
+    await writeFile(path.join(temporary, 'camp.raftpad'), 'older');
+    expect(await shell.run('export', temporary)).toMatchObject(unseen);
+    expect(await shell.run('backup', path.join(temporary, 'camp.raftpad'))).toMatchObject(unseen);
+  });
+});
+
+const unseen = { status: 73, stderr: expect.stringContaining('where only it can see it') as unknown };
