@@ -41,7 +41,7 @@ export type RpcResponse =
       readonly error: {
         readonly code: number;
         readonly message: string;
-        readonly data: { readonly code: ErrorCode; readonly limit?: 'notes' };
+        readonly data: { readonly code: ErrorCode; readonly limit?: 'notes'; readonly unchanged?: true };
       };
     };
 

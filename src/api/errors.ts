@@ -9,7 +9,7 @@ export const errorCodes = [
   'no-majority', // nothing was changed
   'cluster-full', // the cluster has the maximum number of members; nobody was admitted
   'wrong-code', // the request to join shows other digits; nobody was admitted
-  'timeout', // a change may still be committed later
+  'timeout', // a change may still be committed later, unless `data.unchanged` is true
   'refused', // the message states the reason; nothing was changed
   'busy', // another change of the members or the leader was in progress the whole time; nothing was changed
   'not-a-voter', // only voters can lead

@@ -23,6 +23,13 @@ export class NoteLimitError extends ApiError {
   }
 }
 
+/** Scripts of earlier releases expect `timeout`, so the code stays, and `data.unchanged` of the answer is true. */
+export class ReadTimeoutError extends ApiError {
+  constructor(waitedMs: number) {
+    super('timeout', `No majority answered within ${waitedMs} ms. Nothing was changed. Try again later.`);
+  }
+}
+
 export const noClusterError = (): ApiError =>
   new ApiError('not-a-member', 'This laptop is in no cluster. Create one, or join one.');
 

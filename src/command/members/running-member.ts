@@ -21,7 +21,8 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
   ['notFound', ['unknown-note', 'unknown-version', 'unknown-member', 'unknown-copy', 'file-unreadable']],
   ['unavailable', ['not-a-member', 'damaged', 'diverged']],
   ['cannotWrite', ['disk-full', 'storage-failed', 'file-unwritable']],
-  ['tryAgain', ['no-majority', 'busy', 'unreachable', 'too-many-waiting', 'stale-document']],
+  ['tryAgain', ['no-majority', 'busy', 'unreachable', 'too-many-waiting', 'stale-document', 'images-unsent']],
+  ['tryAgain', ['no-successor', 'successor-unreachable', 'successor-behind', 'not-elected']],
   ['unconfirmed', ['timeout']],
   [
     'refused',
@@ -29,7 +30,12 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
   ],
 ];
 
+/** The methods that change nothing, such as `notes.list` and `backup.inspect`. */
+const readingMethod =
+  /(?:^|\.)(?:subscribe|search|log|metrics|nearby|network|list|read\w*|get|inspect|preview\w+|notes|tree|backlinks|targets|authors|space)$/;
+
 interface AwaitedAnswer {
+  readonly method: string;
   resolve(result: unknown): void;
   reject(failure: CommandFailure): void;
 }
@@ -61,17 +67,13 @@ export class RunningMember {
     const lines = createInterface({ input: socket });
     lines.on('line', (line) => this.#receive(JSON.parse(line) as RpcResponse | RpcNotification));
     for (const emitter of [lines, socket]) emitter.on('error', () => undefined); // the event `close` follows
-    socket.on('close', () => {
-      this.#failAll(
-        new CommandFailure('unconfirmed', 'The member ended before it answered. It may have done the work.'),
-      );
-    });
+    socket.on('close', () => this.#failAll(endedFailure));
   }
 
   /** Throws CommandFailure, also if the member hangs. */
   async status(): Promise<MemberStatus> {
     const message = `The member in ${this.dataDirectory} does not answer.`;
-    const timer = setTimeout(() => this.#failAll(new CommandFailure('unavailable', message)), firstAnswerMs);
+    const timer = setTimeout(() => this.#failAll(() => new CommandFailure('unavailable', message)), firstAnswerMs);
     try {
       return await this.call('status', {});
     } finally {
@@ -89,7 +91,7 @@ export class RunningMember {
     if (!this.#socket.writable) return Promise.reject(new CommandFailure('unavailable', 'The member has ended.'));
     const id = ++this.#lastId;
     this.#socket.ref().write(`${JSON.stringify({ jsonrpc: '2.0', id, method, params })}\n`);
-    return new Promise((resolve, reject) => this.#calls.set(id, { resolve, reject }));
+    return new Promise((resolve, reject) => this.#calls.set(id, { method, resolve, reject }));
   }
 
   /** Passes on each new status. Replaces an earlier listener. */
@@ -107,17 +109,28 @@ export class RunningMember {
     this.#calls.delete(message.id);
     if (this.#calls.size === 0) this.#socket.unref();
     if ('result' in message) return call?.resolve(message.result);
-    const { code } = message.error.data;
-    const reason = errorsByReason.find(([, codes]) => codes.includes(code))?.[0] ?? 'failed';
+    const { code, unchanged } = message.error.data;
+    const reason = unchanged ? 'tryAgain' : reasonOf(code);
     const failure = new CommandFailure(reason, message.error.message, { code });
     // An error without an ID is about the whole connection.
-    if (message.id === null) this.#failAll(failure);
+    if (message.id === null) this.#failAll(() => failure);
     else call?.reject(failure);
   }
 
-  #failAll(failure: CommandFailure): void {
-    for (const call of this.#calls.values()) call.reject(failure);
+  #failAll(failureOf: (method: string) => CommandFailure): void {
+    for (const call of this.#calls.values()) call.reject(failureOf(call.method));
     this.#calls.clear();
     this.#socket.destroy();
   }
+}
+
+function reasonOf(code: ErrorCode): ExitReason {
+  return errorsByReason.find(([, codes]) => codes.includes(code))?.[0] ?? 'failed';
+}
+
+function endedFailure(method: string): CommandFailure {
+  const ended = 'The member ended before it answered.';
+  if (method === 'status') return new CommandFailure('unavailable', ended);
+  if (readingMethod.test(method)) return new CommandFailure('tryAgain', `${ended} Nothing was changed.`);
+  return new CommandFailure('unconfirmed', `${ended} It may have done the work.`);
 }

@@ -97,6 +97,8 @@ export class Backups {
       const { file } = await openBackup(path);
       const notes = await this.#notesIn(file);
       const progress = this.#options.work.progress('importing');
+      // Without a majority, the group must not get the images either.
+      await cluster.parts.consensus.read(timeoutMs);
       await importImages(cluster, file, notes);
       return await importNotes(cluster, notes, { mark, timeoutMs, progress });
     });

@@ -19,7 +19,7 @@ import {
 } from '../../raft/types.ts';
 import type { LogStore } from '../../storage/types.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
-import { ApiError, timeoutError } from '../errors.ts';
+import { ApiError, ReadTimeoutError, timeoutError } from '../errors.ts';
 import type { Durations } from '../monitoring/metrics/durations.ts';
 import type { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
 import { DeadlineTimer } from './deadline-timer.ts';
@@ -193,7 +193,8 @@ export class RaftDriver {
   }
 
   change(changes: readonly ConfigurationChange[], timeoutMs: number): Promise<ChangeOutcome> {
-    return this.#ask(this.#changes, timeoutMs, 'The change of membership', (request) => ({
+    const lateError = (): ApiError => timeoutError('The change of membership', timeoutMs);
+    return this.#ask(this.#changes, timeoutMs, lateError, (request) => ({
       type: 'change',
       request,
       changes,
@@ -202,7 +203,8 @@ export class RaftDriver {
 
   /** Asks the leader to transfer its leadership. `to` null: to the voter with the longest log. */
   transfer(to: MemberId | null, timeoutMs: number): Promise<TransferOutcome> {
-    return this.#ask(this.#transfers, timeoutMs, 'The transfer of leadership', (request) => ({
+    const lateError = (): ApiError => timeoutError('The transfer of leadership', timeoutMs);
+    return this.#ask(this.#transfers, timeoutMs, lateError, (request) => ({
       type: 'transfer',
       request,
       to,
@@ -211,7 +213,8 @@ export class RaftDriver {
 
   /** Resolves when everything that was committed before this call is applied here (ReadIndex, §6.4 of the dissertation). */
   read(timeoutMs: number): Promise<void> {
-    return this.#ask(this.#reads, timeoutMs, 'The read', (request) => ({ type: 'read', request }));
+    const lateError = (): ApiError => new ReadTimeoutError(timeoutMs);
+    return this.#ask(this.#reads, timeoutMs, lateError, (request) => ({ type: 'read', request }));
   }
 
   /** Resolves when a restart would apply everything again that is applied now, without any other member. */
@@ -225,7 +228,7 @@ export class RaftDriver {
   #ask<T>(
     waiters: Map<RequestId, Waiter<T>>,
     timeoutMs: number,
-    what: string,
+    lateError: () => ApiError,
     input: (request: RequestId) => Input,
   ): Promise<T> {
     if (this.#stopped)
@@ -235,7 +238,7 @@ export class RaftDriver {
       const timer = this.#options.clock.after(timeoutMs, () => {
         waiters.delete(request);
         this.input({ type: 'forget', request });
-        reject(timeoutError(what, timeoutMs));
+        reject(lateError());
       });
       waiters.set(request, { resolve, reject, timer });
       this.input(input(request));

@@ -10,7 +10,7 @@ import {
   type RpcResponse,
 } from '../../api/contract.ts';
 import type { FileUse } from './chosen-files.ts';
-import { ApiError, NoteLimitError, messageOf } from '../errors.ts';
+import { ApiError, NoteLimitError, ReadTimeoutError, messageOf } from '../errors.ts';
 
 /** The parameters after validation, with trimmed strings. */
 export type Validated<M extends Method> = z.output<(typeof methods)[M]>;
@@ -171,7 +171,11 @@ export function failure(id: RpcResponse['id'], error: unknown, number?: number):
     error: {
       code: number ?? rpcCodes[known.code] ?? applicationError,
       message: known.message,
-      data: { code: known.code, ...(known instanceof NoteLimitError && { limit: 'notes' as const }) },
+      data: {
+        code: known.code,
+        ...(known instanceof NoteLimitError && { limit: 'notes' as const }),
+        ...(known instanceof ReadTimeoutError && { unchanged: true as const }),
+      },
     },
   };
 }

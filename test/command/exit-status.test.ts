@@ -1,0 +1,46 @@
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import path from 'node:path';
+import { createInterface } from 'node:readline';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { RunningMember } from '../../src/command/members/running-member.ts';
+import { controlSocketPath } from '../../src/system/control-socket-path.ts';
+import { writeFolder } from '../member/support/folders.ts';
+import { Laptops } from '../member/support/harness.ts';
+import { writeNote } from '../member/support/notes.ts';
+import { Shell } from './support/shell.ts';
+
+const laptops = new Laptops();
+afterAll(() => laptops.close());
+
+it('without a majority, only a change that is on its way ends with 76', async () => {
+  const [shelf, bo] = await laptops.clusterOf(['Shelf', 'Bo'].map((name) => ({ name, votes: 'keep' })));
+  const note = await writeNote(shelf!, 'Plan');
+  const vault = await laptops.folder();
+  const backup = path.join(vault, 'camp.raftpad');
+  await writeFolder(vault, { 'Map.md': 'North' });
+  await shelf!.call('backup.save', { path: backup });
+  await bo!.end('SIGKILL');
+  await shelf!.until('no leader is left', ({ cluster }) => cluster?.leader === null);
+
+  const statusOf = async (method: string, params: object): Promise<number | null> =>
+    (await Shell.of(shelf!).run('call', method, JSON.stringify({ ...params, timeoutMs: 100 }))).status;
+  expect(await statusOf('notes.append', { note, text: 'Tents', committed: true })).toBe(76);
+  expect(await statusOf('notes.read', { note, linearizable: true })).toBe(75);
+  expect(await statusOf('notes.import', { path: vault })).toBe(75);
+  expect(await statusOf('backup.import', { path: backup })).toBe(75);
+  // The waiting edit makes the member read first.
+  expect(await statusOf('leave', {})).toBe(75);
+});
+
+it.each([
+  ['status', 'unavailable'],
+  ['notes.read', 'tryAgain'],
+  ['notes.append', 'unconfirmed'],
+])('a member that ends during %s gives the reason %s', async (method, reason) => {
+  const folder = await laptops.folder();
+  const server = createServer((socket) => createInterface({ input: socket }).once('line', () => socket.end()));
+  onTestFinished(() => void server.close());
+  await once(server.listen(controlSocketPath(folder)), 'listening');
+  await expect((await RunningMember.connect(folder))!.request(method, {})).rejects.toMatchObject({ reason });
+});
