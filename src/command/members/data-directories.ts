@@ -1,8 +1,9 @@
 /** The places in which members of this computer keep their data. */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { groupFolders } from '../../api/shell/groups.ts';
+import { controlSocketPath } from '../../system/control-socket-path.ts';
 
 /** The folder of the systemd service in `docs/command.md`. */
 const serviceDirectory = '/var/lib/raftpad';
@@ -19,6 +20,13 @@ export function defaultDataDirectory(): string {
   if (process.platform === 'darwin') return path.join(applicationData(), 'Raftpad Member');
   if (process.platform === 'win32' && localData !== '') return path.join(localData, 'Raftpad Member');
   return path.join(folderIn('XDG_DATA_HOME', '.local', 'share'), 'raftpad', 'member');
+}
+
+/** Returns the folder of this account's member without a window. If it never had one, a service that it may use counts. */
+export function windowlessDataDirectory(): string {
+  const own = defaultDataDirectory();
+  const isService = process.platform === 'linux' && !existsSync(own) && existsSync(controlSocketPath(serviceDirectory));
+  return directoryFromEnvironment() ?? (isService ? serviceDirectory : own);
 }
 
 /** Returns the folders in which a member may run: without a window, and for each group of each profile of the app. */

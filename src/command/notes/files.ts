@@ -1,6 +1,7 @@
 /** `raftpad import`, `export` and `backup`. */
 import { existsSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
+import { homedir } from 'node:os';
 import path from 'node:path';
 import type { ImportRemark, ImportReport } from '../../api/contract.ts';
 import { safeFileName } from '../../api/files/file-names.ts';
@@ -93,7 +94,9 @@ export const backup = subcommand({
 /** An unset variable of the shell must not stand for the current folder. */
 function absolute(given: string): string {
   if (given === '') throw new CommandFailure('usage', 'The path is empty. Use . for the current folder.');
-  return path.resolve(given);
+  // Windows PowerShell and cmd leave ~ as it is.
+  const isInHome = /^~($|[/\\])/.test(given) && !existsSync('~');
+  return isInHome ? path.join(homedir(), given.slice(1)) : path.resolve(given);
 }
 
 /** The member would go on after the end of this process, so Ctrl+C asks it to stop. */
