@@ -5,6 +5,7 @@ import { projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { findBrowser } from './runtime/browser.ts';
 import { findElectronRuntime } from './runtime/electron-runtime.ts';
 import { ensureSystemPackages } from './runtime/system-packages.ts';
+import { powerShell, provideProgram } from './runtime/test-programs.ts';
 import { outcomeLine, runSideBySide } from './side-by-side.ts';
 import { beginReport, readReport } from './test-runs/report.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
@@ -19,6 +20,7 @@ await runScript(async () => {
   await ensureSystemPackages((await findElectronRuntime()).executable, 'tests');
   if (name === 'slow') {
     await findBrowser();
+    if (process.platform === 'linux') await provideProgram(powerShell);
     process.env['RAFTPAD_SEED'] ??= `${randomInt(1_000_000, 2 ** 30)}..`;
     console.log(`RAFTPAD_SEED=${process.env['RAFTPAD_SEED']}`);
   }

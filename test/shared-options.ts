@@ -1,15 +1,16 @@
 /** The options that all configurations of Vitest share. */
-import { existsSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import type { Reporter, TestModule } from 'vitest/node';
+import { findProgram, onPath, powerShell, usersNode } from '../build/runtime/test-programs.ts';
 import { addToReport } from '../build/test-runs/report.ts';
 import { reportSkipped } from '../build/test-runs/skipped.ts';
 
 const isLinux = process.platform === 'linux';
-const isOnPath = (program: string): boolean =>
-  process.platform !== 'win32' &&
-  (process.env['PATH'] ?? '').split(':').some((folder) => existsSync(path.join(folder, program)));
+const isOnPath = (program: string): boolean => onPath(program).length > 0;
+/** An ordinary account is root in the user namespace of the LAN tests, but has only one user ID there. */
+const isRoot = isLinux && process.getuid?.() === 0 && !/ 1\n$/.test(readFileSync('/proc/self/uid_map', 'utf8'));
 
 /**
  * A test names its needs as tags: `it('…', { tags: 'posix' }, …)`, or in a comment at the top of its file. It is skipped on a
@@ -18,7 +19,7 @@ const isOnPath = (program: string): boolean =>
 const needs = [
   { name: 'posix', isMet: process.platform !== 'win32', what: 'the signals, permissions or file names of POSIX' },
   { name: 'linux', isMet: isLinux, what: 'Linux' },
-  { name: 'root', isMet: isLinux && process.getuid?.() === 0, what: 'root on Linux' },
+  { name: 'root', isMet: isRoot, what: 'root on Linux' },
   // On macOS, the system gives the keys of the menu to the app, and simulated keys do not pass the system.
   { name: 'no-mac', isMet: process.platform !== 'darwin', what: 'the keys of the menu, which macOS does not simulate' },
   { name: 'browser', isMet: process.env['RAFTPAD_BROWSER'] !== undefined, what: 'Chromium or Chrome' },
@@ -26,6 +27,12 @@ const needs = [
   { name: 'webkit', isMet: isOnPath('WebKitWebDriver'), what: 'WebKitWebDriver on the PATH' },
   { name: 'python', isMet: isOnPath('python3'), what: 'python3 on the PATH, outside Windows' },
   { name: 'go', isMet: isOnPath('go'), what: 'go on the PATH, outside Windows' },
+  {
+    name: 'powershell',
+    isMet: findProgram(powerShell) !== null,
+    what: 'pwsh on the PATH, or a slow run with micromamba',
+  },
+  { name: 'users-node', isMet: findProgram(usersNode) !== null, what: 'Node 24 or micromamba on the PATH' },
 ];
 export const unmetNeeds = needs.filter(({ isMet }) => !isMet);
 

@@ -73,7 +73,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 24
       - run: npm ci
       # debootstrap checks the packages of Debian with these keys.
       - run: sudo apt-get update && sudo apt-get install --yes debian-archive-keyring

@@ -28,7 +28,8 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          # The members of the LAN tests use this Node, whose major version is that in Electron.
+          node-version: 24
       - run: npm ci
       - if: runner.os != 'Linux'
         run: npm test && npm run test:slow

@@ -2,12 +2,14 @@
 import path from 'node:path';
 import { buildIfNeeded } from '../../build/build.ts';
 import { projectDirectory, runScript } from '../../build/project.ts';
+import { runMembersOnUsersNode } from '../../build/runtime/test-programs.ts';
 import { runIsolated } from './support/isolated-run.ts';
 
 const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
 
 await runScript(async () => {
-  await buildIfNeeded(['member']);
+  await buildIfNeeded(['member', 'command']);
+  await runMembersOnUsersNode();
   const config = ['--config', path.join(projectDirectory, 'test', 'lan', 'vitest.config.ts')];
   return await runIsolated([process.execPath, vitest, 'run', ...config, ...process.argv.slice(2)]);
 });

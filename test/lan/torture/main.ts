@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { buildIfNeeded } from '../../../build/build.ts';
 import { runScript } from '../../../build/project.ts';
+import { runMembersOnUsersNode } from '../../../build/runtime/test-programs.ts';
 import { runIsolated } from '../support/isolated-run.ts';
 import { joinAsObservers, Lan } from '../support/lan.ts';
 import { attackHonestMembers } from './hostile-attack.ts';
@@ -47,6 +48,7 @@ else await runScript(outside);
 
 async function outside(): Promise<number> {
   await buildIfNeeded(['member']);
+  await runMembersOnUsersNode();
   const args = ['--minutes', String(minutes), '--seed', String(seed)];
   if (values.kind !== undefined) args.push('--kind', values.kind);
   if (values.hostile) args.push('--hostile');

@@ -21,6 +21,8 @@ import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
 
 /** The program of a member: from this checkout, or from the environment variable. */
 const memberBundle = process.env['RAFTPAD_MEMBER'] ?? join(import.meta.dirname, '../../../out/member.cjs');
+/** `runMembersOnUsersNode` sets the variable. */
+export const memberNode = process.env['RAFTPAD_NODE'] ?? process.execPath;
 
 /** Windows has no signal for a graceful shutdown. There, the end of a member's input stands for SIGTERM. */
 const isWindows = process.platform === 'win32';
@@ -151,7 +153,7 @@ export class MemberProcess {
     const { snapshotEntries, trailingEntries, segmentBytes, digestCommands, awaySeconds, metricsPort } = this.options;
     const [program = process.execPath, ...args] = [
       ...within,
-      process.execPath,
+      memberNode,
       ...(isWindows ? [signalAtEndOfInput] : []),
       this.options.bundle ?? memberBundle,
       '--data-dir',
