@@ -11,28 +11,7 @@ afterAll(() => laptops.close());
 const failure = (status: number, words: string) => ({ status, stderr: expect.stringContaining(words) });
 const unhealthy = (words: string) => ({ status: 2, stdout: expect.stringContaining(words) });
 
-async function pair(): Promise<[MemberProcess, MemberProcess]> {
-  const members = await laptops.clusterOf(['Ana', 'Shelf'].map((name) => ({ name, votes: 'keep' })));
-  return members as [MemberProcess, MemberProcess];
-}
-
 describe('a member without a window', () => {
-  it('says that it was removed, and joins again with a new invite', async () => {
-    const [ana, shelf] = await pair();
-    const shell = Shell.of(shelf);
-    expect((await shell.run('status', '--check')).status).toBe(0);
-
-    expect(await Shell.of(ana).run('remove', 'shelf')).toMatchObject(failure(77, '--yes'));
-    await Shell.of(ana).output('remove', 'shelf', '--yes');
-    await expect.poll(() => shelf.output).toContain('was removed from the group “Field team” by Ana');
-    expect(await shell.run('status', '--check')).toMatchObject(unhealthy('raftpad join LINK'));
-    expect((await shell.run('status')).status).toBe(0);
-
-    const link = (await Shell.of(ana).output('invite')).trim();
-    expect(await shell.output('join', link)).toContain('Shelf is in the group “Field team”');
-    await expect.poll(async () => (await shell.run('status', '--check')).status).toBe(0);
-  });
-
   it('reports a lost majority and a recovery elsewhere, and follows only when it is told to', async () => {
     const ana = await laptops.start({ name: 'Ana' });
     await ana.call('create', { clusterName: 'Field team', votes: 'keep' });

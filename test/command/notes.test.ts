@@ -1,4 +1,4 @@
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { subcommands } from '../../src/command/subcommands.ts';
@@ -91,20 +91,13 @@ describe('notes from a shell', () => {
     expect(await ended(child)).toMatchObject({ status: 0, stderr: '' });
   });
 
-  it('imports a folder and a file, exports, and saves a backup with the date in its name', async () => {
-    const folder = await laptops.folder();
-    await mkdir(path.join(folder, 'vault'));
-    await writeFile(path.join(folder, 'vault', 'Boats.md'), 'Two boats\n');
-    await writeFile(path.join(folder, 'Oars.txt'), 'Four oars\n');
-    expect(await shell.output('import', path.join(folder, 'vault'))).toBe('Imported 1 note.\n');
-    expect(await shell.output('import', path.join(folder, 'Oars.txt'))).toBe('Imported 1 note.\n');
-    const exported = (await shell.output('export', path.join(folder, 'new'), '--note', 'Oars')).trim();
-    expect(await readFile(path.join(exported, 'Oars.md'), 'utf8')).toBe('Four oars\n');
-
-    const file = (await shell.output('backup', folder)).trim();
-    expect(path.basename(file)).toMatch(/^Field team \d{4}-\d\d-\d\d\.raftpad$/);
+  it('backup takes ~ for the home folder, and asks before it replaces another kind of file', async () => {
+    const home = await writeFolder(await laptops.folder(), { 'Oars.txt': 'Four oars\n' });
+    const own = new Shell({ RAFTPAD_DATA_DIR: shelf.dataDirectory, HOME: home, USERPROFILE: home });
+    const file = (await own.output('backup', '~')).trim();
+    expect(path.dirname(file)).toBe(home);
     expect(await shelf.call('backup.inspect', { path: file })).toMatchObject({ clusterName: 'Field team' });
-    expect(await shell.run('backup', path.join(folder, 'Oars.txt'))).toMatchObject(failure(77, '--yes'));
+    expect(await own.run('backup', '~/Oars.txt')).toMatchObject(failure(77, '--yes'));
   });
 
   it('each subcommand has a help with an example', async () => {

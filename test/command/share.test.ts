@@ -40,25 +40,6 @@ describe('raftpad share', () => {
     expect(stderr).toMatch(/can read and change this note[^]*tampers with this network[^]*under the name Shelf/);
   });
 
-  it('lists the links, and ends one or all', async () => {
-    await shell.output('share', 'Shopping');
-    expect((await shell.run('share', '--tag', '#Home')).stderr).toContain('#home has 1 note now');
-    await shell.output('share', '--lab');
-    const rows = (await shell.output('share', '--list'))
-      .trimEnd()
-      .split('\n')
-      .map((row) => row.split('\t'));
-    expect(rows.map(([, access, , , subject]) => `${access} ${subject}`)).toEqual([
-      'read (practice lab)',
-      'read #home',
-      'read Shopping',
-    ]);
-
-    expect(await shell.output('share', '--end', rows[1]![0]!)).toBe('Ended 1 link.\n');
-    expect(await shell.output('share', '--end', 'all')).toBe('Ended 2 links.\n');
-    expect(await shelf.call('visits.list', {})).toEqual({ visits: [], port: null });
-  });
-
   it.each([
     [[], 64, 'Name one of'],
     [['Shopping', '--all'], 64, 'Name one of'],

@@ -128,6 +128,7 @@ describe('a member on Windows', () => {
       expect(backup).toMatch(/^Z:\\.*\\Field team [-0-9]+\.raftpad\n$/);
       expect(status).toContain('is in the group “Field team”');
       await expect(raftpad('cat', 'Nothing')).rejects.toMatchObject({ code: 66 });
+      expect(await raftpad('cat', id, '--data-dir', `z:${data}`)).toBe(text);
     });
 
     await step('joins a cluster that a member on Linux has created', async () => {

@@ -1,0 +1,163 @@
+import { execFileSync, spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
+import { chmod, chown, cp, mkdir, mkdtemp, readdir, realpath, rm, symlink, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { expect } from 'vitest';
+import { outputDirectory } from '../../../build/project.ts';
+import { findProgram, onPath, powerShell } from '../../../build/runtime/test-programs.ts';
+import { ended, type Ended } from '../../command/support/shell.ts';
+import { memberNode } from '../../member/support/harness.ts';
+import type { Machine } from './virtual-network.ts';
+
+/**
+ * `PowerShell`: a person types into PowerShell, and also starts the member there.
+ * `service`: root types into `sh`, and the member runs like the unit in docs/command.md.
+ */
+export type Setting = 'PowerShell' | 'service';
+
+/** No account needs to exist for this ID. */
+const serviceId = 64_123;
+const serviceFolders = ['raftpad', 'raftpad-state', 'raftpad-files'];
+const serviceVariables = { RAFTPAD_DATA_DIR: '/var/lib/raftpad', XDG_STATE_HOME: '/var/lib/raftpad-state' };
+const searchPath = `/var/lib/bin:/var/lib/node/bin:${process.env['PATH'] ?? ''}`;
+
+/** Gives PowerShell 7 the habits of version 5, which comes with Windows: it loses quotes in arguments, and pipes only ASCII. */
+const likeVersion5 = `$PSNativeCommandArgumentPassing = 'Legacy'; $OutputEncoding = [Text.Encoding]::ASCII`;
+
+/**
+ * A machine with the command `raftpad` behind npm's wrapper. Its programs see a temporary folder in place of `/var/lib`, which
+ * holds the installation, the home folder and the folders of the service. Always `close` it.
+ */
+export class Computer {
+  /** All lines that were run, for `untypedCalls`. */
+  readonly typed: string[] = [];
+  /** The output of the member that started last. */
+  log = '';
+  readonly #setting: Setting;
+  readonly #machine: Machine;
+  readonly #folder: string;
+  readonly #nodeFolder = path.resolve(
+    execFileSync(memberNode, ['-p', 'process.execPath'], { encoding: 'utf8' }),
+    '../..',
+  );
+  #member: { readonly pid: number; readonly end: Promise<Ended> } | null = null;
+
+  private constructor(setting: Setting, machine: Machine, folder: string) {
+    this.#setting = setting;
+    this.#machine = machine;
+    this.#folder = folder;
+  }
+
+  static async open(setting: Setting, machine: Machine): Promise<Computer> {
+    const computer = new Computer(setting, machine, await mkdtemp(path.join(tmpdir(), 'computer-')));
+    await computer.#install();
+    await computer.emptyMemberFolders();
+    return computer;
+  }
+
+  /** Returns the path under which the test reaches a path of this computer. The shell runs in the home folder. */
+  pathOf(file: string): string {
+    return path.join(this.#folder, path.relative('/var/lib', path.resolve('/var/lib/home', file)));
+  }
+
+  run(line: string): Promise<Ended> {
+    return ended(this.#start(line, this.#inShell(line)));
+  }
+
+  /** Returns the standard output without its last line break. Throws if the line fails. */
+  async output(line: string): Promise<string> {
+    const { status, stdout, stderr } = await this.run(line);
+    if (status !== 0) throw new Error(`${line} ended with ${status}: ${stderr}`);
+    return stdout.trimEnd();
+  }
+
+  /** Resolves when the member has printed these words. */
+  async startMember(line: string, words: string): Promise<void> {
+    const child = this.#start(line, this.#setting === 'service' ? asService(line) : this.#inShell(line));
+    this.#member = { pid: child.pid!, end: ended(child) };
+    this.log = '';
+    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text: string) => (this.log += text));
+    await expect.poll(() => this.log).toContain(words);
+  }
+
+  /** Kills the member together with its shell. */
+  async killMember(): Promise<void> {
+    if (this.#member === null) return;
+    const { pid, end } = this.#member;
+    this.#member = null;
+    try {
+      process.kill(-pid, 'SIGKILL');
+    } catch {
+      // The member has ended by itself.
+    }
+    await end;
+  }
+
+  /** Makes the next member start as on a new computer. */
+  async emptyMemberFolders(): Promise<void> {
+    for (const name of ['home/.local', 'raftpad', 'raftpad-state'])
+      await rm(path.join(this.#folder, name), { recursive: true, force: true });
+    // The examples name the folder of the service, which then leads to the member of the person.
+    if (this.#setting === 'PowerShell')
+      return await symlink('home/.local/share/raftpad/member', this.pathOf('../raftpad'));
+    for (const folder of serviceFolders.map((name) => path.join(this.#folder, name))) {
+      await mkdir(folder, { recursive: true, mode: 0o700 });
+      await chown(folder, serviceId, serviceId);
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.killMember();
+    await rm(this.#folder, { recursive: true, force: true });
+  }
+
+  async #install(): Promise<void> {
+    const at = (...names: string[]): string => path.join(this.#folder, ...names);
+    await chmod(this.#folder, 0o755);
+    for (const name of ['home', 'raftpad-files', 'node']) await mkdir(at(name), { mode: 0o700 });
+    const bundles = (await readdir(outputDirectory)).filter((name) => /^(command.*|member)\.cjs$/.test(name));
+    for (const name of bundles) await cp(path.join(outputDirectory, name), at('package', 'out', name));
+    await cp(path.join(outputDirectory, '..', 'package.json'), at('package', 'package.json'));
+
+    const npm = await realpath(process.env['npm_execpath'] ?? onPath('npm')[0]!);
+    const writeWrappers = createRequire(npm)('cmd-shim') as (program: string, wrapper: string) => Promise<void>;
+    await writeWrappers(at('package', 'out', 'command.cjs'), at('bin', 'raftpad'));
+    // PowerShell must find raftpad.ps1, as on Windows.
+    if (this.#setting === 'PowerShell') await rm(at('bin', 'raftpad'));
+    await writeFile(at('bin', 'read-sensor'), '#!/bin/sh\necho "-4 °C"\n', { mode: 0o755 });
+  }
+
+  #inShell(line: string): string[] {
+    if (this.#setting === 'service') return ['sh', '-c', line];
+    const script = `${likeVersion5}\n${line}\nexit $LASTEXITCODE`;
+    return [findProgram(powerShell)!, '-NoProfile', '-NonInteractive', '-Command', script];
+  }
+
+  #start(line: string, command: readonly string[]): ChildProcessWithoutNullStreams {
+    this.typed.push(line.slice(line.indexOf('raftpad')));
+    const mounts =
+      'mount --rbind "$1" "$0/node" && mount --rbind "$0" /var/lib && cd /var/lib/home && shift && exec "$@"';
+    const ownMounts = ['unshare', '--mount', 'sh', '-c', mounts, this.#folder, this.#nodeFolder];
+    const [program = '', ...args] = [...this.#machine.within, ...ownMounts, ...command];
+    const quiet = { POWERSHELL_TELEMETRY_OPTOUT: '1', POWERSHELL_UPDATECHECK: 'Off' };
+    const env = { PATH: searchPath, HOME: '/var/lib/home', TMPDIR: tmpdir(), LANG: 'C.UTF-8', ...quiet };
+    const child = spawn(program, args, { env, detached: true });
+    child.stdin.end();
+    return child;
+  }
+}
+
+/** Does the work of `User`, `Environment`, `NoNewPrivileges` and `PrivateTmp`. */
+function asService(line: string): string[] {
+  // The Node in the cache would look for its settings of OpenSSL in the home folder of root.
+  const variables = Object.entries({
+    ...serviceVariables,
+    HOME: '/var/lib/raftpad',
+    TMPDIR: '/tmp',
+    OPENSSL_CONF: '/dev/null',
+  });
+  const environment = `env ${variables.map(([name, value]) => `${name}=${value}`).join(' ')}`;
+  const account = `setpriv --reuid ${serviceId} --regid ${serviceId} --clear-groups --no-new-privs`;
+  return ['sh', '-c', `cd / && mount -t tmpfs tmpfs /tmp && exec ${account} ${environment} ${line}`];
+}
