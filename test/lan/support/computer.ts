@@ -8,6 +8,7 @@ import { outputDirectory } from '../../../build/project.ts';
 import { findProgram, onPath, powerShell } from '../../../build/runtime/test-programs.ts';
 import { ended, type Ended } from '../../command/support/shell.ts';
 import { memberNode } from '../../member/support/harness.ts';
+import { sessionLoops, ShellSession } from './shell-session.ts';
 import type { Machine } from './virtual-network.ts';
 
 /**
@@ -41,6 +42,7 @@ export class Computer {
     execFileSync(memberNode, ['-p', 'process.execPath'], { encoding: 'utf8' }),
     '../..',
   );
+  #session: ShellSession | null = null;
   #member: { readonly pid: number; readonly end: Promise<Ended> } | null = null;
 
   private constructor(setting: Setting, machine: Machine, folder: string) {
@@ -62,7 +64,10 @@ export class Computer {
   }
 
   run(line: string): Promise<Ended> {
-    return ended(this.#start(line, this.#inShell(line)));
+    this.typed.push(line.slice(line.indexOf('raftpad')));
+    const loop = this.#setting === 'service' ? sessionLoops.sh : sessionLoops.powerShell;
+    this.#session ??= new ShellSession(this.#start(this.#inShell(loop)));
+    return this.#session.run(line);
   }
 
   /** Returns the standard output without its last line break. Throws if the line fails. */
@@ -74,7 +79,8 @@ export class Computer {
 
   /** Resolves when the member has printed these words. */
   async startMember(line: string, words: string): Promise<void> {
-    const child = this.#start(line, this.#setting === 'service' ? asService(line) : this.#inShell(line));
+    this.typed.push(line);
+    const child = this.#start(this.#setting === 'service' ? asService(line) : this.#inShell(line));
     this.#member = { pid: child.pid!, end: ended(child) };
     this.log = '';
     for (const stream of [child.stdout, child.stderr]) stream.on('data', (text: string) => (this.log += text));
@@ -108,6 +114,7 @@ export class Computer {
   }
 
   async close(): Promise<void> {
+    await this.#session?.close();
     await this.killMember();
     await rm(this.#folder, { recursive: true, force: true });
   }
@@ -128,21 +135,19 @@ export class Computer {
     await writeFile(at('bin', 'read-sensor'), '#!/bin/sh\necho "-4 °C"\n', { mode: 0o755 });
   }
 
-  #inShell(line: string): string[] {
-    if (this.#setting === 'service') return ['sh', '-c', line];
-    const script = `${likeVersion5}\n${line}\nexit $LASTEXITCODE`;
-    return [findProgram(powerShell)!, '-NoProfile', '-NonInteractive', '-Command', script];
+  #inShell(script: string): string[] {
+    if (this.#setting === 'service') return ['sh', '-c', script];
+    return [findProgram(powerShell)!, '-NoProfile', '-NonInteractive', '-Command', `${likeVersion5}\n${script}`];
   }
 
-  #start(line: string, command: readonly string[]): ChildProcessWithoutNullStreams {
-    this.typed.push(line.slice(line.indexOf('raftpad')));
+  #start(command: readonly string[]): ChildProcessWithoutNullStreams {
     const mounts =
       'mount --rbind "$1" "$0/node" && mount --rbind "$0" /var/lib && cd /var/lib/home && shift && exec "$@"';
     const ownMounts = ['unshare', '--mount', 'sh', '-c', mounts, this.#folder, this.#nodeFolder];
     const [program = '', ...args] = [...this.#machine.within, ...ownMounts, ...command];
     const quiet = { POWERSHELL_TELEMETRY_OPTOUT: '1', POWERSHELL_UPDATECHECK: 'Off' };
     const env = { PATH: searchPath, HOME: '/var/lib/home', TMPDIR: tmpdir(), LANG: 'C.UTF-8', ...quiet };
-    const child = spawn(program, args, { env, detached: true });
+    const child = spawn(program, args, { env, detached: true, stdio: ['pipe', 'pipe', 'pipe', 'pipe'] });
     child.stdin.end();
     return child;
   }
