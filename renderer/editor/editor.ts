@@ -6,6 +6,7 @@ import type { Extension, TransactionSpec } from '@codemirror/state';
 import { EditorView, placeholder } from '@codemirror/view';
 import type { FailureCode } from '../client/rpc.ts';
 import { comments } from './comments/comments.ts';
+import { keptDrafts, type DraftKeeper } from './comments/kept-drafts.ts';
 import { commentLook } from './comments/look.ts';
 import { directTyping } from './direct-typing.ts';
 import { droppedFiles, type DroppedFileWords } from './paste/dropped-files.ts';
@@ -54,6 +55,7 @@ export interface EditorVisit {
   readonly targets: LinkTargets;
   /** The button that begins a comment, in the bar at a selection. Null: there is no such bar, as a phone shows its own menu there. */
   readonly comment: BarButton | null;
+  readonly drafts: DraftKeeper;
   /** Absent: all formats. */
   readonly formats?: readonly Format[];
   onLocalChange(): void;
@@ -125,6 +127,7 @@ function extensionsOf(visit: EditorVisit): Extension {
     ]),
     selectionToolbar(bars, formatting.address),
     onRefusedFormat.of(() => visit.notify(formatting.refused)),
+    keptDrafts(visit.drafts),
     menuStyle,
     tableControls(words.table),
     EditorState.phrases.of(words.search),

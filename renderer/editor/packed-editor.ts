@@ -6,7 +6,6 @@ import { historyField } from '@codemirror/commands';
 import { foldState } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
 import type { Extension, StateField } from '@codemirror/state';
-import { draftsField } from './comments/threads.ts';
 import { findField } from './find/find-commands.ts';
 import { insertionsOfOthers } from './undo-once.ts';
 
@@ -16,7 +15,7 @@ export interface PackedEditor {
   readonly fields: Extension;
 }
 
-const keptFields: readonly StateField<unknown>[] = [foldState, draftsField, findField, insertionsOfOthers];
+const keptFields: readonly StateField<unknown>[] = [foldState, findField, insertionsOfOthers];
 
 export function packEditor(state: EditorState): PackedEditor {
   const { history } = state.toJSON({ history: historyField }) as { history?: unknown };

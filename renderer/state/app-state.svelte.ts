@@ -32,6 +32,7 @@ import { SettingsState } from './settings-state.svelte.ts';
 import { SharesState } from './notes/shares-state.svelte.ts';
 import { SidebarState } from './sidebar-state.svelte.ts';
 import { UnreadNotes } from './notes/unread-notes.svelte.ts';
+import { futureNote, storageAtMember, textOfUnsent, UnsentWords } from './notes/unsent-words.ts';
 import { ToastState } from '../ui/feedback/toast-state.svelte.ts';
 
 /** `missing`: too few laptops are here. `found`: texts that only this laptop has. */
@@ -72,6 +73,9 @@ export class AppState {
   readonly openedFiles: OpenedFilesState;
   readonly listFilter = new ListFilter(this.connection);
   readonly unread: UnreadNotes;
+  readonly unsent: UnsentWords;
+  /** The fields of a note wait for this, because they begin with their unsent words. */
+  isUnsentLoaded = $state(false);
   readonly sidebar = new SidebarState();
   readonly shares = new SharesState(this.connection);
   readonly toast = new ToastState();
@@ -92,6 +96,10 @@ export class AppState {
     this.groups = new GroupsState(shell);
     this.member = new MemberState(this.connection, shell);
     this.unread = new UnreadNotes(this.member);
+    const storage = storageAtMember(this.connection, () => this.member.cluster?.id);
+    this.unsent = new UnsentWords(storage, (note) => this.notes.find(note)?.title);
+    // A broken connection is followed by a new one.
+    this.connection.onConnected(() => void this.#loadUnsent().catch(() => undefined));
     this.notes = new NoteListState(this.connection);
     this.notes.onReplace = (before, after) => this.unread.changing(before, after);
     this.list = new ShownList(this.notes, this.listFilter);
@@ -113,6 +121,12 @@ export class AppState {
     shell.onGroupWanted((folder) => {
       if (folder !== this.groups.shown) void this.closing.switchTo(folder);
     });
+  }
+
+  async #loadUnsent(): Promise<void> {
+    await this.unsent.load();
+    this.isUnsentLoaded = true;
+    if (this.unsent.has(futureNote)) this.isChoosingTemplate = true;
   }
 
   get screen(): Screen {
@@ -209,6 +223,15 @@ export class AppState {
     return this.notices.shown.flatMap(({ notice }) => (notice.type === 'edit-lost' ? notice : []));
   }
 
+  async unsavedWords(): ReturnType<ClosingWindow['unsavedWords']> {
+    if (await this.unsent.save()) return [];
+    return this.unsent.all.map((unsent) => ({
+      note: unsent.note,
+      title: unsent.knownTitle,
+      text: textOfUnsent(unsent),
+    }));
+  }
+
   get isImporting(): boolean {
     return this.files.runningImports > 0;
   }
@@ -226,6 +249,7 @@ export class AppState {
     const here = this.#here();
     if (here !== null && here.place !== null) savePlace(here.note, here.place);
     await removeEmptyNotes(this, () => false);
+    await this.unsent.save();
   }
 
   /** Creates a note without a title, and opens it. A note that begins under a tag gets the tag. */

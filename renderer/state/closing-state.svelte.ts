@@ -28,6 +28,8 @@ export interface ClosingWindow {
   /** Texts that the member has given back, and that exist only in a message of this page. */
   readonly returnedTexts: UnkeptTexts;
   readonly isImporting: boolean;
+  /** Saves the unsent words of the fields. Returns them if that fails. */
+  unsavedWords(): Promise<UnkeptTexts>;
   /** Resolves when no note is on its way to another group. This page does the copying. */
   copiesFinished(): Promise<void>;
   /** Returns for each group the invites of this laptop whose guests can be removed now. */
@@ -70,12 +72,13 @@ export class ClosingState {
     this.#switch = wanted;
     sendTitle();
     await this.#window.copiesFinished();
+    const words = await this.#unsavedWords();
     const untilMs = performance.now() + switchLimitMs;
     // The editor may report one more letter between the end of a wait and the next line.
     do await this.#openNotes.settled(untilMs - performance.now());
     while (this.#openNotes.unsettled().length > 0 && performance.now() < untilMs);
     if (this.#switch !== wanted) return;
-    const texts = [...this.#openNotes.unsettled(), ...this.#window.returnedTexts];
+    const texts = [...this.#openNotes.unsettled(), ...this.#window.returnedTexts, ...words];
     if (texts.length > 0) this.#step = { type: 'unkept', texts, isSwitch: true };
     else if (this.#window.isImporting) this.#step = { type: 'importing' };
     else await this.proceed();
@@ -122,7 +125,12 @@ export class ClosingState {
   }
 
   async #tidyUp(): Promise<void> {
-    await Promise.race([this.#window.tidyUp(), new Promise((resolve) => setTimeout(resolve, settleLimitMs))]);
+    await Promise.race([this.#window.tidyUp(), settleLimit()]);
+  }
+
+  /** A slow member has the words already, and finishes without this page. */
+  async #unsavedWords(): Promise<UnkeptTexts> {
+    return (await Promise.race([this.#window.unsavedWords(), settleLimit()])) ?? [];
   }
 
   async stay(): Promise<void> {
@@ -142,13 +150,15 @@ export class ClosingState {
     this.#switch = null;
     sendTitle();
     await this.#shell.closing('heard');
-    await this.#openNotes.settled(settleLimitMs);
-    const texts = this.#openNotes.unsettled();
+    const [words] = await Promise.all([this.#unsavedWords(), this.#openNotes.settled(settleLimitMs)]);
+    const texts = [...this.#openNotes.unsettled(), ...words];
     if (texts.length === 0) return await this.proceed();
     this.#step = { type: 'unkept', texts, isSwitch: false };
     return undefined;
   }
 }
+
+const settleLimit = (): Promise<null> => new Promise((resolve) => setTimeout(() => resolve(null), settleLimitMs));
 
 /** A typed title is sent when its field loses the focus. */
 function sendTitle(): void {

@@ -13,6 +13,7 @@ import { noteMethods, type NoteResults } from './notes/notes.ts';
 import { presenceMethods, type PresenceResults } from './notes/presence.ts';
 import { registerMethods, type RegisterResults } from './notes/registers.ts';
 import { tagMethods, type TagResults } from './notes/tags.ts';
+import { unsentMethods, type UnsentResults } from './notes/unsent.ts';
 import { visitMethods, type VisitResults } from './visits/visits.ts';
 
 /** The methods of the API, with the schemas of their parameters. Each area declares its methods and results in one file. */
@@ -31,6 +32,7 @@ export const methods = {
   ...presenceMethods,
   ...registerMethods,
   ...tagMethods,
+  ...unsentMethods,
   ...visitMethods,
 } as const;
 
@@ -48,6 +50,7 @@ export type Results = AgendaResults &
   PresenceResults &
   RegisterResults &
   TagResults &
+  UnsentResults &
   VisitResults;
 
 export type Method = keyof typeof methods;

@@ -163,6 +163,11 @@ export function handlersFor(member: Member): Handlers {
       await member.foundTexts.discard(id);
       return {};
     },
+    'unsent.read': () => member.unsentFile.read(),
+    'unsent.write': async ({ clusterId, notes }) => {
+      await member.unsentFile.write(clusterId, notes);
+      return {};
+    },
     'copies.list': () => ({ copies: member.keptCopies.list() }),
     'copies.open': ({ copy }) => member.keptCopies.open(copy),
     'copies.read': async ({ copy, note }) => (await member.keptCopies.notes(copy)).read(note),

@@ -20,6 +20,7 @@ import { Mirror } from './files/mirror/mirror.ts';
 import type { ClusterPolicies, MemberParts } from './lifecycle/current-cluster.ts';
 import { LastSeen } from './lifecycle/last-seen.ts';
 import { Lifecycle } from './lifecycle/lifecycle.ts';
+import { UnsentFile } from './lifecycle/unsent-file.ts';
 import { chooseVotesOnce } from './lifecycle/vote-choice.ts';
 import { MemberMetrics } from './monitoring/metrics/member-metrics.ts';
 import { PeerHandler } from './peer-handler.ts';
@@ -65,6 +66,7 @@ export class Member {
   readonly folders: MarkdownFolders;
   readonly mirror: Mirror;
   readonly foundTexts: FoundTexts;
+  readonly unsentFile: UnsentFile;
   readonly networkReports: NetworkReports;
   readonly unplugging: Unplugging;
   /** The clients that watch the events of all members. */
@@ -155,6 +157,7 @@ export class Member {
     this.folders = new MarkdownFolders(files);
     this.foundTexts = new FoundTexts({ clock, texts: foundTextStore, directory, events, lifecycle });
     this.backups = new Backups({ ...files, foundTexts: this.foundTexts, foundTextStore, events });
+    this.unsentFile = new UnsentFile(parts);
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
     this.unplugging = new Unplugging(clock, network, events);
     this.traceWatches = new TraceWatches({ network, cluster: () => lifecycle.cluster });

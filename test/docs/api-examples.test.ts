@@ -111,7 +111,9 @@ async function startGroup(examples: ExampleRunner, ana: MemberProcess): Promise<
   await ana.until('it leads at its highest feature level', ({ cluster }) => {
     return cluster !== null && cluster.featureLevel.current === cluster.featureLevel.supported;
   });
-  await examples.run(ana, 'status');
+  const { cluster } = await examples.run(ana, 'status');
+  await examples.run(ana, 'unsent.write', { clusterId: cluster!.id });
+  await examples.run(ana, 'unsent.read');
   await examples.run(ana, 'subscribe');
   await examples.run(ana, 'setVotes');
   await examples.run(ana, 'log');

@@ -107,10 +107,11 @@ export function deleteComment(state: EditorState, key: string, comment: NoteComm
   );
 }
 
+/** An unsent reply keeps its card. */
 export function resolveThread(state: EditorState, key: string): TransactionSpec {
   const places = threadsIn(state).find((thread) => thread.key === key)?.places ?? [];
   const marks = places.flatMap(marksOfPlace).map(({ from, to }) => ({ from, to }));
-  return { ...step(state, marks), effects: dropDraft.of(key) };
+  return step(state, marks);
 }
 
 /** Each version of a line gets the reply, so that no choice between them drops it. */

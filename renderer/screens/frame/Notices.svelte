@@ -2,12 +2,22 @@
 <script lang="ts">
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { futureNote, textOfUnsent } from '../../state/notes/unsent-words.ts';
   import CopyButton from '../shared/CopyButton.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { sentences } from './notice-sentences.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);
+  /** Unsent words whose field is gone with its note or its group. Other screens may be on a projector. */
+  const stranded = $derived.by(() => {
+    const { notes, member } = app;
+    if (app.screen !== 'notes' || app.openedFiles.recording !== null) return [];
+    const hasLeft = member.status?.phase.type === 'alone' || member.status?.phase.type === 'removed';
+    const isDeleted = (note: string): boolean =>
+      notes.notes !== null && note !== notes.selected && notes.find(note) === null;
+    return app.unsent.all.filter(({ note }) => note !== futureNote && (hasLeft || isDeleted(note)));
+  });
 
   async function showLine(id: number, note: string, at: number): Promise<void> {
     app.notices.dismiss(id);
@@ -22,7 +32,30 @@
   }
 </script>
 
+{#snippet quote(text: string)}
+  <blockquote dir="auto">{text.slice(0, 300)}{text.length > 300 ? '…' : ''}</blockquote>
+{/snippet}
+
 <div class="notices" role="region" aria-label={t.notices.region} aria-live="polite">
+  {#each stranded as unsent (unsent.note)}
+    {@const text = textOfUnsent(unsent)}
+    <section class="notice" data-testid="notice" data-type="unsent-words">
+      <div class="words">
+        <h2>{t.notes.strandedWords(unsent.knownTitle || t.notes.untitled)}</h2>
+        <p>{t.notes.strandedWordsText}</p>
+        {@render quote(text)}
+        <div class="actions">
+          <CopyButton {text} label={t.notices.copyText} />
+          <button
+            type="button"
+            class="button quiet"
+            data-testid="discard-unsent"
+            onclick={() => app.unsent.discard(unsent.note)}>{t.notes.discardUnsent}</button
+          >
+        </div>
+      </div>
+    </section>
+  {/each}
   {#each app.notices.shown as { id, notice } (id)}
     {@const { title, text, serious } = sentences(t, notice, (member) => app.member.nameOf(member))}
     {@const waiting = app.notices.waitingBehind(id)}
@@ -31,7 +64,7 @@
         <h2>{title}</h2>
         {#if text !== null}<p>{text}</p>{/if}
         {#if notice.type === 'edit-lost'}
-          <blockquote>{notice.text.slice(0, 300)}{notice.text.length > 300 ? '…' : ''}</blockquote>
+          {@render quote(notice.text)}
           <CopyButton text={notice.text} label={t.notices.copyText} />
         {:else if notice.type === 'lines-withheld' && notice.isOffered}
           <button type="button" class="button" data-testid="notice-show-found" onclick={() => showFound(id)}>
@@ -107,6 +140,10 @@
     gap: 6px;
     justify-items: start;
     overflow-wrap: anywhere;
+  }
+  .actions {
+    display: flex;
+    gap: 6px;
   }
   h2 {
     font-size: 14px;

@@ -97,6 +97,7 @@
       },
       targets: linkTargets(app, note),
       comment: commentButton(app),
+      drafts: app.unsent.commentsOf(note),
       onLocalChange() {
         isTooLong = false;
         opened.send();

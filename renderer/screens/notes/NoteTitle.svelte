@@ -18,10 +18,16 @@
   const t = $derived(i18n.messages);
   const renaming = new Action();
   /** The typed title. Null: nobody edits the title. */
-  let draft = $state<string | null>(null);
+  const draft = $derived(app.unsent.typedTitle(note));
+  let hasFocus = $state(false);
+  /** The title that the field had when it got the focus. A rename by someone else must not replace it under the cursor. */
+  let held = $state<string | null>(null);
+  const shown = $derived(draft ?? held ?? title);
+  /** The app has ended while the person was typing, or the rename has failed. */
+  const isLeftOver = $derived(draft !== null && !hasFocus && !renaming.busy && !disabled);
   let input: HTMLTextAreaElement;
   const isFresh = $derived(app.notes.fresh === note);
-  const key = $derived(titleKey(draft ?? title));
+  const key = $derived(titleKey(shown));
   /** New notes share the title “Untitled”, which is no reason for a warning. */
   const hasNamesake = $derived(
     key !== '' &&
@@ -46,19 +52,41 @@
   });
   // The title of a new note arrives a moment after its field. Typed text then replaces this title.
   $effect(() => {
-    void title;
+    void shown;
     if (isFresh && untrack(() => draft) === null && document.activeElement === input) input.select();
   });
+  $effect(() => {
+    if (hasFocus && title !== '') held ??= title;
+  });
+  // The last page may have ended between a rename and its answer.
+  $effect(() => {
+    if (isLeftOver && wantedTitle() === title) untrack(cancel);
+  });
+
+  const wantedTitle = (): string => draft?.replace(/\s+/g, ' ').trim() ?? '';
 
   async function rename(): Promise<void> {
-    const wanted = draft?.replace(/\s+/g, ' ').trim() ?? '';
-    if (wanted === '' || wanted === title) {
-      draft = null;
-      return;
-    }
+    const wanted = wantedTitle();
+    if (wanted === '' || wanted === title) return app.unsent.keepTitle(note, null);
     // After a failure, the typed title stays in the field. So does one that the person has continued.
     const sent = draft;
-    if ((await renaming.run(() => app.notes.rename(note, wanted))) && draft === sent) draft = null;
+    const isRenamed = await renaming.run(() => app.notes.rename(note, wanted));
+    // `draft` is no longer updated if the person has opened another note.
+    if (!isRenamed || app.unsent.typedTitle(note) !== sent) return;
+    app.unsent.keepTitle(note, null);
+    if (held !== null) held = wanted;
+  }
+
+  function cancel(): void {
+    app.unsent.keepTitle(note, null);
+    held = null;
+    renaming.clear();
+  }
+
+  function blurred(): void {
+    hasFocus = false;
+    held = null;
+    void rename();
   }
 
   function keydown(event: KeyboardEvent): void {
@@ -68,15 +96,12 @@
       // Renames the note even if its text is not open yet.
       input.blur();
       ondone();
-    } else if (event.key === 'Escape') {
-      draft = null;
-      renaming.clear();
-    }
+    } else if (event.key === 'Escape') cancel();
   }
 </script>
 
 <!-- The copy in `data-value` makes the field as high as its text. -->
-<div class="field" data-value="{draft ?? title} ">
+<div class="field" data-value="{shown} ">
   <textarea
     bind:this={input}
     rows="1"
@@ -88,13 +113,30 @@
     spellcheck="false"
     {disabled}
     data-testid="note-title"
-    value={draft ?? title}
-    oninput={(event) => (draft = event.currentTarget.value)}
-    onblur={() => void rename()}
+    value={shown}
+    oninput={(event) => app.unsent.keepTitle(note, event.currentTarget.value)}
+    onfocus={() => (hasFocus = true)}
+    onblur={blurred}
     onkeydown={keydown}></textarea>
 </div>
 <div role="status">
-  {#if isTaken}<p class="taken" data-testid="title-taken">{t.organizing.titleTaken}</p>{/if}
+  {#if isLeftOver}
+    <p class="remark" data-testid="unsent-title">
+      {t.notes.unsentTitle(title || t.notes.untitled)}
+      <button type="button" class="link" data-testid="save-title" onclick={() => void rename().then(ondone)}
+        >{t.comments.save}</button
+      >
+      <button
+        type="button"
+        class="link"
+        data-testid="discard-title"
+        onclick={() => {
+          cancel();
+          ondone();
+        }}>{t.notes.discardUnsent}</button
+      >
+    </p>
+  {:else if isTaken}<p class="remark" data-testid="title-taken">{t.organizing.titleTaken}</p>{/if}
 </div>
 {#if renaming.failure !== null}<p class="error" role="alert">{t.failures[renaming.failure]}</p>{/if}
 
@@ -124,10 +166,13 @@
     overflow: hidden;
     resize: none;
   }
-  .taken {
+  .remark {
     margin: -16px 0 18px;
     color: var(--ink-2);
     font-size: 13px;
+  }
+  .remark button {
+    margin-inline-start: 8px;
   }
   textarea::placeholder {
     color: var(--ink-3);

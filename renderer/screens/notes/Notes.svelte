@@ -33,7 +33,7 @@
   <div class="open" class:hidden={isReloading} inert={isReloading}>
     {#if selected !== null}
       {#key selected}
-        <NoteEditor note={selected} />
+        {#if app.isUnsentLoaded}<NoteEditor note={selected} />{/if}
         {#if app.notes.showsHistory}
           {#await import('./history/History.svelte') then { default: History }}<History note={selected} />{/await}
         {/if}

@@ -37,6 +37,7 @@ export function editorVisit(visit: VisitState, note: string, parent: HTMLElement
     },
     targets: linkTargets(visit, note),
     comment: null,
+    drafts: visit.unsent.commentsOf(note),
     formats: visitorFormats(),
     onLocalChange() {
       openNotes.sessionOf(note)?.send();

@@ -1,13 +1,15 @@
 import type { EditorState } from '@codemirror/state';
+import type { UnsentInNote } from '../../../src/api/notes/unsent.ts';
 import type { LinkKeys } from '../../../src/visit/link-keys.ts';
 import { MemberConnection } from '../../client/rpc.ts';
 import { MemberState } from '../../state/group/member-state.svelte.ts';
 import { NoteListState } from '../../state/notes/note-list-state.svelte.ts';
 import { PresenceState } from '../../state/notes/presence-state.svelte.ts';
 import { SearchState } from '../../state/notes/search-state.svelte.ts';
+import { UnsentWords, type UnsentStorage } from '../../state/notes/unsent-words.ts';
 import type { Range } from '../../state/sync/editor-positions.ts';
 import { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
-import { rememberIn } from '../../ui/window-memory.ts';
+import { remember, remembered, rememberIn } from '../../ui/window-memory.ts';
 import { HostLink } from './host-link.svelte.ts';
 import { KeptText } from './kept-text.svelte.ts';
 import { LinkStorage } from './link-storage.ts';
@@ -15,6 +17,12 @@ import { VisitFiles } from './visit-files.svelte.ts';
 
 /** A range of a note, or the heading that a link names. */
 type WantedPlace = Range | string;
+
+/** `LinkStorage` returns only values that this page has written. */
+const storageInBrowser: UnsentStorage = {
+  read: () => Promise.resolve((remembered('unsent-words') ?? []) as UnsentInNote[]),
+  write: (notes) => Promise.resolve(remember('unsent-words', notes)),
+};
 
 /** Everything that the page shows and does for one link. It is the visitor's `AppState`, and consists of the same parts. */
 export class VisitState {
@@ -25,6 +33,7 @@ export class VisitState {
   readonly presence = new PresenceState({ connection: this.connection, member: this.member, notes: this.notes });
   readonly files = new VisitFiles(this.connection);
   readonly toast = new ToastState();
+  readonly unsent = new UnsentWords(storageInBrowser, (note) => this.notes.find(note)?.title);
   readonly link: HostLink;
   readonly text: KeptText;
   /** The text in the field of the search. */
@@ -39,6 +48,7 @@ export class VisitState {
     const storage = new LinkStorage(keys);
     // The editor remembers its place by the text of a line.
     rememberIn(storage);
+    void this.unsent.load();
     this.link = new HostLink(keys, storage, this.connection);
     this.text = new KeptText(this.connection, storage, (note) => this.notes.find(note)?.title);
   }

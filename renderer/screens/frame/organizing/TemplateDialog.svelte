@@ -6,6 +6,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
   import { TitleOrder } from '../../../state/notes/title-order.ts';
+  import { futureNote } from '../../../state/notes/unsent-words.ts';
   import { textFromTemplate, titleFromTemplate } from '../../../state/organizing/templates.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import Choices from '../../../ui/Choices.svelte';
@@ -23,7 +24,7 @@
   const offered = 'minutes';
   let chosen = $state<string | null>(null);
   /** Null: the person has kept the suggested title. */
-  let typed = $state<string | null>(null);
+  const typed = $derived(app.unsent.typedTitle(futureNote));
   let form = $state.raw<HTMLElement | null>(null);
 
   const templates = $derived(
@@ -51,10 +52,15 @@
     app.markPlace();
     const note = await app.notes.create(values.title, text);
     await app.listFilter.active?.query.load();
-    app.isChoosingTemplate = false;
+    close();
     // The text can take the focus only after the dialog has gone.
     await tick();
     app.openNote(note);
+  }
+
+  function close(): void {
+    app.unsent.discard(futureNote);
+    app.isChoosingTemplate = false;
   }
 
   /** The offered template becomes a note, so that the group can change it. */
@@ -73,7 +79,7 @@
   danger={false}
   disabled={tagged.answer === null}
   onconfirm={() => void creating.run(() => create(current?.value ?? offered))}
-  onclose={() => (app.isChoosingTemplate = false)}
+  onclose={close}
 >
   {#if tagged.answer !== null}
     <div bind:this={form}>
@@ -96,7 +102,7 @@
         maxlength="200"
         autocomplete="off"
         data-testid="title-from-template"
-        bind:value={() => title, (value: string) => (typed = value)}
+        bind:value={() => title, (value: string) => app.unsent.keepTitle(futureNote, value)}
       />
     </div>
     <p class="hint">{t.templates.hint}</p>

@@ -47,7 +47,11 @@
       matches={hit?.line.title === line.title ? hit.titleMatches : []}
     /></strong
   >
-  {#if !isOpen && seenComments.hasUnseen(line)}
+  {#if !isOpen && app.unsent.has(line.note)}
+    <b class="unsent" role="img" aria-label={t.notes.hasUnsent} title={t.notes.hasUnsent} data-testid="unsent-words"
+      ><Icon name="pen" size={16} /></b
+    >
+  {:else if !isOpen && seenComments.hasUnseen(line)}
     <b role="img" aria-label={t.comments.unseen} title={t.comments.unseen} data-testid="unseen-comments"
       ><Icon name="comment" /></b
     >
@@ -127,7 +131,7 @@
   b {
     color: var(--accent);
   }
-  b :global(svg) {
+  b:not(.unsent) :global(svg) {
     fill: currentcolor;
   }
   time {

@@ -11,7 +11,7 @@
   import { activate, activeField, cardsOf, mayHaveCards, type CommentCard } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
-  import { topsInMargin } from './card-layout.ts';
+  import { inFormerOrder, topsInMargin } from './card-layout.ts';
   import { provideCommentHost, type CommentHost } from './comment-host.ts';
   import Thread from './Thread.svelte';
   import ThreadBubble from './ThreadBubble.svelte';
@@ -88,11 +88,12 @@
       // The marks of a passage without text are no visible range.
       (from === to && view.viewport.from <= from && from <= view.viewport.to);
     const request = update?.transactions.flatMap(({ effects }) => effects).find((effect) => effect.is(activate))?.value;
-    count = all.filter(({ status }) => status === 'open').length;
+    count = all.filter(({ status, draft, edit }) => status === 'open' || draft !== '' || edit !== null).length;
     active = state.field(activeField);
     opened = request !== undefined || opened === active ? active : null;
     mayMoveText ||= opened !== null;
-    cards = all.filter((card) => card.key === active || isNear(card));
+    const near = all.filter((card) => card.key === active || isNear(card));
+    cards = layer.contains(document.activeElement) ? inFormerOrder(near, cards) : near;
     await tick();
     if (request !== undefined) reveal(request.wantsFocus);
     view.requestMeasure(measure);
@@ -117,6 +118,7 @@
       const isCurrent = card !== undefined && card.to <= view.state.doc.length;
       return isCurrent ? { element, card, height: element.offsetHeight } : [];
     });
+    measured.sort((a, b) => a.card.from - b.card.from);
     const tops = topsInMargin(view, measured, hasMargin ? active : null);
     return measured.map(({ element }, i) => ({ element, top: tops[i] ?? 0 }));
   }

@@ -26,11 +26,15 @@
   const t = $derived(i18n.messages.comments);
   const hasField = $derived(isActive && !isReadOnly);
   const unsent = $derived(card.edit?.text ?? card.draft);
-  /** A comment stays in its field if someone else changes or deletes it meanwhile. */
+  let editedIndex = 0;
+  /** A comment stays in its field if someone else changes or deletes it meanwhile. A moved field would lose the focus. */
   const comments = $derived.by(() => {
     const edited = card.edit?.comment;
-    const isGone = edited !== undefined && card.comments.every(({ source }) => source !== edited.source);
-    return isGone ? [...card.comments, edited] : card.comments;
+    if (edited === undefined) return card.comments;
+    const index = card.comments.findIndex(({ source }) => source === edited.source);
+    if (index < 0) return [...card.comments.slice(0, editedIndex), edited, ...card.comments.slice(editedIndex)];
+    editedIndex = index;
+    return card.comments;
   });
 
   /** The active card moves to its passage. So a button or a link does not activate it: it would leave the pointer. */
@@ -169,7 +173,7 @@
       onescape={leave}
     />
   {:else if !hasField && (unsent !== '' || card.status === 'new')}
-    <p class="hint one-line" dir="auto" data-testid="unsent-comment">{t.unsent(unsent)}</p>
+    <p class="hint unsent" class:one-line={!isActive} dir="auto" data-testid="unsent-comment">{t.unsent(unsent)}</p>
   {/if}
 </div>
 
@@ -199,6 +203,10 @@
     align-items: center;
     gap: 6px;
     height: 22px;
+  }
+  .active .unsent {
+    overflow-wrap: anywhere;
+    white-space: pre-wrap;
   }
   b {
     font-weight: 600;

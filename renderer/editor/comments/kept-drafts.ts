@@ -1,0 +1,92 @@
+/** Lets the drafts of comments outlive their editor. Others may have changed the note before the next editor opens it. */
+import type { EditorState, Extension, Text } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+import type { PassageEdge, UnsentComment } from '../../../src/api/notes/unsent.ts';
+import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
+import { readComment } from '../../../src/notes/text/critic-marks.ts';
+import { draftsField, threadsIn, type CommentDraft } from './threads.ts';
+
+export interface DraftKeeper {
+  read(): readonly UnsentComment[];
+  write(comments: UnsentComment[]): void;
+}
+
+/** The number of characters that are compared on each side of an edge. */
+const contextLength = 48;
+/** A shorter match may be chance. */
+const leastMatch = 8;
+
+/** Replaces the drafts of an editor with the kept ones, and keeps each change. */
+export function keptDrafts(keeper: DraftKeeper): Extension {
+  return [
+    draftsField.init((state) => keeper.read().map((comment) => restored(state, comment))),
+    EditorView.updateListener.of(({ startState, state }) => {
+      if (startState.field(draftsField) !== state.field(draftsField)) keeper.write(unsentComments(state));
+    }),
+  ];
+}
+
+/** Describes the drafts that have typed words. */
+export function unsentComments(state: EditorState): UnsentComment[] {
+  return state.field(draftsField).flatMap(({ key, text, edit, earlier, from, to }) => {
+    const isEdited = edit !== null && edit.text !== edit.comment.text;
+    if (text === '' && !isEdited) return [];
+    return {
+      thread: key,
+      text,
+      edit: isEdited ? { source: edit.comment.source, text: edit.text } : null,
+      earlier: earlier.map(({ source }) => source),
+      passage: { start: edgeAt(state.doc, from), end: edgeAt(state.doc, to), length: to - from },
+    };
+  });
+}
+
+function edgeAt(doc: Text, position: number): PassageEdge {
+  return {
+    before: doc.sliceString(Math.max(0, position - contextLength), position),
+    after: doc.sliceString(position, position + contextLength),
+    line: doc.lineAt(position).number,
+  };
+}
+
+function restored(state: EditorState, { thread: key, text, edit, earlier, passage }: UnsentComment): CommentDraft {
+  const thread = threadsIn(state).find((each) => each.key === key);
+  const { from, to } = thread?.places[0] ?? findPassage(state.doc, passage);
+  return {
+    key,
+    from,
+    to,
+    text,
+    earlier: thread?.comments ?? earlier.map(readComment),
+    edit: edit && { comment: readComment(edit.source), text: edit.text },
+  };
+}
+
+/**
+ * Finds each end by itself, so `costs [800] a day` becomes `costs [950] a day`. If the ends do not fit together, the passage is gone,
+ * and the range is empty at the end that is more certain.
+ */
+function findPassage(doc: Text, passage: UnsentComment['passage']): SourceRange {
+  const [start, end] = [findEdge(doc, passage.start), findEdge(doc, passage.end)];
+  const length = end.position - start.position;
+  if (length >= 0 && length <= 2 * passage.length + contextLength) return { from: start.position, to: end.position };
+  const { position } = start.matching >= end.matching ? start : end;
+  return { from: position, to: position };
+}
+
+/** Returns the position with the most matching characters around it. Among equals, the one nearest to the former line wins. */
+function findEdge(doc: Text, { before, after, line }: PassageEdge): { position: number; matching: number } {
+  const text = doc.toString();
+  const former = doc.line(Math.min(line, doc.lines)).from;
+  let best = { position: former, matching: 0 };
+  for (let position = 0; position <= text.length; position += 1) {
+    let [left, right] = [0, 0];
+    while (left < before.length && text[position - 1 - left] === before[before.length - 1 - left]) left += 1;
+    while (right < after.length && text[position + right] === after[right]) right += 1;
+    const matching = left + right;
+    const isNearer = Math.abs(position - former) < Math.abs(best.position - former);
+    if (matching > best.matching || (matching === best.matching && isNearer)) best = { position, matching };
+  }
+  const isCertain = best.matching >= Math.min(leastMatch, before.length + after.length);
+  return isCertain ? best : { position: former, matching: 0 };
+}

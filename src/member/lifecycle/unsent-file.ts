@@ -1,0 +1,54 @@
+import { join } from 'node:path';
+import { unsentInNotes, type UnsentInNote, type UnsentResults } from '../../api/notes/unsent.ts';
+import { writeFileDurably } from '../../storage/files/durable-file.ts';
+import { readWhole } from '../../storage/files/file-layer.ts';
+import { ApiError, messageOf } from '../errors.ts';
+import type { MemberParts } from './current-cluster.ts';
+import { SerialQueue } from '../shared/serial-queue.ts';
+
+const mostBytes = 8 * 1024 * 1024;
+
+/**
+ * Stores the unsent words of the window. The file is in `outbox/`, so it moves into the kept copy of a cluster, and is deleted with that
+ * copy. The window's own storage would keep the words after this, and reaches the disk only after seconds.
+ */
+export class UnsentFile {
+  readonly #parts: Pick<MemberParts, 'directory' | 'record'>;
+  readonly #path: string;
+  readonly #writes = new SerialQueue();
+
+  constructor(parts: Pick<MemberParts, 'directory' | 'record'>) {
+    this.#parts = parts;
+    this.#path = join(parts.directory.outboxPath, 'unsent.json');
+  }
+
+  async read(): Promise<UnsentResults['unsent.read']> {
+    // The page before this one may have written in its last moment.
+    await this.#writes.idle();
+    const clusterId = this.#clusterId;
+    try {
+      const text = Buffer.from(await readWhole(this.#path, this.#parts.directory.files)).toString('utf8');
+      return { clusterId, notes: unsentInNotes.parse(JSON.parse(text)) };
+    } catch {
+      return { clusterId, notes: [] };
+    }
+  }
+
+  /** Throws ApiError. */
+  write(clusterId: string, notes: readonly UnsentInNote[]): Promise<void> {
+    const bytes = Buffer.from(JSON.stringify(notes));
+    return this.#writes.run(async () => {
+      if (clusterId !== this.#clusterId)
+        throw new ApiError('not-a-member', 'This laptop is not in that cluster. Nothing was changed.');
+      if (bytes.length > mostBytes)
+        throw new ApiError('too-large', 'Unsent words can take 8 MiB. Nothing was changed. Send or discard some.');
+      await writeFileDurably(this.#path, bytes, this.#parts.directory.files).catch((error: unknown) => {
+        throw new ApiError('file-unwritable', `The unsent words were not saved: ${messageOf(error)}`);
+      });
+    });
+  }
+
+  get #clusterId(): string | null {
+    return this.#parts.record.file.cluster?.id ?? null;
+  }
+}
