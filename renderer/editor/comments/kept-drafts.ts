@@ -3,7 +3,7 @@ import type { EditorState, Extension, Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { PassageEdge, UnsentComment } from '../../../src/api/notes/unsent.ts';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
-import { readComment } from '../../../src/notes/text/critic-marks.ts';
+import { criticMarksIn, readComment, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { draftsField, threadsIn, type CommentDraft } from './threads.ts';
 
 export interface DraftKeeper {
@@ -41,17 +41,22 @@ export function unsentComments(state: EditorState): UnsentComment[] {
   });
 }
 
+/** Leaves out the marks of comments, because others add and resolve them at any time. */
 function edgeAt(doc: Text, position: number): PassageEdge {
+  const line = doc.lineAt(position);
+  const first = doc.lineAt(Math.max(0, line.from - contextLength));
+  const last = doc.lineAt(Math.min(doc.length, line.to + contextLength));
   return {
-    before: doc.sliceString(Math.max(0, position - contextLength), position),
-    after: doc.sliceString(position, position + contextLength),
-    line: doc.lineAt(position).number,
+    before: withoutCriticMarks(doc.sliceString(first.from, position)).slice(-contextLength),
+    after: withoutCriticMarks(doc.sliceString(position, last.to)).slice(0, contextLength),
+    line: line.number,
+    column: withoutCriticMarks(doc.sliceString(line.from, position)).length,
   };
 }
 
 function restored(state: EditorState, { thread: key, text, edit, earlier, passage }: UnsentComment): CommentDraft {
   const thread = threadsIn(state).find((each) => each.key === key);
-  const { from, to } = thread?.places[0] ?? findPassage(state.doc, passage);
+  const { from, to } = thread?.places[0] ?? findAmongMarks(state, passage);
   return {
     key,
     from,
@@ -60,6 +65,13 @@ function restored(state: EditorState, { thread: key, text, edit, earlier, passag
     earlier: thread?.comments ?? earlier.map(readComment),
     edit: edit && { comment: readComment(edit.source), text: edit.text },
   };
+}
+
+function findAmongMarks(state: EditorState, passage: UnsentComment['passage']): SourceRange {
+  const removal = state.changes(criticMarksIn(state.doc.toString()).map(({ from, to }) => ({ from, to })));
+  const found = findPassage(removal.apply(state.doc), passage);
+  const to = removal.invertedDesc.mapPos(found.to, -1);
+  return { from: Math.min(removal.invertedDesc.mapPos(found.from, 1), to), to };
 }
 
 /**
@@ -74,10 +86,11 @@ function findPassage(doc: Text, passage: UnsentComment['passage']): SourceRange 
   return { from: position, to: position };
 }
 
-/** Returns the position with the most matching characters around it. Among equals, the one nearest to the former line wins. */
-function findEdge(doc: Text, { before, after, line }: PassageEdge): { position: number; matching: number } {
+/** Returns the position with the most matching characters around it. Among equals, the one nearest to the former place wins. */
+function findEdge(doc: Text, { before, after, line, column }: PassageEdge): { position: number; matching: number } {
   const text = doc.toString();
-  const former = doc.line(Math.min(line, doc.lines)).from;
+  const formerLine = doc.line(Math.min(line, doc.lines));
+  const former = Math.min(formerLine.from + column, formerLine.to);
   let best = { position: former, matching: 0 };
   for (let position = 0; position <= text.length; position += 1) {
     let [left, right] = [0, 0];

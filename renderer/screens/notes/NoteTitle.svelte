@@ -86,7 +86,7 @@
   function blurred(): void {
     hasFocus = false;
     held = null;
-    void rename();
+    if (!disabled) void rename();
   }
 
   function keydown(event: KeyboardEvent): void {

@@ -2,8 +2,13 @@
 import { z } from 'zod';
 import { none } from '../shared/parameters.ts';
 
-/** The text around one end of a passage. `line` counts from 1. */
-const passageEdge = z.strictObject({ before: z.string(), after: z.string(), line: z.int().min(1) });
+/** The text around one end of a passage, without the marks of comments. `line` counts from 1. */
+const passageEdge = z.strictObject({
+  before: z.string(),
+  after: z.string(),
+  line: z.int().min(1),
+  column: z.int().min(0),
+});
 
 const unsentComment = z.strictObject({
   /** The key of the thread, or the ID of a new one. */

@@ -173,6 +173,13 @@ describe('A comment with a reply', () => {
     expect(keys.press('Mod-z').state.doc.toString()).toBe(before);
   });
 
+  it('keeps an unsent reply when its writer resolves the thread', () => {
+    const keys = answered();
+    write(keys, key, 'Done');
+    resolve(keys, key);
+    expect(cardsOf(keys.state)).toMatchObject([{ draft: 'Done', status: 'resolved' }]);
+  });
+
   it('is deleted alone, and the passage goes with the last comment', () => {
     const keys = answered();
     remove(keys, key, 'Why?');

@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest';
+import { step, story } from '../story.ts';
+import { checkScreen } from './support/appearance.ts';
+import { patienceMs } from './support/desktop.ts';
+import { setUpDesktop } from './support/set-up.ts';
+
+const patience = { timeout: patienceMs };
+
+describe('words that were typed and not sent', () => {
+  const desktop = setUpDesktop();
+
+  it('stay until the person sends or discards them', { ...story, tags: 'electron' }, async () => {
+    const app = await desktop.start('Ana', '--no-mdns');
+    await app.createCluster('Camp', 'Ana');
+    await app.createNote('Trip');
+    const signed = '{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: Too early?<<}';
+    const firstLine = `We meet at {==nine==}${signed}\n`;
+    let client = await app.connectToMember();
+    const { note } = (await client.call('notes.list', {})).notes[0]!;
+    await client.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: `${firstLine}The hall costs 800` }] });
+    const unsent = (): Promise<string[]> => app.get('unsent-comment').allInnerTexts();
+    const focused = (): Promise<unknown> =>
+      app.page.evaluate('((field) => [field.value, field.selectionStart, field.selectionEnd])(document.activeElement)');
+    const switchTo = async (name: string): Promise<void> => {
+      await app.get('group-menu').click();
+      await app.get('group-item').filter({ hasText: name }).click();
+      await app.get('nav-people').filter({ hasText: name }).waitFor();
+    };
+
+    await step('a field keeps its focus while someone swaps the passages, or renames the note', async () => {
+      await app.get('passage').waitFor();
+      await app.type('');
+      await app.page.keyboard.press('ControlOrMeta+Shift+M');
+      await app.page.locator('[data-testid=comment-field]:focus').waitFor();
+      await app.page.keyboard.type('With tax?');
+      const end = (await app.text()).length;
+      const splices = [
+        { from: 0, to: firstLine.length, insert: '' },
+        { from: end, to: end, insert: `\n${firstLine}` },
+      ];
+      await client.call('notes.edit', { note, splices });
+      await app.untilText(`The hall costs 800\n${firstLine}`);
+      expect(await focused()).toEqual(['With tax?', 9, 9]);
+
+      await app.chooseInMenu('rename-note');
+      await expect.poll(focused, patience).toEqual(['Trip', 0, 4]);
+      await client.call('notes.rename', { note, title: 'Outing' });
+      await app.get('note-item').filter({ hasText: 'Outing' }).waitFor();
+      expect(await focused()).toEqual(['Trip', 0, 4]);
+    });
+
+    const words = ['Not sent yet: With tax?', 'Not sent yet: Or ten'];
+
+    await step('a comment and a reply return after a visit to another group', async () => {
+      await app.get('comment').click();
+      await app.get('comment-field').fill('Or ten');
+      await switchTo('Private');
+      await switchTo('Camp');
+      await expect.poll(unsent, patience).toEqual(words);
+    });
+
+    await step('they and a title return after a crash', async () => {
+      await app.get('note-title').fill('Trip to the');
+      await expect
+        .poll(async () => (await client.call('unsent.read', {})).notes[0]?.typedTitle, patience)
+        .toBe('Trip to the');
+      client.close();
+      await app.kill();
+      await app.start();
+      await expect.poll(unsent, patience).toEqual(words);
+      expect(await app.get('passage').allInnerTexts()).toEqual(['800', 'nine']);
+      expect(await app.get('note-title').inputValue()).toBe('Trip to the');
+      expect(await app.get('unsent-title').innerText()).toContain('still called “Outing”');
+      client = await app.connectToMember();
+    });
+
+    await step('a sent comment is forgotten, and a message has the rest when the note is deleted', async () => {
+      await app.get('unsent-comment').first().click();
+      await app.get('send-comment').click();
+      await app.createNote('Packing');
+      await app.get('unsent-words').waitFor();
+      await client.call('notes.delete', { note });
+      expect(await app.get('notice').locator('blockquote').innerText()).toBe('Trip to the\n\nOr ten');
+      await checkScreen(app, 'unsent-words');
+      await app.get('nav-cluster').click();
+      await app.get('notice').waitFor({ state: 'detached' });
+      await app.openNote('Packing');
+      await app.get('discard-unsent').click();
+      await expect.poll(async () => (await client.call('unsent.read', {})).notes, patience).toEqual([]);
+      client.close();
+    });
+  });
+});

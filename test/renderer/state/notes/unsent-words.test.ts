@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { mostUnsentNotes, UnsentWords, type UnsentStorage } from '../../../../renderer/state/notes/unsent-words.ts';
+import type { UnsentInNote } from '../../../../src/api/notes/unsent.ts';
+
+class Disk implements UnsentStorage {
+  isFull = false;
+  readonly writes: (readonly UnsentInNote[])[] = [];
+
+  read(): Promise<readonly UnsentInNote[]> {
+    return Promise.resolve(this.writes.at(-1) ?? []);
+  }
+
+  write(notes: readonly UnsentInNote[]): Promise<void> {
+    if (this.isFull) return Promise.reject(new Error('full'));
+    this.writes.push(notes);
+    return Promise.resolve();
+  }
+
+  async openPage(): Promise<UnsentWords> {
+    const words = new UnsentWords(this, (note) => `Title of ${note}`);
+    await words.load();
+    return words;
+  }
+}
+
+it('the first letter is written at once, and those typed meanwhile share one write', async () => {
+  const disk = new Disk();
+  const words = await disk.openPage();
+  for (const title of ['T', 'Tr', 'Tri', 'Trip', 'Trip']) words.keepTitle('a', title);
+  await words.save();
+  words.keepTitle('a', 'Trip');
+  expect(disk.writes.map(([unsent]) => unsent?.typedTitle)).toEqual(['T', 'Trip']);
+  expect((await disk.openPage()).all).toMatchObject([{ note: 'a', knownTitle: 'Title of a', typedTitle: 'Trip' }]);
+});
+
+it('a note without words leaves nothing behind', async () => {
+  const disk = new Disk();
+  const words = await disk.openPage();
+  words.keepTitle('a', 'Trip');
+  words.keepTitle('a', null);
+  await words.save();
+  expect(await disk.read()).toEqual([]);
+});
+
+it('a failed write is reported, and the next connection repeats it', async () => {
+  const disk = new Disk();
+  const words = await disk.openPage();
+  words.keepTitle('a', 'Old');
+  await words.save();
+  disk.isFull = true;
+  words.keepTitle('a', 'New');
+  expect(await words.save()).toBe(false);
+  disk.isFull = false;
+  await words.load();
+  expect((await disk.openPage()).typedTitle('a')).toBe('New');
+});
+
+it('the oldest note makes room', async () => {
+  const words = await new Disk().openPage();
+  for (let note = 0; note <= mostUnsentNotes; note += 1) words.keepTitle(String(note), 'Trip');
+  expect([words.has('0'), words.all.length]).toEqual([false, mostUnsentNotes]);
+});
