@@ -109,6 +109,8 @@ describe('the page of a visitor, on a phone', { tags: ['browser', 'linux'] }, ()
       await mia.tapBehind('tent');
       await mia.get('bar-comment').tap();
       await mia.get('comment-field').fill('The big one?');
+      await mia.page.reload();
+      await mia.get('comment-bubble').tap();
       await mia.get('send-comment').tap();
       await bo.get('next-comment').click();
       await bo.get('comment').filter({ hasText: 'Mia' }).filter({ hasText: '(visitor)' }).waitFor();

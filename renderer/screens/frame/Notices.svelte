@@ -9,11 +9,12 @@
 
   const app = useApp();
   const t = $derived(i18n.messages);
-  /** Unsent words whose field is gone with its note or its group. Other screens may be on a projector. */
+  /** Unsent words whose field is gone with its note or its group. The lab and the live view may be on a projector. */
   const stranded = $derived.by(() => {
     const { notes, member } = app;
-    if (app.screen !== 'notes' || app.openedFiles.recording !== null) return [];
     const hasLeft = member.status?.phase.type === 'alone' || member.status?.phase.type === 'removed';
+    const isInSight = hasLeft ? app.screen !== 'practice' : app.screen === 'notes';
+    if (!isInSight || app.openedFiles.recording !== null) return [];
     const isDeleted = (note: string): boolean =>
       notes.notes !== null && note !== notes.selected && notes.find(note) === null;
     return app.unsent.all.filter(({ note }) => note !== futureNote && (hasLeft || isDeleted(note)));
