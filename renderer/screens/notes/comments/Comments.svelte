@@ -93,7 +93,7 @@
     opened = request !== undefined || opened === active ? active : null;
     mayMoveText ||= opened !== null;
     const near = all.filter((card) => card.key === active || isNear(card));
-    cards = layer.contains(document.activeElement) ? inFormerOrder(near, cards) : near;
+    cards = document.activeElement?.closest('.cards') ? inFormerOrder(near, cards) : near;
     await tick();
     if (request !== undefined) reveal(request.wantsFocus);
     view.requestMeasure(measure);
