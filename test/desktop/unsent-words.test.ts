@@ -14,10 +14,10 @@ describe('words that were typed and not sent', () => {
     await app.createCluster('Camp', 'Ana');
     await app.createNote('Trip');
     const signed = '{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: Too early?<<}';
-    const firstLine = `We meet at {==nine==}${signed}\n`;
+    const [hall, meeting] = ['The hall costs 800', `We meet at {==nine==}${signed}`];
     let client = await app.connectToMember();
     const { note } = (await client.call('notes.list', {})).notes[0]!;
-    await client.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: `${firstLine}The hall costs 800` }] });
+    await client.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: `${hall}\n${meeting}` }] });
     const unsent = (): Promise<string[]> => app.get('unsent-comment').allInnerTexts();
     const focused = (): Promise<unknown> =>
       app.page.evaluate('((field) => [field.value, field.selectionStart, field.selectionEnd])(document.activeElement)');
@@ -29,17 +29,16 @@ describe('words that were typed and not sent', () => {
 
     await step('a field keeps its focus while someone swaps the passages, or renames the note', async () => {
       await app.get('passage').waitFor();
-      await app.type('');
-      await app.page.keyboard.press('ControlOrMeta+Shift+M');
+      await app.get('editor').focus();
+      for (const key of ['ControlOrMeta+Home', 'End', 'ControlOrMeta+Shift+M']) await app.page.keyboard.press(key);
       await app.page.locator('[data-testid=comment-field]:focus').waitFor();
       await app.page.keyboard.type('With tax?');
-      const end = (await app.text()).length;
       const splices = [
-        { from: 0, to: firstLine.length, insert: '' },
-        { from: end, to: end, insert: `\n${firstLine}` },
+        { from: 0, to: 0, insert: `${meeting}\n` },
+        { from: hall.length, to: (await app.text()).length, insert: '' },
       ];
       await client.call('notes.edit', { note, splices });
-      await app.untilText(`The hall costs 800\n${firstLine}`);
+      await app.untilText(`${meeting}\n${hall}`);
       expect(await focused()).toEqual(['With tax?', 9, 9]);
 
       await app.chooseInMenu('rename-note');
@@ -49,7 +48,7 @@ describe('words that were typed and not sent', () => {
       expect(await focused()).toEqual(['Trip', 0, 4]);
     });
 
-    const words = ['Not sent yet: With tax?', 'Not sent yet: Or ten'];
+    const words = ['Not sent yet: Or ten', 'Not sent yet: With tax?'];
 
     await step('a comment and a reply return after a visit to another group', async () => {
       await app.get('comment').click();
@@ -68,14 +67,14 @@ describe('words that were typed and not sent', () => {
       await app.kill();
       await app.start();
       await expect.poll(unsent, patience).toEqual(words);
-      expect(await app.get('passage').allInnerTexts()).toEqual(['800', 'nine']);
+      expect(await app.get('passage').allInnerTexts()).toEqual(['nine', '800']);
       expect(await app.get('note-title').inputValue()).toBe('Trip to the');
       expect(await app.get('unsent-title').innerText()).toContain('still called “Outing”');
       client = await app.connectToMember();
     });
 
     await step('a sent comment is forgotten, and a message has the rest when the note is deleted', async () => {
-      await app.get('unsent-comment').first().click();
+      await app.get('unsent-comment').last().click();
       await app.get('send-comment').click();
       await app.createNote('Packing');
       await app.get('unsent-words').waitFor();
