@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
 import { dueDateOf } from '../../../src/notes/markdown/agenda/due-date.ts';
-import { GroupNames, suggestMentions } from '../../../src/notes/markdown/agenda/mentions.ts';
+import { GroupNames, mentionSignsIn, suggestMentions } from '../../../src/notes/markdown/agenda/mentions.ts';
 import { agendaInSteps, type NoteAgenda } from '../../../src/notes/markdown/agenda/note-agenda.ts';
 
-function agendaOf(text: string): NoteAgenda {
-  const steps = agendaInSteps(text);
+const names = ['Ana', 'Ana Lee', 'Bo Berg', '陈明', "Dee's Mac"];
+const group = new GroupNames(names);
+
+function agendaOf(text: string, name = 'Ana'): NoteAgenda {
+  const steps = agendaInSteps(text, { name, group });
   for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
 }
-
-const group = new GroupNames(['Ana', 'Ana Lee', 'Bo Berg', '陈明', "Dee's Mac"]);
 
 it.each<[string, string[]]>([
   ['Ask @Ana, (@ana) or **@ANA**.', ['Ana', 'Ana', 'Ana']],
@@ -20,7 +21,8 @@ it.each<[string, string[]]>([
   ['`@Ana` %% @Ana %% [[@Ana]] $@Ana$\n\n```\n@Ana\n```', []],
   ['---\nowner: "@Ana"\n---\n', []],
 ])('%j mentions %j', (text, people) => {
-  expect(agendaOf(text).signs.flatMap(({ words }) => group.mentionedBy(words) ?? [])).toEqual(people);
+  expect(new Set(names.filter((name) => agendaOf(text, name).mentions.length > 0))).toEqual(new Set(people));
+  if (people.length > 0) expect(mentionSignsIn(text).map((at) => group.mentionedAt(text, at))).toEqual(people);
 });
 
 it.each<[string, string | null]>([
@@ -39,13 +41,13 @@ it.each<[string, string | null]>([
 it('a task is what the editor shows with a box', () => {
   const text =
     '- [ ] one\n  more\n  - [x] two @Ana\n\n> 1. [ ] three\n\n- [ ] \n\n[ ] text\n\n```\n- [ ] code\n```\n\n%%\n- [ ] hidden\n%%';
-  const { tasks, signs } = agendaOf(text);
-  expect(tasks.map(({ text, isDone, addressed }) => [text, isDone, addressed.length])).toEqual([
+  const { tasks, mentions } = agendaOf(text);
+  expect(tasks.map(({ text, isDone, people }) => [text, isDone, people.length])).toEqual([
     ['one more', false, 0],
     ['two @Ana', true, 1],
     ['three', false, 0],
   ]);
-  expect(signs).toEqual([]);
+  expect(mentions).toEqual([]);
 });
 
 it('the ID of a task survives a tick, a comment and other lines, and differs among equal tasks', () => {
@@ -56,9 +58,14 @@ it('the ID of a task survives a tick, a comment and other lines, and differs amo
 });
 
 it('the line of a mention keeps its spaces and loses its comments', () => {
-  expect(agendaOf('First\nAsk {==her==}{>>Why @Bo?<<} and @Ana today\nLast').signs).toMatchObject([
+  expect(agendaOf('First\nAsk {==her==}{>>Why @Bo?<<} and @Ana today\nLast').mentions).toMatchObject([
     { text: 'Ask her and @Ana today' },
   ]);
+});
+
+it('a line has one mention of the reader, however many signs it has', () => {
+  const { mentions } = agendaOf(`@Bo ${'@Ana @ '.repeat(1_000)}\n@Bo\n@Ana`);
+  expect(mentions.map(({ at }) => at)).toEqual([4, 7_009]);
 });
 
 it.each<[string, string[] | undefined]>([

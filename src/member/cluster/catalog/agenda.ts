@@ -5,6 +5,7 @@ import {
   agendaInSteps,
   emptyAgenda,
   type AgendaComment,
+  type AgendaReader,
   type NoteAgenda,
   type NoteTask,
 } from '../../../notes/markdown/agenda/note-agenda.ts';
@@ -33,9 +34,9 @@ interface ListBounds {
 }
 
 /** The person of this laptop among the others. */
-interface OwnPerson {
-  readonly name: string;
-  readonly group: GroupNames;
+interface OwnPerson extends AgendaReader {
+  /** Changes with each present or former name. */
+  readonly namesKey: string;
   /** The keys of all names with which this person has signed comments. */
   readonly signatures: ReadonlySet<string>;
 }
@@ -43,7 +44,6 @@ interface OwnPerson {
 interface FoundTask {
   readonly source: SearchableNote;
   readonly task: NoteTask;
-  readonly people: readonly string[];
 }
 
 interface OwnMention {
@@ -56,7 +56,7 @@ interface OwnMention {
 /** The tasks and mentions of all notes. A text is read at the first question about it, so starting and typing cost nothing. */
 export class Agenda {
   readonly #options: AgendaOptions;
-  readonly #read = new WeakMap<Text, NoteAgenda>();
+  readonly #read = new WeakMap<Text, { readonly agenda: NoteAgenda; readonly namesKey: string }>();
 
   constructor(options: AgendaOptions) {
     this.#options = options;
@@ -66,28 +66,27 @@ export class Agenda {
     only: { mine: boolean; others: boolean; note: NoteId | null },
     { limit, withinMs }: ListBounds,
   ): Promise<AgendaResults['tasks.list']> {
-    const { name, group } = this.#reader();
+    const reader = this.#reader();
     const own: FoundTask[] = [];
     const others: FoundTask[] = [];
     const wanted = localTexts(this.#options).filter(({ note }) => (only.note ?? note) === note);
     const notes = new TimedNotes(this.#options.clock, wanted, withinMs);
-    await this.#visit(notes, (source, { tasks }) => {
+    await this.#visit(notes, reader, (source, { tasks }) => {
       for (const task of tasks) {
         if (task.isDone) continue;
-        const people = task.addressed.flatMap((words) => group.mentionedBy(words) ?? []);
-        const isOwn = people.includes(name);
-        if (isOwn ? !only.others : !only.mine) (isOwn ? own : others).push({ source, task, people });
+        const isOwn = task.people.includes(reader.name);
+        if (isOwn ? !only.others : !only.mine) (isOwn ? own : others).push({ source, task });
       }
     });
     const first = [...byDate(own), ...byDate(others)].slice(0, limit);
-    const tasks = first.map((found) => taskLine(found, name));
+    const tasks = first.map((found) => taskLine(found, reader.name));
     return { tasks, total: own.length + others.length, isComplete: notes.isComplete };
   }
 
   /** Returns those of the notes that have an open task. */
   async withOpenTasks(notes: readonly SearchableNote[]): Promise<Set<NoteId>> {
     const found = new Set<NoteId>();
-    await this.#visit(notes, ({ note }, { tasks }) => {
+    await this.#visit(notes, this.#reader(), ({ note }, { tasks }) => {
       if (tasks.some(({ isDone }) => !isDone)) found.add(note);
     });
     return found;
@@ -97,7 +96,7 @@ export class Agenda {
     const reader = this.#reader();
     const found: MentionLine[][] = [];
     const notes = new TimedNotes(this.#options.clock, localTexts(this.#options), withinMs);
-    await this.#visit(notes, (source, agenda) => found.push(mentionLines(source, agenda, reader)));
+    await this.#visit(notes, reader, (source, agenda) => found.push(mentionLines(source, agenda, reader)));
     const all = found.flat();
     return { mentions: all.slice(0, limit), total: all.length, isComplete: notes.isComplete };
   }
@@ -107,9 +106,9 @@ export class Agenda {
     const reader = this.#reader();
     const found = new Map<Text, OwnMention[]>();
     const notes = texts.map((text) => ({ note: '', title: '', text }));
-    await this.#visit(notes, (source, agenda) => {
+    await this.#visit(notes, reader, (source, agenda) => {
       const inTasks = agenda.tasks
-        .filter(({ addressed }) => addressed.some((words) => reader.group.mentionedBy(words) === reader.name))
+        .filter(({ people }) => people.includes(reader.name))
         .map(({ at, text }) => ({ at, words: text, by: null }));
       const elsewhere = mentionLines(source, agenda, reader)
         .filter(({ type }) => type !== 'reply')
@@ -123,7 +122,8 @@ export class Agenda {
   async tick(note: NoteId, id: string, isDone: boolean, commitTimeoutMs: number | null): Promise<number | null> {
     const { documents } = this.#options;
     const { text } = documents.use(note);
-    const { tasks } = (await runInSlices(this.#options.clock, this.#agendaOf(text), sliceMs, {})) ?? emptyAgenda;
+    const steps = this.#agendaOf(text, this.#reader());
+    const { tasks } = (await runInSlices(this.#options.clock, steps, sliceMs, {})) ?? emptyAgenda;
     const task = tasks.find((each) => each.id === id);
     const at = task === undefined ? null : movedLine(text, task.at, documents.use(note).text);
     if (task === undefined || at === null) throw unknownTaskError();
@@ -140,35 +140,44 @@ export class Agenda {
     return {
       name,
       group: new GroupNames(present, new Map(former.map((each) => [each, name]))),
+      namesKey: JSON.stringify([present, former]),
       signatures: new Set([name, ...former].map(nameKey)),
     };
   }
 
   async #visit(
     notes: Iterable<SearchableNote>,
+    reader: OwnPerson,
     visit: (note: SearchableNote, agenda: NoteAgenda) => void,
   ): Promise<void> {
-    await runInSlices(this.#options.clock, this.#visitInSteps(notes, visit), sliceMs, {});
+    await runInSlices(this.#options.clock, this.#visitInSteps(notes, reader, visit), sliceMs, {});
   }
 
   *#visitInSteps(
     notes: Iterable<SearchableNote>,
+    reader: OwnPerson,
     visit: (note: SearchableNote, agenda: NoteAgenda) => void,
   ): Generator<void, void> {
     for (const note of notes) {
-      const agenda = this.#read.get(note.text) ?? (yield* this.#agendaOf(note.text));
+      const agenda = this.#known(note.text, reader) ?? (yield* this.#agendaOf(note.text, reader));
       if (agenda !== emptyAgenda && !agenda.isTemplate) visit(note, agenda);
       yield;
     }
   }
 
-  *#agendaOf(text: Text): Generator<void, NoteAgenda> {
-    const known = this.#read.get(text);
-    if (known !== undefined) return known;
-    const found = yield* agendaInSteps(text.toString());
+  #known(text: Text, { namesKey }: OwnPerson): NoteAgenda | null {
+    const read = this.#read.get(text);
+    if (read === undefined) return null;
+    return read.agenda.dependsOnNames && read.namesKey !== namesKey ? null : read.agenda;
+  }
+
+  *#agendaOf(text: Text, reader: OwnPerson): Generator<void, NoteAgenda> {
+    const known = this.#known(text, reader);
+    if (known !== null) return known;
+    const found = yield* agendaInSteps(text.toString(), reader);
     // A part of a string would keep the whole string in memory.
     const agenda = found === emptyAgenda ? found : structuredClone(found);
-    this.#read.set(text, agenda);
+    this.#read.set(text, { agenda, namesKey: reader.namesKey });
     return agenda;
   }
 }
@@ -184,26 +193,22 @@ function byDate(found: readonly FoundTask[]): FoundTask[] {
   return [...days.keys()].sort().flatMap((day) => days.get(day) ?? []);
 }
 
-function taskLine({ source, task: { id, at, text, due }, people }: FoundTask, ownName: string): TaskLine {
+function taskLine({ source, task: { id, at, text, due, people } }: FoundTask, ownName: string): TaskLine {
   const mine = people.includes(ownName);
-  return { ...placeIn(source, at, at + '[ ]'.length), task: id, text, due, people: [...new Set(people)], mine };
+  return { ...placeIn(source, at, at + '[ ]'.length), task: id, text, due, people, mine };
 }
 
-function mentionLines(source: SearchableNote, { signs, threads }: NoteAgenda, reader: OwnPerson): MentionLine[] {
-  const meansReader = (words: string): boolean => reader.group.mentionedBy(words) === reader.name;
+function mentionLines(source: SearchableNote, { mentions, threads }: NoteAgenda, reader: OwnPerson): MentionLine[] {
   const isOwn = ({ by }: AgendaComment): boolean => by !== null && reader.signatures.has(nameKey(by));
   const lines: MentionLine[] = [];
-  for (const { at, words, text } of signs) {
-    if (!meansReader(words)) continue;
-    const place = placeIn(source, at, at + 1);
-    if (place.line !== lines.at(-1)?.line) lines.push({ ...place, type: 'text', text, by: null, atMs: null });
-  }
+  for (const { at, text } of mentions)
+    lines.push({ ...placeIn(source, at, at + 1), type: 'text', text, by: null, atMs: null });
   for (const { from, to, comments } of threads) {
     let hasWritten = false;
     for (const comment of comments) {
-      const { by, time, text, addressed } = comment;
+      const { by, time, text, people } = comment;
       const atMs = Date.parse(time ?? '') || null;
-      const type = addressed.some(meansReader) ? 'comment' : 'reply';
+      const type = people.includes(reader.name) ? 'comment' : 'reply';
       if (isOwn(comment)) hasWritten = true;
       else if (type === 'comment' || hasWritten) lines.push({ ...placeIn(source, from, to), type, text, by, atMs });
     }

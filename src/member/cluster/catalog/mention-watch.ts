@@ -32,6 +32,8 @@ export interface MentionWatchOptions extends TextSources {
 /** `@Ana` may be on its way to `@Anabel`, so a note is read after a pause. People in a meeting may never pause. */
 const pauseMs = 2_000;
 const longestWaitMs = 15_000;
+/** The question for the author of a line may read the whole note, and one edit can bring thousands of mentions. */
+const mostAskedAuthors = 20;
 
 /**
  * Notices new mentions of this laptop's person, for a notification. Compares a note that others have changed with its text at
@@ -109,7 +111,9 @@ export class MentionWatch {
       this.#knownLines.set(note, new Set([...known].slice(-2 * Math.max(now.length, 50))));
       const line = added.length === 0 || events.isOver ? null : noteList.line(note);
       if (line === null || this.#isOld(line)) continue;
-      const authors = added.map(({ at, by }) => by ?? this.#otherAuthor(note, at, line.changedByMember));
+      const authors = added
+        .slice(0, mostAskedAuthors)
+        .map(({ at, by }) => by ?? this.#otherAuthor(note, at, line.changedByMember));
       const by = authors.find((name) => name !== null);
       if (by === undefined) continue;
       this.latest = { atMs: this.#options.clock.dateMs(), by, title: line.title };

@@ -20,11 +20,6 @@ export function mentionSignsIn(text: string): number[] {
   return Array.from(text.matchAll(sign), ({ index }) => index);
 }
 
-/** Returns enough of the text behind the sign at `position` to recognise any name, and the end of its word. */
-export function wordsBehindSign(text: string, position: number): string {
-  return nameKey(text.slice(position + 1, position + 1 + longestName + 2));
-}
-
 export function nameKey(name: string): string {
   return name.normalize('NFC').toLowerCase().replaceAll('’', "'").replaceAll('\u00a0', ' ');
 }
@@ -54,8 +49,10 @@ export class GroupNames {
     this.#spellings = [...spellings].sort(([a], [b]) => b.length - a.length);
   }
 
-  /** `words`: the result of `wordsBehindSign`. `@Ana Lee` means Ana Lee and not Ana, and `@Anabel` means neither. */
-  mentionedBy(words: string): string | null {
+  /** Reads the name behind the sign at `position`. `@Ana Lee` means Ana Lee and not Ana, and `@Anabel` means neither. */
+  mentionedAt(text: string, position: number): string | null {
+    // Two further characters show whether the word of the longest name goes on.
+    const words = nameKey(text.slice(position + 1, position + 1 + longestName + 2));
     const isWhole = (key: string): boolean => !endsInWord.test(key) || !continuesWord.test(words.slice(key.length));
     return this.#spellings.find(([key]) => words.startsWith(key) && isWhole(key))?.[1] ?? null;
   }

@@ -1,4 +1,4 @@
-/** Finds what may need a person in one note: tasks, mentions and threads. The result does not depend on the names of the group. */
+/** Finds what may need a person in one note: tasks, mentions and threads. */
 import { Hasher, hashToHex } from '../../encoding/hash128.ts';
 import { numbering, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarkAt, withoutCriticMarks, type CriticMark } from '../../text/critic-marks.ts';
@@ -9,14 +9,22 @@ import { isCriticMark } from '../note-comments.ts';
 import { isFirstBlock, ParsedNote, type SourceRange } from '../parsed-note.ts';
 import { isTemplate, templateTag } from '../tags/tag-names.ts';
 import { dueDateOf } from './due-date.ts';
-import { hasMentionSign, mentionSignsIn, wordsBehindSign } from './mentions.ts';
+import { hasMentionSign, mentionSignsIn, type GroupNames } from './mentions.ts';
+
+/** The person for whom a note is read. */
+export interface AgendaReader {
+  readonly name: string;
+  readonly group: GroupNames;
+}
 
 export interface NoteAgenda {
   readonly isTemplate: boolean;
   readonly tasks: readonly NoteTask[];
-  /** All signs outside tasks and comments. */
-  readonly signs: readonly MentionSign[];
+  /** The first mention of the reader in each line, outside tasks and comments. */
+  readonly mentions: readonly TextMention[];
   readonly threads: readonly AgendaThread[];
+  /** False: the agenda is the same for any reader in any group. */
+  readonly dependsOnNames: boolean;
 }
 
 export interface NoteTask {
@@ -27,13 +35,13 @@ export interface NoteTask {
   readonly isDone: boolean;
   readonly text: string;
   readonly due: string | null;
-  /** The result of `wordsBehindSign` for each sign in the task. */
-  readonly addressed: readonly string[];
+  /** The present names of the mentioned people, each once. */
+  readonly people: readonly string[];
 }
 
-interface MentionSign {
+interface TextMention {
+  /** The position of the sign. */
   readonly at: number;
-  readonly words: string;
   /** The line around the sign. */
   readonly text: string;
 }
@@ -51,10 +59,16 @@ export interface AgendaComment {
   /** See `CommentSignature`. */
   readonly time: string | null;
   readonly text: string;
-  readonly addressed: readonly string[];
+  readonly people: readonly string[];
 }
 
-export const emptyAgenda: NoteAgenda = { isTemplate: false, tasks: [], signs: [], threads: [] };
+export const emptyAgenda: NoteAgenda = {
+  isTemplate: false,
+  tasks: [],
+  mentions: [],
+  threads: [],
+  dependsOnNames: false,
+};
 
 const idDigits = 8;
 const longestText = 400;
@@ -68,7 +82,7 @@ const literalNode = /Code|Formula|URL|Autolink|NoteLink|FrontMatter|Comment$/;
 const mayAddress = (text: string): boolean => hasMentionSign(text) || text.includes('{>>');
 const parser = parserSkipping((text) => !mayAddress(text));
 
-export function* agendaInSteps(text: string): Generator<void, NoteAgenda> {
+export function* agendaInSteps(text: string, reader: AgendaReader): Generator<void, NoteAgenda> {
   if (!taskMarker.test(text) && !mayAddress(text)) return emptyAgenda;
   const note = yield* ParsedNote.inSteps(text, parser);
   const { taskRanges, marks, literals } = yield* nodesOf(note);
@@ -86,17 +100,14 @@ export function* agendaInSteps(text: string): Generator<void, NoteAgenda> {
       isDone: text[from + 1] !== ' ',
       text: shortened(words),
       due: dueDateOf(words),
-      addressed: taskSigns[index]?.map((at) => wordsBehindSign(text, at)) ?? [],
+      people: yield* peopleAt(taskSigns[index] ?? [], text, reader.group),
     });
     yield;
   }
-  const signs: MentionSign[] = [];
-  for (const at of otherSigns) {
-    signs.push({ at, words: wordsBehindSign(text, at), text: lineAround(text, at) });
-    yield;
-  }
+  const mentions = yield* mentionsAt(otherSigns, text, reader);
+  const threads = yield* agendaThreads(marks, reader.group);
   const tags = templateWord.test(text) ? (yield* tagsAndLinksInSteps(text)).tags : [];
-  return { isTemplate: isTemplate(tags), tasks, signs, threads: agendaThreads(marks) };
+  return { isTemplate: isTemplate(tags), tasks, mentions, threads, dependsOnNames: mayAddress(text) };
 }
 
 /** Each list is in the order of the text. */
@@ -132,17 +143,49 @@ function partition(
   return { inside, outside };
 }
 
-function agendaThreads(marks: readonly CriticMark[]): AgendaThread[] {
-  return threadsOf(marks).threads.map(({ places: [{ from, to }], comments }) => ({
-    from,
-    to,
-    comments: comments.map(({ signature, text }) => ({
-      by: signature?.name ?? null,
-      time: signature?.time ?? null,
-      text: shortened(text.replace(/\s+/g, ' ')),
-      addressed: mentionSignsIn(text).map((at) => wordsBehindSign(text, at)),
-    })),
-  }));
+function* peopleAt(signs: readonly number[], text: string, group: GroupNames): Generator<void, string[]> {
+  const people = new Set<string>();
+  for (const at of signs) {
+    const person = group.mentionedAt(text, at);
+    if (person !== null) people.add(person);
+    yield;
+  }
+  return [...people];
+}
+
+/** Keeps one excerpt for a line, because a line can have 500,000 signs. */
+function* mentionsAt(signs: readonly number[], text: string, reader: AgendaReader): Generator<void, TextMention[]> {
+  const mentions: TextMention[] = [];
+  let nextLine = 0;
+  for (const at of signs) {
+    if (at < nextLine) continue;
+    if (reader.group.mentionedAt(text, at) === reader.name) {
+      mentions.push({ at, text: lineAround(text, at) });
+      const lineBreak = text.indexOf('\n', at);
+      nextLine = lineBreak === -1 ? text.length : lineBreak + 1;
+    }
+    yield;
+  }
+  return mentions;
+}
+
+function* agendaThreads(marks: readonly CriticMark[], group: GroupNames): Generator<void, AgendaThread[]> {
+  const threads: AgendaThread[] = [];
+  for (const thread of threadsOf(marks).threads) {
+    const comments: AgendaComment[] = [];
+    for (const { signature, text } of thread.comments) {
+      comments.push({
+        by: signature?.name ?? null,
+        time: signature?.time ?? null,
+        text: shortened(text.replace(/\s+/g, ' ')),
+        people: yield* peopleAt(mentionSignsIn(text), text, group),
+      });
+      yield;
+    }
+    const [{ from, to }] = thread.places;
+    threads.push({ from, to, comments });
+  }
+  return threads;
 }
 
 /** A long line begins shortly before the sign. */

@@ -52,6 +52,15 @@ it('mentions and replies are still mine after a new name and a restart', async (
   await expect.poll(() => mentionsOf(ana)).toEqual(expected);
 });
 
+it('a note that was read before a new name is read again for that name', async () => {
+  const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
+  await writeNote(ana, 'Plan', 'Ask @Nita\n\n- [ ] @Nita books');
+  expect([await mentionsOf(ana), await tasksOf(ana, true)]).toEqual([[], []]);
+  await ana.call('setName', { name: 'Nita' });
+  await expect.poll(() => mentionsOf(ana)).toEqual(['text: Ask @Nita']);
+  expect(await tasksOf(ana, true)).toEqual(['@Nita books']);
+});
+
 it('Bo gives Ana a task without a majority, she ticks it, and he sees the tick', async () => {
   const members = await laptops.cluster('Ana', 'Bo', 'Chen', 'Dee');
   const [ana, bo, ...away] = members as [MemberProcess, MemberProcess, ...MemberProcess[]];
