@@ -71,6 +71,9 @@ const partOfDetails = /^(?:DetailsStart|DetailsEnd|Summary)$/;
 /** A page omits a generated ID of a block, such as `^x5i5de`. Others may be text: `2 ^10`, `press ^C`, `the pattern ^start`. */
 const generatedId = /^\^(?=.*\d)[a-z\d]{6}$/;
 
+/** Thousands of short links can repeat the long address of one definition or heading. The links beyond this total stay text. */
+const longestAddresses = 5_000_000;
+
 /** The first text of an item stands directly in the item. */
 const hasOwnElement = (paragraph: SyntaxNode): boolean =>
   paragraph.parent?.name !== 'ListItem' || !isFirstBlock(paragraph);
@@ -93,6 +96,7 @@ class HtmlWriter {
   #column = 0;
   /** The end of the last link. HTML allows no link in a link. */
   #linkEnd = 0;
+  #addressesLength = 0;
 
   constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkPlace[]) {
     this.#note = note;
@@ -297,7 +301,7 @@ class HtmlWriter {
 
   #linkOrImage(node: SyntaxNode): Markup {
     const destination = this.#note.destinationOf(node);
-    if (destination === null) return contentOnly;
+    if (destination === null || !this.#hasRoomFor(destination.address + destination.title)) return contentOnly;
     const { address } = destination;
     const title = attribute('title', destination.title);
     if (node.name.startsWith('Image') && this.#target.showsImage(address)) {
@@ -312,8 +316,13 @@ class HtmlWriter {
   }
 
   #link({ from, to }: SourceRange, href: string | null, attributes = ''): readonly [string, string] {
-    if (href === null || from < this.#linkEnd) return ['', ''];
+    if (href === null || from < this.#linkEnd || !this.#hasRoomFor(href)) return ['', ''];
     this.#linkEnd = to;
     return [`<a${attribute('href', href)}${attributes}>`, '</a>'];
+  }
+
+  #hasRoomFor(address: string): boolean {
+    this.#addressesLength += address.length;
+    return this.#addressesLength <= longestAddresses;
   }
 }

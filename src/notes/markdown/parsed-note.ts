@@ -27,6 +27,8 @@ export class ParsedNote {
   readonly tree: Tree;
   readonly #source: Source;
   #definitions: Map<string, Definition> | null = null;
+  /** The results of `definitionOf` by position. Each address in the text of a link asks about that link. */
+  readonly #references = new Map<number, Definition | null>();
   /** The number of each item by its position, for the lists that were asked for. */
   readonly #numbers = new Map<number, number>();
 
@@ -62,8 +64,14 @@ export class ParsedNote {
 
   /** Returns the definition of a `Reference`, `ImageReference` or `FootnoteReference`. Null: the brackets are text. */
   definitionOf(node: SyntaxNode): Definition | null {
-    const definition = this.#definitionOfLabel(node);
-    return definition !== null && node.name === 'Reference' && this.#hasInnerLink(node) ? null : definition;
+    this.#definitions ??= this.#readDefinitions();
+    if (this.#definitions.size === 0) return null;
+    if (!this.#references.has(node.from)) {
+      const definition = this.#definitionOfLabel(node);
+      const isText = definition === null || (node.name === 'Reference' && this.#hasInnerLink(node));
+      this.#references.set(node.from, isText ? null : definition);
+    }
+    return this.#references.get(node.from) ?? null;
   }
 
   /** Returns where a link or an image leads. Null: the node is neither, or it is only a part of one. */
@@ -118,12 +126,10 @@ export class ParsedNote {
   }
 
   #definitionOfLabel(node: SyntaxNode): Definition | null {
-    this.#definitions ??= this.#readDefinitions();
-    if (this.#definitions.size === 0) return null;
     const label = node.getChild('LinkLabel');
     const from = node.from + (node.name === 'ImageReference' ? 1 : 0);
     const range = label !== null && label.to - label.from > 2 ? label : { from, to: label?.from ?? node.to };
-    return range.to - range.from > 1_001 ? null : (this.#definitions.get(labelKey(this.textOf(range))) ?? null);
+    return range.to - range.from > 1_001 ? null : (this.#definitions?.get(labelKey(this.textOf(range))) ?? null);
   }
 
   /** Brackets around a link are no link. */
@@ -135,7 +141,7 @@ export class ParsedNote {
 
   #isBare(url: SyntaxNode): boolean {
     for (let outer = url.parent; outer !== null && !outer.type.is('BlockContext'); outer = outer.parent)
-      if (this.destinationOf(outer) !== null) return false;
+      if (hasWrittenAddress.test(outer.name) || this.destinationOf(outer) !== null) return false;
     return true;
   }
 
@@ -176,6 +182,8 @@ export class ParsedNote {
     return found;
   }
 }
+
+const hasWrittenAddress = /^(?:Link|Image|LinkReference)$/;
 
 /** The editor reuses the sections that have not changed. Positions refer to the section. */
 const sectionDefinitions = new WeakMap<Tree, readonly [string, Definition][]>();

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
-import { markdownToHtml } from '../../../renderer/screens/files/export/note-markdown.ts';
+import { markdownToHtml, standAlone } from '../../../renderer/screens/files/export/note-markdown.ts';
 import { tableLimits } from '../../../src/notes/markdown/grammar/tables.ts';
+import { noteHtml } from '../../../src/notes/markdown/html.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
+import { findPlace, placesOf } from '../../../src/notes/markdown/places.ts';
 
 function depthOf(text: string): number {
   let [depth, deepest] = [0, 0];
@@ -35,6 +37,23 @@ it('thousands of nested lists in the properties are no error', () => {
 
 it('a link works behind many brackets that never close', () => {
   expect(markdownToHtml(`${'[0, 1) '.repeat(100)}[a](https://a.org)`)).toContain('<a href="https://a.org"');
+});
+
+it.each([
+  ['a definition', `[a]: https://a.org/${'a'.repeat(50_000)}\n\n`, '[a]\n\n'],
+  ['a heading', `# a${'-'.repeat(50_000)}\n\n`, '[[#a]]\n\n'],
+])('thousands of links do not repeat the long address of %s without end', (_, target, link) => {
+  const note = ParsedNote.of(target + link.repeat(2_000));
+  const places = placesOf(note);
+  const html = noteHtml(note, { ...standAlone, linkToNote: () => findPlace(places, 'a')?.anchor ?? null });
+  expect(html.includes('<p><a href=')).toBe(true);
+  expect(html.length).toBeLessThan(6_000_000);
+});
+
+it('code may begin directly behind an escaped backtick, if it is short', () => {
+  expect(markdownToHtml('\\``short`')).toContain('<code>short</code>');
+  expect(markdownToHtml(`\\\`\`${'long '.repeat(100)}\``)).not.toContain('<code>');
+  expect(markdownToHtml(`\`${'long '.repeat(100)}\``)).toContain('<code>');
 });
 
 it('the rows beyond the limit of a table stay text', () => {

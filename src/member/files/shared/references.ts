@@ -106,9 +106,14 @@ function targetWithSpaces({ to }: SyntaxNode, note: ParsedNote): ReferenceTarget
   return target === null ? null : { ...target, to: to + rest.length };
 }
 
+/** Thousands of links can share one long address. */
+const definedTargets = new WeakMap<object, ReferenceTarget | null>();
+
 function definedTarget(link: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
   const definition = note.definitionOf(link);
-  return definition === null ? null : fileAt('reference', definition.address, '');
+  if (definition === null) return null;
+  if (!definedTargets.has(definition)) definedTargets.set(definition, fileAt('reference', definition.address, ''));
+  return definedTargets.get(definition) ?? null;
 }
 
 function targetOfTag(node: SyntaxNode, note: ParsedNote): ReferenceTarget | null {

@@ -20,9 +20,9 @@ const imageSize = /\\?\|\s*\d{1,4}(?:x\d{1,4})?$/;
 const mailbox = String.raw`[a-z\d][\w.+-]{0,63}@[a-z\d-]{1,63}(?:\.[a-z\d-]{1,63}){1,8}`;
 const autolink = new RegExp(String.raw`<(?:[a-z][a-z\d+.-]{1,31}:[^\s<>]*|${mailbox})>`, 'iy');
 const bareMailbox = new RegExp(`(?:mailto:)?${mailbox}`, 'iy');
+const webAddressStart = /(?:https?:\/\/|www\.)[\p{L}\p{N}]/iuy;
 /** Chinese has no space behind an address, so its punctuation ends one. */
-const webAddress =
-  /(?:https?:\/\/|www\.)[\p{L}\p{N}](?:(?!\*\*|~~|%%|\[\[)[^\s<>"`\\，。、；：！？（）【】《》「」“”])*/iuy;
+const webAddressEnd = /\*\*|~~|%%|\[\[|[\s<>"`\\，。、；：！？（）【】《》「」“”]|$/y;
 
 /** Tells an address from a word: `[Bo]: disagrees` is a line in minutes, and `[[Plan]](draft)` a link with a remark. */
 const looksLikeAddress = (text: string): boolean => /^[<#/]|^[a-z][\w+.-]*:\S|^[!-~]+\/|\S\.[a-z]{2}/i.test(text);
@@ -125,18 +125,19 @@ function groupsOf(
 
 /** An address ends before a bracket that it has not opened, and before the punctuation of its sentence. */
 function bareUrl(text: InlineText, start: number): number | null {
-  const [found] = text.match(webAddress, start) ?? [];
-  if (found === undefined) return null;
-  let length = 0;
-  for (let index = 0, depth = 0; index < found.length && depth >= 0; index += 1) {
-    const character = found.charAt(index);
+  if (text.match(webAddressStart, start) === null) return null;
+  const { context } = text;
+  let end = start;
+  // One pattern for the whole address would read on behind that bracket, for each address in `www.a)www.a)…`.
+  for (let position = start, depth = 0; depth >= 0 && text.match(webAddressEnd, position) === null; position += 1) {
+    const character = context.slice(position, position + 1);
     if ('(['.includes(character)) depth += 1;
     else if (')]'.includes(character)) depth -= 1;
-    if (depth >= 0 && !"?!.,:;*_~'".includes(character)) length = index + 1;
+    if (depth >= 0 && !"?!.,:;*_~'".includes(character)) end = position + 1;
   }
   // The address may stand at the end of a highlight. Other addresses end with the padding of Base64.
-  const endsHighlight = found.slice(0, length).endsWith('==') && text.match(/(?<===[^=]{0,500})/y, start) !== null;
-  return text.add('URL', start, start + length - (endsHighlight ? 2 : 0));
+  const endsHighlight = context.slice(start, end).endsWith('==') && text.match(/(?<===[^=]{0,500})/y, start) !== null;
+  return text.add('URL', start, end - (endsHighlight ? 2 : 0));
 }
 
 const definition = new RegExp(

@@ -3,8 +3,11 @@ import { tagAt } from '../../text/tags-and-links.ts';
 import type { InlineRule } from './inline-rule.ts';
 import { isBetweenPrices } from './prices.ts';
 
-/** The length of the backticks has a limit, because each length without a partner reads the rest of the paragraph. */
-export const codePattern = /(?<!(?<!\\)`)(`{1,16})(?!`)[^]*?(?<!`)\1(?!`)/y;
+/**
+ * Backticks without a partner read the rest of the paragraph. That happens once for each length, so the length has a limit. Backticks
+ * directly behind an escaped one close no code, and could do that again and again. So their code is short.
+ */
+export const codePattern = /(?<!(?<!\\)`)(`{1,16})(?!`)(?:(?<!`\1)[^]*?|[^]{0,100}?)(?<!`)\1(?!`)/y;
 
 /** The rule of Pandoc: no space within the marks, and no digit after them. */
 export const formulaPattern = /\$\$(?!\s*\$)(?:\\.|[^\\$\n])+\$\$|\$(?![\s$])(?:\\.|[^\\$\n])+(?<!\s)\$(?!\d)/y;
