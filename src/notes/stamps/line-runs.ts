@@ -6,6 +6,13 @@ interface RunChunk {
   readonly runs: readonly LineRun[];
 }
 
+/** The lines from `from` to before `to` become those of `runs`. */
+export interface RunReplacement {
+  readonly from: number;
+  readonly to: number;
+  readonly runs: readonly LineRun[];
+}
+
 const runsPerChunk = 32;
 
 /**
@@ -14,6 +21,8 @@ const runsPerChunk = 32;
  */
 export class LineRuns {
   readonly #chunks: readonly RunChunk[];
+  /** The chunk in which the last slice began, and its first line. An edit of many places reads them from top to bottom. */
+  #recent = { index: 0, start: 0 };
 
   private constructor(chunks: readonly RunChunk[]) {
     this.#chunks = chunks;
@@ -28,28 +37,41 @@ export class LineRuns {
   /** Returns the runs of the lines from `from` to before `to`. Equal lines give equal runs, whichever changes led to them. */
   slice(from = 0, to = Infinity): LineRun[] {
     const result: LineRun[] = [];
-    let start = 0;
-    for (const { lines, runs } of this.#chunks) {
-      if (start >= to) break;
-      if (start + lines > from) pushPart(result, runs, from - start, to - start);
-      start += lines;
+    let { index, start } = this.#chunkAround(from);
+    for (let chunk = this.#chunks[index]; chunk !== undefined && start < to; chunk = this.#chunks[++index]) {
+      pushPart(result, chunk.runs, from - start, to - start);
+      start += chunk.lines;
     }
     return result;
   }
 
-  /** Replaces the lines from `from` to before `to`. */
-  replace(from: number, to: number, inserted: readonly LineRun[]): LineRuns {
-    const chunks = this.#chunks;
-    const linesOf = (index: number): number => chunks[index]?.lines ?? Infinity;
-    let [first, start] = [0, 0];
-    while (first < chunks.length - 1 && start + linesOf(first) <= from) start += linesOf(first++);
-    let [last, lastStart] = [first, start];
-    while (lastStart + linesOf(last) < to) lastStart += linesOf(last++);
-    const runs: LineRun[] = [];
-    pushPart(runs, chunks[first]?.runs ?? [], 0, from - start);
-    for (const run of inserted) pushRun(runs, run);
-    pushPart(runs, chunks[last]?.runs ?? [], to - lastStart, Infinity);
-    return new LineRuns(chunks.slice(0, first).concat(chunksOf(runs), chunks.slice(last + 1)));
+  /** The places are in order, are not empty, and do not overlap. Reads the chunks once, because an edit can have 300,000 places. */
+  replace(places: readonly RunReplacement[]): LineRuns {
+    const chunks: RunChunk[] = [];
+    /** The runs of the changed chunks since the last shared one. */
+    let changed: LineRun[] = [];
+    const closeChanged = (): void => {
+      for (const chunk of chunksOf(changed)) chunks.push(chunk);
+      changed = [];
+    };
+    let [next, start, replacedTo] = [0, 0, 0];
+    for (const chunk of this.#chunks) {
+      const end = start + chunk.lines;
+      if (replacedTo <= start && (places[next]?.from ?? end) >= end) {
+        if (changed.length > 0) closeChanged();
+        chunks.push(chunk);
+      } else {
+        for (let place = places[next]; place !== undefined && place.from < end; place = places[++next]) {
+          pushPart(changed, chunk.runs, replacedTo - start, place.from - start);
+          for (const run of place.runs) pushRun(changed, run);
+          replacedTo = place.to;
+        }
+        pushPart(changed, chunk.runs, replacedTo - start, Infinity);
+      }
+      start = end;
+    }
+    closeChanged();
+    return new LineRuns(chunks);
   }
 
   /** Gives a line another last change. */
@@ -60,7 +82,7 @@ export class LineRuns {
     const index = runs.findIndex(({ count }) => rest < count || (rest -= count) < 0);
     const { id = 0, count = 0 } = runs[index] ?? {};
     const run = { id: id + rest, count: 1, stamp, edit };
-    if (count > 1) return this.replace(line, line + 1, [run]);
+    if (count > 1) return this.replace([{ from: line, to: line + 1, runs: [run] }]);
     const [chunks, changed] = [this.#chunks.slice(), runs.slice()];
     changed[index] = run;
     chunks[at] = { lines, runs: changed };
@@ -70,6 +92,14 @@ export class LineRuns {
   /** Returns true if a line has one of the IDs from `id` to before `id + count`. */
   usesId(id: LineId, count: number): boolean {
     return this.#chunks.some(({ runs }) => runs.some((run) => run.id < id + count && id < run.id + run.count));
+  }
+
+  #chunkAround(line: number): { index: number; start: number } {
+    const linesOf = (index: number): number => this.#chunks[index]?.lines ?? Infinity;
+    let { index, start } = this.#recent;
+    while (index > 0 && start > line) start -= linesOf(--index);
+    while (index < this.#chunks.length && start + linesOf(index) <= line) start += linesOf(index++);
+    return (this.#recent = { index, start });
   }
 }
 

@@ -6,6 +6,7 @@ import type { Stamp } from './clock.ts';
 import { isWorthKeeping, withEarlier } from './earlier-lines.ts';
 import type { EarlierLine } from './earlier-lines.ts';
 import { LineRuns } from './line-runs.ts';
+import type { RunReplacement } from './line-runs.ts';
 import { derivedId, firstIdOf, runOf } from './lines.ts';
 import type { EditName, LineId, Stamped, StampedLine } from './lines.ts';
 import { pairTexts } from './pair-lines.ts';
@@ -74,7 +75,7 @@ function stepOf(
   const text = applyChanges(changes, note.text);
   const written: StampedLine[] = [];
   const replaced: EarlierLine[] = [];
-  let { runs } = note;
+  const places: RunReplacement[] = [];
   let nextId: LineId | undefined;
   const newId = (): LineId => {
     nextId ??= firstFreeId(note.runs, edit, text.lines);
@@ -95,7 +96,7 @@ function stepOf(
       written.push(line);
       return line;
     });
-    runs = runs.replace(newFrom, newFrom + old.length, lines.map(runOf));
+    places.push({ from, to, runs: lines.map(runOf) });
     if (isLogWriter(stamp.writer)) continue;
     const heirs = new Map(pairs.map(([i, j]) => [i, lines[j]]));
     for (const [i, line] of old.entries()) {
@@ -105,6 +106,7 @@ function stepOf(
     }
   }
   const { title, repeated } = note;
+  const runs = note.runs.replace(places);
   const earlier = withEarlier(note.earlier, replaced);
   return { after: { title, text, runs, clock: clockAfter(note.clock, stamp), repeated, earlier }, written };
 }

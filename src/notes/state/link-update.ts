@@ -8,6 +8,7 @@ import type { EditOrigin } from '../recent-edits/edit-record.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
 import { clockAfter } from '../stamps/clock.ts';
 import type { Stamp } from '../stamps/clock.ts';
+import type { LineRun } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import { isTitle } from '../text/names.ts';
@@ -54,12 +55,10 @@ export function linkChanges(
 
 /** Gives the changed lines a new stamp, but keeps their edits. A merge recognises an update by that. */
 export function linkStep(note: StampedNote, changes: ChangeSet, stamp: Stamp): StampedNote {
-  let { runs } = note;
-  changes.desc.iterChangedRanges((from) => {
-    const index = note.text.lineAt(from).number - 1;
-    const restamped = runs.slice(index, index + 1).map((run) => ({ ...run, stamp }));
-    runs = runs.replace(index, index + 1, restamped);
-  });
+  const lines = new Set<number>();
+  changes.desc.iterChangedRanges((from) => lines.add(note.text.lineAt(from).number - 1));
+  const restamped = (line: number): LineRun[] => note.runs.slice(line, line + 1).map((run) => ({ ...run, stamp }));
+  const runs = note.runs.replace(Array.from(lines, (line) => ({ from: line, to: line + 1, runs: restamped(line) })));
   return { ...note, text: applyChanges(changes, note.text), runs, clock: clockAfter(note.clock, stamp) };
 }
 
