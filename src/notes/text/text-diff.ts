@@ -4,8 +4,7 @@
  *
  * The work is limited by counting, not by a clock, so the result is deterministic. Beyond a limit, text counts as replaced.
  */
-import { ChangeSet } from '@codemirror/state';
-import type { Text } from '@codemirror/state';
+import { ChangeSet, Text } from '@codemirror/state';
 import { diffArrays, diffChars } from 'diff';
 import { criticMarksIn, mayHaveCriticMarks } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
@@ -21,6 +20,7 @@ const maximumChangedCharacters = 200;
 const maximumRefinedPlaces = 100;
 const maximumRefinedLength = 20_000;
 const maximumComparisons = 10_000_000;
+const longestShortDifference = 200_000;
 
 export function diffText(before: Text, after: Text): ChangeSet {
   const places: Splice[] = [];
@@ -54,6 +54,22 @@ export function diffText(before: Text, after: Text): ChangeSet {
     return refine(place, before);
   });
   return ChangeSet.of(changes, before.length, '\n');
+}
+
+/** A range of the old text, and the range of the new text that stands in its place. */
+type ChangedPlace = Readonly<Record<'fromA' | 'toA' | 'fromB' | 'toB', number>>;
+
+/**
+ * Returns the changed places of two texts that differ over a long stretch, and null for others. Only those may go to the comparison of
+ * CodeMirror, which reads better. It ignores its time limit in a text that repeats itself, and took 8 s for 1 MB.
+ */
+export function longDifferences(before: string, after: string): ChangedPlace[] | null {
+  const { start, end } = commonEnds(before, after);
+  if (Math.min(before.length, after.length) - start - end <= longestShortDifference) return null;
+  const places: ChangedPlace[] = [];
+  const changes = diffText(Text.of(before.split('\n')), Text.of(after.split('\n')));
+  changes.iterChangedRanges((fromA, toA, fromB, toB) => places.push({ fromA, toA, fromB, toB }));
+  return places;
 }
 
 /** Each matcher fills the gaps of the previous one. Empty lines come last, because any two of them look alike. */

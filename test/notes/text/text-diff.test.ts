@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { diffText } from '../../../src/notes/text/text-diff.ts';
+import { diffText, longDifferences } from '../../../src/notes/text/text-diff.ts';
 
 const text = (value: string): Text => Text.of(value.split('\n'));
 const changed = (before: string, after: string): readonly unknown[] => diffText(text(before), text(after)).toJSON();
@@ -35,4 +35,14 @@ describe('the difference between two texts', () => {
     expect(diffText(text(before), text(after)).apply(text(before)).toString()).toBe(after);
     expect(process.cpuUsage(start).user / 1_000).toBeLessThan(20_000); // quadratic work would take minutes
   });
+});
+
+test('only texts that differ over a long stretch have long differences', () => {
+  const middle = '[[Plan]]\n'.repeat(30_000);
+  expect(longDifferences(`a\n${middle}`, `b\n${middle}`)).toBeNull();
+  const end = middle.length + 2;
+  expect(longDifferences(`a\n${middle}x`, `b\n${middle}y`)).toEqual([
+    { fromA: 0, toA: 1, fromB: 0, toB: 1 },
+    { fromA: end, toA: end + 1, fromB: end, toB: end + 1 },
+  ]);
 });

@@ -2,6 +2,7 @@ import { presentableDiff } from '@codemirror/merge';
 import { Prec } from '@codemirror/state';
 import type { Extension, Range, Text } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
+import { longDifferences } from '../../../../src/notes/text/text-diff.ts';
 
 /** After this time, the comparison marks larger parts than necessary. */
 const diffMs = 200;
@@ -16,7 +17,8 @@ const changedLine = Decoration.line({ class: 'cm-changed' });
  * The marks of `unifiedMergeView` would enclose the cells of a formatted table and break its grid.
  */
 export function differences(other: string, doc: Text): { readonly marks: Extension; readonly first: number | null } {
-  const changes = presentableDiff(other, doc.toString(), { timeout: diffMs });
+  const text = doc.toString();
+  const changes = longDifferences(other, text) ?? presentableDiff(other, text, { timeout: diffMs });
   const ranges: Range<Decoration>[] = [];
   const lines = new Set<number>();
   for (const { fromA, toA, fromB, toB } of changes) {

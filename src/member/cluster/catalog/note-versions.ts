@@ -8,6 +8,7 @@ import { stepsBack, type NotePast, type RevisionStep } from '../../../notes/revi
 import { lineAuthors } from '../../../notes/stamps/line-authors.ts';
 import { newNote } from '../../../notes/stamps/stamped-note.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
+import { longDifferences } from '../../../notes/text/text-diff.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { ApiError } from '../../errors.ts';
 import { noEffectError } from '../../raft/proposals.ts';
@@ -178,7 +179,8 @@ export class NoteVersions {
  */
 function splicesBetween(present: string, wanted: string): Splice[] {
   const splices: Splice[] = [];
-  for (const { fromA: from, toA: to, fromB, toB } of presentableDiff(present, wanted, { timeout: diffMs })) {
+  const changes = longDifferences(present, wanted) ?? presentableDiff(present, wanted, { timeout: diffMs });
+  for (const { fromA: from, toA: to, fromB, toB } of changes) {
     const insert = wanted.slice(fromB, toB);
     const last = splices.at(-1);
     const isChance = last !== undefined && from - last.to < fewWords && last.insert.length + insert.length > fewWords;
