@@ -10,7 +10,7 @@ const notes = z.array(noteId).max(100_000);
 export const tagMethods = {
   /** Returns up to 1,000 tags, the most used first. */
   'tags.list': none,
-  /** Returns all tags with their children. */
+  /** Returns all tags with their children. Counts the first 10,000 tags of each note. */
   'tags.tree': z.object({ withinMs }).strict(),
   /** Returns the notes with a tag, last changed first. Null: the notes without any tag. */
   'tags.notes': z.object({ tag: tag.nullable() }).strict(),

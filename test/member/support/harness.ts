@@ -130,6 +130,8 @@ export interface MemberOptions {
   readonly metricsPort?: number;
   /** The system's directory for the state of apps. Default: a folder next to the data directory. */
   readonly stateHome?: string;
+  /** The member ends if its objects need more. */
+  readonly heapMegabytes?: number;
 }
 
 /** A member in its own process, started like `npm run member`. */
@@ -155,6 +157,7 @@ export class MemberProcess {
       ...within,
       memberNode,
       ...(isWindows ? [signalAtEndOfInput] : []),
+      ...(this.options.heapMegabytes === undefined ? [] : [`--max-old-space-size=${this.options.heapMegabytes}`]),
       this.options.bundle ?? memberBundle,
       '--data-dir',
       this.dataDirectory,

@@ -3,6 +3,7 @@ import type { Backlink, MatchRange } from '../../../api/notes/notes.ts';
 import type { TagBranch, TagCount, TagResults } from '../../../api/notes/tags.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import { tagsAndLinksInSteps } from '../../../notes/markdown/note-contents.ts';
+import { hasTag } from '../../../notes/markdown/tags/tag-names.ts';
 import { tagKey, titleKey, withParentTags } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
@@ -11,8 +12,10 @@ import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { TimedNotes } from './timed-notes.ts';
 
 interface IndexEntry {
-  /** The spelling of each tag by its key. Includes the parents of nested tags. */
-  readonly tags: ReadonlyMap<string, string>;
+  /** The keys of all tags as they are written. */
+  readonly tags: readonly string[];
+  /** The spellings of the first tags and of their parents, by key. */
+  readonly counted: ReadonlyMap<string, string>;
   /** The first link to each title key. */
   readonly links: ReadonlyMap<string, MatchRange>;
 }
@@ -32,6 +35,8 @@ interface TagTally {
 type NoteVisitor = (note: SearchableNote, entry: IndexEntry) => void;
 
 const maximumTags = 1_000;
+/** Each level of `#a/b/c` is a tag with a name of its own, so one note could make a tree of 70 MB. */
+const mostCountedTags = 10_000;
 
 export interface NoteIndexOptions extends TextSources {
   readonly clock: LaptopClock;
@@ -69,7 +74,9 @@ export class NoteIndex {
   /** `tag` null: returns the notes without any tag. */
   async tagged(tag: string | null): Promise<NoteId[]> {
     const key = tag === null ? null : tagKey(tag);
-    return (await this.withTags((tags) => (key === null ? tags.size === 0 : tags.has(key)))).map(({ note }) => note);
+    return (await this.withTags((tags) => (key === null ? tags.length === 0 : hasTag(tags, key)))).map(
+      ({ note }) => note,
+    );
   }
 
   /** Returns the notes whose tags pass a test. `notes`: the local texts, unless given. */
@@ -98,9 +105,9 @@ export class NoteIndex {
   async #countTags(notes: Iterable<SearchableNote>): Promise<TagTally> {
     const branches = new Map<string, CountedTag>();
     let untagged = 0;
-    await this.#visit((_note, { tags }) => {
-      if (tags.size === 0) untagged += 1;
-      for (const [tag, name] of tags) {
+    await this.#visit((_note, { counted }) => {
+      if (counted.size === 0) untagged += 1;
+      for (const [tag, name] of counted) {
         const branch = branches.get(tag) ?? { tag, name, notes: 0, children: [] };
         branches.set(tag, branch);
         branch.notes += 1;
@@ -126,9 +133,18 @@ export class NoteIndex {
 }
 
 function* entryOf(text: Text): Generator<void, IndexEntry> {
-  const { tagNames, links } = yield* tagsAndLinksInSteps(text.toString());
+  const { tags, tagNames, links } = yield* tagsAndLinksInSteps(text.toString());
   const places = links.map(({ title, from, to }) => [titleKey(title), [from, to]] as const);
-  const tags = new Map(withParentTags(tagNames).map((name) => [tagKey(name), name]));
+  const counted = new Map(firstTagsWithParents(tagNames).map((name) => [tagKey(name), name]));
   // A part of a string would keep the whole string in memory.
-  return structuredClone({ tags, links: new Map(places.reverse()) });
+  return structuredClone({ tags, counted, links: new Map(places.reverse()) });
+}
+
+function firstTagsWithParents(names: readonly string[]): string[] {
+  const tags = new Set<string>();
+  for (const name of names) {
+    if (tags.size >= mostCountedTags) break;
+    for (const tag of withParentTags([name])) tags.add(tag);
+  }
+  return [...tags];
 }

@@ -30,6 +30,8 @@ type LinkingNote = NoteDocument & { readonly note: NoteId };
 
 /** The link updates of so many notes share one write to the disk. */
 const notesPerWrite = 16;
+/** Each update of a note is rebased over the earlier ones. Further links keep the former title, which still opens their note. */
+const mostUpdatesOfNote = 50;
 const updateTimeoutMs = 10_000;
 
 /** Decides which note a link opens, and writes new titles into links. A link that misses its update opens its note by a former title. */
@@ -132,11 +134,13 @@ export class NoteLinks {
     const commands: LinksCommand[] = [];
     for (const { note, text, version: base } of documents.filter((each) => linking.has(each.note))) {
       const contents = await runInSlices(this.#options.clock, tagsAndLinksInSteps(text.toString()), sliceMs, {});
-      for (const spelling of spellingsOf(contents?.links ?? [])) {
+      const updates = spellingsOf(contents?.links ?? []).flatMap((spelling): LinksCommand | [] => {
         const newTitle = newTitles.get(titleKey(spelling.oldTitle));
-        if (newTitle !== undefined)
-          commands.push({ type: 'update-links', note, sequence: 0, base, ...spelling, ...newTitle });
-      }
+        return newTitle === undefined
+          ? []
+          : { type: 'update-links', note, sequence: 0, base, ...spelling, ...newTitle };
+      });
+      commands.push(...updates.slice(0, mostUpdatesOfNote));
     }
     while (commands.length > 0) {
       const batch = commands.splice(0, notesPerWrite);

@@ -1,4 +1,5 @@
 import type { SearchHit } from '../../../api/contract.ts';
+import { hasTag } from '../../../notes/markdown/tags/tag-names.ts';
 import { isEmptyQuery, plainQuery, queryWithOperators, type SearchQuery } from '../../../notes/search/query.ts';
 import { SearchCache } from '../../../notes/search/search-cache.ts';
 import { prepareSearch, searchNotes, type SearchableNote } from '../../../notes/search/search-notes.ts';
@@ -69,8 +70,8 @@ export class NoteSearch {
   async #candidates(all: readonly SearchableNote[], query: SearchQuery): Promise<readonly SearchableNote[]> {
     const { noteIndex, agenda } = this.#options;
     const { tags: wanted, excludedTags, hasOpenTask } = query;
-    const fits = (tags: ReadonlyMap<string, string>): boolean =>
-      wanted.every((tag) => tags.has(tag)) && !excludedTags.some((tag) => tags.has(tag));
+    const fits = (tags: readonly string[]): boolean =>
+      wanted.every((tag) => hasTag(tags, tag)) && !excludedTags.some((tag) => hasTag(tags, tag));
     const notes = wanted.length + excludedTags.length === 0 ? all : await noteIndex.withTags(fits, all);
     if (hasOpenTask === null) return notes;
     const withTasks = await agenda.withOpenTasks(notes);

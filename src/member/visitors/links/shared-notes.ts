@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
 import type { SharedScope } from '../../../api/contract.ts';
-import { isWithin, renamedTag } from '../../../notes/markdown/tags/tag-names.ts';
+import { hasTag, isWithin, renamedTag } from '../../../notes/markdown/tags/tag-names.ts';
 import { TagReader } from '../../../notes/markdown/tags/tag-reader.ts';
 import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -69,7 +69,7 @@ export class SharedNotes {
     if (scope.type !== 'tag') return [];
     const becomesShared = (name: string): boolean => isWithin(renamedTag(name, from, to), scope.tag);
     const { noteIndex } = this.partsOf(link);
-    const gained = await noteIndex.withTags((tags) => !tags.has(scope.tag) && [...tags.keys()].some(becomesShared));
+    const gained = await noteIndex.withTags((tags) => !hasTag(tags, scope.tag) && tags.some(becomesShared));
     return gained.map(({ note }) => note);
   }
 
@@ -94,7 +94,7 @@ export class SharedNotes {
       if (tags === null) closed.push(each);
       else if (tags.length > 0) found.push(each);
     }
-    return found.concat(await noteIndex.withTags((tags) => tags.has(tag), closed));
+    return found.concat(await noteIndex.withTags((tags) => hasTag(tags, tag), closed));
   }
 
   *#attachmentsIn(notes: readonly SearchableNote[]): Generator<void, Set<string>> {

@@ -8,6 +8,11 @@ export function isWithin(name: string, parent: string): boolean {
   return `${tagKey(name)}/`.startsWith(`${tagKey(parent)}/`);
 }
 
+/** Returns true if a note with these keys has the tag with the key `wanted`. A child counts like its parent. */
+export function hasTag(keys: readonly string[], wanted: string): boolean {
+  return keys.some((key) => key.startsWith(wanted) && (key.length === wanted.length || key[wanted.length] === '/'));
+}
+
 /** Returns true for the tags of a note that is offered as a template. Its tasks are not open tasks. */
 export function isTemplate(tags: readonly string[]): boolean {
   return tags.some((tag) => isWithin(tag, templateTag));

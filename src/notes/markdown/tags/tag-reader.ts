@@ -1,18 +1,19 @@
 import { Text } from '@codemirror/state';
 import { TreeFragment, type ChangedRange } from '@lezer/common';
-import { tagKey, withParentTags } from '../../text/tags-and-links.ts';
+import { tagKey } from '../../text/tags-and-links.ts';
 import { parserSkipping } from '../grammar/note-parser.ts';
 import { usualSectionSize } from '../grammar/sectioned-parser.ts';
 import { ParsedNote } from '../parsed-note.ts';
+import { hasTag } from './tag-names.ts';
 import { mayHaveTags, propertyTags, textTags, type WrittenTag } from './written-tags.ts';
 
-type TagKeys = ReadonlySet<string>;
+type TagKeys = readonly string[];
 
 interface ReadText {
   readonly text: Text;
   readonly source: string;
   readonly fragments: readonly TreeFragment[];
-  /** The tags of the front matter and of each section, with their parents. */
+  /** The tags of the front matter and of each section. */
   readonly keys: readonly TagKeys[];
 }
 
@@ -33,7 +34,7 @@ export class TagReader {
   *tagsAmong(text: Text, wanted: readonly string[]): Generator<void, string[]> {
     const read = text === this.#last.text ? this.#last : yield* this.#read(text, this.#last);
     this.#last = read;
-    return wanted.filter((tag) => read.keys.some((keys) => keys.has(tagKey(tag))));
+    return wanted.filter((tag) => read.keys.some((keys) => hasTag(keys, tagKey(tag))));
   }
 
   *#read(text: Text, last: ReadText): Generator<void, ReadText> {
@@ -55,7 +56,7 @@ export class TagReader {
 }
 
 function keysOf(tags: readonly WrittenTag[]): TagKeys {
-  return new Set(withParentTags([...new Set(tags.map(({ name }) => name))]).map(tagKey));
+  return Array.from(new Set(tags.map(({ name }) => name)), tagKey);
 }
 
 function changedRange(before: string, after: string): ChangedRange {

@@ -1,0 +1,131 @@
+/**
+ * Fills notes with the marks of the grammar, and lets a member with a small heap read them in every way. Memory that grows faster than
+ * the text ends that member. Work that grows faster takes hours at this size.
+ */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
+import { writeComment } from '../../../../src/notes/text/critic-marks.ts';
+import { limits } from '../../../../src/notes/types.ts';
+import { iconAddress } from '../../support/folders.ts';
+import { Laptops, type MemberProcess } from '../../support/harness.ts';
+import { patiently, readText, writeNote } from '../../support/notes.ts';
+import type { VisitorClient } from '../../support/visitor-client.ts';
+import { ownAddress, visit } from '../../visitors/support.ts';
+
+const heapMegabytes = 256;
+/** Each reader skips a paragraph that lacks its marks. These words make all of them read the first one. */
+const opening = '#shared @Ana [[Plan]] needle ';
+const room = limits.noteLength - 100;
+
+const filled = (piece: string, length = room): string => piece.repeat(Math.floor(length / piece.length));
+const comment = writeComment({ name: 'Bo', time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, '@Ana');
+
+/** Whole and unclosed forms. */
+const inlineMarks = {
+  mentions: ['@Ana ', 'a@b.org ', '＠'],
+  tags: ['#a ', '#a/b, ', '**#a** '],
+  'links to notes': ['[[Plan]]', '![[Plan#a|b]]', '[['],
+  'links and images': ['[a](b)', `![a|300](${iconAddress})`, '[a][b]', '[a](', '![', '[a](b "', '<a:'],
+  footnotes: ['[^a]', '^[a]', '[^', '^a '],
+  emphasis: ['*a* ', '**a ', '_a ', 'a~~ ', '==a '],
+  'code and formulas': ['`a` ', '$a$ ', '$1 ', '$$a', '\\$', '&amp;'],
+  comments: [`{==a==}${comment}`, '{>>a<<}', '{==', '==}', '{>>'],
+  'hidden text': ['%%a%%', '<!-- a ', '%%%'],
+  HTML: ['<b>a</b>', '<sub>', '<br>', '<a b="', '<details>', '<img src="a">'],
+};
+const blockMarks = [
+  ...['- [ ] @Ana 📅 2026-03-14', '- a', '1. a', '> a', '> [!tip] a', '# a', 'a\n===', '***', '    a'],
+  ...['[^a]: a', '[a]: /a', '|a|b|\n|-|-|\n|c|d|', '```\na\n```', '$$\na\n$$', '%%\na\n%%', '</details>'],
+  ...[`${'> '.repeat(70)}a`, `${'- '.repeat(40)}a`, `${'['.repeat(70)}a${']'.repeat(70)}`],
+];
+const allMarks = [...Object.values(inlineMarks).flat(), ...blockMarks];
+
+const laptops = new Laptops();
+let ana: MemberProcess;
+let bo: MemberProcess;
+let visitor: VisitorClient;
+let mirror: string;
+let plan: string;
+
+beforeAll(async () => {
+  [bo, ana] = (await laptops.clusterOf([{ name: 'Bo' }, { name: 'Ana', heapMegabytes, listen: ownAddress() }])) as [
+    MemberProcess,
+    MemberProcess,
+  ];
+  mirror = await laptops.folder();
+  await ana.call('mirror.start', { path: mirror, untitled: 'Untitled' });
+  visitor = await visit(ana, { type: 'tag', tag: 'shared' });
+});
+
+beforeEach(async () => {
+  plan = await writeNote(bo, 'Plan');
+});
+
+afterEach(async () => {
+  expect(ana.output).not.toContain('heap out of memory');
+  for (const { note } of (await bo.call('notes.list', {})).notes) await bo.call('notes.delete', { note, ...patiently });
+  await bo.call('bin.empty', patiently);
+});
+
+afterAll(() => laptops.close());
+
+/** Bo writes the note, and Ana reads it. */
+async function expectReadable(marks: string, properties = ''): Promise<void> {
+  const text = properties + opening + marks;
+  const note = await writeNote(bo, 'Full', text);
+  expect((await readText(ana, note)) === text).toBe(true);
+
+  const { notes } = await ana.call('notes.list', {});
+  const { mentions } = await ana.call('mentions.list', {});
+  const { links } = await ana.call('notes.backlinks', { note: plan });
+  const { hits } = await ana.call('search', { text: 'needle tag:shared', operators: true });
+  const shared = await visitor.call('notes.list', {});
+  const found = [notes[0], mentions[0], links[0], hits?.[0]?.line, shared.notes[0]];
+  expect(found.map((line) => line?.note)).toEqual([note, note, note, note, note]);
+
+  const answers = [
+    await ana.call('tasks.list', {}),
+    await ana.call('tags.tree', {}),
+    await ana.call('files.list', {}),
+    await ana.call('history.list', { note }),
+    await ana.call('history.authors', { note }),
+  ];
+  expect(JSON.stringify([notes, mentions, links, hits, answers]).length).toBeLessThan(3 * limits.noteLength);
+
+  const { folder } = await ana.call('notes.export', { path: await laptops.folder(), untitled: 'Untitled' });
+  expect((await readFile(join(folder, 'Full.md'), 'utf8')) === text).toBe(true);
+  await ana.call('mirror.check', {});
+  await expect.poll(async () => (await readFile(join(mirror, 'Full.md'), 'utf8')) === text).toBe(true);
+}
+
+it.each(Object.entries(inlineMarks))('a member reads one line that is full of %s', async (_, marks) => {
+  await expectReadable(filled(marks.join('')));
+});
+
+it.each([
+  ['signs that mention nobody', filled('@ ')],
+  ['signs in a task', `\n\n- [ ] ${filled('@ ')}`],
+  ['signs in a comment', `{>>${filled('@ ')}<<}`],
+  ['mentions in lines of their own', filled('\n@Ana')],
+  ['code that never ends', filled('\\`` ')],
+  ['addresses that end at a bracket', filled('www.a)')],
+  ['links to one long address', `\n\n[a]: /${filled('%20', room / 2)}${filled(`\n\n${'[a] '.repeat(500)}`, room / 2)}`],
+  ['different tags with many levels', Array.from({ length: 9_900 }, (_, n) => `#t${n}${'/a'.repeat(47)}`).join(' ')],
+])('a member reads a note that is full of %s', async (_, marks) => {
+  await expectReadable(marks);
+});
+
+it('a member reads a note with the most properties, and with each mark in many lines', async () => {
+  const properties = `---\ntags: [${filled('a, ', 9_000)}]\n${filled('a: "[[Plan]]"\n', 9_000)}---\n`;
+  const share = (room - properties.length) / allMarks.length - 10;
+  await expectReadable(allMarks.map((mark) => `\n\n${filled(`${mark}\n`, share)}`).join(''), properties);
+});
+
+it('a new title reaches the first 50 spellings in a note, and the other links still open their note', async () => {
+  const links = Array.from({ length: 60 }, (_, n) => `[[Plan${' '.repeat(n)}]]`);
+  const note = await writeNote(bo, 'Full', links.join('\n'));
+  await bo.call('notes.rename', { note: plan, title: 'Route', ...patiently });
+  expect((await readText(ana, note)).split('\n')).toEqual(links.fill('[[Route]]', 0, 50));
+  expect((await ana.call('links.targets', { title: 'Plan' })).targets).toEqual([{ title: 'plan', note: plan }]);
+});
