@@ -2,7 +2,7 @@
 import { app, type Session } from 'electron';
 import { appOrigin } from './app-protocol.ts';
 
-/** Restricts all pages that are created later, so call it before the first one. */
+/** Restricts all pages and sessions that are created later, so call it before the first one. */
 export function restrictPages(): void {
   app.on('web-contents-created', (_event, contents) => {
     contents.on('will-navigate', (event, url) => {
@@ -13,6 +13,8 @@ export function restrictPages(): void {
     contents.on('will-attach-webview', (event) => event.preventDefault());
     contents.setWindowOpenHandler(() => ({ action: 'deny' }));
   });
+  // macOS has its own dictionaries. Elsewhere `renderer/editor/spelling/` checks the spelling.
+  if (process.platform !== 'darwin') app.on('session-created', disableSpellChecker);
   app.on('certificate-error', (event, _contents, _url, _error, _certificate, decide) => {
     event.preventDefault();
     decide(false);
@@ -27,8 +29,12 @@ export function restrictSession(session: Session): void {
   session.webRequest.onBeforeRequest((details, decide) =>
     decide({ cancel: !isOwn(details.url) && !isDeveloperTools(details.url) }),
   );
-  // macOS has its own dictionaries. Elsewhere Chromium would download them, so `renderer/editor/spelling/` checks instead.
-  session.setSpellCheckerEnabled(process.platform === 'darwin');
+}
+
+/** Each session downloads a dictionary from Google for each of its languages, even without a page and with the checker off. */
+function disableSpellChecker(session: Session): void {
+  session.setSpellCheckerLanguages([]);
+  session.setSpellCheckerEnabled(false);
 }
 
 export function isOwn(url: string): boolean {
