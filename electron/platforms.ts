@@ -1,6 +1,6 @@
 /** Differences between the systems that need a call at the start. */
-import { createSocket } from 'node:dgram';
 import { app, systemPreferences } from 'electron';
+import { requestLocalNetworks } from './local-network.ts';
 
 /** Must run before the app is ready. */
 export function preparePlatform(): void {
@@ -22,15 +22,5 @@ function prepareWindows(): void {
 function prepareMac(): void {
   // App Nap delays timers, also those of the heartbeats. `powerSaveBlocker` would also keep the laptop awake.
   if (app.isPackaged) systemPreferences.setUserDefault('NSAppSleepDisabled', 'boolean', true);
-  void app.whenReady().then(requestLocalNetwork);
-}
-
-/**
- * Sends one empty mDNS packet. macOS asks for the permission to use the local network only when the main process uses the
- * network. Without the permission, the connections of the member process fail.
- */
-function requestLocalNetwork(): void {
-  const socket = createSocket('udp4');
-  socket.on('error', () => undefined); // the answer does not matter, only the attempt
-  socket.send(new Uint8Array(12), 5353, '224.0.0.251', () => socket.close());
+  void app.whenReady().then(requestLocalNetworks);
 }

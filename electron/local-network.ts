@@ -1,0 +1,33 @@
+/**
+ * Makes macOS ask for the permission to use the local network. It asks only when the main process uses such a network. Without the
+ * permission, the connections of the member process fail.
+ */
+import { createSocket } from 'node:dgram';
+import { networkInterfaces } from 'node:os';
+
+const intervalMs = 10_000;
+
+/** Tries each network that the laptop joins, because the app may start without Wi-Fi. */
+export function requestLocalNetworks(): void {
+  let known: readonly string[] = [];
+  const look = (): void => {
+    const present = ownAddresses();
+    if (present.some((address) => !known.includes(address))) sendEmptyMdnsPacket();
+    known = present;
+  };
+  look();
+  setInterval(look, intervalMs).unref();
+}
+
+function ownAddresses(): string[] {
+  return Object.values(networkInterfaces())
+    .flatMap((addresses) => addresses ?? [])
+    .filter(({ family, internal }) => family === 'IPv4' && !internal)
+    .map(({ address }) => address);
+}
+
+function sendEmptyMdnsPacket(): void {
+  const socket = createSocket('udp4');
+  socket.on('error', () => undefined); // the answer does not matter, only the attempt
+  socket.send(new Uint8Array(12), 5353, '224.0.0.251', () => socket.close());
+}
