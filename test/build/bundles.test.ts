@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
+import { runInNewContext } from 'node:vm';
+import { expect, it, vi } from 'vitest';
 import { outputDirectory } from '../../build/project.ts';
 
 // One Chinese character doubles the source in memory, which costs each member 4 MB. The bundler escapes such characters everywhere
@@ -8,4 +9,15 @@ import { outputDirectory } from '../../build/project.ts';
 it('the bundle of the member contains only ASCII', () => {
   const lines = readFileSync(path.join(outputDirectory, 'member.cjs'), 'utf8').split('\n');
   expect(lines.filter((line) => /\P{ASCII}/u.test(line))).toEqual([]);
+});
+
+// The old Electron of tests without internet still gives a sandboxed preload script `Buffer` and some modules of Node.
+it('the preload script needs only the module electron, and nothing of Node', () => {
+  const source = readFileSync(path.join(outputDirectory, 'preload.cjs'), 'utf8');
+  expect(new Set(source.match(/\b(?:require|import)\([^)]*\)/g))).toEqual(new Set(['require("electron")']));
+  expect(source.match(/\b(?:Buffer|setImmediate|clearImmediate|__dirname|__filename)\b/g)).toBeNull();
+
+  const electron = { contextBridge: { exposeInMainWorld: vi.fn() }, ipcRenderer: { on: vi.fn() } };
+  runInNewContext(source, { require: () => electron });
+  expect(electron.contextBridge.exposeInMainWorld).toHaveBeenCalledWith('raftpad', expect.anything());
 });
