@@ -2,7 +2,7 @@
  * `npm run package`: creates the unpacked app for this platform in `dist/`.
  *
  * - `--installers` also creates installers. Explains which ones this machine cannot build.
- * - `--release` fails if one installer for this platform is missing or contains another Electron version.
+ * - `--release` fails if one installer for this platform is missing or contains another Electron version, or if a code cache is missing.
  */
 import { buildIfNeeded } from './build.ts';
 import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime.ts';
@@ -20,7 +20,7 @@ await runScript(async () => {
     throw new ScriptError(`A release needs the Electron version of package.json. ${runtime.reason}.`);
   }
   await buildIfNeeded();
-  await writeCodeCaches(runtime);
+  await writeCodeCaches(runtime, isRelease);
   const source = await buildUnpacked(runtime);
   if (!isRelease && !process.argv.includes('--installers')) return 0;
 

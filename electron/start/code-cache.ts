@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { accessSync, constants, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire, wrap } from 'node:module';
+import Module, { createRequire } from 'node:module';
 import path from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { Script } from 'node:vm';
@@ -16,31 +16,46 @@ const digestBytes = 20;
 
 /** Like `require`, for a CommonJS bundle without exports. */
 export function runBundle(file: string): void {
-  const run = compileBundle(file).runInThisContext() as ModuleFunction;
+  const { script, problem } = compileBundle(file);
+  const run = script.runInThisContext() as ModuleFunction;
   const exports = {};
   run(exports, createRequire(file), { exports }, file, path.dirname(file));
+  // The bundle of the main process has only now connected the console to the log file.
+  if (problem !== null) console.log(`The code cache of ${path.basename(file)} ${problem}, so this start is slower.`);
 }
 
-/** Uses the cache of the bundle. If that is missing or outdated, and the folder can be changed, writes a new one. */
-export function compileBundle(file: string): Script {
+interface CompiledBundle {
+  readonly script: Script;
+  /** Null: V8 has accepted the cache, or this is the first start after a build. */
+  readonly problem: 'is missing or outdated' | 'was rejected' | null;
+}
+
+/** Uses the cache of the bundle. If that is missing, outdated or rejected, and the folder can be changed, writes a new one. */
+export function compileBundle(file: string): CompiledBundle {
   const bundle = readFileSync(file);
-  const source = wrap(bundle.toString());
+  const source = Module.wrap(bundle.toString());
   const cacheFile = `${file}.cache`;
   const cachedData = readCache(cacheFile, bundle);
-  if (cachedData !== null) return new Script(source, { filename: file, cachedData });
-  if (!canWriteIn(path.dirname(file))) return new Script(source, { filename: file });
+  const cached = cachedData === null ? null : new Script(source, { filename: file, cachedData });
+  if (cached?.cachedDataRejected === false) return { script: cached, problem: null };
+  const rejection = cached === null ? null : 'was rejected';
+  if (!canWriteIn(path.dirname(file)))
+    return { script: cached ?? new Script(source, { filename: file }), problem: rejection ?? 'is missing or outdated' };
   const script = compileAllFunctions(source, file);
   writeCache(cacheFile, bundle, script.createCachedData());
-  return script;
+  return { script, problem: rejection };
 }
 
-/** V8 otherwise compiles a function at its first call, and the cache would lack it. */
+/**
+ * V8 otherwise compiles a function at its first call, and the cache would lack it. After a rejection, V8 would also reuse the script
+ * that it has just compiled in that way.
+ */
 function compileAllFunctions(source: string, filename: string): Script {
-  setFlagsFromString('--no-lazy');
+  setFlagsFromString('--no-lazy --no-compilation-cache');
   try {
     return new Script(source, { filename });
   } finally {
-    setFlagsFromString('--lazy');
+    setFlagsFromString('--lazy --compilation-cache');
   }
 }
 
