@@ -1,6 +1,6 @@
 /**
  * Fills notes with the marks of the grammar, and lets a member with a small heap read them in every way. Memory that grows faster than
- * the text ends that member. Work that grows faster takes hours at this size.
+ * the text ends that member. Work that grows faster takes many minutes at this size.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
