@@ -58,6 +58,7 @@ const level2: LevelRules = {
   revisionPlaces: 30_000,
 };
 
+/** Released with 1aaf3fc. */
 const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true, returnsEditsOfDeletedText: true };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */

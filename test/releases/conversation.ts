@@ -11,6 +11,7 @@ const clusterName = 'Field team';
 const plan = '1'.repeat(32);
 const list = '2'.repeat(32);
 const draft = '3'.repeat(32);
+const chores = '4'.repeat(32);
 
 /** Talks to members of the built `checkout`, and writes the conversation into `folder`. Uses only the loopback interface. */
 export async function recordConversation(checkout: string, folder: string): Promise<void> {
@@ -22,6 +23,7 @@ export async function recordConversation(checkout: string, folder: string): Prom
     await writeAlone(talk);
     await useRegisters(talk);
     if (talk.has('history.list')) await organize(talk);
+    if (talk.has('tasks.list')) await useTasksAndTags(talk);
     await useFiles(talk, files, backup);
     const bo = await admit(talk, ana);
     if (talk.has('presence.show')) await writeTogether(talk);
@@ -120,6 +122,38 @@ async function organize(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'metrics', {});
 }
 
+async function useTasksAndTags(talk: Recorder): Promise<void> {
+  await talk.call('Ana', 'notes.create', { note: chores, title: 'Chores' });
+  const text = 'Ask @Ana Lima #home\n- [ ] Buy gas @Ana Lima 2026-03-14';
+  await talk.call('Ana', 'notes.append', { note: chores, text, committed: true });
+  await talk.fails('Ana', 'notes.edit', { ...insert(chores, 'Late '), ifTextHash: 'other' }, 'text-changed');
+  await talk.call('Ana', 'notes.list', { named: 'Chores' });
+  await talk.call('Ana', 'search', { text: 'tag:home is:task', operators: true, all: true });
+  await talk.call('Ana', 'mentions.list', {});
+  const { tasks } = await talk.call('Ana', 'tasks.list', { mine: true });
+  await talk.call('Ana', 'tasks.tick', { note: chores, task: tasks[0]!.task, committed: true });
+  await talk.fails('Ana', 'tasks.tick', { note: chores, task: 'other' }, 'unknown-task');
+
+  await talk.call('Ana', 'tags.add', { tag: 'home/garden', notes: [chores] });
+  await talk.event('Ana', 'retagging');
+  await talk.call('Ana', 'tags.tree', {});
+  await shareTag(talk);
+  await talk.call('Ana', 'tags.rename', { tag: 'home', to: 'house' });
+  const { change } = await talk.call('Ana', 'tags.remove', { tag: 'house' });
+  await talk.call('Ana', 'tags.undo', { change });
+  await talk.until('Ana', allVote(1));
+  await talk.call('Ana', 'notes.read', { note: chores });
+}
+
+async function shareTag(talk: Recorder): Promise<void> {
+  const { visit } = await talk.call('Ana', 'visits.create', { scope: { type: 'tag', tag: 'travel' } });
+  await talk.event('Ana', 'visits', ({ visits }) => visits.length === 1);
+  await talk.call('Ana', 'visits.list', {});
+  await talk.call('Ana', 'visits.previewRename', { tag: 'home', to: 'travel' });
+  await talk.fails('Ana', 'tags.rename', { tag: 'home', to: 'travel' }, 'shares-more');
+  await talk.call('Ana', 'visits.end', { visit });
+}
+
 async function useFiles(talk: Recorder, files: string, backup: string): Promise<void> {
   await talk.call('Ana', 'backup.save', { path: backup });
   await talk.call('Ana', 'backup.inspect', { path: backup });
@@ -153,6 +187,12 @@ async function useFiles(talk: Recorder, files: string, backup: string): Promise<
   await talk.event('Ana', 'files');
   await talk.call('Ana', 'files.list', {});
   await talk.call('Ana', 'files.check', { name: offer.name });
+  if (!talk.has('files.read')) return;
+
+  await talk.call('Ana', 'files.read', { name: offer.name });
+  await talk.call('Ana', 'files.space', {});
+  await talk.call('Ana', 'files.stopWaiting', {});
+  await talk.fails('Ana', 'backup.restoreCopied', { clusterName }, 'refused');
 }
 
 /** Bo asks three times: he cancels, is refused, and is approved. */

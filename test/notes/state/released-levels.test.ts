@@ -28,7 +28,10 @@ it('feature level 1 has the commands, results, digests and snapshots of f61add3'
   ]);
 });
 
-describe.each([{ level: 2, release: '38f6b2b' }])('feature level $level', ({ level, release }) => {
+describe.each([
+  { level: 2, release: '38f6b2b' },
+  { level: 3, release: '1aaf3fc' },
+])('feature level $level', ({ level, release }) => {
   const logs = readdirSync(fixturePath(release, 'logs')).filter((name) => name.endsWith(logExtension));
 
   it.each(logs)(`has the results, digests and snapshots of ${release} in %s, also after restarts`, (name) => {

@@ -21,6 +21,7 @@ afterEach(async () => {
 describe.each([
   { release: 'f61add3', level: 1 },
   { release: '38f6b2b', level: 2 },
+  { release: '1aaf3fc', level: 3 },
 ])('a group of $release', ({ release, level }) => {
   const isOutdated = level < supportedFeatureLevel;
   const heldBackBy = (...outdated: Name[]): Name[] => (isOutdated ? outdated : []);
@@ -45,6 +46,9 @@ describe.each([
     expect((await clusterOn(group.on('Bo'))).leader).toBe(idOf(group.on('Chen')));
     await group.expectSameDigests();
 
+    // The rest is about the rise of the level.
+    if (!isOutdated) return await writing.expectEveryWordOnce();
+
     // The group waits for the last laptop, also while it is away, and then rises by itself.
     await writing.restart('Bo', 'present');
     await group.expectLevel('Bo', level, heldBackBy('Ana'));
@@ -55,17 +59,17 @@ describe.each([
     if (level === 1)
       await group.on('Ana').until('the rule for votes is chosen', ({ cluster }) => cluster?.votes === 'keep');
     expect(await survivesWipe(group.on('Ana'))).toBe(true);
-    await writing.restart('Bo', 'present');
+    // A snapshot of the new level is the same after any release, so one group sends it.
+    if (level === supportedFeatureLevel - 1) await writing.restart('Bo', 'present');
     await group.expectSameDigests();
     await writing.expectEveryWordOnce();
 
-    if (!isOutdated) return;
     const dan = await laptops.start({ name: 'Dan', bundle });
     const request = dan.call('requestJoin', { address: addressOf(group.on('Ana')) });
     await expect(request).rejects.toMatchObject({ code: 'newer-version' });
   });
 
-  it.each([1_000, 2])(
+  it.each(isOutdated ? [1_000, 2] : [])(
     'rises without a restart of a newcomer, with a snapshot after %i entries',
     async (snapshotEntries) => {
       const eve = await laptops.start({ name: 'Eve', bundle, snapshotEntries, trailingEntries: 0 });

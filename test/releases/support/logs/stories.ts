@@ -16,6 +16,7 @@ export const stories: Readonly<Record<string, (log: LogAuthor) => void>> = {
   bin,
   deletions,
   corrections,
+  'late-edits': lateEdits,
   'long-histories': longHistories,
 };
 
@@ -265,6 +266,21 @@ function corrections(log: LogAuthor): void {
       for (const size of [50, 5, 100]) log.edit('ana', id, { from: 200, to: 200 + size, insert: 'y' });
       log.check();
     }
+  }
+}
+
+/** An edit arrives after a deletion, and lies before, at the border of, within, around or behind the deleted text. */
+function lateEdits(log: LogAuthor): void {
+  log.raiseLevel();
+  for (let from = 3; from <= 11; from += 1) {
+    for (const length of [0, 1, 7]) {
+      const id = noteId(10 * from + length);
+      log.create(id, 'Tent\nRope\nGas and a map');
+      const late = log.editing('ana', id, { from, to: from + length, insert: 'D' });
+      log.edit('bo', id, { from: 5, to: 10 });
+      log.run('ana', late);
+    }
+    log.check();
   }
 }
 
