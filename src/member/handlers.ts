@@ -13,8 +13,8 @@ import { committedIndex, noEffectError } from './raft/proposals.ts';
 import type { Client, Handlers } from './server/rpc.ts';
 import { tagHandlers } from './tag-handlers.ts';
 import { visitHandlers } from './visitors/visit-handlers.ts';
+import { defaultTimeoutMs, type TimeLimit } from './shared/time-limits.ts';
 
-const defaultTimeoutMs = 10_000;
 const logLinesInEvents = 50;
 const defaultHits = 20;
 const defaultAgendaLines = 1_000;
@@ -29,8 +29,10 @@ export function handlersFor(member: Member): Handlers {
     return soundParts().invitations;
   };
   const closeNote = (note: string): void => lifecycle.cluster?.parts.documents.close(note);
-  const readIfLinearizable = async (linearizable: boolean | undefined, timeoutMs = defaultTimeoutMs): Promise<void> => {
-    if (linearizable === true) await soundParts().consensus.read(timeoutMs);
+  /** The `timeoutMs` of a program is a fixed time. Without one, a call waits as long as the log makes progress. */
+  const limitOf = (timeoutMs: number | undefined): TimeLimit => timeoutMs ?? soundParts().commitProgress.stallLimit();
+  const readIfLinearizable = async (linearizable: boolean | undefined, timeoutMs?: number): Promise<void> => {
+    if (linearizable === true) await soundParts().consensus.read(limitOf(timeoutMs));
   };
   const checkAttachment = async ({ name }: { readonly name: string }): Promise<{ intact: boolean }> => ({
     intact: await lifecycle.requireCluster().parts.attachments.check(name),
@@ -156,8 +158,8 @@ export function handlersFor(member: Member): Handlers {
     metrics: () => member.metrics(),
     'found.list': () => ({ texts: member.foundTexts.list() }),
     'found.read': async ({ id }) => ({ text: await member.foundTexts.read(id) }),
-    'found.add': async ({ id, title, timeoutMs = defaultTimeoutMs }) => ({
-      note: await member.foundTexts.add(id, title ?? null, timeoutMs),
+    'found.add': async ({ id, title, timeoutMs }) => ({
+      note: await member.foundTexts.add(id, title ?? null, limitOf(timeoutMs)),
     }),
     'found.discard': async ({ id }) => {
       await member.foundTexts.discard(id);
@@ -182,18 +184,18 @@ export function handlersFor(member: Member): Handlers {
       await readIfLinearizable(linearizable, timeoutMs);
       return { notes: member.noteLines(named) };
     },
-    'notes.create': async ({ title, note = member.newNoteId(), timeoutMs = defaultTimeoutMs }) => ({
+    'notes.create': async ({ title, note = member.newNoteId(), timeoutMs }) => ({
       note,
-      index: await soundParts().documents.create(note, title, timeoutMs),
+      index: await soundParts().documents.create(note, title, limitOf(timeoutMs)),
     }),
-    'notes.rename': async ({ note, title, timeoutMs = defaultTimeoutMs }) => ({
-      index: await soundParts().noteLinks.rename(note, title, timeoutMs),
+    'notes.rename': async ({ note, title, timeoutMs }) => ({
+      index: await soundParts().noteLinks.rename(note, title, limitOf(timeoutMs)),
     }),
-    'notes.pin': async ({ note, pinned, timeoutMs = defaultTimeoutMs }) => ({
-      index: await soundParts().documents.pin(note, pinned, timeoutMs),
+    'notes.pin': async ({ note, pinned, timeoutMs }) => ({
+      index: await soundParts().documents.pin(note, pinned, limitOf(timeoutMs)),
     }),
-    'notes.delete': async ({ note, timeoutMs = defaultTimeoutMs }) => ({
-      index: await soundParts().documents.delete(note, timeoutMs),
+    'notes.delete': async ({ note, timeoutMs }) => ({
+      index: await soundParts().documents.delete(note, limitOf(timeoutMs)),
     }),
     'notes.read': async ({ note, linearizable, local = false, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);
@@ -209,15 +211,15 @@ export function handlersFor(member: Member): Handlers {
       const read = own === null ? found : { ...found, title: own.title ?? found.title, text: own.text.toString() };
       return { ...read, textHash: textHashOf(read.text) };
     },
-    'notes.edit': async ({ note, splices, ifTextHash, committed = false, timeoutMs = defaultTimeoutMs }) => {
+    'notes.edit': async ({ note, splices, ifTextHash, committed = false, timeoutMs }) => {
       const { documents } = soundParts();
       if (ifTextHash !== undefined) requireTextHash(documents.use(note).text, ifTextHash);
-      return { index: await documents.edit(note, splices, committed ? timeoutMs : null) };
+      return { index: await documents.edit(note, splices, committed ? limitOf(timeoutMs) : null) };
     },
-    'notes.append': async ({ note, text, committed = false, timeoutMs = defaultTimeoutMs }) => {
+    'notes.append': async ({ note, text, committed = false, timeoutMs }) => {
       const { documents } = soundParts();
       const splice = appendingSplice(documents.use(note).text, text);
-      return { index: await documents.edit(note, [splice], committed ? timeoutMs : null) };
+      return { index: await documents.edit(note, [splice], committed ? limitOf(timeoutMs) : null) };
     },
     'notes.open': ({ note }, client) => {
       const state = soundParts().documents.open(note);
@@ -249,8 +251,8 @@ export function handlersFor(member: Member): Handlers {
 
     'tasks.list': ({ mine = false, others = false, note = null, limit = defaultAgendaLines, withinMs = Infinity }) =>
       soundParts().agenda.tasks({ mine, others, note }, { limit, withinMs }),
-    'tasks.tick': async ({ note, task, done = true, committed = false, timeoutMs = defaultTimeoutMs }) => ({
-      index: await soundParts().agenda.tick(note, task, done, committed ? timeoutMs : null),
+    'tasks.tick': async ({ note, task, done = true, committed = false, timeoutMs }) => ({
+      index: await soundParts().agenda.tick(note, task, done, committed ? limitOf(timeoutMs) : null),
     }),
     'mentions.list': ({ limit = defaultAgendaLines, withinMs = Infinity }) =>
       soundParts().agenda.mentions({ limit, withinMs }),
@@ -260,25 +262,30 @@ export function handlersFor(member: Member): Handlers {
       text: await soundParts().versions.read(note, index, local),
     }),
     'history.authors': ({ note, from = 0, to = Infinity }) => soundParts().versions.authors(note, from, to),
-    'history.restore': async ({ note, index, local = false, timeoutMs = defaultTimeoutMs }) => ({
-      index: await soundParts().versions.restore(note, index, local, timeoutMs),
+    'history.restore': async ({ note, index, local = false, timeoutMs }) => ({
+      index: await soundParts().versions.restore(note, index, local, limitOf(timeoutMs)),
     }),
 
     'bin.list': () => ({ notes: lifecycle.requireNotes().binLines() }),
-    'bin.restore': async ({ note, timeoutMs = defaultTimeoutMs }) => ({
-      index: await soundParts().documents.undelete(note, timeoutMs),
+    'bin.restore': async ({ note, timeoutMs }) => ({
+      index: await soundParts().documents.undelete(note, limitOf(timeoutMs)),
     }),
-    'bin.empty': async ({ timeoutMs = defaultTimeoutMs }) => {
+    'bin.empty': async ({ timeoutMs }) => {
       const cluster = lifecycle.requireNotes();
       const upTo = cluster.parts.consensus.status().appliedIndex;
-      const index = committedIndex(await cluster.run({ type: 'empty-bin', upTo }, 'Emptying the bin', timeoutMs));
-      await Promise.race([cluster.parts.images.release.settled(), backgroundDelay(cluster.parts.clock, timeoutMs)]);
+      const index = committedIndex(
+        await cluster.run({ type: 'empty-bin', upTo }, 'Emptying the bin', limitOf(timeoutMs)),
+      );
+      await Promise.race([
+        cluster.parts.images.release.settled(),
+        backgroundDelay(cluster.parts.clock, timeoutMs ?? defaultTimeoutMs),
+      ]);
       return { index };
     },
     'notes.export': ({ path, ...options }, client) => member.folders.export(client.pathOf(path, 'write'), options),
     'notes.previewImport': ({ path }, client) => member.folders.preview(client.pathOf(path, 'read')),
     'notes.import': ({ path, mark = '', folderTags = false, timeoutMs = defaultTimeoutMs }, client) =>
-      member.folders.import(client.pathOf(path, 'read'), { mark, folderTags, timeoutMs }),
+      member.folders.import(client.pathOf(path, 'read'), { mark, folderTags }, timeoutMs),
     'notes.cancelImport': () => {
       member.folders.cancelImports();
       return {};
@@ -328,25 +335,25 @@ export function handlersFor(member: Member): Handlers {
       return {};
     },
 
-    'registers.set': async ({ name, value, timeoutMs = defaultTimeoutMs }) => ({
+    'registers.set': async ({ name, value, timeoutMs }) => ({
       index: committedIndex(
         await lifecycle
           .requireNotes()
-          .run({ type: 'set-register', name, value: bytes(value) }, 'The register', timeoutMs),
+          .run({ type: 'set-register', name, value: bytes(value) }, 'The register', limitOf(timeoutMs)),
       ),
     }),
     'registers.get': async ({ name, linearizable, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);
       return { value: base64(soundParts().notes.register(name)) };
     },
-    'registers.compareAndSet': async ({ name, expected, value, timeoutMs = defaultTimeoutMs }) => {
+    'registers.compareAndSet': async ({ name, expected, value, timeoutMs }) => {
       const command = {
         type: 'compare-and-set-register',
         name,
         expected: expected === null ? null : bytes(expected),
         value: bytes(value),
       } as const;
-      const applied = await lifecycle.requireNotes().run(command, 'The register', timeoutMs);
+      const applied = await lifecycle.requireNotes().run(command, 'The register', limitOf(timeoutMs));
       if (applied.outcome.type === 'no-effect' && applied.outcome.reason === 'not-equal') {
         return { swapped: false, current: base64(applied.outcome.current ?? null), index: applied.index };
       }

@@ -127,7 +127,7 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
     const cluster = this.#cluster;
     if (cluster === null) return null;
     const { attachments, images } = cluster.parts;
-    return new ImageSender(attachments, (question) => images.release.answer(from, question));
+    return new ImageSender(attachments, (question) => images.release.answer(from, question), images.sending);
   }
 
   onRemoved(peer: MemberId, removal: Removed): void {

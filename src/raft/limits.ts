@@ -13,9 +13,12 @@ export const limits = {
   forwardedProposals: 2_048,
   forwardedProposalBytes: 1024 * 1024,
 
-  /** The size of one append or propose message, which contains at least one entry. */
+  /**
+   * The size of one append or propose message, which contains at least one entry. A follower hears nothing while a message is on its
+   * way, so these bytes must cross a link of 1 Mbit/s well within an election timeout.
+   */
   messageEntries: 512,
-  messageBytes: 256 * 1024,
+  messageBytes: 32 * 1024,
   /** Appends in flight to one follower. The bytes stay below the queue size at which a connection drops messages. */
   inFlightAppends: 64,
   inFlightBytes: 4 * 1024 * 1024,

@@ -117,8 +117,16 @@ function forwardFirstSession(core: Core): void {
     outstanding.retryAtMs = null;
   } else {
     forwardTo(core, leader);
-    outstanding.retryAtMs ??= core.nowMs + 2 * core.timing.electionTimeoutMs;
+    outstanding.retryAtMs ??= core.nowMs + 2 * core.timing.electionTimeoutMs + slowTransferMs(outstanding);
   }
+}
+
+/**
+ * Returns the time that the sent commands need on a link of 16 KiB/s, in whole seconds. An earlier copy would stand in line
+ * behind the first one, and delay the next command even more.
+ */
+function slowTransferMs({ commands, sentCount }: Core['outstanding']): number {
+  return 1_000 * Math.floor(payloadBytes(commands.slice(0, sentCount)) / (16 * 1024));
 }
 
 /** Appends the commands of another member. Commands from outside the configuration are ignored. */

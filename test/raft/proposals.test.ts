@@ -86,6 +86,21 @@ describe('The commands of a follower', () => {
     expect(numbers(member, B)).toEqual([[1]]);
   });
 
+  it('get more time before they are sent again if they are large', () => {
+    const member = follower();
+    member.step({ type: 'propose', commands: [{ ...command(1), payload: new Uint8Array(64 * 1024) }] });
+    const sentAfter = (durationMs: number): number[][] => {
+      member.clear();
+      for (let waited = 0; waited < durationMs; waited += 100) {
+        member.receive(B, heartbeat);
+        member.pass(100);
+      }
+      return numbers(member, B);
+    };
+    expect(sentAfter(4_000)).toEqual([]);
+    expect(sentAfter(3 * electionTimeoutMs)).toEqual([[1]]);
+  });
+
   it('wait until they are applied', () => {
     const member = follower();
     member.propose(1, 2);

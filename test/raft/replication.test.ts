@@ -153,7 +153,7 @@ describe('A leader', () => {
     const leader = TestMember.leader();
     leader.accept(B, 2);
     leader.clear();
-    leader.step({ type: 'propose', commands: Array.from({ length: 10 }, (_, n) => command(n + 1, 100 * 1024)) });
+    leader.step({ type: 'propose', commands: Array.from({ length: 10 }, (_, n) => command(n + 1, 12 * 1024)) });
     const sizes = leader.sentOf('append-request', B).map(({ entries }) => entries.length);
     expect(sizes).toEqual([2, 2, 2, 2, 2]);
   });

@@ -4,8 +4,8 @@ import { z } from 'zod';
 export const none = z.object({}).strict();
 
 /**
- * The time limit for the cluster, 10 s by default. Writes resolve when they are committed and applied on this laptop. If
- * they fail with `timeout`, they may still be committed later.
+ * The time limit for the cluster: see "Time limits" in docs/api.md. Writes resolve when they are committed and applied on this
+ * laptop. If they fail with `timeout`, they may still be committed later.
  */
 export const wait = { timeoutMs: z.number().int().min(1).max(600_000).optional() };
 

@@ -8,7 +8,9 @@ import { subcommand } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
 
-const committedOption = { committed: { help: 'wait until a majority has the text, for at most 10 s' } } as const;
+const committedOption = {
+  committed: { help: 'wait until a majority has the text, or for 10 s without progress' },
+} as const;
 
 export const create = subcommand({
   operands: 'TITLE [TEXT…]',

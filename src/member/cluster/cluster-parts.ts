@@ -49,6 +49,7 @@ import type { OpenedCluster } from '../disk/open-cluster.ts';
 import type { StartCounters } from '../disk/start-counters.ts';
 import { DiskQuorum } from './disk-quorum.ts';
 import { GracefulShutdown } from './graceful-shutdown.ts';
+import { ProgressClock } from '../shared/time-limits.ts';
 
 export interface ClusterOptions {
   readonly clock: LaptopClock;
@@ -101,6 +102,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const directory = new MemberDirectory({ ...options, notes, consensus, trusted, newcomers });
   const progress = new ReplicationProgress(clock, consensus, connected, events);
   const streams = new MemberStreams({ clock, network, consensus, directory, connected, progress, events });
+  const commitProgress = new ProgressClock(clock);
   const shared = {
     clock,
     random,
@@ -186,13 +188,14 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     versions,
     mentionWatch: new MentionWatch({ ...shared, documents, agenda, noteList, versions }),
     noteIndex,
-    noteLinks: new NoteLinks({ clock, notes, documents, noteIndex, consensus }),
+    noteLinks: new NoteLinks({ clock, notes, documents, noteIndex, consensus, commitProgress }),
     tagEditor: new TagEditor({ clock, random, notes, documents, noteIndex }),
     search: new NoteSearch({ clock, notes, documents, noteList, noteIndex, agenda }),
     disk,
     diskQuorum: new DiskQuorum({ self, disk, consensus, connected }),
     shutdown: new GracefulShutdown(clock, self, consensus, connected),
     progress,
+    commitProgress,
     logChanges: new Throttle(clock, logIntervalMs, () => memberEvents.logChanged.emit()),
   };
 }
@@ -211,6 +214,8 @@ export function connectParts(parts: ClusterParts): void {
     events.updateStatus();
   });
   snapshots.transfersChanged.listen(() => events.updateStatus());
+  // Commands stand in line behind these transfers.
+  for (const { advanced } of [snapshots, parts.draftLinks]) advanced.listen(() => parts.commitProgress.advanced());
   divergence.selfReported.listen(() => quarantine.selfReported());
   divergence.diverged.listen((wrong) => {
     quarantine.begin(wrong);

@@ -23,6 +23,7 @@ import { clusterStatus } from './cluster-status.ts';
 import { LogApplier } from './log-applier.ts';
 import { logLines } from './log-lines.ts';
 import { PeerProtocol } from './peer-protocol.ts';
+import type { TimeLimit } from '../shared/time-limits.ts';
 
 /** A leader that is removed tries to transfer its leadership for this long first. */
 const transferTimeoutMs = 1_500;
@@ -100,9 +101,9 @@ export class Cluster {
    * @param what names the command in the error message
    * @throws ApiError
    */
-  run(command: Command, what: string, timeoutMs: number): Promise<AppliedCommand> {
+  run(command: Command, what: string, limit: TimeLimit): Promise<AppliedCommand> {
     const refusal = this.parts.diskQuorum.refusal();
-    return refusal === null ? this.parts.consensus.run(command, what, timeoutMs) : Promise.reject(refusal);
+    return refusal === null ? this.parts.consensus.run(command, what, limit) : Promise.reject(refusal);
   }
 
   /** Removes members. Resolves when that is committed. This laptop may be one of them. */

@@ -6,8 +6,8 @@ import type {
   CommandEntry,
   CommittedEntry,
   Configuration,
-  MemberId,
   RaftStatus,
+  MemberId,
   SnapshotMetadata,
   TraceEvent,
 } from '../../raft/types.ts';
@@ -55,6 +55,7 @@ export class LogApplier implements Replica {
         this.#applyCommand(entry);
       }
     }
+    if (bringsWaitsForward(entries, this.#parts.self)) this.#parts.commitProgress.advanced();
     if (!this.#isReplaying) snapshots.takeIfDue();
     divergence.markIfDue();
     if (!this.#isReplaying) this.#parts.directory.completeIntroduction();
@@ -268,4 +269,18 @@ function readCommand(payload: Uint8Array, featureLevel: number): ReturnType<type
   } catch {
     return null;
   }
+}
+
+/** Keystrokes stay far below this size, also those of a whole room. */
+const bulkBytes = 16 * 1024;
+
+/** A waiting command stands in line behind own commands and bulk data. The typing of others says nothing about it. */
+function bringsWaitsForward(entries: readonly CommittedEntry[], self: MemberId): boolean {
+  let bytes = 0;
+  for (const { entry } of entries) {
+    if (entry.kind !== 'command') continue;
+    if (entry.member === self) return true;
+    bytes += entry.payload.length;
+  }
+  return bytes >= bulkBytes;
 }

@@ -91,6 +91,8 @@ const retrySendMs = 1_000;
  */
 export class Snapshots {
   readonly transfersChanged = new Emitter<void>();
+  /** More bytes of a transfer have arrived. */
+  readonly advanced = new Emitter<void>();
   readonly #options: SnapshotsOptions;
   readonly #transfers = new Map<string, SnapshotTransfer>();
   readonly #sending = new Map<MemberId, AbortController>();
@@ -344,6 +346,7 @@ export class Snapshots {
   }
 
   #progressed(key: string, transfer: SnapshotTransfer): void {
+    if (transfer.writtenBytes > (this.#transfers.get(key)?.writtenBytes ?? Infinity)) this.advanced.emit();
     this.#transfers.set(key, transfer);
     this.transfersChanged.emit();
   }

@@ -90,13 +90,14 @@ export class Backups {
     );
   }
 
-  import(path: string, mark: string, timeoutMs: number): Promise<Imported> {
+  import(path: string, mark: string, stallMs: number): Promise<Imported> {
     return this.#options.work.run('reading', async () => {
       const { importNotes } = await import('./import/note-import.ts');
       const cluster = this.#options.lifecycle.requireCluster();
       const { file } = await openBackup(path);
       const notes = await this.#notesIn(file);
       const progress = this.#options.work.progress('importing');
+      const timeoutMs = cluster.parts.commitProgress.stallLimit(stallMs);
       // Without a majority, the group must not get the images either.
       await cluster.parts.consensus.read(timeoutMs);
       await importImages(cluster, file, notes);

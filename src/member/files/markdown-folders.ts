@@ -63,12 +63,18 @@ export class MarkdownFolders {
     return await previewFolder(path);
   }
 
-  import(path: string, options: Omit<FolderImportOptions, 'progress' | 'signal'>): Promise<ImportReport> {
+  import(
+    path: string,
+    options: Omit<FolderImportOptions, 'progress' | 'signal' | 'timeoutMs'>,
+    stallMs: number,
+  ): Promise<ImportReport> {
     const { signal } = this.#cancellation;
     return this.#options.work.run('importing', async () => {
       const { importFolder } = await import('./import/note-import.ts');
       const progress = this.#options.work.progress('importing');
-      return await importFolder(this.#options.lifecycle.requireNotes(), path, { ...options, progress, signal });
+      const cluster = this.#options.lifecycle.requireNotes();
+      const timeoutMs = cluster.parts.commitProgress.stallLimit(stallMs);
+      return await importFolder(cluster, path, { ...options, timeoutMs, progress, signal });
     });
   }
 

@@ -20,6 +20,7 @@ import { LeadershipTransfer } from './leadership-transfer.ts';
 import { MembershipChanges } from './membership-changes.ts';
 import { Proposals, type AppliedCommand } from './proposals.ts';
 import { RaftDriver, type Replica } from './raft-driver.ts';
+import type { TimeLimit } from '../shared/time-limits.ts';
 
 export interface ConsensusOptions {
   readonly clock: LaptopClock;
@@ -105,13 +106,13 @@ export class Consensus {
    *
    * @param what names the command in the error message
    */
-  run(command: Command, what: string, timeoutMs: number): Promise<AppliedCommand> {
-    return this.#proposals.run(command, what, timeoutMs);
+  run(command: Command, what: string, limit: TimeLimit): Promise<AppliedCommand> {
+    return this.#proposals.run(command, what, limit);
   }
 
   /** Resolves when everything that was committed before this call is applied here. */
-  read(timeoutMs: number): Promise<void> {
-    return this.#driver.read(timeoutMs);
+  read(limit: TimeLimit): Promise<void> {
+    return this.#driver.read(limit);
   }
 
   /** Changes the membership. Resolves when all changes are committed. */

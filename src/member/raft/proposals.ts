@@ -3,6 +3,7 @@ import type { Sequence } from '../../raft/types.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
 import { encodeCommand, type LogCommand } from './command-codec.ts';
 import { ApiError, timeoutError } from '../errors.ts';
+import { deadlineOf, type TimeLimit } from '../shared/time-limits.ts';
 
 /** The result of a command of this member, and its log index. */
 export interface AppliedCommand {
@@ -16,9 +17,8 @@ interface ProposalWaiter {
   readonly settle: (result: AppliedCommand | ApiError) => void;
   /** Names the command in the error message of a timeout. */
   readonly what: string;
-  /** Infinity: no limit. */
-  readonly timeoutMs: number;
-  readonly deadlineMs: number;
+  readonly limit: TimeLimit;
+  readonly beganAtMs: number;
 }
 
 /** The commands of this run whose callers wait for a result. */
@@ -40,11 +40,11 @@ export class Proposals {
   }
 
   /** Proposes a command and resolves when it is applied here. After a timeout it may still be applied later. */
-  run(command: Command, what: string, timeoutMs: number): Promise<AppliedCommand> {
+  run(command: Command, what: string, limit: TimeLimit): Promise<AppliedCommand> {
     return new Promise((resolve, reject) => {
       const settle = (result: AppliedCommand | ApiError): void =>
         result instanceof Error ? reject(result) : resolve(result);
-      this.#start(command, settle, timeoutMs, what);
+      this.#start(command, settle, limit, what);
     });
   }
 
@@ -53,12 +53,12 @@ export class Proposals {
     this.#start(command, settle, Infinity, '');
   }
 
-  #start(command: LogCommand, settle: ProposalWaiter['settle'], timeoutMs: number, what: string): void {
+  #start(command: LogCommand, settle: ProposalWaiter['settle'], limit: TimeLimit, what: string): void {
     // The waiter is registered in time: applying needs a durable write, which takes a turn of the event loop.
     const sequence = this.#propose(encodeCommand(command));
-    const deadlineMs = this.#clock.awakeMs() + timeoutMs;
-    this.#waiters.push({ sequence, command, settle, what, timeoutMs, deadlineMs });
-    this.#wakeBy(deadlineMs);
+    const beganAtMs = this.#clock.awakeMs();
+    this.#waiters.push({ sequence, command, settle, what, limit, beganAtMs });
+    this.#wakeBy(deadlineOf(limit, beganAtMs));
   }
 
   get hasWaiting(): boolean {
@@ -113,9 +113,10 @@ export class Proposals {
   #onTimer(): void {
     this.#clearTimer();
     const nowMs = this.#clock.awakeMs();
-    const overdue = this.#take(({ deadlineMs }) => deadlineMs <= nowMs);
-    for (const { settle, what, timeoutMs } of overdue) settle(timeoutError(what, timeoutMs));
-    this.#wakeBy(this.#waiters.reduce((firstMs, { deadlineMs }) => Math.min(firstMs, deadlineMs), Infinity));
+    const overdue = this.#take(({ limit, beganAtMs }) => deadlineOf(limit, beganAtMs) <= nowMs);
+    for (const { settle, what, limit } of overdue) settle(timeoutError(what, limit));
+    const deadlinesMs = this.#waiters.map(({ limit, beganAtMs }) => deadlineOf(limit, beganAtMs));
+    this.#wakeBy(deadlinesMs.reduce((firstMs, eachMs) => Math.min(firstMs, eachMs), Infinity));
   }
 
   #clearTimer(): void {

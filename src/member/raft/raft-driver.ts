@@ -23,8 +23,9 @@ import { ApiError, ReadTimeoutError, timeoutError } from '../errors.ts';
 import type { Durations } from '../monitoring/metrics/durations.ts';
 import type { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
 import { DeadlineTimer } from './deadline-timer.ts';
+import { afterLimit, type TimeLimit } from '../shared/time-limits.ts';
 
-/** A batch of commands fits into one message. */
+/** The most commands that share one step of the core. */
 const batchCommands = 512;
 const batchBytes = 256 * 1024;
 
@@ -62,7 +63,7 @@ export type SnapshotEffect = Extract<Effect, { type: 'install-snapshot' | 'send-
 interface Waiter<T> {
   readonly resolve: (value: T) => void;
   readonly reject: (error: Error) => void;
-  readonly timer: Timer;
+  readonly timer: Pick<Timer, 'cancel'>;
 }
 
 /**
@@ -212,9 +213,9 @@ export class RaftDriver {
   }
 
   /** Resolves when everything that was committed before this call is applied here (ReadIndex, §6.4 of the dissertation). */
-  read(timeoutMs: number): Promise<void> {
-    const lateError = (): ApiError => new ReadTimeoutError(timeoutMs);
-    return this.#ask(this.#reads, timeoutMs, lateError, (request) => ({ type: 'read', request }));
+  read(limit: TimeLimit): Promise<void> {
+    const lateError = (): ApiError => new ReadTimeoutError(limit);
+    return this.#ask(this.#reads, limit, lateError, (request) => ({ type: 'read', request }));
   }
 
   /** Resolves when a restart would apply everything again that is applied now, without any other member. */
@@ -227,7 +228,7 @@ export class RaftDriver {
 
   #ask<T>(
     waiters: Map<RequestId, Waiter<T>>,
-    timeoutMs: number,
+    limit: TimeLimit,
     lateError: () => ApiError,
     input: (request: RequestId) => Input,
   ): Promise<T> {
@@ -235,7 +236,7 @@ export class RaftDriver {
       return Promise.reject(new ApiError('not-a-member', 'This member has stopped or left its cluster.'));
     const request = asRequestId(this.#nextRequest++);
     return new Promise<T>((resolve, reject) => {
-      const timer = this.#options.clock.after(timeoutMs, () => {
+      const timer = afterLimit(this.#options.clock, limit, () => {
         waiters.delete(request);
         this.input({ type: 'forget', request });
         reject(lateError());

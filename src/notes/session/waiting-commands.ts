@@ -22,6 +22,12 @@ import type { Listed, NoteCommand, WaitingCommand, WaitingCommandsJson, WaitingE
 /** After this time without an answer, people no longer write together: they do not see each other's changes. */
 export const stalledMs = 3_000;
 
+/**
+ * The most characters in one edit of this laptop. A larger edit would not cross a slow link within an election timeout, so no
+ * leader would stay long enough to commit it.
+ */
+export const pieceLength = 32_768;
+
 /** The effect of an accepted edit on the waiting ones. */
 export type AppliedEdit =
   | { readonly type: 'confirmed' } // the edit in flight, which the local text already contains
@@ -386,7 +392,11 @@ export class WaitingCommands {
     const { note } = this;
     const { atMs } = first;
     if (first.type === 'edit-note') {
-      const { first: changes, rest } = splitChanges(first.changes, limits.editLength, maximumParts);
+      const { first: changes, rest } = splitChanges(
+        first.changes,
+        Math.min(pieceLength, limits.editLength),
+        maximumParts,
+      );
       if (rest !== null) {
         // The second part of a long insertion must directly follow the first.
         const continues = first.continues || OwnText.empty.afterOwn(changes).isContinuedBy(rest);

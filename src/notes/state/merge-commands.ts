@@ -4,9 +4,11 @@ import { encodeDelta } from '../stamps/encoding.ts';
 import type { MergeFinding } from '../stamps/findings.ts';
 import { derivedId } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
-import type { NoteId } from '../types.ts';
-import { mergePartBytes } from './staged-merges.ts';
+import { limits, type NoteId } from '../types.ts';
 import type { MergeCommand } from './staged-merges.ts';
+
+/** A part must cross a slow link within an election timeout, or no leader stays long enough to commit it. */
+const wantedPartBytes = 32 * 1024;
 
 interface MergeOptions extends Pick<MergeCommand, 'onlyIfCovers'> {
   readonly atMs: number;
@@ -31,7 +33,8 @@ export function mergeCommands(
       .finish()
       .map((word) => word >>> 0),
   );
-  const parts = Math.max(Math.ceil(bytes.length / mergePartBytes), whole.versions.length);
+  const smallParts = Math.min(Math.ceil(bytes.length / wantedPartBytes), limits.mergeParts);
+  const parts = Math.max(smallParts, whole.versions.length);
   const size = Math.ceil(bytes.length / parts);
   return Array.from({ length: parts }, (_, part) => {
     const data = bytes.subarray(part * size, (part + 1) * size);

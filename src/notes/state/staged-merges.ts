@@ -18,7 +18,7 @@ export interface StagedMerge {
   readonly received: readonly { readonly index: number; readonly data: Uint8Array }[];
 }
 
-export const mergePartBytes = 256 * 1024;
+const mergePartBytes = 256 * 1024;
 /** A merge whose first part is so many log entries old was abandoned. */
 const abandonedAfter = 100_000;
 

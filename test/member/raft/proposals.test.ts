@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ApiError } from '../../../src/member/errors.ts';
 import { Proposals, type AppliedCommand } from '../../../src/member/raft/proposals.ts';
+import { ProgressClock, type TimeLimit } from '../../../src/member/shared/time-limits.ts';
 import { asSequence } from '../../../src/raft/types.ts';
 import { systemClock, type LaptopClock, type Timer } from '../../../src/system/clock.ts';
 
@@ -42,12 +43,24 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function run(name: string, timeoutMs: number): void {
+function run(name: string, timeoutMs: TimeLimit): void {
   void proposals.run(command, name, timeoutMs).then(
     () => outcomes.push(`${name} applied`),
     (error: unknown) => outcomes.push(`${name} ${error instanceof ApiError ? error.code : 'failed'}`),
   );
 }
+
+it('progress moves a limit for stalls, but no fixed one', async () => {
+  const progress = new ProgressClock(countingClock);
+  run('fixed', 100);
+  run('patient', progress.stallLimit(100));
+  await vi.advanceTimersByTimeAsync(80);
+  progress.advanced();
+  await vi.advanceTimersByTimeAsync(99);
+  expect(outcomes).toEqual(['fixed timeout']);
+  await vi.advanceTimersByTimeAsync(2);
+  expect(outcomes).toEqual(['fixed timeout', 'patient timeout']);
+});
 
 it('each command has its own timeout, in any order', async () => {
   run('long', 300);

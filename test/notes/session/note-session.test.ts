@@ -4,7 +4,7 @@ import type { DocumentChange } from '../../../src/notes/session/document-change.
 import { NoteSession } from '../../../src/notes/session/note-session.ts';
 import { limits } from '../../../src/notes/types.ts';
 import type { Command, NotesEvent } from '../../../src/notes/types.ts';
-import { WaitingCommands } from '../../../src/notes/session/waiting-commands.ts';
+import { pieceLength, WaitingCommands } from '../../../src/notes/session/waiting-commands.ts';
 import type { Machine } from '../support/commands.ts';
 import { machineWithNote, note } from '../support/commands.ts';
 
@@ -211,7 +211,7 @@ describe('waiting edits', () => {
   it('are split if they are too large for one command', () => {
     const machine = machineWithNote();
     const session = open(machine);
-    const text = `${'x'.repeat(limits.editLength - 1)}😀${'y'.repeat(limits.editLength)}\nend`;
+    const text = `${'x'.repeat(pieceLength - 1)}😀${'y'.repeat(pieceLength)}\nend`;
     type(session, 0, text);
     let batches = 0;
     for (let command = session.takeForSending(); command !== null; command = session.takeForSending()) {

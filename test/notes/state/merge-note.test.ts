@@ -151,12 +151,12 @@ describe('a draft', () => {
 });
 
 describe('a large draft', () => {
-  const large = '帐篷 and a tent\n'.repeat(40_000);
+  const large = '帐篷 and a tent\n'.repeat(5_000);
 
   it('takes effect with its last part, also across a snapshot and the parts of another member', () => {
     const log = new StampedLog('List\n');
     const commands = log.bringing(laptops().ana.append(log.committed, large));
-    expect(commands.map((command) => encodeCommand(command).length < 512 * 1024)).toEqual([true, true, true]);
+    expect(commands.map((command) => encodeCommand(command).length < 33 * 1024)).toEqual([true, true, true]);
     log.runAll(commands.slice(0, 2));
     log.run(commands[0]!, 'bo');
     const digest = log.digest();
@@ -170,7 +170,7 @@ describe('a large draft', () => {
   it('has no effect if a part is missing, belongs to another draft, or was dropped for lack of room', () => {
     const { ana } = laptops();
     const log = new StampedLog('List\n');
-    const [a, b] = ['a', 'b'].map((letter) => log.bringing(ana.append(log.committed, letter.repeat(600_000)))) as [
+    const [a, b] = ['a', 'b'].map((letter) => log.bringing(ana.append(log.committed, letter.repeat(75_000)))) as [
       Command[],
       Command[],
     ];

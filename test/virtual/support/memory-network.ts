@@ -21,6 +21,10 @@ const longestLatencyMs = 4;
 /** Connects the members whose laptops share a room. A laptop can be in several rooms, and then reaches the laptops of each. */
 export class MemoryNetwork {
   snapshotsSent = 0;
+  /** The speed of each stream in each direction. */
+  bytesPerMs = Infinity;
+  /** The time at which each stream has sent all its frames. */
+  readonly #freeAtMs = new WeakMap<StreamEnd, number>();
   readonly #time: VirtualTime;
   readonly #random: Random;
   readonly #trace: Trace;
@@ -54,7 +58,9 @@ export class MemoryNetwork {
     const bytes = encodePeerFrame(frame);
     this.#trace.addFrame(bytes);
     const arrived = from.other.expect(bytes);
-    this.#time.after(this.#latencyMs(), () => {
+    const busyMs = Math.max(0, (this.#freeAtMs.get(from) ?? 0) - this.#time.nowMs) + bytes.length / this.bytesPerMs;
+    this.#freeAtMs.set(from, this.#time.nowMs + busyMs);
+    this.#time.after(Math.floor(busyMs) + this.#latencyMs(), () => {
       arrived();
       if (this.#canTalk(from.host, from.peer)) from.other.deliverDueFrames();
     });

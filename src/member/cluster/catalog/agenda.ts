@@ -19,6 +19,7 @@ import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { FormerNames } from './former-names.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { TimedNotes } from './timed-notes.ts';
+import type { TimeLimit } from '../../shared/time-limits.ts';
 
 export interface AgendaOptions extends TextSources {
   readonly clock: LaptopClock;
@@ -119,7 +120,7 @@ export class Agenda {
   }
 
   /** Changes only the character in the box, so that the edit merges with any typing. Resolves like `Documents.edit`. */
-  async tick(note: NoteId, id: string, isDone: boolean, commitTimeoutMs: number | null): Promise<number | null> {
+  async tick(note: NoteId, id: string, isDone: boolean, commitLimit: TimeLimit | null): Promise<number | null> {
     const { documents } = this.#options;
     const { text } = documents.use(note);
     const steps = this.#agendaOf(text, this.#reader());
@@ -128,7 +129,7 @@ export class Agenda {
     const at = task === undefined ? null : movedLine(text, task.at, documents.use(note).text);
     if (task === undefined || at === null) throw unknownTaskError();
     if (task.isDone === isDone) return null;
-    return await documents.edit(note, [{ from: at + 1, to: at + 2, insert: isDone ? 'x' : ' ' }], commitTimeoutMs);
+    return await documents.edit(note, [{ from: at + 1, to: at + 2, insert: isDone ? 'x' : ' ' }], commitLimit);
   }
 
   #reader(): OwnPerson {

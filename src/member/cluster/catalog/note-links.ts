@@ -8,7 +8,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { linkOwners, outdatedTitles, type NoteTitles } from '../../../notes/text/link-owners.ts';
 import { titleInLink, titleKey, type NoteLink } from '../../../notes/text/tags-and-links.ts';
 import { limits, type Command, type NoteId } from '../../../notes/types.ts';
-import { backgroundDelay, type LaptopClock } from '../../../system/clock.ts';
+import { type LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
@@ -16,12 +16,14 @@ import { runInSlices } from '../../shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
 import { localTexts, sliceMs } from './local-texts.ts';
 import type { NoteIndex } from './note-index.ts';
+import { afterLimit, type ProgressClock, type TimeLimit } from '../../shared/time-limits.ts';
 
 export interface NoteLinksOptions {
   readonly clock: LaptopClock;
   readonly notes: Pick<NotesState, 'texts' | 'document' | 'deletedNotes' | 'titlesOf' | 'rules'>;
   readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'rename' | 'edit'>;
   readonly noteIndex: Pick<NoteIndex, 'linksTo'>;
+  readonly commitProgress: ProgressClock;
   readonly consensus: Pick<Consensus, 'run'>;
 }
 
@@ -32,7 +34,6 @@ type LinkingNote = NoteDocument & { readonly note: NoteId };
 const notesPerWrite = 16;
 /** Each update of a note is rebased over the earlier ones. Further links keep the former title, which still opens their note. */
 const mostUpdatesOfNote = 50;
-const updateTimeoutMs = 10_000;
 
 /** Decides which note a link opens, and writes new titles into links. A link that misses its update opens its note by a former title. */
 export class NoteLinks {
@@ -62,16 +63,19 @@ export class NoteLinks {
   }
 
   /** Like `Documents.rename`. If a majority has the title in time, also waits for the links. */
-  async rename(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
-    const { notes, documents } = this.#options;
-    if (!notes.rules.hasStamps) return this.#renameWithEdits(note, title, timeoutMs);
-    const endMs = this.#options.clock.awakeMs() + timeoutMs;
-    const index = await documents.rename(note, title, timeoutMs);
-    if (index !== null)
-      await Promise.race([
-        this.#updates.idle(),
-        backgroundDelay(this.#options.clock, Math.max(0, endMs - this.#options.clock.awakeMs())),
-      ]);
+  async rename(note: NoteId, title: string, limit: TimeLimit): Promise<number | null> {
+    const { clock, notes, documents } = this.#options;
+    if (!notes.rules.hasStamps) return this.#renameWithEdits(note, title, limit);
+    const beganAtMs = clock.awakeMs();
+    const index = await documents.rename(note, title, limit);
+    if (index === null) return null;
+    await new Promise<void>((resolve) => {
+      const timer = afterLimit(clock, limit, resolve, beganAtMs);
+      void this.#updates.idle().then(() => {
+        timer.cancel();
+        resolve();
+      });
+    });
     return index;
   }
 
@@ -142,19 +146,20 @@ export class NoteLinks {
       });
       commands.push(...updates.slice(0, mostUpdatesOfNote));
     }
+    const limit = this.#options.commitProgress.stallLimit();
     while (commands.length > 0) {
       const batch = commands.splice(0, notesPerWrite);
-      await Promise.all(batch.map((command) => consensus.run(command, 'The update of links', updateTimeoutMs)));
+      await Promise.all(batch.map((command) => consensus.run(command, 'The update of links', limit)));
     }
   }
 
   /** Feature level 1 remembers no titles, so its links are updated at once, with ordinary edits. */
-  async #renameWithEdits(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
+  async #renameWithEdits(note: NoteId, title: string, limit: TimeLimit): Promise<number | null> {
     const keys = new Map(localTexts(this.#options).map((each) => [each.note, titleKey(each.title)]));
     const key = keys.get(note) ?? '';
     keys.delete(note);
     const taken = new Set(['', ...keys.values()]);
-    const renamed = this.#options.documents.rename(note, title, timeoutMs);
+    const renamed = this.#options.documents.rename(note, title, limit);
     if (taken.has(key) || taken.add(key).has(titleKey(title))) return renamed;
     const edited = this.#updates.run(async () => {
       // The oldest note comes first, so that the edited notes keep their order in the list.

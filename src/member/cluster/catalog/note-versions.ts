@@ -16,6 +16,7 @@ import { runInSlices } from '../../shared/time-slices.ts';
 import { changesOf, firstLocalIndex, localPast, localVersions, type LocalVersion } from '../editing/local-versions.ts';
 import type { MendWatch } from '../editing/mend-watch.ts';
 import type { NoteListOptions } from './note-list.ts';
+import type { TimeLimit } from '../../shared/time-limits.ts';
 
 export type NoteVersionsOptions = NoteListOptions & { readonly mends: Pick<MendWatch, 'restoring'> };
 
@@ -128,11 +129,11 @@ export class NoteVersions {
   }
 
   /** Changes only the words that differ, so that the simultaneous edits and the cursors of others keep their places. */
-  async restore(note: NoteId, index: number, isLocal: boolean, timeoutMs: number): Promise<number | null> {
+  async restore(note: NoteId, index: number, isLocal: boolean, limit: TimeLimit): Promise<number | null> {
     const { documents, notes, mends } = this.#options;
     const wanted = await this.read(note, index, isLocal);
     // Waiting edits may still be joined, so their text would never become a version.
-    const isFlushed = await documents.flush(note, timeoutMs);
+    const isFlushed = await documents.flush(note, limit);
     if (!isFlushed && !isLocal) {
       throw new ApiError(
         'no-majority',
@@ -149,7 +150,7 @@ export class NoteVersions {
         'The history has no space for the text that this version would replace. Nothing was changed. Update Raftpad on all laptops, or copy the version into a new note.',
       );
     }
-    return mends.restoring(note, () => documents.revise(note, splices, timeoutMs));
+    return mends.restoring(note, () => documents.revise(note, splices, limit));
   }
 
   authors(note: NoteId, from: number, to: number): LineAuthors {

@@ -4,6 +4,7 @@ import type { MemberId } from '../../../raft/types.ts';
 import { DecodeError } from '../../../wire/checks.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { Disk } from '../../disk/disk.ts';
+import { Emitter } from '../../shared/emitter.ts';
 import { decodeDraftMessage, encodeDraftMessage } from './draft-codec.ts';
 import { PartChannel, type PartFrame } from './part-channel.ts';
 
@@ -32,6 +33,8 @@ const maxQueuedBytes = 32 * 1024 * 1024;
 
 /** The links over which this laptop shares drafts. A link opens when both sides have said that they take drafts. */
 export class DraftLinks {
+  /** A peer has read another part of a large draft. */
+  readonly advanced = new Emitter<void>();
   readonly #options: DraftLinksOptions;
   readonly #links = new Map<MemberId, Link>();
   #listener: NeighbourListener | null = null;
@@ -90,6 +93,7 @@ export class DraftLinks {
     if (link === undefined) return;
     if (link.state === 'waiting') throw new DecodeError('a draft came before the link was open');
     const bytes = link.channel.received(frame);
+    if (frame.type === 'draft-receipt') this.advanced.emit();
     if (link.state === 'open' && bytes !== null) this.#listener?.received(peer, decodeDraftMessage(bytes));
     else if (link.state === 'overflowed' && link.channel.queuedBytes === 0) this.#offer(peer, link);
   }

@@ -1,6 +1,7 @@
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { ApiError } from '../../errors.ts';
+import { afterLimit, type TimeLimit } from '../../shared/time-limits.ts';
 
 interface CommitWaiter {
   /** The number of the command in the session of its note. */
@@ -18,8 +19,8 @@ export class CommitWaiters {
     this.#clock = clock;
   }
 
-  /** Resolves with the log index of a command, or with null after `timeoutMs`. */
-  wait(note: NoteId, command: number, timeoutMs: number): Promise<number | null> {
+  /** Resolves with the log index of a command, or with null after `limit`. */
+  wait(note: NoteId, command: number, limit: TimeLimit): Promise<number | null> {
     return new Promise((resolve, reject) => {
       const waiters = this.#waiters.get(note) ?? new Set();
       const waiter: CommitWaiter = {
@@ -32,7 +33,7 @@ export class CommitWaiters {
           else resolve(result);
         },
       };
-      const timer = this.#clock.after(timeoutMs, () => waiter.settle(null));
+      const timer = afterLimit(this.#clock, limit, () => waiter.settle(null));
       this.#waiters.set(note, waiters.add(waiter));
     });
   }

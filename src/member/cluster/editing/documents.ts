@@ -13,6 +13,7 @@ import { Emitter } from '../../shared/emitter.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
 import type { MajorityRecovery } from '../membership/recovery/majority-recovery.ts';
 import { NotesDriver, type NotesDriverOptions } from './notes-driver.ts';
+import type { TimeLimit } from '../../shared/time-limits.ts';
 
 export type LocalNote = Pick<
   NoteSession,
@@ -148,45 +149,45 @@ export class Documents {
   }
 
   // Commands. `create`, `rename`, `pin`, `delete` and `undelete` resolve when the command is on this disk and a majority has it,
-  // or after `timeoutMs`. The result is the log index, or null without a majority. The command is sent as soon as there is
+  // or after `limit`. The result is the log index, or null without a majority. The command is sent as soon as there is
   // one.
 
-  create(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
+  create(note: NoteId, title: string, limit: TimeLimit): Promise<number | null> {
     this.#require(title);
     this.#requireRoomForNote();
-    return this.#changed(accepted(this.#local.create(note, title)), timeoutMs);
+    return this.#changed(accepted(this.#local.create(note, title)), limit);
   }
 
-  rename(note: NoteId, title: string, timeoutMs: number): Promise<number | null> {
+  rename(note: NoteId, title: string, limit: TimeLimit): Promise<number | null> {
     this.#require(title);
     const session = this.#take(note);
     session.rename(title, this.#options.clock.dateMs());
-    return this.#changed(session, timeoutMs);
+    return this.#changed(session, limit);
   }
 
-  pin(note: NoteId, pinned: boolean, timeoutMs: number): Promise<number | null> {
+  pin(note: NoteId, pinned: boolean, limit: TimeLimit): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
     session.pin(pinned, this.#options.clock.dateMs());
-    return this.#changed(session, timeoutMs);
+    return this.#changed(session, limit);
   }
 
-  delete(note: NoteId, timeoutMs: number): Promise<number | null> {
+  delete(note: NoteId, limit: TimeLimit): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
     session.delete(this.#options.clock.dateMs());
     this.#driver.report({ type: 'gone', note });
-    return this.#changed(session, timeoutMs);
+    return this.#changed(session, limit);
   }
 
   /** Takes a note out of the bin. */
-  undelete(note: NoteId, timeoutMs: number): Promise<number | null> {
+  undelete(note: NoteId, limit: TimeLimit): Promise<number | null> {
     this.#require();
     if (this.#options.notes.document(note) === null) this.#requireRoomForNote();
     const session = accepted(this.#local.includingBin(note));
     session.restore(this.#options.clock.dateMs());
     this.#options.noteList.binChanged();
-    return this.#changed(session, timeoutMs);
+    return this.#changed(session, limit);
   }
 
   /**
@@ -221,15 +222,14 @@ export class Documents {
   async edit(
     note: NoteId,
     splices: readonly Splice[],
-    commitTimeoutMs: number | null,
+    commitLimit: TimeLimit | null,
     atMs = this.#options.clock.dateMs(),
   ): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
     this.#edited(session, session.edit(splices, atMs));
-    const index = await this.#persisted(session, session.isWaiting ? commitTimeoutMs : null);
-    if (index === null && commitTimeoutMs !== null && session.isWaiting)
-      throw timeoutError('The edit', commitTimeoutMs);
+    const index = await this.#persisted(session, session.isWaiting ? commitLimit : null);
+    if (index === null && commitLimit !== null && session.isWaiting) throw timeoutError('The edit', commitLimit);
     return index;
   }
 
@@ -237,13 +237,13 @@ export class Documents {
   revise(
     note: NoteId,
     splices: readonly Splice[],
-    timeoutMs: number,
+    limit: TimeLimit,
     atMs = this.#options.clock.dateMs(),
   ): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
     this.#edited(session, session.edit(splices, atMs, { beginsRevision: true }));
-    return this.#changed(session, timeoutMs);
+    return this.#changed(session, limit);
   }
 
   /** Like `local`, and begins to use the note if necessary. Throws ApiError. */
@@ -252,9 +252,9 @@ export class Documents {
   }
 
   /** Waits like `rename` for the earlier changes of a note. Resolves with false if no majority has them. */
-  async flush(note: NoteId, timeoutMs: number): Promise<boolean> {
+  async flush(note: NoteId, limit: TimeLimit): Promise<boolean> {
     const session = this.#take(note);
-    return session.changedAtMs === null || (await this.#changed(session, timeoutMs)) !== null;
+    return session.changedAtMs === null || (await this.#changed(session, limit)) !== null;
   }
 
   /** Ends the calls that wait for a write. Windows do not wait, and show the problem. */
@@ -329,10 +329,10 @@ export class Documents {
   }
 
   /** The session accepted a command whose caller waits only while a majority exists. */
-  #changed(session: NoteSession, timeoutMs: number): Promise<number | null> {
+  #changed(session: NoteSession, limit: TimeLimit): Promise<number | null> {
     this.#local.changed(session);
     const hasMajority = this.#options.recovery.lostMajority(this.#options.clock.dateMs()) === null;
-    return this.#persisted(session, hasMajority ? timeoutMs : null);
+    return this.#persisted(session, hasMajority ? limit : null);
   }
 
   #edited(session: NoteSession, result: LocalEditResult): boolean {
@@ -342,12 +342,12 @@ export class Documents {
   }
 
   /**
-   * Resolves when the last command of the session is on this disk, and a majority has it or `timeoutMs` is over. The result is
-   * the log index, or null without a majority. `timeoutMs` null: does not wait for the majority. Rejects if the disk is full.
+   * Resolves when the last command of the session is on this disk, and a majority has it or `limit` is over. The result is
+   * the log index, or null without a majority. `limit` null: does not wait for the majority. Rejects if the disk is full.
    */
-  async #persisted(session: NoteSession, timeoutMs: number | null): Promise<number | null> {
+  async #persisted(session: NoteSession, limit: TimeLimit | null): Promise<number | null> {
     const { reports, writer } = this.#driver;
-    const confirmed = timeoutMs === null ? null : reports.waiters.wait(session.note, session.accepted, timeoutMs);
+    const confirmed = limit === null ? null : reports.waiters.wait(session.note, session.accepted, limit);
     const [index] = await Promise.all([confirmed, writer.persistUnlessFull()]);
     return index;
   }

@@ -13,6 +13,7 @@ import {
   type ReleaseAnswer,
   type ReleaseQuestion,
 } from './release-question.ts';
+import type { ProgressClock } from '../../shared/time-limits.ts';
 
 type NeedsOfLaptop = (question: ReleaseQuestion) => Promise<ReleaseAnswer>;
 
@@ -20,9 +21,15 @@ type NeedsOfLaptop = (question: ReleaseQuestion) => Promise<ReleaseAnswer>;
 export class ImageSender implements RequestResponder {
   readonly #store: Pick<AttachmentStore, 'check' | 'readRange'>;
   readonly #needs: NeedsOfLaptop;
+  readonly #progress: ProgressClock | undefined;
   #verified: string | null = null;
 
-  constructor(store: Pick<AttachmentStore, 'check' | 'readRange'>, needs: NeedsOfLaptop = () => Promise.resolve(null)) {
+  constructor(
+    store: Pick<AttachmentStore, 'check' | 'readRange'>,
+    needs: NeedsOfLaptop = () => Promise.resolve(null),
+    progress?: ProgressClock,
+  ) {
+    this.#progress = progress;
     this.#needs = needs;
     this.#store = store;
   }
@@ -39,6 +46,7 @@ export class ImageSender implements RequestResponder {
     if (bytes > networkLimits.requestFrameBytes) throw new DecodeError('size is out of range');
     if (this.#verified !== name && !(await this.#store.check(name))) return new Uint8Array();
     this.#verified = name;
+    this.#progress?.advanced();
     return await this.#store.readRange(name, offset, bytes);
   }
 

@@ -26,6 +26,7 @@ import { ImageRelease, type ImageReleaseOptions } from './image-release.ts';
 import { ImageUsage, type ImageUsageOptions } from './image-usage.ts';
 import { largestFiles } from './largest-files.ts';
 import { MissingImages } from './missing-images.ts';
+import { afterLimit, ProgressClock } from '../../shared/time-limits.ts';
 
 export type ImagesOptions = ImageFetcherOptions &
   ImageUsageOptions &
@@ -47,6 +48,8 @@ const pieceBytes = 192 * 1024;
 export class Images {
   readonly holders: ImageHolders;
   readonly release: ImageRelease;
+  /** Advances whenever another member fetches a part of an attachment. */
+  readonly sending: ProgressClock;
   readonly #options: ImagesOptions;
   readonly #usage: ImageUsage;
   readonly #missing: MissingImages;
@@ -59,6 +62,7 @@ export class Images {
   constructor(options: ImagesOptions) {
     const { clock, attachments, network, connected, noteListChanges } = options;
     this.#options = options;
+    this.sending = new ProgressClock(clock);
     this.#reporting = new Throttle(clock, reportIntervalMs, () => this.#report());
     this.holders = new ImageHolders(clock, attachments, network, (intervalMs) => connected.stretch(intervalMs));
     this.#usage = new ImageUsage(options);
@@ -136,11 +140,12 @@ export class Images {
   }
 
   /**
-   * Waits until no attachment in use exists only on this laptop. Does not wait if no member is connected.
+   * Waits until no attachment in use exists only on this laptop. Does not wait if no member is connected, and gives
+   * up after `stallMs` without progress.
    *
    * @throws ApiError `images-unsent`
    */
-  async handOver(timeoutMs: number): Promise<void> {
+  async handOver(stallMs: number): Promise<void> {
     const { attachments, connected } = this.#options;
     if (connected.all().length === 0) return;
     await attachments.load();
@@ -154,7 +159,7 @@ export class Images {
         stopListening();
         resolve();
       };
-      const timer = this.#options.clock.after(timeoutMs, end);
+      const timer = afterLimit(this.#options.clock, this.sending.stallLimit(stallMs), end);
       const stopListening = this.#reported.listen(() => {
         if (!unsent.some(isOnlyHere)) end();
       });

@@ -7,12 +7,14 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import { committedIndex } from '../../raft/proposals.ts';
+import type { TimeLimit } from '../../shared/time-limits.ts';
+import { TextBudget } from './text-budget.ts';
 
 export interface ImportOptions {
   /** Appended to the title of a note if another text has the same title. */
   readonly mark: string;
-  /** Applies to each note. */
-  readonly timeoutMs: number;
+  /** Applies to each wait for the majority. */
+  readonly timeoutMs: TimeLimit;
   readonly progress: (done: number, total: number) => void;
   /** Ends the import after the notes that it has begun. */
   readonly signal?: AbortSignal;
@@ -73,6 +75,7 @@ class NoteAdder {
   readonly #newTitles = new Map<string, string>();
   readonly #targets = new Map<IncomingNote, ImportTarget>();
   readonly #counts = { imported: 0, skipped: 0 };
+  readonly #budget = new TextBudget();
   #failure: unknown = null;
 
   constructor(cluster: Cluster, notes: readonly IncomingNote[], options: ImportOptions) {
@@ -95,7 +98,7 @@ class NoteAdder {
     const queue = this.#notes.values();
     const worker = async (): Promise<void> => {
       for (const note of queue) {
-        if (this.#failure !== null || this.#options.signal?.aborted === true) return;
+        if (this.#isOver) return;
         await step(note).catch((error: unknown) => (this.#failure ??= error));
       }
     };
@@ -142,15 +145,20 @@ class NoteAdder {
     const text = await incoming.text();
     if (text === null) return;
     const insert = this.#finalText(incoming, text);
+    await this.#budget.spend(insert.length, async () => {
+      if (this.#isOver) return;
+      await this.#write(incoming, target, insert).catch((error: unknown) => { this.#failure ??= error; throw error; });
+    incoming.created?.(target.title, insert !== text);
+    this.#count('imported');
+    });
+  }
+
+  async #write(incoming: IncomingNote, target: ImportTarget, insert: string): Promise<void> {
     // Each imported note is dated, also a fresh one, because windows mark no such note as unread.
     const dateMs = incoming.dateMs ?? Date.now();
     const note = target.empty ?? (await this.#create(target.title, dateMs));
-    if (insert !== '') {
-      const { documents } = this.#cluster.parts;
-      await documents.edit(note, [{ from: 0, to: 0, insert }], this.#options.timeoutMs, dateMs);
-    }
-    incoming.created?.(target.title, insert !== text);
-    this.#count('imported');
+    if (insert === '') return;
+    await this.#cluster.parts.documents.edit(note, [{ from: 0, to: 0, insert }], this.#options.timeoutMs, dateMs);
   }
 
   /** Links follow the new titles: `[[Plan]]` becomes `[[Plan (imported)]]`. A text that would get too long stays as it is. */
@@ -166,6 +174,10 @@ class NoteAdder {
     const command = { type: 'create-note', note, title, atMs: dateMs, dated: true } as const;
     committedIndex(await this.#cluster.run(command, 'A note', this.#options.timeoutMs));
     return note;
+  }
+
+  get #isOver(): boolean {
+    return this.#failure !== null || this.#options.signal?.aborted === true;
   }
 
   get #done(): number {

@@ -12,6 +12,7 @@ import { identifyAs } from '../../cluster/images/identify-image.ts';
 import { ApiError } from '../../errors.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import { committedIndex } from '../../raft/proposals.ts';
+import type { TimeLimit } from '../../shared/time-limits.ts';
 
 export interface FoundTextsOptions {
   readonly clock: LaptopClock;
@@ -46,8 +47,8 @@ export class FoundTexts {
    * Creates a note with the text. The note has the id of the text, so that a repeated call after a crash creates no
    * second one.
    */
-  add(id: string, title: string | null, timeoutMs: number): Promise<string> {
-    const adding = this.#adding.get(id) ?? this.#add(id, title, timeoutMs).finally(() => this.#adding.delete(id));
+  add(id: string, title: string | null, limit: TimeLimit): Promise<string> {
+    const adding = this.#adding.get(id) ?? this.#add(id, title, limit).finally(() => this.#adding.delete(id));
     this.#adding.set(id, adding);
     return adding;
   }
@@ -57,7 +58,7 @@ export class FoundTexts {
     await this.#remove(id);
   }
 
-  async #add(id: string, title: string | null, timeoutMs: number): Promise<string> {
+  async #add(id: string, title: string | null, limit: TimeLimit): Promise<string> {
     const { text, title: own } = await this.#found(id);
     const cluster = this.#options.lifecycle.requireNotes();
     const images = new AttachmentStore(this.#imagesPath, this.#options.directory.files);
@@ -69,11 +70,11 @@ export class FoundTexts {
     const chosen = title ?? own;
     const fitting = chosen.slice(0, wholePairsLength(chosen, Math.min(limits.titleLength, chosen.length)));
     const create = { type: 'create-note', note: id, title: fitting, atMs: this.#options.clock.dateMs() } as const;
-    const created = await cluster.run(create, 'A note', timeoutMs);
+    const created = await cluster.run(create, 'A note', limit);
     const isThere = created.outcome.type === 'no-effect' && created.outcome.reason === 'note-exists';
     if (!isThere) committedIndex(created);
     if (cluster.parts.notes.document(id)?.version === 0) {
-      await cluster.parts.documents.edit(id, [{ from: 0, to: 0, insert: text }], timeoutMs);
+      await cluster.parts.documents.edit(id, [{ from: 0, to: 0, insert: text }], limit);
     }
     await this.#remove(id);
     return id;

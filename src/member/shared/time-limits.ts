@@ -1,0 +1,62 @@
+/** The limits of a wait. A long job fails when it makes no progress, because any fixed time is too short on some network. */
+import type { LaptopClock, Timer } from '../../system/clock.ts';
+
+/** A number is a fixed time in milliseconds. Infinity: no limit. */
+export type TimeLimit = number | StallLimit;
+
+/** Ends a wait after `stallMs` without progress. */
+interface StallLimit {
+  readonly stallMs: number;
+  readonly progress: ProgressClock;
+}
+
+export const defaultTimeoutMs = 10_000;
+
+/** Remembers the last progress of some work. */
+export class ProgressClock {
+  readonly #clock: LaptopClock;
+  #lastMs = -Infinity;
+
+  constructor(clock: LaptopClock) {
+    this.#clock = clock;
+  }
+
+  get lastMs(): number {
+    return this.#lastMs;
+  }
+
+  advanced(): void {
+    this.#lastMs = this.#clock.awakeMs();
+  }
+
+  stallLimit(stallMs = defaultTimeoutMs): TimeLimit {
+    return { stallMs, progress: this };
+  }
+}
+
+/** Returns the end of a wait, as far as it is known now. Progress can move it to a later time. */
+export function deadlineOf(limit: TimeLimit, beganAtMs: number): number {
+  return typeof limit === 'number' ? beganAtMs + limit : Math.max(beganAtMs, limit.progress.lastMs) + limit.stallMs;
+}
+
+/** Like `LaptopClock.after`. */
+export function afterLimit(
+  clock: LaptopClock,
+  limit: TimeLimit,
+  run: () => void,
+  beganAtMs = clock.awakeMs(),
+): Pick<Timer, 'cancel'> {
+  const timerFor = (deadlineMs: number): Timer =>
+    clock.after(Math.max(0, deadlineMs - clock.awakeMs()), () => {
+      const latestMs = deadlineOf(limit, beganAtMs);
+      if (latestMs > deadlineMs) timer = timerFor(latestMs);
+      else run();
+    });
+  let timer = timerFor(deadlineOf(limit, beganAtMs));
+  return { cancel: () => timer.cancel() };
+}
+
+/** Returns words for an error message, such as `within 500 ms`. */
+export function describeLimit(limit: TimeLimit): string {
+  return typeof limit === 'number' ? `within ${limit} ms` : `after ${limit.stallMs} ms without progress`;
+}
