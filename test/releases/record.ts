@@ -17,6 +17,7 @@ import { writeNote } from '../member/support/notes.ts';
 import { recordConversation } from './conversation.ts';
 import { buildRelease } from './support/build-release.ts';
 import { fixturePath } from './support/fixtures.ts';
+import { recordImports } from './support/import-samples.ts';
 import { useAlone, useTogether } from './support/scenarios.ts';
 
 await runScript(async () => {
@@ -51,6 +52,7 @@ async function recordFiles(checkout: string, folder: string): Promise<void> {
     const group = await useTogether(laptops, bundle, async (member) => {
       recording = await saveRecording(checkout, member, join(folder, 'recording.raftrec'));
     });
+    await recordImports(laptops, bundle, folder);
     const expected: Record<string, unknown> = { backup, recording, settings: await saveSettings(checkout, folder) };
     for (const { name, directory, content } of [stopped, ...group]) {
       await copyDataDirectory(checkout, directory, join(folder, name));

@@ -1,13 +1,12 @@
-import { randomBytes } from 'node:crypto';
+import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { limits, type NoteId } from '../../../notes/types.ts';
-import { withSuffix } from '../../../notes/text/names.ts';
-import { tagsAndLinksOf } from '../../../notes/markdown/note-contents.ts';
-import { titleInLink, titleKey } from '../../../notes/text/tags-and-links.ts';
-import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import { committedIndex } from '../../raft/proposals.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
+import { ExistingNotes, type SoughtNote } from './existing-notes.ts';
+import { anotherId, importedId } from './imported-ids.ts';
+import { markedTitle, withLinkTitles } from './marked-titles.ts';
 import { TextBudget } from './text-budget.ts';
 
 export interface ImportOptions {
@@ -26,14 +25,9 @@ export interface Imported {
   readonly skipped: number;
 }
 
-export interface IncomingNote {
-  readonly title: string;
-  /** The ID of the note in a backup. */
-  readonly original?: NoteId;
+export interface IncomingNote extends SoughtNote {
   /** Absent: the note gets the present time. */
   readonly dateMs?: number | undefined;
-  /** Returns the texts that an earlier import may have made of `text`, with the one for this import first. */
-  readonly forms?: (text: string) => readonly string[];
   /** Null: the note is left out. */
   readonly text: () => Promise<string | null>;
   readonly created?: (title: string, isChanged: boolean) => void;
@@ -60,8 +54,8 @@ export async function addNotes(
 /** The place of an incoming note that the cluster lacks. */
 interface ImportTarget {
   readonly title: string;
-  /** An empty note with this title, which gets the text. Undefined: a new note is needed. */
-  readonly empty: NoteId | undefined;
+  /** A note of an interrupted import, which gets the rest of the text. Undefined: a new note is needed. */
+  readonly unfinished: NoteId | undefined;
 }
 
 /** One run of `addNotes`. */
@@ -71,7 +65,7 @@ class NoteAdder {
   readonly #options: ImportOptions;
   readonly #existing: ExistingNotes;
   readonly #incomingKeys: ReadonlySet<string>;
-  /** The marked title for the key of each title that was in use. */
+  /** The title in the cluster for the key of each title that differs there. */
   readonly #newTitles = new Map<string, string>();
   readonly #targets = new Map<IncomingNote, ImportTarget>();
   readonly #counts = { imported: 0, skipped: 0 };
@@ -82,8 +76,8 @@ class NoteAdder {
     this.#cluster = cluster;
     this.#notes = notes;
     this.#options = options;
-    this.#existing = new ExistingNotes(cluster.parts, options.mark);
     this.#incomingKeys = new Set(notes.map(({ title }) => titleKey(title)));
+    this.#existing = new ExistingNotes(cluster.parts, options.mark, this.#incomingKeys);
   }
 
   async run(): Promise<Imported> {
@@ -93,50 +87,42 @@ class NoteAdder {
     return this.#counts;
   }
 
-  /** Begins no further note after a failure or a cancellation. */
   async #forEachNote(step: (incoming: IncomingNote) => Promise<void>): Promise<void> {
     const queue = this.#notes.values();
     const worker = async (): Promise<void> => {
-      for (const note of queue) {
-        if (this.#isOver) return;
-        await step(note).catch((error: unknown) => (this.#failure ??= error));
-      }
+      for (const note of queue) await this.#unlessOver(() => step(note));
     };
     await Promise.all(Array.from({ length: concurrency }, worker));
   }
 
-  /** Tries `Plan`, `Plan (imported)`, `Plan (imported) 2` and so on, until a title is free or has this text already. */
+  /** Begins nothing after a failure or a cancellation. */
+  async #unlessOver(step: () => Promise<void>): Promise<void> {
+    if (this.#failure !== null || this.#options.signal?.aborted === true) return;
+    await step().catch((error: unknown) => (this.#failure ??= error));
+  }
+
+  /** Skips a note that exists. Otherwise tries one marked title after the other, until one is free. */
   async #chooseTitle(incoming: IncomingNote): Promise<void> {
-    const { original, title: wanted } = incoming;
-    const forms = await this.#textsToLookFor(incoming);
-    if (forms === null) return;
-    for (let attempt = 0; ; attempt += 1) {
-      const title = markedTitle(wanted, this.#options.mark, attempt);
-      const exists = forms.some((form) => this.#existing.has(original, title, form));
-      const target = exists ? null : this.#claim(title, wanted, attempt);
-      if (!exists && target === null) continue;
-      if (title !== wanted) this.#newTitles.set(titleKey(wanted), title);
-      if (target === null) this.#count('skipped');
-      else this.#targets.set(incoming, target);
-      return;
-    }
+    const { title: wanted } = incoming;
+    // Reading a file takes time, and most notes are new.
+    const mayExist = this.#existing.mayHave(incoming);
+    const text = mayExist ? await incoming.text() : '';
+    if (text === null) return;
+    let title = mayExist ? await this.#existing.find(incoming, text) : null;
+    if (title !== null) this.#count('skipped');
+    for (let attempt = 0; title === null; attempt += 1) title = this.#claim(incoming, text, attempt);
+    if (titleKey(title) !== titleKey(wanted)) this.#newTitles.set(titleKey(wanted), title);
   }
 
-  /** Returns the texts that an earlier import may have made of a note. Null: the note is left out. */
-  async #textsToLookFor(incoming: IncomingNote): Promise<readonly string[] | null> {
-    // Reading a file takes time, and most titles are free.
-    if (incoming.original === undefined && !this.#existing.knowsTitle(incoming.title)) return [];
-    const text = await incoming.text();
-    return text === null ? null : (incoming.forms?.(text) ?? [text]);
-  }
-
-  /** Returns null if the title belongs to another note, in the cluster or in this import. */
-  #claim(title: string, wanted: string, attempt: number): ImportTarget | null {
+  /** Returns the title, or null if it belongs to another note, in the cluster or in this import. */
+  #claim(incoming: IncomingNote, text: string, attempt: number): string | null {
+    const title = markedTitle(incoming.title, this.#options.mark, attempt);
     if (attempt > 0 && this.#incomingKeys.has(titleKey(title))) return null;
-    const empty = this.#existing.takeEmpty(title);
-    const mayShareTitle = wanted === '' || this.#options.mark === '';
-    const isFree = empty !== undefined || mayShareTitle || !this.#existing.knowsTitle(title);
-    return isFree ? { title, empty } : null;
+    const unfinished = this.#existing.takeUnfinished(title, incoming.forms?.(text)[0] ?? text);
+    const mayShareTitle = incoming.title === '' || this.#options.mark === '';
+    if (unfinished === undefined && !mayShareTitle && this.#existing.knowsTitle(title)) return null;
+    this.#targets.set(incoming, { title, unfinished });
+    return title;
   }
 
   async #add(incoming: IncomingNote): Promise<void> {
@@ -144,21 +130,25 @@ class NoteAdder {
     if (target === undefined) return;
     const text = await incoming.text();
     if (text === null) return;
-    const insert = this.#finalText(incoming, text);
-    await this.#budget.spend(insert.length, async () => {
-      if (this.#isOver) return;
-      await this.#write(incoming, target, insert).catch((error: unknown) => { this.#failure ??= error; throw error; });
-    incoming.created?.(target.title, insert !== text);
-    this.#count('imported');
-    });
+    const finalText = this.#finalText(incoming, text);
+    await this.#budget.spend(finalText.length, () =>
+      this.#unlessOver(async () => {
+        await this.#write(incoming, target, finalText);
+        incoming.created?.(target.title, finalText !== text);
+        this.#count('imported');
+      }),
+    );
   }
 
-  async #write(incoming: IncomingNote, target: ImportTarget, insert: string): Promise<void> {
+  async #write(incoming: IncomingNote, { title, unfinished }: ImportTarget, text: string): Promise<void> {
+    const { self, notes, documents } = this.#cluster.parts;
     // Each imported note is dated, also a fresh one, because windows mark no such note as unread.
     const dateMs = incoming.dateMs ?? Date.now();
-    const note = target.empty ?? (await this.#create(target.title, dateMs));
-    if (insert === '') return;
-    await this.#cluster.parts.documents.edit(note, [{ from: 0, to: 0, insert }], this.#options.timeoutMs, dateMs);
+    const note = unfinished ?? (await this.#create(importedId(incoming.origin, { title, text }, self), title, dateMs));
+    const beginning = notes.document(note)?.text.toString() ?? '';
+    const from = text.startsWith(beginning) ? beginning.length : 0;
+    const rest = { from, to: beginning.length, insert: text.slice(from) };
+    if (rest.insert !== '') await documents.edit(note, [rest], this.#options.timeoutMs, dateMs);
   }
 
   /** Links follow the new titles: `[[Plan]]` becomes `[[Plan (imported)]]`. A text that would get too long stays as it is. */
@@ -169,15 +159,19 @@ class NoteAdder {
     return linked.length > limits.noteLength ? text : linked;
   }
 
-  async #create(title: string, dateMs: number): Promise<NoteId> {
-    const note = randomBytes(16).toString('hex');
+  /** Returns the ID of an empty note. An interrupted import may have created it a moment ago. */
+  async #create(note: NoteId, title: string, dateMs: number): Promise<NoteId> {
+    const { notes, documents } = this.#cluster.parts;
     const command = { type: 'create-note', note, title, atMs: dateMs, dated: true } as const;
-    committedIndex(await this.#cluster.run(command, 'A note', this.#options.timeoutMs));
+    const created = await this.#cluster.run(command, 'A note', this.#options.timeoutMs);
+    const { outcome } = created;
+    if (outcome.type === 'no-effect' && (outcome.reason === 'note-exists' || outcome.reason === 'note-deleted')) {
+      const known = notes.document(note);
+      const isUntouched = known?.version === 0 && known.title === title && !documents.isWaiting(note);
+      return isUntouched ? note : await this.#create(anotherId(note), title, dateMs);
+    }
+    committedIndex(created);
     return note;
-  }
-
-  get #isOver(): boolean {
-    return this.#failure !== null || this.#options.signal?.aborted === true;
   }
 
   get #done(): number {
@@ -196,69 +190,5 @@ class NoteAdder {
       `${this.#done} of ${this.#notes.length} notes were imported. Then the import stopped: ${failure.message} ` +
         'Repeat the import to continue. Existing notes are skipped.',
     );
-  }
-}
-
-function markedTitle(title: string, mark: string, attempt: number): string {
-  if (attempt === 0) return title;
-  return withSuffix(title, attempt === 1 ? mark : `${mark} ${attempt}`);
-}
-
-/** `titleFor` returns undefined for a link that stays. */
-function withLinkTitles(text: string, titleFor: (title: string) => string | undefined): string {
-  let result = '';
-  let end = 0;
-  for (const { from, title } of tagsAndLinksOf(text).links) {
-    const newTitle = titleFor(title);
-    if (newTitle === undefined) continue;
-    result += `${text.slice(end, from)}[[${titleInLink(newTitle)}`;
-    end = from + '[['.length + title.length;
-  }
-  return result + text.slice(end);
-}
-
-/** The notes that existed before the import. Compares titles as links do. */
-class ExistingNotes {
-  readonly #notes: NotesState;
-  readonly #markKey: string;
-  readonly #byTitle = new Map<string, NoteId[]>();
-  /** The values are titles. */
-  readonly #empty = new Map<NoteId, string>();
-
-  constructor({ notes, documents }: Cluster['parts'], mark: string) {
-    this.#notes = notes;
-    this.#markKey = titleKey(mark);
-    for (const { note, title, version } of notes.notes()) {
-      if (version === 0 && !documents.isWaiting(note)) this.#empty.set(note, title);
-      const known = this.#byTitle.get(titleKey(title));
-      if (known === undefined) this.#byTitle.set(titleKey(title), [note]);
-      else known.push(note);
-    }
-  }
-
-  /** Returns each note that never had text once. An interrupted import leaves such notes behind. */
-  takeEmpty(title: string): NoteId | undefined {
-    return this.#byTitle
-      .get(titleKey(title))
-      ?.find((note) => this.#empty.get(note) === title && this.#empty.delete(note));
-  }
-
-  knowsTitle(title: string): boolean {
-    return this.#byTitle.has(titleKey(title));
-  }
-
-  /** Finds the text in the original note or in any note with the title. An earlier import may have marked its links. */
-  has(original: NoteId | undefined, title: string, text: string): boolean {
-    const candidates = [original, ...(this.#byTitle.get(titleKey(title)) ?? [])];
-    return candidates.some((note) => {
-      const known = note === undefined ? undefined : this.#notes.document(note)?.text;
-      if (known === undefined) return false;
-      if (known.length === text.length) return known.toString() === text;
-      return this.#markKey !== '' && text.includes('[[') && this.#unmarked(known.toString()) === this.#unmarked(text);
-    });
-  }
-
-  #unmarked(text: string): string {
-    return withLinkTitles(text, (title) => titleKey(title).split(this.#markKey)[0]);
   }
 }

@@ -15,6 +15,7 @@ import { completeTableOf, isNotionTable } from './apps/notion.ts';
 import { tagNameOf } from './folder-tags.ts';
 import { ImportRemarks } from './import-remarks.ts';
 import { ImportedAttachments, type AttachmentDestination } from './imported-attachments.ts';
+import { originOf } from './imported-ids.ts';
 import { ConvertedText, linkToAttachment, linkToNote } from './imported-links.ts';
 import { isNoteFile, parseMarkdownFile, type FileContext, type MarkdownFile } from './markdown-file.ts';
 import { createdKey, dateChooser, parseDate, propertyOf, updatedKey, type NoteTimes } from './note-dates.ts';
@@ -31,9 +32,13 @@ export interface FolderNote {
   readonly tag: string;
   /** Undefined: the note is as new as the import. */
   readonly dateMs: number | undefined;
+  /** See `originOf`. */
+  readonly origin: string;
+  /** The path of the file, as earlier releases may have read it. */
+  readonly earlierPaths: readonly string[];
 }
 
-type DatedNote = Pick<FolderNote, 'title' | 'folder'> & NoteTimes;
+type DatedNote = Pick<FolderNote, 'title' | 'folder' | 'origin'> & NoteTimes;
 type FileDescription = DatedNote & Pick<MarkdownFile, 'aliases'>;
 
 /** `label`: the words for a link that has none. */
@@ -96,8 +101,9 @@ export class FolderNotes {
     const nowMs = Date.now();
     const dateOf = dateChooser([...this.#notes.values()], nowMs);
     return Array.from(this.#notes, ([file, note]) => {
-      const { title, folder } = note;
-      return { file, title, folder, tag: tagNameOf(folder), dateMs: dateOf(note) };
+      const { title, folder, origin } = note;
+      const earlierPaths = this.#context.source.files.get(file)?.earlierPaths ?? [file];
+      return { file, title, folder, tag: tagNameOf(folder), dateMs: dateOf(note), origin, earlierPaths };
     }).sort((a, b) => (b.dateMs ?? nowMs) - (a.dateMs ?? nowMs));
   }
 
@@ -113,7 +119,7 @@ export class FolderNotes {
 
   /** Stores the attachments of a file, and returns its text. Null: a remark has the reason. Throws errors of the disk. */
   textOf(file: string, destination: AttachmentDestination): Promise<string | null> {
-    const reading = this.#read(file);
+    const reading = this.bytesOf(file);
     return this.#conversions.run(async () => {
       const parsed = await this.#parse(file, await reading);
       if (parsed === null) return null;
@@ -122,6 +128,23 @@ export class FolderNotes {
       if (parsed.isConverted || text !== parsed.text) this.remarks.add({ kind: 'converted', file });
       return text;
     });
+  }
+
+  /** Converts a text as if it stood in a file, after `textOf` for that file. Stores nothing, and makes no remarks. */
+  async convertAgain(file: string, text: string): Promise<string> {
+    const parsed = isNotionTable(file) ? { text } : await parseMarkdownFile(file, Buffer.from(text), this.#context);
+    return typeof parsed === 'string' ? text : await this.#convert(file, parsed, null);
+  }
+
+  /** Null: a remark has the reason. */
+  async bytesOf(file: string): Promise<Buffer | null> {
+    try {
+      return (
+        (await this.#context.source.files.get(file)?.read(maxNoteBytes)) ?? this.remarks.leaveOut('too-long', file)
+      );
+    } catch {
+      return this.remarks.leaveOut('unreadable', file);
+    }
   }
 
   /** Call this after the last `textOf`. */
@@ -143,8 +166,9 @@ export class FolderNotes {
   }
 
   async #describe(file: string): Promise<FileDescription | null> {
-    const parsed = await this.#parse(file, await this.#read(file));
-    if (parsed === null) return null;
+    const bytes = await this.bytesOf(file);
+    const parsed = await this.#parse(file, bytes);
+    if (bytes === null || parsed === null) return null;
     const { title, text, folder, aliases = [] } = parsed;
     for (const remark of parsed.remarks) this.remarks.add({ ...remark, file });
     const timeOf = (written: string | undefined): number | null => {
@@ -162,7 +186,7 @@ export class FolderNotes {
         ?.modifiedAtMs()
         .catch(() => 0)) ?? 0;
     // A part of a string would keep the whole text in memory.
-    return structuredClone({ title, folder, aliases, updatedMs, createdMs, fileMs });
+    return structuredClone({ title, folder, aliases, updatedMs, createdMs, fileMs, origin: originOf(file, bytes) });
   }
 
   #add(file: string, { aliases = [], ...note }: FileDescription): void {
@@ -189,16 +213,6 @@ export class FolderNotes {
     for (const { name, label = name } of aliases) keepFirst(this.#byAlias, name, { file, label });
   }
 
-  async #read(file: string): Promise<Buffer | null> {
-    try {
-      return (
-        (await this.#context.source.files.get(file)?.read(maxNoteBytes)) ?? this.remarks.leaveOut('too-long', file)
-      );
-    } catch {
-      return this.remarks.leaveOut('unreadable', file);
-    }
-  }
-
   async #parse(file: string, bytes: Buffer | null): Promise<MarkdownFile | null> {
     if (bytes === null) return null;
     const parsed = await parseMarkdownFile(file, bytes, this.#context);
@@ -206,7 +220,11 @@ export class FolderNotes {
     return parsed.text.length > limits.noteLength ? this.remarks.leaveOut('too-long', file) : parsed;
   }
 
-  async #convert(file: string, parsed: MarkdownFile, destination: AttachmentDestination): Promise<string> {
+  async #convert(
+    file: string,
+    parsed: Pick<MarkdownFile, 'text' | 'linksByTitle'>,
+    destination: AttachmentDestination | null,
+  ): Promise<string> {
     const { text } = parsed;
     const note = await runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
     const converted = new ConvertedText(text);
@@ -214,7 +232,7 @@ export class FolderNotes {
       const target = this.#targetOf(file, reference, parsed.linksByTitle === true);
       const written = text.slice(reference.from, reference.to);
       // A property may be any text that ends like the name of an image.
-      if (target === null && reference.syntax !== 'property')
+      if (target === null && reference.syntax !== 'property' && destination !== null)
         this.remarks.add({ kind: 'missing-target', file, detail: reference.path });
       if (target !== null) converted.replace(reference, await this.#link(reference, written, target, destination));
       if (index % 100 === 99) await nextTurn(); // thousands of links must not delay a heartbeat
@@ -246,7 +264,7 @@ export class FolderNotes {
     reference: FileReference,
     written: string,
     target: LinkTarget,
-    destination: AttachmentDestination,
+    destination: AttachmentDestination | null,
   ): Promise<string> {
     if (isNoteFile(target.file, this.#context)) {
       const title = this.#notes.get(target.file)?.title;

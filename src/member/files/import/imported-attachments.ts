@@ -40,9 +40,9 @@ export class ImportedAttachments {
     return { images, files: names.length - images };
   }
 
-  /** Returns the name of the attachment, or null if the file is left out. Throws errors of the disk. */
-  async store(file: string, destination: AttachmentDestination): Promise<string | null> {
-    if (!this.#names.has(file)) this.#names.set(file, await this.#add(file, destination));
+  /** Returns the name of the attachment, or null if the file is left out. Only a `destination` stores it. Throws errors of the disk. */
+  async store(file: string, destination: AttachmentDestination | null): Promise<string | null> {
+    if (destination !== null && !this.#names.has(file)) this.#names.set(file, await this.#add(file, destination));
     return this.#names.get(file) ?? null;
   }
 

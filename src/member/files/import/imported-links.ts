@@ -59,9 +59,13 @@ export function linkToAttachment(reference: FileReference, written: string, name
   return written.slice(0, start) + attachmentAddress(name) + written.slice(start + address.length);
 }
 
-/** Returns the label as plain text in one line, because a `[[link]]` can have nothing else. Empty: the label stays beside the link. */
+/** Empty: the label stays beside the link. */
 function wordsOf({ label, content }: FileReference): string {
-  if (content !== undefined) return '';
+  return content === undefined ? plainWords(label) : '';
+}
+
+/** Returns a label as plain text in one line, because a `[[link]]` can have nothing else. */
+export function plainWords(label: string): string {
   const line = label.replace(/\n[\s>]*/g, ' ');
   if (!/[\\*_~=`<[&$]/.test(line)) return line;
   // The letter keeps the line from beginning a list or a heading.

@@ -3,8 +3,10 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { fileError } from '../../shared/file-errors.ts';
 import { addNotes, type Imported, type ImportOptions, type IncomingNote } from './add-notes.ts';
-import { FolderNotes } from './folder-notes.ts';
+import { EarlierImports } from './earlier-imports.ts';
+import { FolderNotes, type FolderNote } from './folder-notes.ts';
 import { withFolderTag } from './folder-tags.ts';
+import { originOf } from './imported-ids.ts';
 import { openSource } from './sources/open-source.ts';
 
 export interface FolderImportOptions extends ImportOptions {
@@ -15,6 +17,7 @@ export interface FolderImportOptions extends ImportOptions {
 export function importNotes(cluster: Cluster, source: NotesState, options: ImportOptions): Promise<Imported> {
   const notes = source.notes().map(({ note, title }) => ({
     title,
+    origin: originOf(note),
     original: note,
     text: () => Promise.resolve(source.note(note)?.text ?? null),
   }));
@@ -31,18 +34,24 @@ export function importFolder(cluster: Cluster, path: string, options: FolderImpo
   const { signal, folderTags = false } = options;
   return withFolder(path, signal, async (folder) => {
     const imported: string[] = [];
-    const notes = folder.notes().map(({ file, title, dateMs, folder: name, tag }): IncomingNote => ({
-      title,
-      dateMs,
-      text: () => folder.textOf(file, cluster.parts.images),
-      forms: (text) => (folderTags ? [withFolderTag(text, tag), text] : [text, withFolderTag(text, tag)]),
-      created: (newTitle, isChanged) => {
-        imported.push(newTitle);
-        if (newTitle !== title) folder.remarks.add({ kind: 'renamed', file, detail: newTitle });
-        if (isChanged) folder.remarks.add({ kind: 'converted', file });
-        if (!folderTags && name !== '') folder.remarks.add({ kind: 'folder', file: name });
-      },
-    }));
+    const incoming = (note: FolderNote): IncomingNote => {
+      const { file, title, origin, dateMs, folder: name, tag } = note;
+      return {
+        title,
+        origin,
+        dateMs,
+        text: () => folder.textOf(file, cluster.parts.images),
+        forms: (text) => (folderTags ? [withFolderTag(text, tag), text] : [text, withFolderTag(text, tag)]),
+        earlier: new EarlierImports(folder, note, options.mark),
+        created: (newTitle, isChanged) => {
+          imported.push(newTitle);
+          if (newTitle !== title) folder.remarks.add({ kind: 'renamed', file, detail: newTitle });
+          if (isChanged) folder.remarks.add({ kind: 'converted', file });
+          if (!folderTags && name !== '') folder.remarks.add({ kind: 'folder', file: name });
+        },
+      };
+    };
+    const notes = folder.notes().map(incoming);
     // The list of notes shows the last one first.
     const { skipped } = await addNotes(cluster, notes.reverse(), options);
     const isCancelled = signal?.aborted === true;

@@ -3,37 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { ApiError } from '../../../../src/member/errors.ts';
+import { importedId, originOf } from '../../../../src/member/files/import/imported-ids.ts';
 import { importFolder, importNotes } from '../../../../src/member/files/import/note-import.ts';
 import { NotesState } from '../../../../src/notes/state/state-machine.ts';
 import { limits, type Command } from '../../../../src/notes/types.ts';
-import { writeFolder } from '../../support/folders.ts';
-
-type Target = Parameters<typeof importFolder>[0];
-
-/** A cluster of one that applies a command immediately, or rejects it if `refuse` returns an error. */
-function cluster(notes: NotesState, refuse: (command: Command) => ApiError | null = () => null): Target {
-  let index = 1_000;
-  const apply = (command: Command) => {
-    const refusal = refuse(command);
-    if (refusal !== null) throw refusal;
-    index += 1;
-    return { index, outcome: notes.apply(command, { index, member: 'bo' }).outcome };
-  };
-  return {
-    run: async (command: Command) => apply(command),
-    parts: {
-      notes,
-      consensus: { read: () => Promise.resolve() },
-      documents: {
-        isWaiting: () => false,
-        edit: async (note: string, [splice]: readonly [{ insert: string }]) => {
-          const lines = splice.insert.split('\n') as [string, ...string[]];
-          return apply({ type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, ...lines]] }).index;
-        },
-      },
-    },
-  } as unknown as Target;
-}
+import { icon, writeFolder, type FolderContents } from '../../support/folders.ts';
+import { png } from '../../support/images.ts';
+import { clusterOfOne as cluster } from '../../support/cluster-of-one.ts';
 
 function notesOf(...notes: readonly (readonly [title: string, text: string])[]): NotesState {
   const state = new NotesState();
@@ -50,6 +26,13 @@ function notesOf(...notes: readonly (readonly [title: string, text: string])[]):
 const listed = (state: NotesState): [string, string][] =>
   state.notes().map(({ note, title }): [string, string] => [title, state.note(note)?.text ?? '']);
 const options = { mark: ' (imported)', timeoutMs: 1_000, progress: () => undefined };
+const noAnswer = new ApiError('timeout', 'No answer.');
+
+async function folderWith(files: FolderContents): Promise<string> {
+  const path = await mkdtemp(join(tmpdir(), 'raftpad-import-'));
+  onTestFinished(() => rm(path, { recursive: true }));
+  return writeFolder(path, files);
+}
 
 describe('Imported notes', () => {
   it('are created in the order of their last change', async () => {
@@ -91,10 +74,8 @@ describe('Imported notes', () => {
   });
 
   it('link to each other after a title got a mark, and are all found by the next import', async () => {
-    const path = await mkdtemp(join(tmpdir(), 'raftpad-import-'));
-    onTestFinished(() => rm(path, { recursive: true }));
     const head = '---\nup: "[[Plan]]"\n---\n';
-    await writeFolder(path, { 'Plan.md': 'yours', 'Home.md': `${head}[[plan#Day 1|first]] [[Home]]` });
+    const path = await folderWith({ 'Plan.md': 'yours', 'Home.md': `${head}[[plan#Day 1|first]] [[Home]]` });
     const here = notesOf(['Plan', 'mine']);
     expect((await importFolder(cluster(here), path, options)).remarks).toEqual(
       expect.arrayContaining([{ kind: 'converted', file: 'Home.md' }]),
@@ -125,7 +106,7 @@ describe('Imported notes', () => {
     const source = notesOf(...Array.from({ length: 50 }, (_, n): [string, string] => [`note ${n}`, `text ${n}`]));
     const here = new NotesState();
     const refuse = (command: Command): ApiError | null =>
-      command.type === 'create-note' && command.title === 'note 30' ? new ApiError('timeout', 'No answer.') : null;
+      command.type === 'create-note' && command.title === 'note 30' ? noAnswer : null;
     const stopped = importNotes(cluster(here, refuse), source, options);
     await expect(stopped).rejects.toMatchObject({
       code: 'timeout',
@@ -139,9 +120,9 @@ describe('Imported notes', () => {
   });
 
   it('stop at a cancellation, and the same import continues without doubles', async () => {
-    const path = await mkdtemp(join(tmpdir(), 'raftpad-import-'));
-    onTestFinished(() => rm(path, { recursive: true }));
-    await writeFolder(path, Object.fromEntries(Array.from({ length: 50 }, (_, n) => [`Work/${n}.md`, `text ${n}`])));
+    const path = await folderWith(
+      Object.fromEntries(Array.from({ length: 50 }, (_, n) => [`Work/${n}.md`, `text ${n}`])),
+    );
     const here = new NotesState();
     const cancellation = new AbortController();
     const { signal } = cancellation;
@@ -151,6 +132,65 @@ describe('Imported notes', () => {
     expect(listed(here).sort()).toEqual(first.imported.map((title) => [title, `text ${title}`]).sort());
     const second = await importFolder(cluster(here), path, { ...options, folderTags: true });
     expect([second.cancelled, second.skipped, here.notes().length]).toEqual([undefined, first.imported.length, 50]);
+  });
+
+  it('are recognised by their ID, whatever a later release would make of the file', async () => {
+    const path = await folderWith({ 'Plan.md': 'Tents' });
+    // This ID must stay right for ever.
+    const note = 'c7f85c716b47a2cdb8561e377e7af57b';
+    expect(importedId(originOf('Plan.md', Buffer.from('Tents')), { title: 'Our plan', text: 'TENTS' }, 'ana')).toBe(
+      note,
+    );
+    const here = new NotesState();
+    await cluster(here).run({ type: 'create-note', note, title: 'Our plan' }, '', 0);
+    await cluster(here).parts.documents.edit(note, [{ from: 0, to: 0, insert: 'TENTS' }], null);
+    expect(await importFolder(cluster(here), path, options)).toMatchObject({ imported: [], skipped: 1 });
+
+    await cluster(here).parts.documents.edit(note, [{ from: 0, to: 0, insert: 'NO ' }], null);
+    expect((await importFolder(cluster(here), path, options)).imported).toEqual(['Plan']);
+  });
+
+  it('come again after the slightest change of the file or of its image, and after a deletion', async () => {
+    const path = await folderWith({ 'Map.md': '![[map.png|300]]', 'map.png': png().content });
+    const here = new NotesState();
+    const importedAfter = async (files: FolderContents) =>
+      (await importFolder(cluster(here), await writeFolder(path, files), options)).imported;
+    expect(await importedAfter({})).toEqual(['Map']);
+    here.apply({ type: 'delete-note', note: here.notes()[0]!.note, sequence: 1, base: 1 }, { index: 9, member: 'ana' });
+    expect(await importedAfter({})).toEqual(['Map']);
+    expect(await importedAfter({ 'Map.md': '![[map.png|400]]' })).toEqual(['Map (imported)']);
+    expect(await importedAfter({ 'map.png': icon })).toEqual(['Map (imported) 2']);
+  });
+
+  it('complete a long note of which only the first edit has arrived', async () => {
+    const text = 'a line of the minutes\n'.repeat(10_000);
+    const path = await folderWith({ 'Minutes.md': text });
+    const here = new NotesState();
+    const afterFirstEdit = (command: Command) => (command.type === 'edit-note' && command.base > 0 ? noAnswer : null);
+    await expect(importFolder(cluster(here, afterFirstEdit), path, options)).rejects.toThrow('No answer');
+    await importFolder(cluster(here), path, options);
+    expect(listed(here)).toEqual([['Minutes', text]]);
+  });
+
+  it('are created once if the creation of an interrupted import arrives during the next one', async () => {
+    const [source, here] = [notesOf(['Camp', '1']), new NotesState()];
+    const late: Command[] = [];
+    const holdBack = (command: Command) => (late.push(command), noAnswer);
+    await expect(importNotes(cluster(here, holdBack), source, options)).rejects.toThrow('No answer');
+    const deliver = () => (late.splice(0).forEach((command) => here.apply(command, { index: 9, member: 'bo' })), null);
+    await importNotes(cluster(here, deliver), source, options);
+    expect(listed(here)).toEqual([['Camp', '1']]);
+  });
+
+  it('are sent one by one if they are long, so that heartbeats get through', async () => {
+    const types: string[] = [];
+    const source = notesOf(['a', 'a'.repeat(50_000)], ['b', 'b'.repeat(50_000)]);
+    await importNotes(
+      cluster(new NotesState(), ({ type }) => (types.push(type), null)),
+      source,
+      options,
+    );
+    expect(types).toEqual(['create-note', 'edit-note', 'create-note', 'edit-note']);
   });
 
   it('are reported as progress', async () => {

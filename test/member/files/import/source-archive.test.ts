@@ -1,37 +1,10 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { ZipFile } from 'yazl';
+import { recordOf, zipOf, zipWithRawNames } from '../../support/archives.ts';
 import { convertedNotes } from '../../support/converted-notes.ts';
-import { icon, iconAddress, type FolderContents } from '../../support/folders.ts';
-
-function zipOf(files: FolderContents): Promise<Buffer> {
-  const zip = new ZipFile();
-  for (const [name, content] of Object.entries(files))
-    zip.addBuffer(Buffer.from(content), name, {
-      compress: name !== 'stored.md',
-      mode: name === 'link.md' ? 0o120777 : 0o100644,
-    });
-  zip.end();
-  return buffer(zip.outputStream);
-}
-
-/** Returns the record of a file in the directory at the end of an archive. Its name begins at byte 46. */
-const recordOf = (zip: Buffer, name: string): Buffer => zip.subarray(zip.lastIndexOf(name) - 46);
-
-/** Returns an archive whose names are these bytes, without the flag for Unicode. */
-async function zipWithRawNames(names: readonly Buffer[], text: string): Promise<Buffer> {
-  const placeholders = names.map((name, index) => 'xyz'.charAt(index).repeat(name.length));
-  const zip = await zipOf(Object.fromEntries(placeholders.map((name) => [`${name}.md`, text])));
-  for (const [index, name] of names.entries()) {
-    const record = recordOf(zip, `${placeholders[index]}.md`);
-    record.writeUInt16LE(0, 8);
-    name.copy(record, 46);
-  }
-  return zip;
-}
+import { icon, iconAddress } from '../../support/folders.ts';
 
 async function convert(zip: Buffer) {
   const folder = await mkdtemp(join(tmpdir(), 'raftpad-archive-'));

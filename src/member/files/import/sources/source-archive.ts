@@ -10,7 +10,7 @@ import yauzl, { type Entry, type ZipFile } from 'yauzl';
 import type { ImportRemark, ImportRemarkKind } from '../../../../api/contract.ts';
 import { errorCode } from '../../../../storage/errors.ts';
 import { ApiError, messageOf } from '../../../errors.ts';
-import { nameReader, type EntryName } from './archive-names.ts';
+import { earlierNamesOf, nameReader, type EntryName } from './archive-names.ts';
 import { maxEntries, SourceFiles, type SourceFile } from './source-files.ts';
 
 /** Sizes after unpacking. yauzl stops an entry that is larger than it claims. */
@@ -51,7 +51,13 @@ class Archive {
       else remarks.push({ kind, file: hiddenPart(named.name) ?? named.name.slice(0, archiveLimits.pathLength) });
     }
     const start = wrapperOf([...accepted.keys()]).length;
-    const files = new Map(Array.from(accepted, ([name, named]) => [name.slice(start), fileOf(named)]));
+    const files = new Map<string, SourceFile>();
+    for (const [name, named] of accepted) {
+      const earlierPaths = earlierNamesOf(named.entry)?.map((path) =>
+        start === 0 ? path : path.replace(/^[^/]*\//, ''),
+      );
+      files.set(name.slice(start), { ...fileOf(named), earlierPaths });
+    }
     for (const { name, guessedEncoding: detail } of accepted.values()) {
       const file = name.slice(start);
       if (detail !== null && /\P{ASCII}/u.test(file)) remarks.push({ kind: 'name-encoding', file, detail });

@@ -7,6 +7,8 @@ export interface SourceFile {
   /** Returns null for a larger file. Throws if the file is unreadable. */
   read(maxBytes: number): Promise<Buffer | null>;
   modifiedAtMs(): Promise<number>;
+  /** Present if the encoding of the path is a guess: the guesses of release 38f6b2b. */
+  readonly earlierPaths?: readonly string[] | undefined;
 }
 
 /** Notepad adds `.txt` to `Plan.md`. */

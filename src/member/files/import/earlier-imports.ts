@@ -1,0 +1,85 @@
+/**
+ * Recognises the notes that the releases up to 1aaf3fc made of a file. Their IDs tell nothing, so only titles and texts can.
+ * Most differences are references that a release left as they were. These vanish when its text is converted again. This file has
+ * the remaining ones, and `test/releases/imports.test.ts` tries each.
+ */
+import { isUtf8 } from 'node:buffer';
+import { posix } from 'node:path';
+import { withSuffix } from '../../../notes/text/names.ts';
+import { titleKey } from '../../../notes/text/tags-and-links.ts';
+import { isNotionTable, withoutNotionIds } from './apps/notion.ts';
+import type { FolderNote, FolderNotes } from './folder-notes.ts';
+import { tagNameOf } from './folder-tags.ts';
+import { plainWords } from './imported-links.ts';
+import { withUnmarkedLinks } from './marked-titles.ts';
+
+const noteLink = /\[\[([^[\]|\\]{1,600})(?:\\?\|([^[\]]{1,600}))?\]\]/g;
+const imageSize = /(?:(?:\\?\|| )\d{1,4}(?:x\d{1,4})?){1,2}(?=\]\(attachments\/)/g;
+
+/** The notes that earlier releases may have made of one file. */
+export class EarlierImports {
+  readonly #folder: FolderNotes;
+  readonly #note: FolderNote;
+  readonly #mark: string;
+
+  constructor(folder: FolderNotes, note: FolderNote, mark: string) {
+    this.#folder = folder;
+    this.#note = note;
+    this.#mark = mark;
+  }
+
+  /** f61add3 knew neither Bear nor Logseq: `Plan.textbundle/text.md` became `text` or `text (Plan.textbundle)`. */
+  titles(): string[] {
+    return this.#note.earlierPaths.flatMap((path) => {
+      const { dir, name } = posix.parse(withoutNotionIds(path.replace(/\.\w+$/, '')) + '.md');
+      const title = withSuffix(name.normalize('NFC'), '');
+      return [title, withSuffix(title, ` (${Array.from(posix.basename(dir)).slice(0, 40).join('')})`)];
+    });
+  }
+
+  /** True if a release made `known` of the file, which becomes `text` today. */
+  async made(known: string, text: string): Promise<boolean> {
+    const wanted = await this.#comparable(known);
+    const bytes = await this.#folder.bytesOf(this.#note.file);
+    for (const reading of new Set([text, ...(bytes === null ? [] : earlierReadings(bytes))]))
+      if ((await this.#comparable(reading)) === wanted) return true;
+    return false;
+  }
+
+  async #comparable(text: string): Promise<string> {
+    const { file, tag, earlierPaths } = this.#note;
+    const once = withUnmarkedLinks(await this.#folder.convertAgain(file, text), this.#mark);
+    // `[x](../Plan.md)` is `[[Plan|x]]` now, which a second pass takes for the nearest namesake. f61add3 knew no formulas.
+    const converted = withoutNumberMarks(await this.#folder.convertAgain(file, once.replaceAll('$', '＄')));
+    const folderTags = [tag, ...earlierPaths.map((path) => tagNameOf(posix.dirname(path)))].map((name) => `#${name}`);
+    // A folder tag and a removed definition change the empty lines around them.
+    const lines = withoutLinkStyles(isNotionTable(file) ? asOneTable(converted) : converted).split('\n');
+    return lines.filter((line) => line !== '' && !folderTags.includes(line)).join('\n');
+  }
+}
+
+/** f61add3 guessed among three encodings, and read `\r\r\n` as two line ends. */
+function earlierReadings(bytes: Uint8Array): string[] {
+  const encodings = isUtf8(bytes) ? ['utf-8'] : ['windows-1252', 'gb18030', 'shift_jis'];
+  return encodings.map((encoding) => new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n'));
+}
+
+/** 38f6b2b wrote `[[Plan|**the** plan]]` for `[[Plan|the plan]]`. f61add3 wrote `![map]` or `![map 300]` for `![map|300]`. */
+function withoutLinkStyles(text: string): string {
+  return text.replace(imageSize, '').replace(noteLink, (_link, target: string, label: string | undefined) => {
+    const words = titleKey(plainWords(label?.normalize('NFKC') ?? ''));
+    const [title] = titleKey(target).split('#');
+    return `[[${titleKey(target)}|${words === title ? '' : words}]]`;
+  });
+}
+
+/** f61add3 wrote `#2024` for the tag `#_2024` of Notion. */
+function withoutNumberMarks(text: string): string {
+  return text.replace(/^(?:Tags|标签): .+/im, (tags) => tags.replace(/_(?=\d)/g, ''));
+}
+
+/** 38f6b2b did not divide a large database into several tables. */
+function asOneTable(text: string): string {
+  const head = text.split('\n', 2).join('\n');
+  return text.replaceAll(`\n\n${head}`, '');
+}

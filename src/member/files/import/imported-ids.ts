@@ -1,0 +1,47 @@
+/**
+ * The ID of an imported note records its origin and its content. A later release therefore recognises the note, whatever it would
+ * make of the same file. All releases must compute these digits alike.
+ *
+ *     origin (14 digits) | title and text (8) | importing laptop, or random (10)
+ */
+import { createHash, randomBytes } from 'node:crypto';
+import type { NoteId } from '../../../notes/types.ts';
+
+export interface TitledText {
+  readonly title: string;
+  readonly text: string;
+}
+
+const digits = { origin: 14, content: 8, laptop: 10 } as const;
+
+/** `name`: the path of a file within its folder, or the ID of a note in a backup. */
+export function originOf(name: string, bytes: Uint8Array = new Uint8Array()): string {
+  return createHash('sha256').update(`${name}\0`).update(bytes).digest('hex').slice(0, digits.origin);
+}
+
+export function originIn(note: NoteId): string {
+  return note.slice(0, digits.origin);
+}
+
+/** A laptop that repeats an import gets the same ID, so a creation that is still on its way counts once. */
+export function importedId(origin: string, content: TitledText, laptop: string): NoteId {
+  return origin + contentDigits(content) + hashOf(`laptop ${laptop}`).slice(0, digits.laptop);
+}
+
+/** Replaces an ID that belongs to a deleted or changed note. */
+export function anotherId(note: NoteId): NoteId {
+  return note.slice(0, -digits.laptop) + randomBytes(digits.laptop / 2).toString('hex');
+}
+
+/** True if an import gave the note exactly this content. False for the random IDs of releases up to 1aaf3fc. */
+export function isAsImported(note: NoteId, content: TitledText): boolean {
+  return note.startsWith(contentDigits(content), digits.origin);
+}
+
+function contentDigits({ title, text }: TitledText): string {
+  return hashOf(`${title}\n${text}`).slice(0, digits.content);
+}
+
+function hashOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex');
+}

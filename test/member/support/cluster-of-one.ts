@@ -1,0 +1,41 @@
+import { ChangeSet } from '@codemirror/state';
+import type { Cluster } from '../../../src/member/cluster/cluster.ts';
+import { identifyFile } from '../../../src/member/cluster/images/identify-image.ts';
+import type { ApiError } from '../../../src/member/errors.ts';
+import type { NotesState } from '../../../src/notes/state/state-machine.ts';
+import { changesToJson } from '../../../src/notes/text/change-json.ts';
+import type { Splice } from '../../../src/notes/text/splices.ts';
+import { limits, type Command } from '../../../src/notes/types.ts';
+
+let index = 1_000;
+
+/** The part of a cluster that an import needs. Applies a command immediately, or rejects it if `refuse` returns an error. */
+export function clusterOfOne(notes: NotesState, refuse: (command: Command) => ApiError | null = () => null): Cluster {
+  const apply = (command: Command) => {
+    const refusal = refuse(command);
+    if (refusal !== null) throw refusal;
+    index += 1;
+    return { index, outcome: notes.apply(command, { index, member: 'bo' }).outcome };
+  };
+  /** Divides a long text into several commands, as a member does. */
+  const edit = async (note: string, [{ from, to, insert }]: readonly [Splice]): Promise<void> => {
+    for (let done = 0; done < insert.length; done += limits.editLength) {
+      const { text, version: base } = notes.document(note)!;
+      const range = done === 0 ? { from, to } : { from: from + done };
+      const changes = changesToJson(
+        ChangeSet.of({ ...range, insert: insert.slice(done, done + limits.editLength) }, text.length),
+      );
+      apply({ type: 'edit-note', note, base, sequence: notes.lastSequence(note, 'bo') + 1, changes });
+    }
+  };
+  return {
+    run: async (command: Command) => apply(command),
+    parts: {
+      self: 'bo',
+      notes,
+      consensus: { read: () => Promise.resolve() },
+      images: { addFile: identifyFile },
+      documents: { isWaiting: () => false, edit },
+    },
+  } as unknown as Cluster;
+}
