@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ChangeSet } from '@codemirror/state';
 import type { Cluster } from '../../../src/member/cluster/cluster.ts';
 import { identifyFile } from '../../../src/member/cluster/images/identify-image.ts';
@@ -29,7 +30,7 @@ export function clusterOfOne(notes: NotesState, refuse: (command: Command) => Ap
     }
   };
   return {
-    run: async (command: Command) => apply(command),
+    run: async (command: Command) => nextTurn(apply(command)),
     parts: {
       self: 'bo',
       notes,
