@@ -1,6 +1,5 @@
 import type { ErrorCode } from '../api/contract.ts';
 import { limits } from '../notes/types.ts';
-import { describeLimit, type TimeLimit } from './shared/time-limits.ts';
 
 /** A failed API call. The caller can act on `code`, and `message` is a sentence for people. */
 export class ApiError extends Error {
@@ -24,13 +23,6 @@ export class NoteLimitError extends ApiError {
   }
 }
 
-/** Scripts of earlier releases expect `timeout`, so the code stays, and `data.unchanged` of the answer is true. */
-export class ReadTimeoutError extends ApiError {
-  constructor(limit: TimeLimit) {
-    super('timeout', `No majority answered ${describeLimit(limit)}. Nothing was changed. Try again later.`);
-  }
-}
-
 export const noClusterError = (): ApiError =>
   new ApiError('not-a-member', 'This laptop is in no cluster. Create one, or join one.');
 
@@ -50,12 +42,6 @@ export const readOnlyError = (): ApiError =>
   new ApiError(
     'damaged',
     'The data of this laptop is damaged, and no other laptop has a copy. You can export the readable notes, or start a new cluster with them.',
-  );
-
-export const timeoutError = (what: string, limit: TimeLimit): ApiError =>
-  new ApiError(
-    'timeout',
-    `${what} was not confirmed by a majority ${describeLimit(limit)}. It may still be committed later.`,
   );
 
 export const noMajorityError = (): ApiError =>

@@ -2,8 +2,8 @@ import { limits, type Command, type NoEffectReason, type Outcome } from '../../n
 import type { Sequence } from '../../raft/types.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
 import { encodeCommand, type LogCommand } from './command-codec.ts';
-import { ApiError, timeoutError } from '../errors.ts';
-import { deadlineOf, type TimeLimit } from '../shared/time-limits.ts';
+import { ApiError } from '../errors.ts';
+import { deadlineOf, timeoutError, type TimeLimit } from '../shared/time-limits.ts';
 
 /** The result of a command of this member, and its log index. */
 export interface AppliedCommand {

@@ -19,11 +19,11 @@ import {
 } from '../../raft/types.ts';
 import type { LogStore } from '../../storage/types.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
-import { ApiError, ReadTimeoutError, timeoutError } from '../errors.ts';
+import { ApiError } from '../errors.ts';
+import { afterLimit, ReadTimeoutError, timeoutError, type TimeLimit } from '../shared/time-limits.ts';
 import type { Durations } from '../monitoring/metrics/durations.ts';
 import type { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
 import { DeadlineTimer } from './deadline-timer.ts';
-import { afterLimit, type TimeLimit } from '../shared/time-limits.ts';
 
 /** The most commands that share one step of the core. */
 const batchCommands = 512;

@@ -10,7 +10,8 @@ import {
   type RpcResponse,
 } from '../../api/contract.ts';
 import type { FileUse } from './chosen-files.ts';
-import { ApiError, NoteLimitError, ReadTimeoutError, messageOf } from '../errors.ts';
+import { ApiError, NoteLimitError, messageOf } from '../errors.ts';
+import { ReadTimeoutError } from '../shared/time-limits.ts';
 
 /** The parameters after validation, with trimmed strings. */
 export type Validated<M extends Method> = z.output<(typeof methods)[M]>;

@@ -1,5 +1,6 @@
 /** The limits of a wait. A long job fails when it makes no progress, because any fixed time is too short on some network. */
 import type { LaptopClock, Timer } from '../../system/clock.ts';
+import { ApiError } from '../errors.ts';
 
 /** A number is a fixed time in milliseconds. Infinity: no limit. */
 export type TimeLimit = number | StallLimit;
@@ -56,7 +57,20 @@ export function afterLimit(
   return { cancel: () => timer.cancel() };
 }
 
+export const timeoutError = (what: string, limit: TimeLimit): ApiError =>
+  new ApiError(
+    'timeout',
+    `${what} was not confirmed by a majority ${describeLimit(limit)}. It may still be committed later.`,
+  );
+
+/** Scripts of earlier releases expect `timeout`, so the code stays, and `data.unchanged` of the answer is true. */
+export class ReadTimeoutError extends ApiError {
+  constructor(limit: TimeLimit) {
+    super('timeout', `No majority answered ${describeLimit(limit)}. Nothing was changed. Try again later.`);
+  }
+}
+
 /** Returns words for an error message, such as `within 500 ms`. */
-export function describeLimit(limit: TimeLimit): string {
+function describeLimit(limit: TimeLimit): string {
   return typeof limit === 'number' ? `within ${limit} ms` : `after ${limit.stallMs} ms without progress`;
 }

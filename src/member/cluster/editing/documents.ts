@@ -7,13 +7,13 @@ import { isTitle } from '../../../notes/text/names.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
 import { limits, type NoteId } from '../../../notes/types.ts';
 import { ownDiskFullError, type Disk } from '../../disk/disk.ts';
-import { ApiError, NoteLimitError, timeoutError } from '../../errors.ts';
+import { ApiError, NoteLimitError } from '../../errors.ts';
+import { timeoutError, type TimeLimit } from '../../shared/time-limits.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { DraftLinks } from '../drafts/draft-links.ts';
 import type { MajorityRecovery } from '../membership/recovery/majority-recovery.ts';
 import { NotesDriver, type NotesDriverOptions } from './notes-driver.ts';
-import type { TimeLimit } from '../../shared/time-limits.ts';
 
 export type LocalNote = Pick<
   NoteSession,
