@@ -1,9 +1,17 @@
 /** The menu that `/` opens at the beginning of a line or after a space. With a Chinese input method, that key writes `、`. */
-import { autocompletion, insertCompletionText } from '@codemirror/autocomplete';
+import {
+  autocompletion,
+  completionStatus,
+  currentCompletions,
+  insertCompletionText,
+  selectedCompletion,
+  setSelectedCompletion,
+  startCompletion,
+} from '@codemirror/autocomplete';
 import type { Completion, CompletionSource } from '@codemirror/autocomplete';
-import { Prec } from '@codemirror/state';
+import { Prec, Transaction } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
-import { keymap } from '@codemirror/view';
+import { keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { shortcutName } from '../ui/input/shortcuts.ts';
 import { asTyped, completionKeys, isInCode } from './commands/note-completion.ts';
 import type { Format, FormatWords } from './formats.ts';
@@ -19,10 +27,35 @@ export function insertMenu(sources: readonly CompletionSource[]): Extension {
       defaultKeymap: false,
       // An open menu takes the keys at once. Its first choice is the typed text wherever Enter could mean a new line.
       interactionDelay: 0,
+      // Each change of other people starts this wait again, so it is shorter than the pause between two of them in the window.
+      activateOnTypingDelay: 20,
     }),
+    reopenMenu,
     Prec.highest(keymap.of(completionKeys)),
   ];
 }
+
+/** CodeMirror closes the menu at a change that touches its text, such as a line that someone appends behind the cursor. */
+const reopenMenu = ViewPlugin.define((view) => {
+  /** The label of the selected option, until the menu is open again. */
+  let choice: string | undefined;
+  const chooseAgain = (): void => {
+    const index = currentCompletions(view.state).findIndex(({ label }) => label === choice);
+    choice = undefined;
+    if (index > 0) view.dispatch({ effects: setSelectedCompletion(index) });
+  };
+  return {
+    // An update cannot begin another one, so both steps wait for its end.
+    update({ startState, state, transactions }: ViewUpdate): void {
+      const [before, after] = [completionStatus(startState), completionStatus(state)];
+      const isRemote = transactions.some((each) => each.annotation(Transaction.remote) === true);
+      if (isRemote && before !== null && after === null) {
+        choice ??= selectedCompletion(startState)?.label;
+        queueMicrotask(() => startCompletion(view));
+      } else if (choice !== undefined && before === 'pending' && after !== 'pending') queueMicrotask(chooseAgain);
+    },
+  };
+});
 
 export function formatCompletion(words: FormatWords, formats: readonly Format[]): CompletionSource {
   const optionOf = ({ id, label, run }: Format): Completion => ({

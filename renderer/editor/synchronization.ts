@@ -82,9 +82,12 @@ function changeFromOutside(
     edits = rebased.edits;
     changes = changes.compose(rebased.accepted.changes);
   }
+  const selection = selectionAfter(state, changes);
+  // CodeMirror takes a stated selection for a move of the cursor, and closes its menus.
+  const followsText = selection.eq(state.selection.map(changes));
   return state.update({
     changes,
-    selection: selectionAfter(state, changes),
+    selection: followsText ? undefined : selection,
     annotations: [
       progress.of({ version, unconfirmed: edits }),
       Transaction.remote.of(true),
