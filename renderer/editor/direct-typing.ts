@@ -9,15 +9,18 @@ Object.assign(EditorView, { EDIT_CONTEXT: false });
  * Inserts typed letters without Chromium's own editing, which lays out the text a second time. On macOS, the spelling
  * check and the menu of accents need that editing, and so does the autocorrection of a phone.
  *
- * Spaces never go through it. Where a wrapped line begins, Chromium also inserts a line break. CodeMirror removes the line break
+ * A letter that replaces a selection never goes through it. Chromium would join two lines as they are shown, without their hidden marks.
+ *
+ * On macOS, spaces never do. Where a wrapped line begins, Chromium also inserts a line break. CodeMirror removes the line break
  * at its own cursor, but not if a change of another person arrives at the same moment.
  */
 export const directTyping = EditorView.domEventHandlers({
   beforeinput({ inputType, data: text, isComposing }, view) {
     const { state } = view;
     if (inputType !== 'insertText' || text === null || isComposing || state.readOnly) return false;
-    if ((isMac && text !== ' ') || matchMedia('(pointer: coarse)').matches) return false;
-    const { from, to } = state.selection.main;
+    const { from, to, empty } = state.selection.main;
+    const helpsWithWords = (isMac && text !== ' ') || matchMedia('(pointer: coarse)').matches;
+    if (helpsWithWords && empty) return false;
     const insert = (): Transaction =>
       state.update(state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });
     if (!state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, text, insert)))

@@ -1,6 +1,7 @@
 import { codeFolding, foldedRanges, syntaxTree } from '@codemirror/language';
-import type { Extension, Line } from '@codemirror/state';
-import { EditorView, ViewPlugin } from '@codemirror/view';
+import { Transaction, type Extension, type Line } from '@codemirror/state';
+import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view';
+import { isMainClick } from '../../ui/input/shortcuts.ts';
 import { foldAfter } from '../marks/folds.ts';
 import { contains } from '../marks/nodes.ts';
 import { toggleFoldOfLine } from './folding.ts';
@@ -26,12 +27,14 @@ export function foldControls(words: () => FoldWords): Extension {
     Object.assign(handle, { type: 'button', className: 'cm-fold-handle', tabIndex: -1, hidden: true });
     handle.dataset['testid'] = 'fold-handle';
     let line: Line | null = null;
+    let pointerY = 0;
 
     const hide = (): void => {
       if (line !== null) handle.hidden = true;
       line = null;
     };
-    const follow = ({ clientY }: MouseEvent): void => {
+    const follow = ({ clientY }: Pick<MouseEvent, 'clientY'>): void => {
+      pointerY = clientY;
       const { state } = view;
       const pointed = state.doc.lineAt(view.lineBlockAtHeight(clientY - view.documentTop).from);
       if (pointed.from === line?.from) return;
@@ -47,6 +50,14 @@ export function foldControls(words: () => FoldWords): Extension {
       handle.title = words()[isFolded ? 'unfold' : 'fold'];
       handle.setAttribute('aria-expanded', String(!isFolded));
     };
+    /** The person's own keys hide the button. After a change of others, it belongs to the line that is under the pointer then. */
+    const update = ({ docChanged, selectionSet, transactions }: ViewUpdate): void => {
+      if (line === null || !(docChanged || selectionSet)) return;
+      if (!transactions.some((each) => each.annotation(Transaction.remote) === true)) return hide();
+      line = null;
+      // The layout cannot be read during an update.
+      queueMicrotask(() => follow({ clientY: pointerY }));
+    };
     // The text keeps the focus.
     handle.onmousedown = (event) => event.preventDefault();
     handle.onclick = (event) => {
@@ -58,7 +69,7 @@ export function foldControls(words: () => FoldWords): Extension {
     scrollDOM.addEventListener('mousemove', follow, { passive: true });
     scrollDOM.addEventListener('mouseleave', hide);
     return {
-      update: ({ docChanged, selectionSet }) => void ((docChanged || selectionSet) && hide()),
+      update,
       destroy() {
         handle.remove();
         scrollDOM.removeEventListener('mousemove', follow);
@@ -84,8 +95,9 @@ export function foldControls(words: () => FoldWords): Extension {
 
 /** The triangle in front of a `<summary>` folds too. It is drawn by a style, so only its place tells it from the text. */
 const summaryTriangle = EditorView.domEventHandlers({
-  mousedown({ target, clientX, button }, view) {
-    if (button !== 0 || !(target instanceof Element) || !target.matches('.cm-summary')) return false;
+  mousedown(event, view) {
+    const { target, clientX } = event;
+    if (!isMainClick(event) || !(target instanceof Element) || !target.matches('.cm-summary')) return false;
     const { left = 0, right = 0 } = target.getClientRects()[0] ?? {};
     const distance = getComputedStyle(target).direction === 'rtl' ? right - clientX : clientX - left;
     if (Math.abs(distance) > size / 2) return false;

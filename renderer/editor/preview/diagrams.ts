@@ -4,6 +4,7 @@ import { Decoration, EditorView, WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import { diagramAddress } from '../../../src/api/shell/diagram-address.ts';
 import { diagramSourceOf } from '../../../src/notes/markdown/diagrams.ts';
+import { isMainClick } from '../../ui/input/shortcuts.ts';
 import { DiagramBox, type DiagramHost } from '../diagrams/diagram-box.ts';
 import type { DiagramWords } from '../diagrams/diagram-words.ts';
 import { isTooLarge } from '../diagrams/drawing.ts';
@@ -54,7 +55,7 @@ class Diagram extends WidgetType {
     box.show(this.#source, this.#isBelowSource);
     box.dom.addEventListener('mousedown', (event) => {
       const isAtScrollbar = event.target === box.dom && event.offsetY >= box.dom.clientHeight;
-      if (event.button !== 0 || isAtScrollbar) return;
+      if (!isMainClick(event) || isAtScrollbar) return;
       event.preventDefault();
       enterSource(view, view.posAtDOM(box.dom));
     });

@@ -1,6 +1,7 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
 import { completeAddress, isOpenable } from '../syntax/addresses.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { decorateFile } from './file-chips.ts';
@@ -52,8 +53,7 @@ export function openLinks(open: (address: string) => void): Extension {
   return [
     keymap.of([{ key: editorKeys.openLink, run: ({ state }) => openAt(state, state.selection.main.head) }]),
     EditorView.domEventHandlers({
-      mousedown: (event, view) =>
-        event.button === 0 && (event.ctrlKey || event.metaKey) && openAt(view.state, view.posAtCoords(event)),
+      mousedown: (event, view) => isMainClick(event) && hasModKey(event) && openAt(view.state, view.posAtCoords(event)),
     }),
   ];
 }

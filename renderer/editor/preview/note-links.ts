@@ -5,6 +5,7 @@ import type { SyntaxNode } from '@lezer/common';
 import { isTag } from '../../../src/notes/markdown/parsed-note.ts';
 import { placeInAddress } from '../../../src/notes/markdown/places.ts';
 import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts';
+import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
 import { nodesAt } from './links.ts';
 import type { Preview } from './preview.ts';
@@ -54,12 +55,13 @@ export function openNoteLinks(targets: LinkTargets): Extension {
       { key: editorKeys.openLink, run: ({ state }) => open(state, nodeAt(state, state.selection.main.head)) },
     ]),
     EditorView.domEventHandlers({
-      mousedown({ target, button, shiftKey, ctrlKey, metaKey }, view) {
+      mousedown(event, view) {
+        const { target, shiftKey } = event;
         const element = target instanceof Element ? target.closest('.cm-tag, .cm-note-link') : null;
-        if (element === null || button !== 0 || shiftKey) return false;
+        if (element === null || !isMainClick(event) || shiftKey) return false;
         const node = nodeAt(view.state, view.posAtDOM(element));
         const isEdited = view.hasFocus && nodeAt(view.state, view.state.selection.main.head)?.from === node?.from;
-        return (ctrlKey || metaKey || !isEdited) && open(view.state, node);
+        return (hasModKey(event) || !isEdited) && open(view.state, node);
       },
     }),
   ];

@@ -5,6 +5,7 @@ import { Direction, EditorView, keymap } from '@codemirror/view';
 import type { Command } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { isInTable } from '../../../src/notes/markdown/hidden-marks.ts';
+import { isMainClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { nodeAround } from '../marks/nodes.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
@@ -107,7 +108,7 @@ const pointerEvents = EditorView.domEventHandlers({
   },
   pointerdown(event, view) {
     const widget = widgetOf(event, '.cm-picture-handle');
-    if (widget === null || event.button !== 0 || !(event.target instanceof HTMLElement)) return false;
+    if (widget === null || !isMainClick(event) || !(event.target instanceof HTMLElement)) return false;
     dragHandle(view, widget, event.target, event);
     return true;
   },

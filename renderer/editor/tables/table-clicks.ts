@@ -1,5 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { isMainClick, isMenuClick } from '../../ui/input/shortcuts.ts';
 import { cellAt, tableOf } from '../marks/table-cells.ts';
 import { moveTo, writeBelow } from './table-edges.ts';
 
@@ -7,7 +8,7 @@ import { moveTo, writeBelow } from './table-edges.ts';
 const besideText = EditorView.domEventHandlers({
   mousedown(event, view) {
     const element = event.target instanceof Element ? event.target.closest('.cm-cell') : null;
-    if (element === null || event.button !== 0 || event.shiftKey || event.detail > 1) return false;
+    if (element === null || !isMainClick(event) || event.shiftKey || event.detail > 1) return false;
     const place = cellAt(view.state, view.posAtDOM(element, element.childNodes.length));
     const text = document.createRange();
     text.selectNodeContents(element);
@@ -25,7 +26,7 @@ const belowTable = EditorView.domEventHandlers({
     const { length } = view.state.doc;
     const table = event.target === view.contentDOM ? tableOf(view.state, view.state.doc.lineAt(length)) : null;
     const end = view.coordsAtPos(length);
-    if (table === null || end === null || event.clientY < end.bottom || event.button !== 0 || event.shiftKey)
+    if (table === null || end === null || event.clientY < end.bottom || !isMainClick(event) || event.shiftKey)
       return false;
     event.preventDefault();
     view.focus();
@@ -37,7 +38,7 @@ const belowTable = EditorView.domEventHandlers({
 const beforeMenu = EditorView.domEventHandlers({
   mousedown(event, view) {
     const element = event.target instanceof Element ? event.target.closest('.cm-cell') : null;
-    if (element === null || event.button !== 2) return false;
+    if (element === null || !isMenuClick(event)) return false;
     const cell = cellAt(view.state, view.posAtDOM(element, element.childNodes.length))?.cell;
     const { from, to } = view.state.selection.main;
     event.preventDefault();

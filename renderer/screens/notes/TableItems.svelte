@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
+  import { isMenuClick } from '../../ui/input/shortcuts.ts';
   import Icon from '../../ui/Icon.svelte';
   import { insertTable, runTableCommand, tableCommandsAt } from '../../editor/tables/table-commands.ts';
   import { mainTableCommands } from '../../editor/tables/table-controls.ts';
@@ -22,7 +23,7 @@
   async function showContextMenu(event: MouseEvent): Promise<void> {
     const commands = tableCommandsAt(view.state);
     // The menu key opens the menu at the cursor.
-    const isAtTable = event.button !== 2 || (event.target instanceof Element && event.target.closest('.cm-table'));
+    const isAtTable = !isMenuClick(event) || (event.target instanceof Element && event.target.closest('.cm-table'));
     // A misspelled word in a cell has its own menu.
     if (commands.length === 0 || !isAtTable || event.defaultPrevented) return;
     event.preventDefault();

@@ -8,6 +8,25 @@ interface KeyPress extends Readonly<Record<'ctrlKey' | 'metaKey' | 'altKey' | 's
   readonly keyCode: number;
 }
 
+/** True while Ctrl is down, or Cmd on macOS. */
+export function hasModKey({ ctrlKey, metaKey }: Pick<KeyPress, 'ctrlKey' | 'metaKey'>): boolean {
+  return isMac ? metaKey : ctrlKey;
+}
+
+interface Click {
+  readonly button: number;
+  readonly ctrlKey: boolean;
+}
+
+/** True for a click that opens the context menu: with the right button, and on macOS also with Ctrl. */
+export function isMenuClick({ button, ctrlKey }: Click): boolean {
+  return button === 2 || (isMac && button === 0 && ctrlKey);
+}
+
+export function isMainClick(click: Click): boolean {
+  return click.button === 0 && !isMenuClick(click);
+}
+
 export function isShortcut(event: KeyPress, key: string): boolean {
   const parts = key.toLowerCase().split('-');
   const [modifier, other] = isMac ? [event.metaKey, event.ctrlKey] : [event.ctrlKey, event.metaKey];
