@@ -7,8 +7,10 @@ export class Steady {
 
   /** To be made while a component is set up. */
   constructor(condition: () => boolean, delayMs: number) {
+    // The wait begins again only if the result changes, not at each change of what the condition reads.
+    const isMet = $derived(condition());
     $effect(() => {
-      if (!condition()) {
+      if (!isMet) {
         this.#holds = false;
         return undefined;
       }
