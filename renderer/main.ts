@@ -9,11 +9,13 @@ import { AppState } from './state/app-state.svelte.ts';
 import { listenForMemberPort } from './client/member-port.ts';
 import { runMenuCommand } from './screens/commands/commands.ts';
 import { guardDoubleClicks } from './ui/input/double-clicks.ts';
+import { keepFocus } from './ui/input/keep-focus.ts';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
 
 guardDoubleClicks();
+keepFocus();
 // No `await` at the top: the late texts import this script, and would wait for its end.
 void loadTexts(i18n.language, 'plain').then(() => start(target));
 

@@ -2,8 +2,10 @@ import '@fontsource-variable/inter/index.css';
 import { mount } from 'svelte';
 import '../i18n/all-languages.ts';
 import '../app.css';
+import { keepFocus } from '../ui/input/keep-focus.ts';
 import LabPage from './LabPage.svelte';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
+keepFocus();
 mount(LabPage, { target });

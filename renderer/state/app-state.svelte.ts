@@ -280,7 +280,7 @@ export class AppState {
   async restoreNote(note: string): Promise<void> {
     await this.toasting(async () => {
       await this.connection.call('bin.restore', { note });
-      this.showNote(note);
+      this.openNote(note);
     });
   }
 

@@ -4,9 +4,11 @@ import '@fontsource-variable/inter/wght-italic.css';
 import { mount } from 'svelte';
 import '../app.css';
 import './touch.css';
+import { keepFocus } from '../ui/input/keep-focus.ts';
 import { preferences } from './state/preferences.svelte.ts';
 import VisitorPage from './VisitorPage.svelte';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
+keepFocus();
 void preferences.loadLanguage().then(() => mount(VisitorPage, { target }));

@@ -1,6 +1,7 @@
 <!-- The lessons, the bugs and the free practice. The current one is a card. -->
 <script lang="ts">
   import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
+  import { isFocusFree } from '../../ui/input/keep-focus.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import BugSwitch from './BugSwitch.svelte';
@@ -17,7 +18,7 @@
   /** Keeps the whole card in view, also when it grows. The card takes the focus of the button that it replaces. */
   function reveal(card: HTMLElement): () => void {
     card.tabIndex = -1;
-    if (document.activeElement === document.body) card.focus({ preventScroll: true });
+    if (isFocusFree()) card.focus({ preventScroll: true });
     const observer = new ResizeObserver(() => card.scrollIntoView({ block: 'nearest' }));
     observer.observe(card);
     return () => observer.disconnect();

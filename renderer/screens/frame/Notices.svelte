@@ -38,7 +38,8 @@
 {/snippet}
 
 <div class="notices" role="region" aria-label={t.notices.region} aria-live="polite">
-  {#each stranded as unsent (unsent.note)}
+  <!-- One at a time, like the other messages. -->
+  {#each stranded.slice(0, 1) as unsent (unsent.note)}
     {@const text = textOfUnsent(unsent)}
     <section class="notice" data-testid="notice" data-type="unsent-words">
       <div class="words">

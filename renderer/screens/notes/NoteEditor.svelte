@@ -9,6 +9,7 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { failureCode } from '../../client/failure.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { isFocusFree } from '../../ui/input/keep-focus.ts';
   import { Steady } from '../../ui/steady.svelte.ts';
   import type { DocumentSession } from '../../state/sync/document-session.ts';
   import type { SessionState } from '../../state/sync/session-view.ts';
@@ -186,7 +187,7 @@
     // Moving the title takes its focus. The person may have typed its first letters already.
     if (focused !== null) focused.focus();
     else if (app.notes.fresh === note && !textIsNext) editTitle();
-    else if (textIsNext && document.activeElement === document.body) shown.focus();
+    else if (textIsNext && isFocusFree()) shown.focus();
     textIsNext = false;
   }
 

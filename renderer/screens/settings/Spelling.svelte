@@ -11,17 +11,14 @@
   const t = $derived(i18n.messages.spelling);
   const words = $derived([...new Set(settings.current?.ownWords)].sort((a, b) => a.localeCompare(b)));
   const removing = new Action();
-  let heading: HTMLElement;
 
   async function remove(word: string): Promise<void> {
     await removing.run(() => settings.change({ ownWords: words.filter((each) => each !== word) }));
-    // The focused button is gone.
-    heading.focus({ preventScroll: true });
   }
 </script>
 
 <section>
-  <h2 tabindex="-1" bind:this={heading}>{t.title}</h2>
+  <h2>{t.title}</h2>
   <div class="pane">
     <Choice
       label={t.check}

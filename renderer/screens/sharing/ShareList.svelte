@@ -1,6 +1,5 @@
 <!-- All links of this laptop in the shown group. -->
 <script lang="ts">
-  import type { VisitLine } from '../../../src/api/contract.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
@@ -11,11 +10,6 @@
   const { shares } = app;
   const t = $derived(i18n.messages);
   const ending = new Action();
-  let closeButton: HTMLButtonElement;
-
-  async function end(link: VisitLine): Promise<void> {
-    if (await ending.run(() => shares.end(link))) closeButton.focus();
-  }
 </script>
 
 {#if shares.links.length === 0}
@@ -44,7 +38,7 @@
           class="button danger"
           aria-label={t.sharing.endNamed(subject)}
           data-testid="end-share"
-          onclick={() => void end(link)}>{t.sharing.end}</button
+          onclick={() => void ending.run(() => shares.end(link))}>{t.sharing.end}</button
         >
       </li>
     {/each}
@@ -60,9 +54,7 @@
       onclick={() => (shares.page = { type: 'new', scope: { type: 'all' } })}>{t.sharing.shareAll}</button
     >
   {/if}
-  <button type="button" class="button primary" data-testid="close-button" bind:this={closeButton} onclick={closeDialog}
-    >{t.app.close}</button
-  >
+  <button type="button" class="button primary" data-testid="close-button" onclick={closeDialog}>{t.app.close}</button>
 </div>
 
 <style>

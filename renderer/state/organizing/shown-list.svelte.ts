@@ -15,6 +15,8 @@ export class ShownList {
   readonly #notes: Pick<NoteListState, 'notes'>;
   readonly #filter: Pick<ListFilter, 'active'>;
   #order = $state<ListOrder>(remembered(groupKey('order')) === 'title' ? 'title' : 'changed');
+  /** The notes as they were when the person began to aim at a row. */
+  #held = $state.raw<readonly NoteLine[] | null>(null);
   readonly #titleOrder = $derived(new TitleOrder(i18n.collator));
   readonly #lines = $derived.by(() => this.#filtered());
   readonly #chosenNotes = $derived(this.chosen.among(() => this.listed()));
@@ -43,6 +45,11 @@ export class ShownList {
     return this.#chosenNotes;
   }
 
+  /** While the list is held, it shows no changes of the notes. */
+  hold(isHeld: boolean): void {
+    this.#held = isHeld ? (this.#held ?? this.#notes.notes) : null;
+  }
+
   /** Returns the first `count` notes under their headings. */
   groups(count: number): readonly NoteGroup[] {
     const lines = this.#lines ?? [];
@@ -57,7 +64,8 @@ export class ShownList {
   }
 
   #filtered(): readonly NoteLine[] | null {
-    const [{ notes }, { active }] = [this.#notes, this.#filter];
+    const notes = this.#held ?? this.#notes.notes;
+    const { active } = this.#filter;
     if (active === null || notes === null) return notes;
     const scoped = active.query.answer;
     if (scoped === null) return null;

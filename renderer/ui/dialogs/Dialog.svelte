@@ -28,8 +28,7 @@
   function keydown(event: KeyboardEvent): void {
     const { key, target } = event;
     if (key !== 'Enter' || event.isComposing || event.defaultPrevented || !(target instanceof Element)) return;
-    // The focus falls to the page when its control disappears.
-    if ((target.closest('dialog') ?? [...document.querySelectorAll('dialog[open]')].at(-1)) !== dialog) return;
+    if (target.closest('dialog') !== dialog) return;
     // The key that opened the dialog may still be down.
     if (event.repeat) return event.preventDefault();
     if (target.matches('button, a, summary, textarea')) return;

@@ -1,4 +1,4 @@
-<!-- A menu at a point of the window. It closes when it loses the focus, and Escape returns the focus to its owner. -->
+<!-- A menu at a point of the window. It closes at a choice, at Escape, and when it loses the focus. -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
   import { menuItems, moveInMenu, placeMenu } from './menu-keys.ts';
@@ -8,12 +8,11 @@
     /** Pixels in the window. */
     x: number;
     y: number;
-    owner: HTMLElement;
     onclose: () => void;
     /** Buttons with `role="menuitem"`. */
     children: Snippet;
   }
-  let { label, x, y, owner, onclose, children }: Props = $props();
+  let { label, x, y, onclose, children }: Props = $props();
   let menu: HTMLDivElement;
 
   onMount(() => {
@@ -22,18 +21,14 @@
     menuItems(menu)[0]?.focus();
   });
 
-  function leave(): void {
-    if (menu.contains(document.activeElement)) owner.focus();
-  }
-
   function keydown(event: KeyboardEvent): void {
     if (event.key !== 'Escape' && event.key !== 'Tab') return moveInMenu(event, menu);
     event.preventDefault();
-    leave();
+    onclose();
   }
 </script>
 
-<svelte:window onresize={leave} />
+<svelte:window onresize={onclose} />
 
 <!-- An automatic popover would close when the mouse button that opened it comes up. -->
 <div
@@ -45,7 +40,7 @@
   popover="manual"
   data-testid="context-menu"
   onkeydown={keydown}
-  onclick={leave}
+  onclick={onclose}
   onfocusout={({ relatedTarget }) => (relatedTarget instanceof Node && menu.contains(relatedTarget)) || onclose()}
 >
   {@render children()}

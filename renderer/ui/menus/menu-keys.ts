@@ -1,8 +1,7 @@
 import { isShortcut } from '../input/shortcuts.ts';
 
-/** The point of a context menu, in pixels of the window, and the element that the menu belongs to. */
+/** The point of a context menu, in pixels of the window. */
 export interface MenuPlace {
-  readonly owner: HTMLElement;
   readonly x: number;
   readonly y: number;
 }
@@ -11,7 +10,7 @@ export interface MenuPlace {
 export function menuPlaceOf(event: KeyboardEvent & { currentTarget: HTMLElement }): MenuPlace | null {
   if (event.key !== 'ContextMenu' && !isShortcut(event, 'Shift-F10')) return null;
   const { left, bottom } = event.currentTarget.getBoundingClientRect();
-  return { owner: event.currentTarget, x: left + 24, y: bottom - 8 };
+  return { x: left + 24, y: bottom - 8 };
 }
 
 /** The items of a menu in their order. */

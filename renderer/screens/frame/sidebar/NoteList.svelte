@@ -5,8 +5,9 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { NoteGroup } from '../../../state/notes/note-list.ts';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import { aiming } from '../../../ui/input/aiming.ts';
   import { rowAfterKey } from '../../../ui/input/list-keys.ts';
-  import { isMac, isShortcut } from '../../../ui/input/shortcuts.ts';
+  import { hasModKey, isShortcut } from '../../../ui/input/shortcuts.ts';
   import { menuPlaceOf, type MenuPlace } from '../../../ui/menus/menu-keys.ts';
   import { command } from '../../commands/commands.ts';
   import { dragNotes } from './dragged-notes.ts';
@@ -104,11 +105,10 @@
 
   /** A menu or a drag that begins on a selected note applies to the whole selection. */
   const meant = (note: string): readonly string[] => (shown.chosen.has(note) ? shown.chosenNotes : [note]);
-  const hasModifier = (event: MouseEvent | KeyboardEvent): boolean => (isMac ? event.metaKey : event.ctrlKey);
 
   function click(event: MouseEvent, note: string): void {
     if (event.shiftKey) return shown.chosen.extendTo(note, app.notes.selected, shown.listed());
-    if (hasModifier(event)) return shown.chosen.toggle(note, app.notes.selected);
+    if (hasModKey(event)) return shown.chosen.toggle(note, app.notes.selected);
     shown.chosen.set([]);
     const place = filter?.query.answer?.get(note)?.match?.place;
     // By keyboard, the next input belongs to the text.
@@ -122,7 +122,7 @@
     const next = rowAfterKey(event, listed, note);
     if (place !== null) menu = { ...place, notes: meant(note) };
     else if (isShortcut(event, 'Mod-a')) shown.chosen.set(listed);
-    else if (event.key === ' ' && (isChoosing || hasModifier(event))) shown.chosen.toggle(note, null);
+    else if (event.key === ' ' && (isChoosing || hasModKey(event))) shown.chosen.toggle(note, null);
     else if (event.key === 'Escape' && isChoosing) shown.chosen.set([]);
     else if (next !== undefined) void moveTo(next, note, event);
     else return;
@@ -132,7 +132,7 @@
   /** With Ctrl, only the focus moves. */
   async function moveTo(note: string, from: string, event: KeyboardEvent): Promise<void> {
     if (event.shiftKey) shown.chosen.extendTo(note, from, shown.listed());
-    else if (!hasModifier(event)) {
+    else if (!hasModKey(event)) {
       shown.chosen.set([]);
       app.showNote(note);
     }
@@ -141,11 +141,16 @@
 
   /** A button would take the key coming up for a click. */
   function keyup(event: KeyboardEvent): void {
-    if (event.key === ' ' && (isChoosing || hasModifier(event))) event.preventDefault();
+    if (event.key === ' ' && (isChoosing || hasModKey(event))) event.preventDefault();
   }
 </script>
 
-<section aria-label={t.notes.list} bind:this={list} onscroll={scrolled}>
+<section
+  aria-label={t.notes.list}
+  bind:this={list}
+  onscroll={scrolled}
+  {@attach aiming((isAiming) => shown.hold(isAiming))}
+>
   {#if filter !== null || groups.length > 0}<ListBar />{/if}
   {#if failure !== null}<p class="message error" role="alert">{t.failures[failure]}</p>{/if}
   {#if notes === null && source.failure !== null}
@@ -177,7 +182,7 @@
               onkeyup={keyup}
               oncontextmenu={(event: MouseEvent & { currentTarget: HTMLElement }) => {
                 event.preventDefault();
-                menu = { notes: meant(note), owner: event.currentTarget, x: event.clientX, y: event.clientY };
+                menu = { notes: meant(note), x: event.clientX, y: event.clientY };
               }}
               onclick={(event: MouseEvent) => click(event, note)}
             />

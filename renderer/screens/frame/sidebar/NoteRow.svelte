@@ -28,6 +28,7 @@
 </script>
 
 <button
+  id="row-{line.note}"
   type="button"
   aria-current={isOpen ? 'page' : undefined}
   data-testid="note-item"

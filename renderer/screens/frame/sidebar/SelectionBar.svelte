@@ -11,9 +11,9 @@
   const t = $derived(i18n.messages.list);
   let menu = $state.raw<MenuPlace | null>(null);
 
-  function openMenu({ currentTarget: owner }: { currentTarget: HTMLElement }): void {
-    const { left, top } = owner.getBoundingClientRect();
-    menu = { owner, x: left, y: top };
+  function openMenu({ currentTarget }: { currentTarget: HTMLElement }): void {
+    const { left, top } = currentTarget.getBoundingClientRect();
+    menu = { x: left, y: top };
   }
 
   function clear(): void {

@@ -173,7 +173,7 @@
         onfocus={() => (focused = row.id)}
         oncontextmenu={(event) => {
           event.preventDefault();
-          const place = { owner: event.currentTarget, x: event.clientX, y: event.clientY };
+          const place = { x: event.clientX, y: event.clientY };
           menu = row.branch && { place, branch: row.branch };
         }}
         ondragover={(event) => dragOver(event, row)}

@@ -11,7 +11,7 @@
   import { activate, activeField, cardsOf, mayHaveCards, type CommentCard } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
-  import { inFormerOrder, topsInMargin } from './card-layout.ts';
+  import { topsInMargin } from './card-layout.ts';
   import { provideCommentHost, type CommentHost } from './comment-host.ts';
   import Thread from './Thread.svelte';
   import ThreadBubble from './ThreadBubble.svelte';
@@ -92,8 +92,7 @@
     active = state.field(activeField);
     opened = request !== undefined || opened === active ? active : null;
     mayMoveText ||= opened !== null;
-    const near = all.filter((card) => card.key === active || isNear(card));
-    cards = document.activeElement?.closest('.cards') ? inFormerOrder(near, cards) : near;
+    cards = all.filter((card) => card.key === active || isNear(card));
     await tick();
     if (request !== undefined) reveal(request.wantsFocus);
     view.requestMeasure(measure);
@@ -118,7 +117,6 @@
       const isCurrent = card !== undefined && card.to <= view.state.doc.length;
       return isCurrent ? { element, card, height: element.offsetHeight } : [];
     });
-    measured.sort((a, b) => a.card.from - b.card.from);
     const tops = topsInMargin(view, measured, hasMargin ? active : null);
     return measured.map(({ element }, i) => ({ element, top: tops[i] ?? 0 }));
   }

@@ -26,15 +26,11 @@
   const t = $derived(i18n.messages.comments);
   const hasField = $derived(isActive && !isReadOnly);
   const unsent = $derived(card.edit?.text ?? card.draft);
-  let editedIndex = 0;
-  /** A comment stays in its field if someone else changes or deletes it meanwhile. A moved field would lose the focus. */
+  /** A comment stays in its field if someone else changes or deletes it meanwhile. */
   const comments = $derived.by(() => {
     const edited = card.edit?.comment;
-    if (edited === undefined) return card.comments;
-    const index = card.comments.findIndex(({ source }) => source === edited.source);
-    if (index < 0) return [...card.comments.slice(0, editedIndex), edited, ...card.comments.slice(editedIndex)];
-    editedIndex = index;
-    return card.comments;
+    const isGone = edited !== undefined && card.comments.every(({ source }) => source !== edited.source);
+    return isGone ? [...card.comments, edited] : card.comments;
   });
 
   /** The active card moves to its passage. So a button or a link does not activate it: it would leave the pointer. */

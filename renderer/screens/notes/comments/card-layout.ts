@@ -25,16 +25,6 @@ export function topsInMargin(view: EditorView, cards: readonly MeasuredCard[], a
   });
 }
 
-/**
- * Keeps the order of the elements while a card has the focus, because a moved element loses it. Others can swap two passages at any
- * time. New cards keep their positions.
- */
-export function inFormerOrder(cards: readonly CommentCard[], former: readonly CommentCard[]): CommentCard[] {
-  const known = former.flatMap(({ key }) => cards.find((card) => card.key === key) ?? []);
-  const next = known.values();
-  return cards.map((card) => (known.includes(card) ? (next.next().value ?? card) : card));
-}
-
 function topOfText({ documentTop, scrollDOM }: EditorView): number {
   return documentTop - scrollDOM.getBoundingClientRect().top + scrollDOM.scrollTop;
 }

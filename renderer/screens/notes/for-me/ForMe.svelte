@@ -1,7 +1,7 @@
 <!-- The tasks of all notes, and the places where someone addresses this person. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import type { TaskLine } from '../../../../src/api/contract.ts';
+  import type { MentionLine, TaskLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { ForMeState } from '../../../state/notes/for-me-state.svelte.ts';
@@ -24,11 +24,18 @@
     app.toast.show(t.forMe.ticked(plainPreview(task.text).slice(0, 60)), undo);
   }
 
-  /** The row is about to go, so the keyboard continues with its neighbour. */
   function ticked(task: TaskLine, box: HTMLInputElement): void {
-    const row = box.closest('li');
-    (row?.nextElementSibling ?? row?.previousElementSibling)?.querySelector('input')?.focus();
     void app.toasting(() => tick(task).finally(() => (box.checked = false)));
+  }
+
+  /** A row keeps its element when new mentions arrive above it. Equal lines of one note are numbered. */
+  function withKeys(lines: readonly MentionLine[]): { line: MentionLine; key: string }[] {
+    const counts: Record<string, number> = {};
+    return lines.map((line) => {
+      const name = `${line.note} ${line.text}`;
+      counts[name] = (counts[name] ?? 0) + 1;
+      return { line, key: `${counts[name]} ${name}` };
+    });
   }
 </script>
 
@@ -65,7 +72,7 @@
           testId="mentions"
           onmore={() => page.showMore('mentions')}
         >
-          {#each lists.mentions.lines as line, index (index)}
+          {#each withKeys(lists.mentions.lines) as { line, key } (key)}
             {@const { type, by, text } = line}
             <AgendaRow
               {line}

@@ -139,11 +139,7 @@
         class="button"
         disabled={shown === null || line === null || position === 0}
         data-testid="restore-version"
-        onclick={() => {
-          // The button is disabled afterwards, and would lose the focus.
-          heading.focus();
-          void restoring.run(restore);
-        }}>{t.history.restore}</button
+        onclick={() => void restoring.run(restore)}>{t.history.restore}</button
       >
       {#if restoring.failure !== null}
         <p class="error" role="alert">

@@ -1,6 +1,6 @@
 <!-- The notes that link to this one. Takes no space if there are none. -->
 <script lang="ts">
-  import type { Results } from '../../../../src/api/contract.ts';
+  import { onDestroy, untrack } from 'svelte';
   import Icon from '../../../ui/Icon.svelte';
   import Menu from '../../../ui/menus/Menu.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -10,18 +10,17 @@
   let { note, title }: { note: string; title: string } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
-  let query = $state.raw<NoteQuery<Results['notes.backlinks']> | null>(null);
+  // svelte-ignore state_referenced_locally
+  const query = new NoteQuery(app.connection, () => app.connection.call('notes.backlinks', { note }), note);
+  let askedTitle = untrack(() => title);
   let isOpen = $state(false);
-  const links = $derived(query?.answer?.links ?? []);
+  const links = $derived(title === '' ? [] : (query.answer?.links ?? []));
 
+  onDestroy(() => query.stop());
+  // Links lead to the title. The earlier answer stays until the next one, so that an open menu stays too.
   $effect(() => {
-    if (title === '') return undefined;
-    const started = new NoteQuery(app.connection, () => app.connection.call('notes.backlinks', { note }), note);
-    query = started;
-    return () => {
-      started.stop();
-      query = null;
-    };
+    if (title !== askedTitle) void query.load();
+    askedTitle = title;
   });
 </script>
 
