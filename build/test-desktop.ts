@@ -4,10 +4,11 @@
  *
  * - `--packaged` runs the tests in `test/desktop/packaged/` with the app that `npm run package` created.
  * - `--chromium` runs the tests of the editor in the browser of the system instead of Electron.
+ * - `--mac` does the same, and makes the pages believe that they are on a Mac.
  *
  * The tests read these variables: RAFTPAD_EXECUTABLE is the app, RAFTPAD_ARGUMENTS contains its first arguments as a JSON
  * array, RAFTPAD_MEMBER is the bundle of the member, and RAFTPAD_BROWSER is the browser, if there is one. RAFTPAD_PACKAGED is
- * `true` for a packaged app, and RAFTPAD_IN_BROWSER is `true` if the app is the browser.
+ * `true` for a packaged app, RAFTPAD_IN_BROWSER if the app is the browser, and RAFTPAD_AS_MAC with `--mac`.
  */
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
@@ -18,7 +19,7 @@ import { prepareLaunch } from './runtime/launch.ts';
 import { output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { runSideBySide, type Job } from './side-by-side.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
-import { testFiles } from './test-runs/steps.ts';
+import { editorFiles, testFiles } from './test-runs/steps.ts';
 import { ensureSystemPackages } from './runtime/system-packages.ts';
 
 type Command = readonly [program: string, ...args: string[]];
@@ -26,24 +27,15 @@ type Command = readonly [program: string, ...args: string[]];
 /** More files at once starve the apps on two cores. Only Linux gives each its own focus and clipboard. */
 const filesAtOnce = process.platform === 'linux' ? 2 : 1;
 
-const editorFiles = [
-  'editor',
-  'history',
-  'hostile-markdown',
-  'images',
-  'organizing',
-  'presence',
-  'search',
-  'shared-editing',
-  'undisturbed-writing',
-].map((name) => `test/desktop/${name}.test.ts`);
-
 const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
 
 await runScript(async () => {
   const packaged = process.argv.includes('--packaged');
-  const inBrowser = process.argv.includes('--chromium');
-  const passedOn = process.argv.slice(2).filter((argument) => !['--packaged', '--chromium'].includes(argument));
+  const asMac = process.argv.includes('--mac');
+  const inBrowser = asMac || process.argv.includes('--chromium');
+  const passedOn = process.argv
+    .slice(2)
+    .filter((argument) => !['--packaged', '--chromium', '--mac'].includes(argument));
   const needsPages =
     !packaged && !inBrowser && (passedOn.length === 0 || passedOn.some((each) => /lab-page|visit/.test(each)));
   const browser = inBrowser || needsPages ? await findBrowser() : null;
@@ -62,6 +54,7 @@ await runScript(async () => {
     RAFTPAD_BROWSER: browser ?? undefined,
     RAFTPAD_PACKAGED: String(packaged),
     RAFTPAD_IN_BROWSER: String(inBrowser),
+    RAFTPAD_AS_MAC: String(asMac),
   };
   const config = packaged ? 'test/desktop/packaged/vitest.config.ts' : 'test/desktop/vitest.config.ts';
   const options = ['--config', config, ...(inBrowser ? ['--tags-filter', '!electron'] : [])];
@@ -69,13 +62,15 @@ await runScript(async () => {
     const [program, ...args] = await isolated([process.execPath, vitest, 'run', ...options, ...chosen]);
     return { title: chosen.join(' '), program, args, environment };
   };
-  const isListOfFiles = passedOn.length > 1 && passedOn.every((each) => /^test\/desktop\/[\w-]+\.test\.ts$/.test(each));
+  const files = passedOn.filter((each) => /^test\/desktop\/[\w-]+\.test\.ts$/.test(each));
+  const flags = passedOn.filter((each) => /^--[\w-]+=/.test(each));
+  const isListOfFiles = files.length > 1 && files.length + flags.length === passedOn.length;
   if (packaged || (passedOn.length > 0 && !isListOfFiles)) {
     const { program, args } = await jobOf(passedOn);
     return run(program, args, { env: environment });
   }
   const allFiles = inBrowser ? editorFiles : testFiles('test/desktop');
-  const jobs = await Promise.all(largestFirst(isListOfFiles ? passedOn : allFiles).map((file) => jobOf([file])));
+  const jobs = await Promise.all(largestFirst(isListOfFiles ? files : allFiles).map((file) => jobOf([file, ...flags])));
   return runSideBySide(jobs, { atOnce: filesAtOnce, stopAtFirst: false });
 });
 

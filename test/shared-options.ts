@@ -71,7 +71,7 @@ export const sharedOptions = {
       description: `Needs ${what}.`,
       ...(isMet ? {} : { skip: true }),
     })),
-    { name: 'electron', description: 'Needs the main process, so a run with --chromium leaves the test out.' },
+    { name: 'electron', description: 'Needs the main process, so a run in Chromium leaves the test out.' },
   ],
   reporters: ['default', skippedTests, durationsAndFailures],
   pool: 'forks',

@@ -27,7 +27,8 @@ const slowUnitPaths = [
   'test/command/group',
   'test/command/notes',
   'test/command/share',
-  'test/check/',
+  'test/check/command',
+  'test/check/failures',
   'test/crash/',
   'test/docs/api-examples',
   'test/member/cluster/catalog/',
@@ -43,7 +44,8 @@ const slowUnitPaths = [
   'test/member/files/mirror/',
   'test/member/lifecycle/',
   'test/member/monitoring/',
-  'test/member/visitors/',
+  'test/member/visitors/links',
+  'test/member/visitors/port',
   'test/network/peers/',
   'test/notes/laptop/years',
   'test/renderer/lab/lessons/',
@@ -52,6 +54,21 @@ const slowUnitPaths = [
 ];
 const updatesFolder = 'test/releases/updates/';
 const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/writing-together.test.ts'];
+/** These run in a current Chromium as a Mac. Electron runs only their tests that need it. */
+export const editorFiles = [
+  'disturbances',
+  'editor',
+  'formatting',
+  'hidden-text',
+  'hostile-markdown',
+  'images',
+  'ordinary-text',
+  'shared-editing',
+  'undisturbed-writing',
+  'writing-aids',
+].map((name) => `test/desktop/${name}.test.ts`);
+/** Letters take another way into the text outside macOS, so the random test runs in Electron too. */
+const randomEditingFile = 'test/desktop/hidden-text.test.ts';
 const quickLanFiles = ['test/lan/joining.test.ts'];
 
 export function stagesOf(run: RunName): readonly Stage[] {
@@ -82,7 +99,13 @@ function quickStages(): Stage[] {
 
 function slowStages(): Stage[] {
   const otherLanFiles = testFiles('test/lan/**').filter((file) => !quickLanFiles.includes(file));
-  const otherDesktopFiles = testFiles('test/desktop').filter((file) => !quickDesktopFiles.includes(file));
+  const slowDesktopFiles = testFiles('test/desktop').filter((file) => !quickDesktopFiles.includes(file));
+  const otherDesktopFiles = slowDesktopFiles.filter(
+    (file) => !editorFiles.includes(file) || file === randomEditingFile,
+  );
+  const needingElectron = slowDesktopFiles.filter(
+    (file) => !otherDesktopFiles.includes(file) && /tags: \[?'electron'/.test(sourceOf(file)),
+  );
   const unitFilters = [...slowUnitPaths, ...seededUnitFiles()];
   return [
     { steps: [build] },
@@ -98,9 +121,14 @@ function slowStages(): Stage[] {
     {
       steps: [
         {
-          title: 'The editor in a current Chromium',
+          title: 'The editor in a current Chromium, as a Mac',
           script: 'test:desktop',
-          args: ['--chromium', 'test/desktop/editor.test.ts', 'test/desktop/hidden-text.test.ts'],
+          args: ['--mac', ...editorFiles],
+        },
+        {
+          title: 'The tests of the editor that need Electron',
+          script: 'test:desktop',
+          args: ['--tags-filter=electron', ...needingElectron],
         },
         { title: 'Package', script: 'package' },
         { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
@@ -118,9 +146,12 @@ export function testFiles(folders: string): string[] {
 
 /** Returns the unit tests that take seeds from `test/seeded-random.ts`, directly or through fast-check. */
 function seededUnitFiles(): string[] {
-  const isSeeded = (file: string): boolean =>
-    /\b(seeds|oneSeed)\(|'fast-check'/.test(readFileSync(path.join(projectDirectory, file), 'utf8'));
+  const isSeeded = (file: string): boolean => /\b(seeds|oneSeed)\(|'fast-check'/.test(sourceOf(file));
   return testFiles('test/**').filter((file) => !/^test\/(desktop|lan|release)\//.test(file) && isSeeded(file));
+}
+
+function sourceOf(file: string): string {
+  return readFileSync(path.join(projectDirectory, file), 'utf8');
 }
 
 function lanObstacle(): string | null {

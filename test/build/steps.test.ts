@@ -22,10 +22,9 @@ it('the quick run and the slow run together contain every test file', async () =
 /** Asks Vitest which files it would run in a step. */
 async function filesOf({ script, args = [] }: Step): Promise<string[]> {
   const configuration = args.includes('--packaged') ? 'test/desktop/packaged/vitest.config.ts' : configurations[script];
-  // A run in Chromium leaves some tests of its files out.
-  if (configuration === undefined || args.includes('--chromium')) return [];
+  if (configuration === undefined) return [];
   const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
-  const chosen = args.filter((each) => each !== '--packaged');
+  const chosen = args.filter((each) => each !== '--packaged' && each !== '--mac');
   const command = [vitest, 'list', ...chosen, '--config', configuration, '--filesOnly', '--json'];
   const { stdout } = await promisify(execFile)(process.execPath, command, { cwd: projectDirectory });
   const listed = JSON.parse(stdout) as { file: string }[];

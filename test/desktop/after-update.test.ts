@@ -7,7 +7,7 @@ import { checkScreen } from './support/appearance.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 describe('after the update of a group from 3ccad12', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the test counts the texts that the group lacks' });
 
   it('the window shows the notes, explains the next step, and joins the laptop that went on', async () => {
     await cp(fixturePath('3ccad12', 'chen'), join(desktop.dataFolder('Updated'), 'member'), { recursive: true });

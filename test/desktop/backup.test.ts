@@ -4,7 +4,7 @@ import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 describe('a backup', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the tests count the notes of a backup' });
   let ana: DesktopApp;
   let bo: DesktopApp;
   let file: string;

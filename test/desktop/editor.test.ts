@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
+import { isMac } from './support/as-mac.ts';
 import { wordKey, type DesktopApp } from './support/desktop.ts';
 import { dropFiles } from './support/drop-files.ts';
 import { firstVisibleLine } from './support/first-visible-line.ts';
@@ -96,6 +97,18 @@ describe('the editor', () => {
       .first()
       .click({ modifiers: ['ControlOrMeta'] });
     await expect.poll(openedLink).toBe('https://example.org/map');
+  });
+
+  it('opens no link and no tag at a click with Ctrl on a Mac, where it means the context menu', async () => {
+    await write('Other key', '[map](example.com/other) #trip\n');
+    // The key that is not `ControlOrMeta`. Elsewhere than on a Mac, it only places the cursor.
+    const otherKey = process.platform === 'darwin' ? 'Control' : 'Meta';
+    const before = await openedLink();
+    await app.page.locator('.cm-link').click({ modifiers: [otherKey] });
+    if (isMac) await app.page.locator('.cm-tag').click({ modifiers: [otherKey] });
+    await app.untilSaved();
+    expect(await openedLink()).toBe(before);
+    expect(await app.get('list-filter').count()).toBe(0);
   });
 
   it('edits a table by keyboard', async () => {

@@ -6,7 +6,7 @@ import { checkScreen } from './support/appearance.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 describe('the end of access', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the test compares all notes of the group' });
 
   it(
     'holds for a guest after a recovery, for an open invite, and for the text of a removed laptop',

@@ -45,7 +45,7 @@ const sameBytes = {
 };
 
 describe('notes as files', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the tests export and mirror all notes' });
   let ana: DesktopApp;
   let bo: MemberProcess;
 

@@ -16,7 +16,11 @@ import { descendantsOf } from './support/processes.ts';
 
 const patiently = { timeout: patienceMs };
 let desktop: Desktop;
-beforeEach(() => void (desktop = new Desktop()));
+beforeEach(() => {
+  desktop = new Desktop();
+  // These tests compare all notes of each group, to see that none gets a note of another.
+  desktop.makeBusy({ hasOtherNote: false });
+});
 afterEach(async ({ task }) => {
   if (task.result?.state === 'fail') await desktop.saveFailure();
   await desktop.close();

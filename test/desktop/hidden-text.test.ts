@@ -5,6 +5,7 @@ import { editedWords, type Sight } from '../renderer/editor/support/hidden-text-
 import { commonKeys, editAtRandom, type EditorUnderTest } from '../renderer/editor/support/random-editing.ts';
 import { fixedSeed } from '../seeded-random.ts';
 import { expectAccessible } from './support/appearance.ts';
+import { isMac } from './support/as-mac.ts';
 import { wordKey, type DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
@@ -99,11 +100,16 @@ class EditorInWindow implements EditorUnderTest {
     const { keyboard } = this.#app.page;
     const dialogue = dialogues[key];
     if (dialogue !== undefined) return dialogue(this.#app).then(() => this.#app.get('editor').focus());
-    if (key.startsWith('"')) return keyboard.type(key.slice(1, -1));
+    if (key.startsWith('"')) return this.#write(() => keyboard.type(key.slice(1, -1)));
     const name = { Fold: 'Mod-j', Cut: 'Mod-x', Paste: 'Mod-v' }[key] ?? key;
     return keyboard.press(
       name.replace('Word', wordKey).replace('Mod', 'ControlOrMeta').replace('Shift-z', 'Shift-Z').replaceAll('-', '+'),
     );
+  }
+
+  /** A Mac leaves letters to Chromium's own editing, which has other results on a slow processor. */
+  #write(type: () => Promise<void>): Promise<void> {
+    return isMac ? this.#app.slowly(type) : type();
   }
 
   async compose(word: string, meanwhile = (): Promise<void> => Promise.resolve()): Promise<void> {
@@ -130,15 +136,15 @@ class EditorInWindow implements EditorUnderTest {
 
   async colleagueInserts(at: number, insert: string): Promise<void> {
     const text = await this.#app.text();
+    const atMember = (): Promise<{ text: string }> =>
+      this.#member.call('notes.read', { note: this.#note, local: true });
+    await expect.poll(atMember).toMatchObject({ text });
     await this.sendAsColleague(at, insert);
     await this.#app.untilText(text.slice(0, at) + insert + text.slice(at));
   }
 
   async sendAsColleague(from: number, insert: string): Promise<void> {
-    const note = this.#note;
-    const text = await this.#app.text();
-    await expect.poll(async () => (await this.#member.call('notes.read', { note, local: true })).text).toBe(text);
-    await this.#member.call('notes.edit', { note, splices: [{ from, to: from, insert }] });
+    await this.#member.call('notes.edit', { note: this.#note, splices: [{ from, to: from, insert }] });
   }
 }
 
@@ -170,6 +176,19 @@ describe('keys, clicks and input methods in a window', () => {
     await line('Costs').click({ clickCount: 3 });
     await editor.press('"Money"');
     await app.untilText('Start\n\n## Money\nWe have 2000.\n\n## Venue\nThe hall.');
+  });
+
+  it.each([
+    ['a link', 'one two\nthree [four](https://example.org/a)', 'XY\nthree [four](https://example.org/a)'],
+    ['a task', '- [ ] one two\n- [ ] three **four**', '- [ ] XY\n- [ ] three **four**'],
+  ])('typing over a selected line keeps %s in the next one, also on a slow laptop', async (_kind, text, expected) => {
+    await editor.open(`${text}\n\nEnd`);
+    await line('End').click();
+    await app.slowly(async () => {
+      await line('one two').click({ clickCount: 3 });
+      await app.page.keyboard.type('XY');
+    });
+    await app.untilText(`${expected}\n\nEnd`);
   });
 
   it('a selected fold says how many lines it hides', async () => {
@@ -249,11 +268,7 @@ describe('keys, clicks and input methods in a window', () => {
 
   const seeds = Array.from({ length: Number(process.env['RAFTPAD_NOTES'] ?? 4) }, (_, index) => fixedSeed(1) + index);
 
-  it.each(seeds)(
-    'random editing changes hidden text only if it is chosen (seed %i)',
-    { tags: 'no-mac' },
-    async (seed) => {
-      expect(await editAtRandom(editor, seed, 15)).toBe(null);
-    },
-  );
+  it.each(seeds)('random editing changes hidden text only if it is chosen (seed %i)', async (seed) => {
+    expect(await editAtRandom(editor, seed, 15)).toBe(null);
+  });
 });

@@ -44,26 +44,30 @@ it(`${hostileSamples.length} hostile texts run no code, load nothing and do not 
   expect(requests.filter((url) => !url.startsWith(ownFiles))).toEqual([]);
 });
 
-it('a wide table and a long formula stay readable, and the export has the fonts of the formula', async () => {
-  const row = (cell: string): string => `|${` ${cell} |`.repeat(13)}\n`;
-  const insert = `Costs\n\n${row('M')}${row('---')}${row('1201.50')}\n$$\n${'a_1x^2+'.repeat(30)}b\n$$\n`;
-  const { note } = await member.call('notes.create', { title: 'Wide' });
-  await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }] });
-  await app.openNote('Wide');
-  await app.page.locator('.cm-formula .katex').waitFor();
-  const heightOf = async (role: 'cell' | 'columnheader'): Promise<number> =>
-    (await app.page.getByRole(role).nth(1).boundingBox())!.height;
-  expect(await heightOf('cell')).toBeLessThan(1.3 * (await heightOf('columnheader')));
-  const overflow = `((each) => each.scrollWidth - each.clientWidth)(document.querySelector('.cm-formula'))`;
-  expect(await app.page.evaluate(overflow)).toBeLessThan(5);
+it(
+  'a wide table and a long formula stay readable, and the export has the fonts of the formula',
+  { tags: 'electron' },
+  async () => {
+    const row = (cell: string): string => `|${` ${cell} |`.repeat(13)}\n`;
+    const insert = `Costs\n\n${row('M')}${row('---')}${row('1201.50')}\n$$\n${'a_1x^2+'.repeat(30)}b\n$$\n`;
+    const { note } = await member.call('notes.create', { title: 'Wide' });
+    await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert }] });
+    await app.openNote('Wide');
+    await app.page.locator('.cm-formula .katex').waitFor();
+    const heightOf = async (role: 'cell' | 'columnheader'): Promise<number> =>
+      (await app.page.getByRole(role).nth(1).boundingBox())!.height;
+    expect(await heightOf('cell')).toBeLessThan(1.3 * (await heightOf('columnheader')));
+    const overflow = `((each) => each.scrollWidth - each.clientWidth)(document.querySelector('.cm-formula'))`;
+    expect(await app.page.evaluate(overflow)).toBeLessThan(5);
 
-  await app.chooseInDialogs(desktop.file('wide.html'));
-  await app.get('menu-button').click();
-  await app.get('export-note').click();
-  await app.get('format-html').press('Space');
-  await app.get('confirm-button').press('Enter');
-  await app.get('confirm-dialog').waitFor({ state: 'detached' });
-  const html = await readFile(desktop.file('wide.html'), 'utf8');
-  expect(html).toContain('font-src data:');
-  expect(html).toMatch(/font-family:"?KaTeX_AMS[^}]*src:url\(data:font\/woff2;base64,/);
-});
+    await app.chooseInDialogs(desktop.file('wide.html'));
+    await app.get('menu-button').click();
+    await app.get('export-note').click();
+    await app.get('format-html').press('Space');
+    await app.get('confirm-button').press('Enter');
+    await app.get('confirm-dialog').waitFor({ state: 'detached' });
+    const html = await readFile(desktop.file('wide.html'), 'utf8');
+    expect(html).toContain('font-src data:');
+    expect(html).toMatch(/font-family:"?KaTeX_AMS[^}]*src:url\(data:font\/woff2;base64,/);
+  },
+);

@@ -11,7 +11,7 @@ import { captureScreen, checkScreen } from './support/appearance.ts';
 const shared = 'Tents, pegs and the long rope.\n帐篷和绳子。';
 
 describe('a laptop that was removed from its cluster', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the test counts the notes that wait' });
   let app: DesktopApp;
   let ana: MemberProcess;
   let bo: MemberProcess;

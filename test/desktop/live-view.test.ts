@@ -9,7 +9,7 @@ import { setUpDesktop } from './support/set-up.ts';
 
 /** Ana watches. */
 describe('the live view', { tags: 'linux' }, () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the test compares the ends of the logs' });
   const file = desktop.file('Leader crash.raftrec');
   const errors: string[] = [];
   let ana: DesktopApp;

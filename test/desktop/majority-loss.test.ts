@@ -10,7 +10,7 @@ const clusterName = '网络实验室';
 
 /** The app and then the other member recover from a lost majority. */
 describe('after the loss of a majority', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the test compares all notes of the group' });
   let app: DesktopApp;
   let ana: MemberProcess;
 

@@ -7,7 +7,7 @@ import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 describe('a person who keeps many notes in order', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the tests compare the whole list' });
   let app: DesktopApp;
   let member: ControlClient;
 

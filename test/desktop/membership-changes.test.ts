@@ -3,6 +3,7 @@ import type { ControlClient } from '../member/support/harness.ts';
 import { missingOrDoubled, Writer } from '../member/support/writer.ts';
 import { step, story } from '../story.ts';
 import type { DesktopApp } from './support/desktop.ts';
+import { otherNoteTitle } from './support/outside-edits.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const laptopNames = { ana: 'Ana’s laptop', bo: 'Bo’s ThinkPad', chen: 'Chen’s Air', dana: 'Dana’s Framework' };
@@ -57,7 +58,7 @@ describe('while all members write', { tags: 'linux' }, () => {
       await ana.createCluster('Field team', laptopNames.ana);
       await ana.createNote('Field trip');
       const { notes } = await (await clientOf(ana)).call('notes.list', {});
-      note = notes[0]?.note ?? '';
+      note = notes.find(({ title }) => title !== otherNoteTitle)?.note ?? '';
       await startWriting(ana);
       const newcomers = [
         [bo, laptopNames.bo],

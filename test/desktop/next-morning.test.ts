@@ -9,7 +9,7 @@ import { setUpDesktop } from './support/set-up.ts';
 
 /** Ana uses the app. The others run the same member without a window. */
 describe('in a group of five that the app created', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the test compares all notes of the group' });
   let ana: DesktopApp;
   let others: MemberProcess[];
 

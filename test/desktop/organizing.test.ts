@@ -6,7 +6,7 @@ import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 describe('two people who organize their notes', () => {
-  const desktop = setUpDesktop();
+  const desktop = setUpDesktop({ noOtherNote: 'the tests compare the whole list' });
   let ana: DesktopApp;
   let bo: DesktopApp;
   let chen: MemberProcess;

@@ -184,7 +184,7 @@ describe('screens are accessible:', () => {
       await app.openNote('实验记录 · 第三组');
       await app.resize(900, 600);
       await check('small-note');
-      const [line] = (await ana.call('notes.list', {})).notes;
+      const line = (await ana.call('notes.list', {})).notes.find(({ title }) => title.startsWith('实验记录'));
       await ana.call('notes.delete', { note: line?.note ?? '' });
       await app.get('note-gone').waitFor();
       await check('small-note-gone');

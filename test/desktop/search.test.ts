@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
 import { checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
+import { otherNoteTitle } from './support/outside-edits.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
 const paragraph = 'Check the tents for holes and count the pegs. Then call the others about the boats.\n\n';
@@ -46,7 +47,7 @@ describe('the search', () => {
     await app.openNote('Groceries');
     await app.get('editor').click();
     await app.page.keyboard.press('ControlOrMeta+k');
-    await expect.poll(() => hits().count()).toBe(4);
+    await expect.poll(() => hits().filter({ hasNotText: otherNoteTitle }).count()).toBe(4);
     await app.page.keyboard.type('UMBRELLA');
     await hits().filter({ hasText: 'the red Umbrella is in the boat' }).waitFor();
     expect(await hits().locator('mark').allTextContents()).toEqual(['Umbrella']);

@@ -1,4 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { isMac } from './support/as-mac.ts';
 import type { DesktopApp } from './support/desktop.ts';
 import { setUpDesktop } from './support/set-up.ts';
 
@@ -142,7 +143,8 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     await allShow(all(), `${before} x`);
     expect(await ana.page.evaluate('window.inputs')).toEqual([
       [' ', true],
-      ['x', true],
+      // macOS needs Chromium's own editing for letters.
+      ['x', !isMac],
     ]);
   });
 

@@ -9,14 +9,14 @@ const patience = { timeout: patienceMs };
 describe('words that were typed and not sent', () => {
   const desktop = setUpDesktop();
 
-  it('stay until the person sends or discards them', { ...story, tags: 'electron' }, async () => {
+  it('stay until the person sends or discards them', story, async () => {
     const app = await desktop.start('Ana', '--no-mdns');
     await app.createCluster('Camp', 'Ana');
     await app.createNote('Trip');
     const signed = '{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: Too early?<<}';
     const [hall, meeting] = ['The hall costs 800', `We meet at {==nine==}${signed}`];
     let client = await app.connectToMember();
-    const { note } = (await client.call('notes.list', {})).notes[0]!;
+    const { note } = (await client.call('notes.list', {})).notes.find(({ title }) => title === 'Trip')!;
     await client.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: `${hall}\n${meeting}` }] });
     const unsent = (): Promise<string[]> => app.get('unsent-comment').allInnerTexts();
     const focused = (): Promise<unknown> =>

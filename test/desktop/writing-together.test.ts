@@ -67,10 +67,11 @@ it('two of five write a list with an image, and one of them brings it to two oth
       .toEqual({ title: 'Packing list', text, images: [map.name], authors: ['Ana', 'Bo'] });
 });
 
-/** Returns the committed state of the only note, and the images on the laptop. */
+/** Returns the committed state of the list, and the images on the laptop. */
 async function contentOf(laptop: MemberProcess) {
-  const [line] = (await laptop.call('notes.list', { linearizable: true })).notes;
-  const note = line!.note;
+  const { notes } = await laptop.call('notes.list', { linearizable: true });
+  const note = notes.find(({ title }) => title === 'Packing list')?.note;
+  if (note === undefined) return null;
   const { title, text } = await laptop.call('notes.read', { note });
   const { versions } = await laptop.call('history.list', { note });
   const { images } = await laptop.call('images.list', {});

@@ -15,6 +15,7 @@ import { SettingsStore } from '../../../electron/settings.ts';
 import { memberPortMessage, shellMethods } from '../../../src/api/shell/shell.ts';
 import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
 import { MemberProcess } from '../../member/support/harness.ts';
+import { asMacScript, playsMac } from './as-mac.ts';
 
 /** Counts as secure, like the scheme of the app. No request reaches the network. */
 const origin = 'http://raftpad.localhost';
@@ -53,6 +54,7 @@ export class BrowserShell {
     context.on('page', (tab) => void tab.close().catch(() => undefined));
     await serveFiles(context, member.dataDirectory);
     await shell.#bridge(shell.#handlers(profile, dataFolder));
+    if (playsMac) await context.addInitScript(asMacScript);
     await shell.page.goto(`${origin}/index.html`);
     return shell;
   }

@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import type { ElectronApplication, Locator, Page } from 'playwright-core';
 import { addressOf, ControlClient, Laptops, type MemberProcess } from '../../member/support/harness.ts';
 import { launchInBrowser, launchPackaged, launchWithDebugger, type RunningApp } from './launch.ts';
+import { OutsideEdits } from './outside-edits.ts';
 import { descendantsOf, killTree } from './processes.ts';
 
 /** Long, because it only ends tests that hang, even on a slow machine. */
@@ -21,6 +22,7 @@ export class Desktop {
   readonly #home = mkdtempSync(join(tmpdir(), 'raftpad-desktop-'));
   readonly #apps: DesktopApp[] = [];
   readonly #environment: NodeJS.ProcessEnv;
+  #outsideEdits: OutsideEdits | null = null;
 
   /** `environment` chooses the app, with `RAFTPAD_EXECUTABLE` and `RAFTPAD_ARGUMENTS`. */
   constructor(environment = process.env) {
@@ -32,6 +34,11 @@ export class Desktop {
     const app = new DesktopApp(this.#home, profile, args, this.#environment);
     this.#apps.push(app);
     return await app.start();
+  }
+
+  /** Lets edits from outside arrive in all apps, until the desktop closes. */
+  makeBusy(options: { readonly hasOtherNote: boolean }): void {
+    this.#outsideEdits ??= new OutsideEdits(this.#apps, options);
   }
 
   /** The folder in which an app stores its files and those of its member. */
@@ -51,6 +58,7 @@ export class Desktop {
   }
 
   async close(): Promise<void> {
+    this.#outsideEdits?.stop();
     await Promise.all([this.members.close(), ...this.#apps.map((app) => app.kill())]);
     await rm(this.#home, { recursive: true, force: true, maxRetries: 5 });
   }
@@ -143,6 +151,18 @@ export class DesktopApp {
   async reload(): Promise<void> {
     await this.page.reload();
     await this.page.locator('main').first().waitFor();
+  }
+
+  /** Runs steps on a processor that is as slow as a loaded laptop's. The page then draws and reads its events in another order. */
+  async slowly<Result>(run: () => Promise<Result>): Promise<Result> {
+    const devTools = await this.page.context().newCDPSession(this.page);
+    await devTools.send('Emulation.setCPUThrottlingRate', { rate: 12 });
+    try {
+      return await run();
+    } finally {
+      await devTools.send('Emulation.setCPUThrottlingRate', { rate: 1 });
+      await devTools.detach();
+    }
   }
 
   /** Changes the size of the page in the window. */

@@ -64,6 +64,10 @@ export class ControlClient {
     return new ControlClient(socket);
   }
 
+  get isOpen(): boolean {
+    return !this.#socket.destroyed;
+  }
+
   call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]> {
     return this.request(method, params) as Promise<Results[M]>;
   }

@@ -1,0 +1,219 @@
+import { writeFile } from 'node:fs/promises';
+import type { CDPSession } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { askAt, everyoneVotes, idOf, type ControlClient, type MemberProcess } from '../member/support/harness.ts';
+import { png } from '../member/support/images.ts';
+import { patiently, writeNote } from '../member/support/notes.ts';
+import { step } from '../story.ts';
+import { patienceMs, type DesktopApp } from './support/desktop.ts';
+import { otherNoteTitle } from './support/outside-edits.ts';
+import { setUpDesktop } from './support/set-up.ts';
+import { lastLine, picture, pictureName, unfinishedStates, type Scene } from './support/unfinished-states.ts';
+
+const desktop = setUpDesktop({ calm: 'each test makes real edits, and names the one that disturbs' });
+let app: DesktopApp;
+let devTools: CDPSession;
+let ana: ControlClient;
+let bo: MemberProcess;
+let budget: string;
+let linking: string;
+let pictureMarkdown: string;
+let notes = 0;
+
+beforeAll(async () => {
+  [app, [bo]] = await Promise.all([
+    desktop.start('Ana', '--no-mdns'),
+    desktop.members.cluster('Bo') as Promise<[MemberProcess]>,
+  ]);
+  await app.join(bo, 'Ana');
+  await everyoneVotes([bo], 2);
+  ana = await app.connectToMember();
+  devTools = await app.page.context().newCDPSession(app.page);
+  await app.resize(1280, 800);
+  budget = await writeNote(bo, 'Budget', '# Bus\n\n# Food\n\n- [ ] Pay\n- [ ] Count\n\nIs this enough, @Ana? #money\n');
+  linking = await writeNote(bo, 'Index');
+  for (const title of ['Old', 'Older']) await bo.call('notes.delete', { note: await writeNote(bo, title, 'x') });
+  const { content, name } = png(picture.width, picture.height);
+  await writeFile(desktop.file('plan.png'), content);
+  await ana.call('images.add', { path: desktop.file('plan.png') });
+  pictureMarkdown = `![plan](attachments/${name})`;
+});
+afterAll(() => ana.close());
+
+const press = async (...keys: readonly string[]): Promise<void> => {
+  for (const key of keys) await app.page.keyboard.press(key);
+};
+const rowOf = (note: string) => app.page.locator(`[data-note="${note}"]`);
+const textOf = async (note: string): Promise<string> => (await bo.call('notes.read', { note, local: true })).text;
+const asBo = { committed: true, ...patiently };
+
+/** Opens a new note to which another note links, with the cursor at its end. */
+async function openNewNote(above: string): Promise<string> {
+  const title = `Trip ${(notes += 1)}`;
+  const text = `Bo writes here\n\n${above.replace(pictureName, pictureMarkdown)}\n\n${lastLine}`;
+  const note = await writeNote(bo, title, text);
+  await bo.call('notes.append', { note: linking, text: `[[${title}]]`, ...asBo });
+  await rowOf(note).click();
+  await app.untilText(text);
+  // A message offers the words that an earlier test has left in a field of its deleted note.
+  while ((await app.get('discard-unsent').count()) > 0) await app.get('discard-unsent').click();
+  await app.type('');
+  return note;
+}
+
+/** Each event resolves when a majority has it. */
+const outsideEvents: Readonly<Record<string, (note: string) => Promise<unknown>>> = {
+  async 'a colleague types, above and in the same line'(note) {
+    for (const behind of ['Bo writes', 'Ana pa']) {
+      const at = (await textOf(note)).lastIndexOf(behind) + behind.length;
+      await bo.call('notes.edit', { note, splices: [{ from: at, to: at, insert: 'x' }], ...asBo });
+    }
+  },
+  'a colleague renames the note': (note) => bo.call('notes.rename', { note, title: `Tour ${notes}`, ...patiently }),
+  async 'a colleague reorders the list'(note) {
+    await bo.call('notes.append', { note: budget, text: 'More', ...asBo });
+    await bo.call('notes.pin', { note, pinned: true, ...patiently });
+  },
+  'a colleague mentions me': (note) => bo.call('notes.append', { note, text: '\n@Ana, please', ...asBo }),
+  async 'the leader changes'() {
+    const { cluster } = await bo.until('there is a leader', (status) => status.cluster?.writable === true);
+    const { member: to } = cluster!.members.find(({ member }) => member !== cluster!.leader)!;
+    // A transfer fails after one election timeout.
+    await vi.waitFor(() => bo.call('handOver', { to }), { timeout: patienceMs });
+    await app.untilLeader(to === idOf(bo) ? 'Bo' : 'Ana');
+  },
+};
+
+/** Waits until the window has drawn all that the group has. */
+async function untilDrawn(note: string, holds: 'text' | 'list' | undefined): Promise<void> {
+  const { notes: lines } = await ana.call('notes.list', { linearizable: true, ...patiently });
+  const { text, title } = await ana.call('notes.read', { note, local: true });
+  if (holds !== 'text' && (await app.get('editor').count()) > 0) await app.untilText(text);
+  if (holds !== 'list') {
+    const isPinned = lines.some(({ pinned }) => pinned);
+    await rowOf(note).filter({ hasText: title }).waitFor();
+    await app.page.locator('#sidebar h2', { hasText: 'Pinned' }).waitFor({ state: isPinned ? 'visible' : 'detached' });
+  }
+  await app.page.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve)))');
+}
+
+/** Describes all that the person is in the middle of. Leaves out the words that others change. */
+function look(): Promise<{ focus: string }> {
+  return app.page.evaluate(`(() => {
+    const nameOf = (element) => {
+      const { testid, note, tag } = element.dataset;
+      const isContainer = element.matches('.cm-content, dialog, [role=menu], [role=treeitem], [data-testid=version]') || element === document.body;
+      const words = note ?? tag ?? element.ariaLabel ?? (isContainer ? '' : element.textContent.trim());
+      return [element.localName, testid, words.replace(/T(rip|our) \\d+/, 'the note')].join(' ').trim();
+    };
+    const shown = (selector) => [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility()).map(nameOf);
+    const { value, selectionStart, selectionEnd } = document.activeElement;
+    const state = document.querySelector('[data-testid=editor]')?.cmTile.root.view.state;
+    const { from, to } = state?.selection.main ?? {};
+    return {
+      focus: nameOf(document.activeElement),
+      field: { value, selectionStart, selectionEnd },
+      cursor: state && { before: state.sliceDoc(Math.max(0, from - 4), from), selected: state.sliceDoc(from, to) },
+      open: shown('dialog[open], :popover-open, [role=listbox], [role=toolbar], .cm-fold-handle, .cm-image-dragged'),
+      chosen: shown('[aria-selected=true], [aria-pressed=true], [aria-current=true], input:checked, .is-target').sort(),
+    };
+  })()`);
+}
+
+/** Ends whatever a test has left open. */
+async function tidyUp(note: string): Promise<void> {
+  await app.page.mouse.up();
+  await app.page.mouse.move(0, 0);
+  await press('Escape', 'Escape');
+  // On Bo's laptop, a deletion could cross the last edit of Ana, which would bring the note back.
+  await app.untilSaved();
+  await ana.call('notes.delete', { note, ...patiently });
+}
+
+describe('others do not disturb', () => {
+  it.each(Object.entries(unfinishedStates))('%s', async (_name, { text = 'Tents', begin, finish, holds }) => {
+    const note = await openNewNote(text);
+    const scene: Scene = { app, devTools, row: rowOf(note), press, type: (keys) => app.page.keyboard.type(keys) };
+    try {
+      await begin(scene);
+      // The edits of Bo refer to the text with the letters of Ana.
+      if ((await app.get('editor').count()) > 0) await expect.poll(() => textOf(note)).toBe(await app.text());
+      await untilDrawn(note, holds);
+      const before = await look();
+      expect(before.focus).not.toBe('body');
+      for (const [event, happen] of Object.entries(outsideEvents))
+        await step(event, async () => {
+          await happen(note);
+          await untilDrawn(note, holds);
+          await expect.poll(look).toEqual(before);
+        });
+      await finish?.(scene);
+    } finally {
+      await tidyUp(note);
+    }
+  });
+});
+
+describe('when its control disappears, the focus goes', () => {
+  const focus = () => expect.poll(async () => (await look()).focus);
+  const holder = () => app.page.locator('[data-holds-focus]:focus');
+
+  it('to the next note if a colleague deletes the focused one, also from an open menu or dialog', async () => {
+    for (const keys of [[], ['Shift+F10'], ['F1']]) {
+      const next = await openNewNote('');
+      const note = await openNewNote('');
+      await bo.call('notes.append', { note: next, text: 'second', ...asBo });
+      await bo.call('notes.append', { note, text: 'first', ...asBo });
+      await app.page.locator('[data-note]').first().filter({ hasText: 'first' }).focus();
+      await press(...keys);
+      if (keys.length > 0) await app.page.locator(':is(dialog, [role=menu]) :focus').waitFor();
+      await bo.call('notes.delete', { note, ...patiently });
+      await rowOf(note).waitFor({ state: 'detached' });
+      await press('Escape');
+      await focus().toBe(`button note-item ${next}`);
+    }
+  });
+
+  it('to the next row of the bin if a colleague restores a note, and into a note that I restore', async () => {
+    await app.get('nav-bin').click();
+    await app.page.getByRole('button', { name: 'Restore Older' }).focus();
+    const { note } = (await bo.call('bin.list', {})).notes.find(({ title }) => title === 'Older')!;
+    await bo.call('bin.restore', { note, ...patiently });
+    await focus().toMatch(/Restore Old$/);
+    await press('Enter');
+    await focus().toMatch(/^div editor/);
+  });
+
+  it('not into the text if the title of a deleted note is disabled, and back when the note returns', async () => {
+    const note = await openNewNote('');
+    await press('F2');
+    await bo.call('notes.delete', { note, ...patiently });
+    await holder().waitFor();
+    await bo.call('bin.restore', { note, ...patiently });
+    await focus().toMatch(/^textarea note-title/);
+  });
+
+  it('not to the button that would let the next laptop in', async () => {
+    const newcomers = await Promise.all(['Chen', 'Dana'].map((name) => desktop.members.start({ name })));
+    await askAt(bo, ...newcomers);
+    await app.get('join-request').nth(1).waitFor();
+    await app.get('refuse').first().press('Enter');
+    await app.get('join-request').nth(1).waitFor({ state: 'detached' });
+    await holder().waitFor();
+    await app.get('refuse').press('Enter');
+    await app.get('join-request').waitFor({ state: 'detached' });
+    await holder().waitFor({ state: 'attached' });
+  });
+});
+
+it('on a busy desktop, edits from outside reach the open note and another one', async () => {
+  const note = await openNewNote('');
+  let updates = 0;
+  ana.on('document', (event) => void (event.type === 'updates' && (updates += 1)));
+  await ana.call('subscribe', { topics: ['document'] });
+  const { text } = await ana.call('notes.open', { note });
+  desktop.makeBusy({ hasOtherNote: true });
+  await app.get('note-item').filter({ hasText: otherNoteTitle }).filter({ hasText: 'bzz' }).waitFor();
+  expect(updates).toBeGreaterThan(0);
+  expect(await app.text()).toBe(text);
+});

@@ -1,0 +1,104 @@
+/**
+ * The condition "busy": edits from outside arrive all the time, as in a meeting. Those in the open note are empty. They take the
+ * path of a colleague's key to the editor, but change neither the text nor the log. Those in another note are real.
+ */
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Page } from 'playwright-core';
+import { firstFolder } from '../../../src/api/shell/groups.ts';
+import { ControlClient } from '../../member/support/harness.ts';
+
+interface BusyApp {
+  readonly isRunning: boolean;
+  readonly page: Page;
+  readonly dataFolder: string;
+}
+
+/** The title of the other note. No test looks for these letters. */
+export const otherNoteTitle = 'Hubbub';
+
+/** The pace of a fast typist. The apps of a test take turns. */
+const pauseMs = 150;
+const turnsPerRealEdit = 4;
+
+/** Evaluates to the folder of the shown group and the ID of its open note. */
+const openNote = `raftpad.groups().then(({ shown }) => [
+  shown,
+  JSON.parse(localStorage.getItem(shown === '${firstFolder}' ? 'note' : shown + '/note')),
+])`;
+
+export class OutsideEdits {
+  readonly #apps: readonly BusyApp[];
+  readonly #hasOtherNote: boolean;
+  /** By the data directory of a member. */
+  readonly #clients = new Map<string, ControlClient>();
+  /** A frozen member does not answer, and must not hold up the others. */
+  readonly #running = new Set<BusyApp>();
+  readonly #turns = new Map<BusyApp, number>();
+  #isLookingForOtherNote = false;
+  #isStopped = false;
+
+  /** `apps` may grow. */
+  constructor(apps: readonly BusyApp[], { hasOtherNote }: { readonly hasOtherNote: boolean }) {
+    this.#apps = apps;
+    this.#hasOtherNote = hasOtherNote;
+    void this.#takeTurns();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    for (const client of this.#clients.values()) client.close();
+  }
+
+  async #takeTurns(): Promise<void> {
+    for (let turn = 0; !this.#isStopped; turn += 1) {
+      const apps = this.#apps.filter((app) => app.isRunning && !this.#running.has(app));
+      const app = apps[turn % apps.length];
+      if (app !== undefined) {
+        this.#running.add(app);
+        void this.#edit(app)
+          .catch(ignoreFailure)
+          .then(() => this.#running.delete(app));
+      }
+      await sleep(pauseMs);
+    }
+  }
+
+  async #edit(app: BusyApp): Promise<void> {
+    const [folder, note] = await app.page.evaluate<[string, string | null]>(openNote);
+    if (note === null) return;
+    const member = await this.#clientOf(join(app.dataFolder, folder));
+    await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: '' }] });
+    const turn = (this.#turns.get(app) ?? 0) + 1;
+    this.#turns.set(app, turn);
+    if (this.#hasOtherNote && turn % turnsPerRealEdit === 0) await this.#editOtherNote(member);
+  }
+
+  /** The other note exists only beside a note of the test, so that a new group is empty. */
+  async #editOtherNote(member: ControlClient): Promise<void> {
+    if (this.#isLookingForOtherNote) return;
+    this.#isLookingForOtherNote = true;
+    try {
+      const { notes } = await member.call('notes.list', {});
+      const { note } =
+        notes.find(({ title }) => title === otherNoteTitle) ??
+        (await member.call('notes.create', { title: otherNoteTitle, timeoutMs: 1_000 }));
+      await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'bzz ' }] });
+    } finally {
+      this.#isLookingForOtherNote = false;
+    }
+  }
+
+  async #clientOf(dataDirectory: string): Promise<ControlClient> {
+    const known = this.#clients.get(dataDirectory);
+    if (known?.isOpen === true) return known;
+    const client = await ControlClient.connect(dataDirectory);
+    this.#clients.set(dataDirectory, client);
+    return client;
+  }
+}
+
+/** Tests restart apps, leave groups and delete notes. `disturbances.test.ts` checks that edits arrive. */
+function ignoreFailure(): void {
+  return undefined;
+}

@@ -1,0 +1,330 @@
+/** The table of all that a person can be in the middle of. `disturbances.test.ts` disturbs each row in every way. */
+import type { CDPSession, Locator } from 'playwright-core';
+import { expect } from 'vitest';
+import { quoteVersion } from '../../../src/notes/text/second-version.ts';
+import { wordKey, type DesktopApp } from './desktop.ts';
+
+/** Ana's window, with the cursor at the end of a new note. */
+export interface Scene {
+  readonly app: DesktopApp;
+  readonly devTools: CDPSession;
+  /** The row of that note in the list. */
+  readonly row: Locator;
+  readonly press: (...keys: readonly string[]) => Promise<void>;
+  readonly type: (text: string) => Promise<void>;
+}
+
+export interface UnfinishedState {
+  /** Stands above `lastLine` in the note. */
+  readonly text?: string;
+  readonly begin: (scene: Scene) => Promise<unknown>;
+  /** Shows that the next input still does what the person meant. */
+  readonly finish?: (scene: Scene) => Promise<unknown>;
+  /** The part of the window that shows no changes of others meanwhile. */
+  readonly holds?: 'text' | 'list';
+}
+
+export const lastLine = 'Ana packs warm socks';
+export const picture = { width: 320, height: 80 };
+/** Stands for the Markdown of the picture, which the test adds. */
+export const pictureName = 'PICTURE';
+
+const table = '| What | Costs |\n| --- | --- |\n| Tent | 120 |';
+const thread = '{==Tents==}{>>Ana · 2026-03-14T09:30:00Z · k3f9x2: Two or three?<<}';
+const twoVersions = ['At nine', ...quoteVersion(['At ten'], { name: 'Bo', time: '2026-03-14 09:30' }, 1)].join('\n');
+
+const untilNoteHas = ({ app }: Scene, part: string): Promise<void> => expect.poll(() => app.text()).toContain(part);
+const untilFocused = ({ app }: Scene, selector: string): Promise<void> =>
+  app.page.locator(`:is(${selector}):focus`).waitFor();
+const selectWord = ({ press }: Scene): Promise<void> => press(`${wordKey}+Shift+ArrowLeft`);
+
+async function middleOf(element: Locator): Promise<[x: number, y: number]> {
+  const { x, y, width, height } = (await element.boundingBox())!;
+  return [x + width / 2, y + height / 2];
+}
+
+/** A menu at the cursor, in which the person has moved to `choice`. */
+const suggestions = (typed: string, choice: RegExp, result: string): UnfinishedState => ({
+  async begin({ app, press, type }) {
+    await type(typed);
+    const options = app.page.locator('.cm-insert-menu:not(.cm-tooltip-autocomplete-disabled) [role=option]');
+    await options.filter({ hasText: choice }).waitFor();
+    for (const label of await options.allTextContents()) {
+      if (choice.test(label)) return;
+      await press('ArrowDown');
+    }
+  },
+  finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, result)),
+});
+
+/** A menu in which the person has moved past the first item. */
+const menu = (open: (scene: Scene) => Promise<unknown>, text?: string): UnfinishedState => ({
+  ...(text !== undefined && { text }),
+  async begin(scene) {
+    await open(scene);
+    await untilFocused(scene, '[role^=menuitem]');
+    await scene.press('ArrowDown', 'ArrowDown');
+  },
+});
+const menuOf = (testId: string, text?: string): UnfinishedState => menu(({ app }) => app.get(testId).click(), text);
+
+/** A field with half a word, in which the cursor has moved back. */
+const field = (open: (scene: Scene) => Promise<unknown>, text?: string): UnfinishedState => ({
+  ...(text !== undefined && { text }),
+  async begin(scene) {
+    await open(scene);
+    await untilFocused(scene, 'input, textarea');
+    await scene.type('war');
+    await scene.press('Shift+ArrowLeft');
+  },
+});
+
+/** A dialog in which the person has moved to the next control. */
+const dialog = (open: (scene: Scene) => Promise<unknown>, control = 'button'): UnfinishedState => ({
+  async begin(scene) {
+    await open(scene);
+    await scene.app.page.locator(`dialog[open] :is(${control}):enabled`).last().focus();
+  },
+});
+
+const click =
+  (...testIds: readonly string[]) =>
+  async ({ app }: Scene): Promise<void> => {
+    for (const testId of testIds) await app.get(testId).first().click();
+  };
+/** The ring appears after the list of laptops. */
+const onLaptops =
+  (...testIds: readonly string[]) =>
+  async (scene: Scene): Promise<void> => {
+    await click('nav-cluster')(scene);
+    await scene.app.get('lab-picture-ring').waitFor();
+    await click(...testIds)(scene);
+  };
+const keys =
+  (...names: readonly string[]) =>
+  ({ press }: Scene): Promise<void> =>
+    press(...names);
+
+/** The last control of a kind has the focus, on the screen that `open` shows. */
+const focused = (open: (scene: Scene) => Promise<unknown>, selector: string, text?: string): UnfinishedState => ({
+  ...(text !== undefined && { text }),
+  begin: (scene) => open(scene).then(() => scene.app.page.locator(selector).last().focus()),
+});
+
+export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
+  // Menus
+  'the menu of /': suggestions(' /todo', /^Task/, `- [ ] ${lastLine.slice(0, 3)}`),
+  'the menu of @': suggestions(' @B', /^@Bo$/, 'socks @Bo '),
+  'the menu of [[': suggestions(' [[Bud', /^Budget$/, 'socks [[Budget]]'),
+  'the menu of headings after [[': suggestions(' [[Budget#', /^Food$/, 'socks [[Budget#Food]]'),
+  'the menu of #': suggestions(' #mon', /^#money$/, 'socks #money'),
+  'the menu of more formats': menu(async (scene) => {
+    await selectWord(scene);
+    await scene.app.page.getByRole('button', { name: 'More formats' }).press('Enter');
+  }),
+  'the menu of the note': menuOf('menu-button'),
+  'the menu of the list': menuOf('list-menu'),
+  'the menu of the groups': menuOf('group-menu'),
+  'the outline': menuOf('outline', '# One\n\n# Two\n\n# Three'),
+  'the links to the note': menuOf('backlinks'),
+  'the context menu of a note': menu(({ row }) => row.click({ button: 'right' })),
+  'the context menu of a tag': menu(({ app }) => app.page.locator('[data-tag=money]').click({ button: 'right' })),
+  'the people that a comment suggests': {
+    async begin(scene) {
+      await selectWord(scene);
+      await scene.press('ControlOrMeta+Shift+m');
+      await untilFocused(scene, 'textarea');
+      await scene.type('Ask @B');
+      await scene.app.page.getByRole('option', { name: 'Bo' }).waitFor();
+    },
+    finish: (scene) => scene.press('Enter', 'Enter').then(() => untilNoteHas(scene, 'Ask @Bo<<}')),
+  },
+
+  // Dialogs
+  'the palette': {
+    async begin(scene) {
+      await scene.press('ControlOrMeta+k');
+      await scene.type('Budget');
+      await scene.app.get('search-hit').locator('mark').first().waitFor();
+      await scene.app.get('search-command').filter({ hasText: 'Budget' }).waitFor();
+      await scene.press('ArrowUp');
+    },
+  },
+  'the dialog that renames a tag': field(({ app }) => app.page.locator('[data-tag=money]').press('F2')),
+  'the dialog of templates': field(click('list-menu', 'from-template', 'title-from-template')),
+  'the dialog that exports': dialog(click('menu-button', 'export-note', 'format-html')),
+  'the dialog that copies to another group': dialog(click('menu-button', 'copy-to')),
+  'the dialog that shares': dialog(click('menu-button', 'share-note', 'share-access-write'), 'select'),
+  'the dialog that invites': dialog(click('nav-people', 'invite-button'), 'select'),
+  'the question before leaving': dialog(onLaptops('leave-button')),
+  'the question before a removal': dialog(onLaptops('remove-member')),
+  'the question before emptying the bin': dialog(click('nav-bin', 'empty-bin')),
+  'the help': dialog(keys('F1')),
+  'an enlarged picture': { ...dialog(({ app }) => app.get('picture').locator('img').click()), text: pictureName },
+
+  // Fields
+  'the title': field(keys('F2')),
+  'the field that finds': field(keys('ControlOrMeta+f')),
+  'the field that replaces': field(async (scene) => {
+    await scene.press('ControlOrMeta+f');
+    await scene.app.page.getByRole('button', { name: 'Replace…' }).click();
+  }),
+  'the address of a link': {
+    ...field((scene) => selectWord(scene).then(() => scene.press('ControlOrMeta+Shift+k'))),
+    finish: (scene) => scene.type('y.org\n').then(() => untilNoteHas(scene, '[socks](https://way.org)')),
+  },
+  'a new comment': {
+    ...field((scene) => selectWord(scene).then(() => scene.press('ControlOrMeta+Shift+m'))),
+    finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, '{==socks==}')),
+  },
+  'a reply': field(click('next-comment', 'comment-field'), thread),
+  'a changed comment': field(async (scene) => {
+    await click('next-comment')(scene);
+    await scene.app.get('edit-comment').press('Enter');
+  }, thread),
+  'the name of the laptop': field(click('nav-settings', 'laptop-name')),
+
+  // Selections
+  'a selected word with its bar': {
+    begin: (scene) => selectWord(scene).then(() => scene.app.page.getByRole('toolbar').waitFor()),
+    finish: (scene) => scene.type('gloves').then(() => untilNoteHas(scene, 'warm gloves')),
+  },
+  'a button of the bar': {
+    async begin(scene) {
+      await selectWord(scene);
+      await scene.press('Alt+F10');
+      await untilFocused(scene, '.cm-toolbar button');
+      await scene.press('ArrowRight');
+    },
+    finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, '**socks**')),
+  },
+  'bold for the next letter': {
+    begin: (scene) => scene.type(' ').then(() => scene.press('ControlOrMeta+b')),
+    finish: (scene) => scene.type('x').then(() => untilNoteHas(scene, 'socks **x**')),
+  },
+  'a cell of a table': {
+    text: table,
+    begin: ({ app }) => app.page.getByRole('cell', { name: 'Tent' }).click(),
+    finish: (scene) => scene.press('End', 's').then(() => untilNoteHas(scene, '| Tents |')),
+  },
+  'the choice between two versions': focused(keys(), '[data-testid=keep-second]', twoVersions),
+  'selected notes': {
+    begin: ({ app }) =>
+      app
+        .get('note-item')
+        .filter({ hasText: /^\s*Budget/ })
+        .click({ modifiers: ['ControlOrMeta'] }),
+  },
+  'a version in the history': {
+    async begin(scene) {
+      await click('history-button', 'version')(scene);
+      await scene.app.get('back-to-note').waitFor();
+    },
+  },
+
+  // Drags
+  'a selection with the mouse': {
+    text: 'Tents and ropes',
+    async begin({ app }) {
+      const line = app.page.locator('.cm-line', { hasText: 'Tents and ropes' });
+      const { x, y, height } = (await line.boundingBox())!;
+      await app.page.mouse.move(x + 1, y + height / 2);
+      await app.page.mouse.down();
+      await app.page.mouse.move(x + 300, y + height / 2, { steps: 2 });
+    },
+    async finish(scene) {
+      await scene.app.page.mouse.up();
+      await scene.type('Maps');
+      await untilNoteHas(scene, '\nMaps\n');
+    },
+  },
+  'the handle of a picture': {
+    text: pictureName,
+    async begin({ app }) {
+      await app.get('picture').locator('img').hover();
+      const [x, y] = await middleOf(app.get('picture-handle'));
+      await app.page.mouse.move(x, y);
+      await app.page.mouse.down();
+      await app.page.mouse.move(x - 100, y, { steps: 2 });
+    },
+    finish: (scene) => scene.app.page.mouse.up().then(() => untilNoteHas(scene, `|${picture.width - 100}]`)),
+  },
+  'a note on its way to a tag': {
+    async begin({ app, row }) {
+      await row.hover();
+      await app.page.mouse.down();
+      const [x, y] = await middleOf(app.page.locator('[data-tag=money]'));
+      // The first move only begins the drag.
+      for (const offset of [0, 5, 10]) await app.page.mouse.move(x + offset, y);
+      await app.page.locator('[data-tag=money].is-target').waitFor();
+    },
+    finish: (scene) => scene.app.page.mouse.up().then(() => untilNoteHas(scene, '#money')),
+  },
+  'a pressed row of the list': {
+    holds: 'list',
+    async begin({ app }) {
+      await app
+        .get('note-item')
+        .filter({ hasText: /^\s*Budget/ })
+        .hover();
+      await app.page.mouse.down();
+    },
+    finish: (scene) => scene.app.page.mouse.up().then(() => untilNoteHas(scene, '# Food')),
+  },
+  'the pointer at the button that folds': {
+    text: '# Gear',
+    async begin({ app }) {
+      await app.page.locator('.cm-line', { hasText: 'Gear' }).hover();
+      await app.get('fold-handle').hover();
+    },
+    async finish({ app }) {
+      await app.page.mouse.down();
+      await app.page.mouse.up();
+      await app.page.locator('.cm-folded').waitFor();
+    },
+  },
+
+  // Input methods
+  'a composed word in the text': {
+    holds: 'text',
+    begin: ({ devTools }) => compose(devTools),
+    finish: (scene) => commit(scene.devTools).then(() => untilNoteHas(scene, 'socks你好')),
+  },
+  'a composed word in the title': {
+    begin: (scene) => scene.press('F2').then(() => compose(scene.devTools)),
+    async finish({ app, devTools }) {
+      await commit(devTools);
+      expect(await app.get('note-title').inputValue()).toBe('你好');
+    },
+  },
+  'a composed word in a reply': {
+    text: thread,
+    begin: (scene) => click('next-comment', 'comment-field')(scene).then(() => compose(scene.devTools)),
+    async finish({ app, devTools }) {
+      await commit(devTools);
+      expect(await app.get('comment-field').inputValue()).toBe('你好');
+    },
+  },
+
+  // Focused rows
+  'a note in the list': { begin: ({ row }) => row.focus() },
+  'a tag in the tree': focused(keys(), '[data-tag=money]'),
+  'a task in "For me"': focused(click('nav-for-me'), '[data-testid=task] input'),
+  'a mention in "For me"': {
+    ...focused(click('nav-for-me'), '[data-testid=mention] button'),
+    // The page asks for its lists after a pause.
+    async finish({ app }) {
+      await app.get('mention').filter({ hasText: 'please' }).waitFor();
+      await app.page.locator('[data-testid=mention] :focus', { hasText: 'Is this enough' }).waitFor();
+    },
+  },
+  'a note in the bin': focused(click('nav-bin'), '[data-testid=restore-note]'),
+  'a laptop of the group': focused(onLaptops(), '[data-testid=remove-member]'),
+};
+
+async function compose(devTools: CDPSession): Promise<void> {
+  for (const text of ['n', 'ni h'])
+    await devTools.send('Input.imeSetComposition', { text, selectionStart: text.length, selectionEnd: text.length });
+}
+
+const commit = (devTools: CDPSession): Promise<unknown> => devTools.send('Input.insertText', { text: '你好' });
