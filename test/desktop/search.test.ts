@@ -113,7 +113,7 @@ describe('the search', () => {
     await app.page.keyboard.type('Menu for Friday');
     await app.page.keyboard.press('ControlOrMeta+n');
     await app.get('editor').waitFor();
-    expect(await app.get('note-title').inputValue()).toBe('Menu for Friday');
+    await expect.poll(() => app.get('note-title').inputValue()).toBe('Menu for Friday');
     await app.chooseInMenu('delete-note');
     await app.get('note-item').filter({ hasText: 'Menu for Friday' }).waitFor({ state: 'detached' });
   });

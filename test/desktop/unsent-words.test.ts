@@ -66,6 +66,8 @@ describe('words that were typed and not sent', () => {
       client.close();
       await app.kill();
       await app.start();
+      // A crash can forget which note was open.
+      await app.openNote('Outing');
       await expect.poll(unsent, patience).toEqual(words);
       expect(await app.get('passage').allInnerTexts()).toEqual(['nine', '800']);
       expect(await app.get('note-title').inputValue()).toBe('Trip to the');

@@ -83,7 +83,8 @@ export class OutsideEdits {
       const { note } =
         notes.find(({ title }) => title === otherNoteTitle) ??
         (await member.call('notes.create', { title: otherNoteTitle, timeoutMs: 1_000 }));
-      await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'bzz ' }] });
+      // Whole lines merge without a message if two laptops write while they are apart.
+      await member.call('notes.append', { note, text: 'bzz' });
     } finally {
       this.#isLookingForOtherNote = false;
     }
