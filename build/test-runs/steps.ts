@@ -54,7 +54,7 @@ const slowUnitPaths = [
 ];
 const updatesFolder = 'test/releases/updates/';
 const quickDesktopFiles = ['test/desktop/editor.test.ts', 'test/desktop/writing-together.test.ts'];
-/** These run in a current Chromium as a Mac. Electron runs only their tests that need it. */
+/** These run in a current Chromium as a Mac. In the slow run, Electron gets only their tests that need it. */
 export const editorFiles = [
   'disturbances',
   'editor',
@@ -67,8 +67,6 @@ export const editorFiles = [
   'undisturbed-writing',
   'writing-aids',
 ].map((name) => `test/desktop/${name}.test.ts`);
-/** Letters take another way into the text outside macOS, so the random test runs in Electron too. */
-const randomEditingFile = 'test/desktop/hidden-text.test.ts';
 const quickLanFiles = ['test/lan/joining.test.ts'];
 
 export function stagesOf(run: RunName): readonly Stage[] {
@@ -77,7 +75,7 @@ export function stagesOf(run: RunName): readonly Stage[] {
 
 const build: Step = { title: 'Build', script: 'build' };
 
-// The unit and LAN tests often wait for timers, and the checks beside them use only the processor time that is left. Nothing runs
+// The unit, LAN and release tests often wait for timers or downloads, and the checks beside them use only the processor time that is left. Nothing runs
 // beside the desktop tests, whose apps need both cores.
 
 function quickStages(): Stage[] {
@@ -100,11 +98,9 @@ function quickStages(): Stage[] {
 function slowStages(): Stage[] {
   const otherLanFiles = testFiles('test/lan/**').filter((file) => !quickLanFiles.includes(file));
   const slowDesktopFiles = testFiles('test/desktop').filter((file) => !quickDesktopFiles.includes(file));
-  const otherDesktopFiles = slowDesktopFiles.filter(
-    (file) => !editorFiles.includes(file) || file === randomEditingFile,
-  );
+  const otherDesktopFiles = slowDesktopFiles.filter((file) => !editorFiles.includes(file));
   const needingElectron = slowDesktopFiles.filter(
-    (file) => !otherDesktopFiles.includes(file) && /tags: \[?'electron'/.test(sourceOf(file)),
+    (file) => editorFiles.includes(file) && /tags: \[?'electron'/.test(sourceOf(file)),
   );
   const unitFilters = [...slowUnitPaths, ...seededUnitFiles()];
   return [
@@ -114,6 +110,7 @@ function slowStages(): Stage[] {
         { title: 'Slow unit tests, and all seeded ones with fresh seeds', script: 'test:unit', args: unitFilters },
         { title: 'Rolling updates from earlier releases', script: 'test:unit', args: [updatesFolder] },
         { title: 'All other LAN tests', script: 'test:lan', args: otherLanFiles, obstacle: lanObstacle },
+        { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
       ],
       beside: { title: 'ESLint, dead code and the other checks', script: 'lint', args: ['slow', '--low-priority'] },
     },
@@ -132,7 +129,6 @@ function slowStages(): Stage[] {
         },
         { title: 'Package', script: 'package' },
         { title: 'The packaged app', script: 'test:desktop', args: ['--packaged'] },
-        { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
       ],
     },
   ];

@@ -19,7 +19,7 @@ export const otherNoteTitle = 'Hubbub';
 
 /** The pace of a fast typist. The apps of a test take turns. */
 const pauseMs = 150;
-const turnsPerRealEdit = 4;
+const turnsPerRealEdit = 6;
 
 /** Evaluates to the folder of the shown group and the ID of its open note. */
 const openNote = `raftpad.groups().then(({ shown }) => [
