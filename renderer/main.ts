@@ -15,7 +15,7 @@ const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
 
 guardDoubleClicks();
-keepFocus();
+keepFocus(target);
 // No `await` at the top: the late texts import this script, and would wait for its end.
 void loadTexts(i18n.language, 'plain').then(() => start(target));
 

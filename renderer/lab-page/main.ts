@@ -7,5 +7,5 @@ import LabPage from './LabPage.svelte';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
-keepFocus();
+keepFocus(target);
 mount(LabPage, { target });

@@ -10,5 +10,5 @@ import VisitorPage from './VisitorPage.svelte';
 
 const target = document.getElementById('app');
 if (target === null) throw new Error('index.html has no #app element');
-keepFocus();
+keepFocus(target);
 void preferences.loadLanguage().then(() => mount(VisitorPage, { target }));

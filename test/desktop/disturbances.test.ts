@@ -193,6 +193,36 @@ describe('when its control disappears, the focus goes', () => {
     await focus().toMatch(/^textarea note-title/);
   });
 
+  it('back into the text after Restore, and into the list after Undo in a message that F6 reaches', async () => {
+    const note = await openNewNote('');
+    await bo.call('notes.delete', { note, ...patiently });
+    await app.get('restore-open').press('Enter');
+    await focus().toMatch(/^div editor/);
+
+    await app.get('nav-for-me').click();
+    await app.get('task').filter({ hasText: 'Pay' }).getByRole('checkbox').press('Space');
+    await app.get('task').filter({ hasText: 'Pay' }).waitFor({ state: 'detached' });
+    await app.get('toast-action').waitFor();
+    await press('F6');
+    await focus().toMatch(/^button toast-action/);
+    await press('Enter');
+    await focus().toBe('input  Count');
+  });
+
+  it('with a renamed tag', async () => {
+    await writeNote(bo, 'Tagged', '#fun #home');
+    await app.page.locator('[data-tag=fun]').press('F2');
+    await app.get('tag-name').fill('play');
+    await press('Enter');
+    await focus().toBe('div tag-item play');
+  });
+
+  it('not to the body of a page that begins without a text', async () => {
+    await app.page.evaluate(`localStorage.removeItem('note')`);
+    await app.reload();
+    await holder().waitFor();
+  });
+
   it('not to the button that would let the next laptop in', async () => {
     const newcomers = await Promise.all(['Chen', 'Dana'].map((name) => desktop.members.start({ name })));
     await askAt(bo, ...newcomers);
@@ -204,6 +234,20 @@ describe('when its control disappears, the focus goes', () => {
     await app.get('join-request').waitFor({ state: 'detached' });
     await holder().waitFor({ state: 'attached' });
   });
+});
+
+it('the arrow keys pass each note once, while a colleague moves it to the top', async () => {
+  await openNewNote('');
+  const listed = await app.page.evaluate<string[]>(
+    `[...document.querySelectorAll('[data-note]')].slice(0, 3).map((row) => row.dataset.note)`,
+  );
+  await rowOf(listed[0]!).focus();
+  for (const note of listed.slice(1)) {
+    await press('ArrowDown');
+    await rowOf(note).and(app.page.locator(':focus')).waitFor();
+    await bo.call('notes.rename', { note, title: `Moved ${note}`, ...patiently });
+    await expect.poll(() => app.get('note-title').inputValue()).toBe(`Moved ${note}`);
+  }
 });
 
 it('on a busy desktop, edits from outside reach the open note and another one', async () => {

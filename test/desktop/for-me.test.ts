@@ -99,6 +99,8 @@ describe('a person among colleagues', () => {
 
   it('works in a small window and without the sidebar', story, async () => {
     await step('F6 goes round, and brings a hidden sidebar back', async () => {
+      // F6 would also stop at a message of an earlier test.
+      await ana.reload();
       await ana.createNote('Call');
       await ana.type('Beside a call');
       await ana.page.keyboard.press('F9');

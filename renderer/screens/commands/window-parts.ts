@@ -1,8 +1,8 @@
-/** Moves the focus between the sidebar, the list of notes and the page. */
+/** Moves the focus between the sidebar, the list of notes, the page, and a message with Undo. */
 import { tick } from 'svelte';
 import type { AppState } from '../../state/app-state.svelte.ts';
 
-const parts = ['sidebar', 'list', 'page'] as const;
+const parts = ['sidebar', 'list', 'page', 'message'] as const;
 type WindowPart = (typeof parts)[number];
 
 const controls = ':is(button, a[href], input, select, textarea, summary):not(:disabled, [tabindex="-1"])';
@@ -11,9 +11,9 @@ const find = (selector: string): HTMLElement | null => document.querySelector<HT
 /** Skips a part without a control, such as an empty list. A hidden sidebar appears. */
 export async function focusNextPart(app: AppState, step: 1 | -1): Promise<void> {
   const start = parts.indexOf(focusedPart());
-  for (const distance of [1, 2]) {
+  for (const distance of [1, 2, 3]) {
     const part = parts[(start + step * distance + parts.length) % parts.length] ?? 'page';
-    if (part !== 'page') app.sidebar.isShown = true;
+    if (part === 'sidebar' || part === 'list') app.sidebar.isShown = true;
     await tick();
     if (focusPart(app, part)) return;
   }
@@ -32,6 +32,7 @@ export async function toggleSidebar(app: AppState): Promise<void> {
 
 function focusedPart(): WindowPart {
   const focused = document.activeElement;
+  if (focused?.id === 'toast-action') return 'message';
   if (focused === null || !focused.matches('#sidebar *, #sidebar-rail *')) return 'page';
   return focused.matches('[data-note]') ? 'list' : 'sidebar';
 }
@@ -48,6 +49,7 @@ function focusPart({ edited, notes }: AppState, part: WindowPart): boolean {
 
 function targetIn(part: WindowPart): HTMLElement | null {
   if (part === 'sidebar') return find('#sidebar-start');
+  if (part === 'message') return find('#toast-action');
   if (part === 'list') return find('#sidebar [data-note][tabindex="0"]');
   const shown = [...document.querySelectorAll<HTMLElement>(`main ${controls}`)].find((each) =>
     each.checkVisibility({ checkVisibilityCSS: true }),

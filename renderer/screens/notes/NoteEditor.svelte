@@ -219,6 +219,7 @@
     try {
       await app.connection.call('bin.restore', { note });
       session?.restored();
+      view?.focus();
     } catch (error) {
       if (failureCode(error) !== 'unknown-note') throw error;
       await app.notes.create(title, text);

@@ -36,6 +36,8 @@ const firstTreeMs = 600;
 export class TagsState {
   question = $state.raw<TagQuestion | null>(null);
   sharingRename = $state.raw<SharingRename | null>(null);
+  /** The keys of the last renamed tag, until the tree shows the new one. */
+  renamed = $state.raw<{ readonly from: string; readonly to: string } | null>(null);
   readonly #connection: MemberConnection;
   readonly #filter: ListFilter;
   readonly #toast: ToastState;
@@ -123,6 +125,7 @@ export class TagsState {
       this.sharingRename = { tag, to, notes: preview.notes };
       return;
     }
+    this.renamed = { from: tagKey(tag), to: tagKey(to) };
     const running = this.#connection.call('tags.rename', { tag, to, shareMore });
     await this.#finish(running, { type: 'rename', tag, to }, (count) => i18n.messages.tags.renamed(to, count));
   }

@@ -20,6 +20,7 @@
     <!-- svelte-ignore a11y_no_static_element_interactions -->
     <div
       class="toast"
+      data-popup
       data-testid="toast"
       onpointerenter={() => (isHeld = true)}
       onpointerleave={() => (isHeld = false)}
@@ -29,6 +30,7 @@
       <span>{text}</span>
       {#if action !== null}
         <button
+          id="toast-action"
           type="button"
           data-testid="toast-action"
           onclick={() => {

@@ -1,11 +1,13 @@
 import { on } from 'svelte/events';
 
 /** A pointer that rests for longer is only parked. */
-const restMs = 1_500;
+const pointerRestMs = 1_500;
+/** A person who goes through the notes with the arrow keys reads a little of each. */
+const keyRestMs = 5_000;
 
 /**
- * An attachment for a list that other people reorder. Reports if the person aims at a row: from a move of the pointer until the click.
- * The rows must stand still meanwhile, or the click meets another one.
+ * An attachment for a list that other people reorder. Reports if the person aims at a row, with the pointer or the arrow keys, until
+ * the click or a rest. The rows must stand still meanwhile, or the click meets another one and the keys go in circles.
  */
 export function aiming(report: (isAiming: boolean) => void): (list: HTMLElement) => () => void {
   return (list) => {
@@ -14,14 +16,23 @@ export function aiming(report: (isAiming: boolean) => void): (list: HTMLElement)
       clearTimeout(timer);
       report(false);
     };
-    const aim = ({ buttons }: PointerEvent): void => {
+    const aim = (restMs: number | null): void => {
       clearTimeout(timer);
       report(true);
-      if (buttons === 0) timer = setTimeout(end, restMs);
+      if (restMs !== null) timer = setTimeout(end, restMs);
+    };
+    const pointed = ({ buttons }: PointerEvent): void => aim(buttons === 0 ? pointerRestMs : null);
+    const pressed = ({ key }: KeyboardEvent): void => {
+      if (/^(?:Arrow|Page|Home$|End$)/.test(key)) aim(keyRestMs);
+    };
+    const focusLeft = ({ relatedTarget }: FocusEvent): void => {
+      if (relatedTarget instanceof Node && !list.contains(relatedTarget)) end();
     };
     const listeners = [
-      ...(['pointermove', 'pointerdown', 'pointerup'] as const).map((type) => on(list, type, aim)),
+      ...(['pointermove', 'pointerdown', 'pointerup'] as const).map((type) => on(list, type, pointed)),
       ...(['click', 'pointerleave'] as const).map((type) => on(list, type, end)),
+      on(list, 'keydown', pressed),
+      on(list, 'focusout', focusLeft),
     ];
     return () => {
       for (const remove of listeners) remove();

@@ -8,16 +8,18 @@
  * | the same control in the row that took its place | the focused task is ticked, and leaves its list                    |
  * | the nearest element that was around the control | a button is disabled while its action runs. It gets the focus back |
  *
- * A dialog or a menu that is gone passes the focus to the control that opened it, by the same rules.
+ * A dialog, a menu or a message (`data-popup`) that is gone passes the focus back to where it came from, by the same rules.
  *
  * No other control gets the focus, because the person may be about to press Enter: it would approve the next request to join, or
  * type into the note. For the same reason, rows count only in lists in which the arrow keys move.
  */
-export function keepFocus(): void {
+export function keepFocus(root: HTMLElement): void {
   const keeper = new FocusKeeper();
   addEventListener('focusin', ({ target }) => target instanceof HTMLElement && keeper.focused(target));
   // A style can hide a control, and no observer reports that. The next focus is known only after the event.
   addEventListener('focusout', () => setTimeout(() => keeper.check([])));
+  // A page may begin without a text that takes the focus.
+  tryHolding(root);
 }
 
 /** True unless the person is at a control. Something that appears may then take the focus. */
@@ -96,7 +98,7 @@ function placeOf(control: HTMLElement, before: FocusPlace | null): FocusPlace {
 }
 
 function popupAround(control: HTMLElement, before: FocusPlace | null): FocusPlace['popup'] {
-  const element = control.closest('dialog, [popover]');
+  const element = control.closest('dialog, [popover], [data-popup]');
   if (element === null) return null;
   // The focus may return from a second dialog.
   for (let place = before; place !== null; place = place.popup?.opener ?? null)

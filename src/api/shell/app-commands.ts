@@ -104,7 +104,7 @@ const declared = {
     needs: 'group',
   },
   'next-part': {
-    name: { en: 'Go to the sidebar, the list or the text', 'zh-CN': '转到侧边栏、列表或正文' },
+    name: { en: 'Go to the sidebar, the list, the text or a message', 'zh-CN': '转到侧边栏、列表、正文或消息' },
     keys: ['F6'],
     needs: 'group',
     inPalette: false,

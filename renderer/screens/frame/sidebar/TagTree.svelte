@@ -7,6 +7,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { tagRows } from '../../../state/organizing/tag-rows.ts';
   import Icon from '../../../ui/Icon.svelte';
+  import { isFocusFree } from '../../../ui/input/keep-focus.ts';
   import { rowAfterKey } from '../../../ui/input/list-keys.ts';
   import ContextMenu from '../../../ui/menus/ContextMenu.svelte';
   import { menuPlaceOf, type MenuPlace } from '../../../ui/menus/menu-keys.ts';
@@ -70,6 +71,14 @@
   $effect(() => {
     const id = shownId;
     if (isShownListed && id !== null) void tick().then(() => reveal(id));
+  });
+  // The focus follows a renamed tag.
+  $effect(() => {
+    const { renamed } = tags;
+    if (renamed === null || !rows.some(({ id }) => id === renamed.to)) return;
+    tags.renamed = null;
+    const isInTree = isFocusFree() || tree?.contains(document.activeElement) === true;
+    if (isInTree && focused === renamed.from) void reveal(renamed.to).then((row) => row?.focus());
   });
   // A tag unfolds while notes are held over it.
   $effect(() => {
