@@ -200,8 +200,9 @@ const theme = EditorView.theme({
     whiteSpace: 'nowrap',
     visibility: 'hidden',
   },
-  '.cm-person-named:not(.cm-person-short) > span, .cm-person-near > span': { visibility: 'visible', zIndex: '1' },
-  '.cm-person-named.cm-person-short::before, .cm-person-ambiguous::before': { visibility: 'visible' },
+  // `visible` would show a name through the version of the history that covers the text.
+  '.cm-person-named:not(.cm-person-short) > span, .cm-person-near > span': { visibility: 'inherit', zIndex: '1' },
+  '.cm-person-named.cm-person-short::before, .cm-person-ambiguous::before': { visibility: 'inherit' },
   '.cm-person-named:not(.cm-person-short)::before': { visibility: 'hidden' },
   '.cm-person-below::before': { top: 'calc(100% - 2px)', bottom: 'auto', borderRadius: '0 4px 4px 4px' },
   '.cm-person-left > span': { left: 'auto', right: '0', borderRadius: '5px 5px 0 5px' },
