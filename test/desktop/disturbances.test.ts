@@ -245,6 +245,8 @@ it('the arrow keys pass each note once, while a colleague moves it to the top', 
   for (const note of listed.slice(1)) {
     await press('ArrowDown');
     await rowOf(note).and(app.page.locator(':focus')).waitFor();
+    await bo.call('notes.append', { note, text: 'More', ...asBo });
+    // The title shows that the window has the changed list.
     await bo.call('notes.rename', { note, title: `Moved ${note}`, ...patiently });
     await expect.poll(() => app.get('note-title').inputValue()).toBe(`Moved ${note}`);
   }
