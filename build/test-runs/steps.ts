@@ -75,8 +75,8 @@ export function stagesOf(run: RunName): readonly Stage[] {
 
 const build: Step = { title: 'Build', script: 'build' };
 
-// The unit, LAN and release tests often wait for timers or downloads, and the checks beside them use only the processor time that is left. Nothing runs
-// beside the desktop tests, whose apps need both cores.
+// The unit, LAN and release tests often wait for timers or downloads, and the checks beside them use only the processor time that
+// is left. Nothing runs beside the desktop tests, whose apps need both cores.
 
 function quickStages(): Stage[] {
   const excluded = [...slowUnitPaths, updatesFolder].map(

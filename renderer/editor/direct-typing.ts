@@ -9,9 +9,9 @@ Object.assign(EditorView, { EDIT_CONTEXT: false });
  * Inserts typed letters without Chromium's own editing, which lays out the text a second time. On macOS, the spelling
  * check and the menu of accents need that editing, and so does the autocorrection of a phone.
  *
- * A letter that replaces a selection never goes through it. Chromium would join two lines as they are shown, without their hidden marks.
+ * A letter that replaces a selection is always inserted directly. Chromium would join two lines as they are shown, without their hidden marks.
  *
- * On macOS, spaces never do. Where a wrapped line begins, Chromium also inserts a line break. CodeMirror removes the line break
+ * On macOS, spaces are inserted directly too. Where a wrapped line begins, Chromium also inserts a line break. CodeMirror removes the line break
  * at its own cursor, but not if a change of another person arrives at the same moment.
  */
 export const directTyping = EditorView.domEventHandlers({

@@ -27,7 +27,7 @@ export function insertMenu(sources: readonly CompletionSource[]): Extension {
       defaultKeymap: false,
       // An open menu takes the keys at once. Its first choice is the typed text wherever Enter could mean a new line.
       interactionDelay: 0,
-      // Each change of other people starts this wait again, so it is shorter than the pause between two of them in the window.
+      // Each change of other people restarts this delay. The window draws their changes 40 ms apart, so the delay must be shorter.
       activateOnTypingDelay: 20,
     }),
     reopenMenu,

@@ -1,6 +1,6 @@
 import { on } from 'svelte/events';
 
-/** A pointer that rests for longer is only parked. */
+/** A pointer that rests for longer aims at nothing. */
 const pointerRestMs = 1_500;
 /** A person who goes through the notes with the arrow keys reads a little of each. */
 const keyRestMs = 5_000;
