@@ -8,7 +8,7 @@
  * The highest level that this version supports. A log begins at level 1, and the leader raises the level as soon as every member
  * supports a higher one. The new rules apply from the entry that raises the level.
  */
-export const supportedFeatureLevel = 3;
+export const supportedFeatureLevel = 4;
 
 export interface LevelRules {
   /** See state-format.ts. */
@@ -61,8 +61,14 @@ const level2: LevelRules = {
 /** Released with 1aaf3fc. */
 const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true, returnsEditsOfDeletedText: true };
 
+const level4: LevelRules = {
+  ...level3,
+  snapshotFormat: 4,
+};
+
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */
 export function rulesOf(featureLevel: number): LevelRules {
   if (featureLevel < 2) return level1;
-  return featureLevel < 3 ? level2 : level3;
+  if (featureLevel < 3) return level2;
+  return featureLevel < 4 ? level3 : level4;
 }

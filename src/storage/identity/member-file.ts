@@ -75,9 +75,12 @@ export async function startSession(
 }
 
 /** Returns the format that keeps out each release which does not know this feature level. */
-export const memberFormatOf = (featureLevel: number): MemberFile['formatVersion'] => (featureLevel < 3 ? 1 : 2);
+export function memberFormatOf(featureLevel: number): MemberFile['formatVersion'] {
+  if (featureLevel < 3) return 1;
+  return featureLevel < 4 ? 2 : 3;
+}
 
-const newestFormat = 2;
+const newestFormat = 3;
 /** The numbers of a session's commands stay below `numberLimit`. */
 const maxSession = numberLimit / commandsPerSession - 1;
 
@@ -136,7 +139,7 @@ const keptCopy = z.strictObject({
   appliedIndex: z.int().min(0).optional(),
 });
 const memberFile = z.strictObject({
-  formatVersion: z.literal([1, newestFormat]),
+  formatVersion: z.literal([1, 2, newestFormat]),
   name,
   session: z.int().min(0).max(maxSession),
   cluster: z

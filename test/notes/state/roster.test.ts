@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { limits, type RosterEntry } from '../../../src/notes/types.ts';
 import { Machine, noEffect } from '../support/commands.ts';
@@ -115,8 +116,9 @@ describe('the feature level', () => {
   it('is in the snapshot, which an older app rejects as newer', () => {
     const machine = cluster('ann');
     expect(restoreState(machine.capture().chunks()).featureLevel).toBe(1);
-    introduce(machine, entryOf('ann', { featureLevel: 4 }));
-    raise(machine, 4);
-    expect(() => restoreState(machine.capture().chunks())).toThrow(/feature level 4/);
+    const newer = supportedFeatureLevel + 1;
+    introduce(machine, entryOf('ann', { featureLevel: newer }));
+    raise(machine, newer);
+    expect(() => restoreState(machine.capture().chunks())).toThrow(`feature level ${newer}`);
   });
 });

@@ -153,7 +153,7 @@ describe('a snapshot', () => {
   it('is rejected with the reason if it has another type, a newer format or extra bytes', () => {
     const bytes = snapshotOf(small());
     const newer = Buffer.from(bytes);
-    newer[7] = 4;
+    newer[7] = 255;
     const problem = (given: Uint8Array): unknown => {
       const restorer = new StateRestorer();
       try {
