@@ -34,6 +34,7 @@ export const errorCodes = [
   'unknown-note',
   'unknown-version', // the version has left the history of the note
   'unknown-task', // the words of the task have changed, or it is gone
+  'unknown-doubt', // someone has settled the doubt, or has deleted its text
   'unknown-member',
   'unknown-cluster',
   'no-cluster', // the laptop at that address is in no cluster

@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { agendaMethods, type AgendaResults } from './notes/agenda.ts';
 import { backupMethods, type BackupResults } from './import-export/backups.ts';
 import { copyMethods, type CopyResults } from './notes/copies.ts';
+import { doubtMethods, type DoubtResults } from './notes/doubts.ts';
 import { fileMethods, type FileResults } from './attachments/files.ts';
 import { folderMethods, type FolderResults } from './import-export/folders.ts';
 import { historyMethods, type HistoryResults } from './notes/history.ts';
@@ -21,6 +22,7 @@ export const methods = {
   ...agendaMethods,
   ...backupMethods,
   ...copyMethods,
+  ...doubtMethods,
   ...fileMethods,
   ...folderMethods,
   ...historyMethods,
@@ -39,6 +41,7 @@ export const methods = {
 export type Results = AgendaResults &
   BackupResults &
   CopyResults &
+  DoubtResults &
   FileResults &
   FolderResults &
   HistoryResults &

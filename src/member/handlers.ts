@@ -257,6 +257,12 @@ export function handlersFor(member: Member): Handlers {
     'mentions.list': ({ limit = defaultAgendaLines, withinMs = Infinity }) =>
       soundParts().agenda.mentions({ limit, withinMs }),
 
+    'doubts.list': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
+      soundParts().doubts.list({ note, mine }, limit),
+    'doubts.settle': async ({ note, doubt, take = null, timeoutMs }) => ({
+      index: await soundParts().doubts.settle(note, doubt, take, limitOf(timeoutMs)),
+    }),
+
     'history.list': async ({ note, local = false }) => ({ versions: await soundParts().versions.list(note, local) }),
     'history.read': async ({ note, index, local = false }) => ({
       text: await soundParts().versions.read(note, index, local),

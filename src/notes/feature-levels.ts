@@ -19,6 +19,8 @@ export interface LevelRules {
   readonly vouches: boolean;
   /** An edit that touches text which another edit has deleted goes back to its author, who may have made it a draft by now. */
   readonly returnsEditsOfDeletedText: boolean;
+  /** A note stores the places where a merge has guessed (text/doubts.ts), and `settle-doubt` exists. */
+  readonly storesDoubts: boolean;
   /** An imported note remembers that its time is older than its place in the log (`NoteSummary.dated`). */
   readonly keepsDates: boolean;
   /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
@@ -36,6 +38,7 @@ const level1: LevelRules = {
   hasStamps: false,
   vouches: false,
   returnsEditsOfDeletedText: false,
+  storesDoubts: false,
   keepsDates: false,
   separatesDeletions: false,
   noteRevisionBytes: 256 * 1024,
@@ -49,6 +52,7 @@ const level2: LevelRules = {
   hasStamps: true,
   vouches: false,
   returnsEditsOfDeletedText: false,
+  storesDoubts: false,
   keepsDates: true,
   separatesDeletions: true,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
@@ -64,6 +68,7 @@ const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true, return
 const level4: LevelRules = {
   ...level3,
   snapshotFormat: 4,
+  storesDoubts: true,
 };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */

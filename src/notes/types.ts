@@ -104,6 +104,8 @@ export type Command =
   | ({ readonly type: 'restore-note'; readonly note: NoteId; readonly sequence: number } & Timed)
   /** Pins a note for the whole group. A pin does not count as a change, and leaves a deleted note in the bin. */
   | { readonly type: 'pin-note'; readonly note: NoteId; readonly pinned: boolean; readonly sequence: number }
+  /** A person has read a doubt of the note, from feature level 4 on. Like a pin, this does not count as a change. */
+  | { readonly type: 'settle-doubt'; readonly note: NoteId; readonly doubt: number; readonly sequence: number }
   /** Begins a new revision for the member's next edit, which restores an earlier version. The replaced text stays a version. */
   | ({ readonly type: 'begin-revision'; readonly note: NoteId; readonly sequence: number } & Timed)
   /** Removes the notes that were deleted up to the log index `upTo`. The person has not seen later ones. */
@@ -225,7 +227,8 @@ export interface ApplyContext {
 /** A change made by `apply`. */
 export type NotesEvent =
   | {
-      readonly type: 'note-created' | 'note-renamed' | 'note-pinned' | 'note-deleted' | 'note-restored';
+      readonly type:
+        'note-created' | 'note-renamed' | 'note-pinned' | 'note-deleted' | 'note-restored' | 'doubt-settled';
       readonly note: NoteId;
     }
   /** The note left the bin for ever. */

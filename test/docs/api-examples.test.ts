@@ -96,6 +96,7 @@ it('each example has the fields of the real answer or event', async () => {
   await useInvites(examples, ana, bo, note);
   await startAfterDamage(examples, backup);
   await startFromCopy(examples);
+  await settleDoubt(examples);
   await recoverGroup(examples);
 
   expect(
@@ -318,6 +319,23 @@ async function startAfterDamage(examples: ExampleRunner, backup: string): Promis
   await damaged.until('it is read-only', ({ phase }) => phase.type === 'read-only');
   await examples.run(damaged, 'backup.startAnew');
   await examples.run(damaged, 'unplug');
+}
+
+/** Fay ticks a task, and Gus changes it, each while the other laptop is off. */
+async function settleDoubt(examples: ExampleRunner): Promise<void> {
+  let [fay, gus] = (await laptops.cluster('Fay', 'Gus')) as [MemberProcess, MemberProcess];
+  const note = await writeNote(fay, 'Trip', '- [ ] Book the bus');
+  await notesOf(gus);
+  await gus.end('SIGKILL');
+  await fay.call('notes.edit', { note, splices: [{ from: 3, to: 4, insert: 'x' }] });
+  await fay.end('SIGKILL');
+  gus = await laptops.restart(gus);
+  await gus.call('notes.edit', { note, splices: [{ from: 6, to: 10, insert: 'Cancel' }] });
+  fay = await laptops.restart(fay);
+  await expect.poll(async () => (await fay.call('doubts.list', {})).total, { timeout: 60_000 }).toBe(1);
+  await untilBothCommit(fay, gus);
+  const { doubts } = await examples.run(fay, 'doubts.list');
+  await examples.run(fay, 'doubts.settle', { note, doubt: doubts[0]!.doubt });
 }
 
 /** Dee goes on alone, while Eli has two texts that nobody else knows. Eli cancels his first attempt to rejoin. */

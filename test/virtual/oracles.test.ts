@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Ledger } from './days/ledger.ts';
+import { Ledger, unmarkedWords } from './days/ledger.ts';
 import { judge } from './stories/judge.ts';
 import { calmOrder } from './stories/orders.ts';
 import type { Story } from './stories/story.ts';
@@ -15,8 +15,16 @@ describe('the judge of stories', () => {
     right: [],
     keep: ['at ten', 'at eight'],
   };
+  const twoLines = 'Meet at ten\nMeet at eight\n';
   const both = `Meet at ten\n${heading}\n> Meet at eight\n\n`;
-  const ending = (text: string, isTold = true) => ({ text, isTold, fault: null, snapshotsSent: 0, trace: [] });
+  const ending = (text: string, isTold = true, doubts: string[] = []) => ({
+    text,
+    isTold,
+    doubts,
+    fault: null,
+    snapshotsSent: 0,
+    trace: [],
+  });
 
   it.each([
     ['two versions', ending(both), 'marked'],
@@ -25,9 +33,16 @@ describe('the judge of stories', () => {
     ['a lost change', ending('Meet at ten\n'), 'wrong'],
     ['a version for a key', ending(`${both}${heading}\n> Meet at eigh\n\n`), 'wrong'],
     ['a repeated version', ending(`${both}${heading}\n> Meet at eight\n\n`), 'wrong'],
-    ['other lines than in the calm return', ending('Meet at ten\nMeet at eight\n'), 'other text'],
+    ['other lines than in the calm return', ending(twoLines, true, ['Meet at ten']), 'other text'],
+    ['a false text with only a notice', ending(twoLines), 'wrong'],
   ])('judges %s', (_, result, verdict) => {
     expect(judge(story, calmOrder, result, ending(both)).type).toBe(verdict);
+  });
+
+  it('accepts a doubt for a false text, but not for a right one', () => {
+    const doubted = ending(twoLines, true, ['Meet at ten']);
+    expect(judge(story, calmOrder, doubted, doubted).type).toBe('marked');
+    expect(judge({ ...story, right: [twoLines] }, calmOrder, doubted, doubted).type).toBe('needless mark');
   });
 });
 
@@ -44,4 +59,9 @@ describe('the ledger of words', () => {
     ledger.acknowledge(['Bakul', 'Demot']);
     expect(ledger.audit([text])).toEqual({ problems, repeated, words: 2 });
   });
+});
+
+it('a repeated word counts as marked only if a doubt or two versions have it', () => {
+  const text = `Bakul Demot\n${heading}\n> Bakul Fisan\n\nDemot Gorul\nGorul Kemap\nKemap Lunit\nLunit`;
+  expect(unmarkedWords(['Demot', 'Gorul', 'Kemap', 'Lunit'], [{ text, doubts: ['Gorul Kemap'] }])).toEqual(['Lunit']);
 });

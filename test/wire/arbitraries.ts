@@ -360,6 +360,7 @@ export const command: fc.Arbitrary<LogCommand> = fc.oneof(
     sequence: wholeNumber,
     atMs: wholeNumber,
   }),
+  fc.record({ type: fc.constant('settle-doubt'), note, doubt: wholeNumber, sequence: wholeNumber }),
   fc.record({ type: fc.constant('pin-note'), note, pinned: fc.boolean(), sequence: wholeNumber }),
   fc.record({
     type: fc.constant('update-links'),

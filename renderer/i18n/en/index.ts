@@ -1,6 +1,7 @@
 /** The English texts. Their type defines the texts of every other language. */
 import { accessEn } from './access.ts';
 import { commentsEn } from './comments.ts';
+import { doubtsEn } from './doubts.ts';
 import { failuresEn } from './failures.ts';
 import { filesEn } from './files.ts';
 import { forMeEn } from './for-me.ts';
@@ -35,6 +36,7 @@ export const en = {
   access: accessEn,
   ...writingAidsEn,
   comments: commentsEn,
+  doubts: doubtsEn,
   formatting: formattingEn,
   groups: groupsEn,
   network: networkEn,

@@ -2,6 +2,7 @@
 import type { Messages } from '../en/index.ts';
 import { accessZhCN } from './access.ts';
 import { commentsZhCN } from './comments.ts';
+import { doubtsZhCN } from './doubts.ts';
 import { failuresZhCN } from './failures.ts';
 import { filesZhCN } from './files.ts';
 import { forMeZhCN } from './for-me.ts';
@@ -36,6 +37,7 @@ export const zhCN: Messages = {
   access: accessZhCN,
   ...writingAidsZhCN,
   comments: commentsZhCN,
+  doubts: doubtsZhCN,
   formatting: formattingZhCN,
   groups: groupsZhCN,
   network: networkZhCN,

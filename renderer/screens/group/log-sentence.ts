@@ -23,6 +23,8 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
       return t.history.logEntry(what.title);
     case 'merge-note':
       return t.history.mergeEntry(what.title);
+    case 'settle-doubt':
+      return t.doubts.logEntry(what.title);
     case 'withhold-lines':
       return t.access.withheld.logEntry(what.title);
     case 'update-links':

@@ -19,6 +19,7 @@ export interface LogLine {
           | 'restore-note'
           | 'begin-revision'
           | 'merge-note'
+          | 'settle-doubt'
           | 'withhold-lines'
           | 'update-links';
         readonly note: string;

@@ -18,6 +18,7 @@ import { NoteListChanges } from './editing/note-list-changes.ts';
 import { Agenda } from './catalog/agenda.ts';
 import type { FormerNames } from './catalog/former-names.ts';
 import { MentionWatch } from './catalog/mention-watch.ts';
+import { NoteDoubts } from './catalog/note-doubts.ts';
 import { NoteList } from './catalog/note-list.ts';
 import { NoteVersions } from './catalog/note-versions.ts';
 import { Presence } from './editing/presence.ts';
@@ -186,6 +187,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     noteListChanges,
     mends,
     versions,
+    doubts: new NoteDoubts({ ...shared, documents, mends }),
     mentionWatch: new MentionWatch({ ...shared, documents, agenda, noteList, versions }),
     noteIndex,
     noteLinks: new NoteLinks({ clock, notes, documents, noteIndex, consensus, commitProgress }),

@@ -151,6 +151,7 @@ export class LogApplier implements Replica {
       case 'note-created':
       case 'note-renamed':
       case 'note-pinned':
+      case 'doubt-settled':
         return;
       default:
         event satisfies never;

@@ -93,6 +93,7 @@ function describeCommand(payload: Uint8Array, notes: NotesState): What {
     case 'restore-note':
     case 'begin-revision':
     case 'merge-note':
+    case 'settle-doubt':
     case 'update-links':
       return { type: command.type, note: command.note, title: titleOf(command.note) };
     case 'pin-note':

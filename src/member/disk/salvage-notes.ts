@@ -182,6 +182,7 @@ class LogReplay {
       case 'merge-note': // rejected if its base is missing
       case 'rename-note':
       case 'pin-note':
+      case 'settle-doubt':
       case 'delete-note':
       case 'restore-note':
       case 'empty-bin':

@@ -14,6 +14,7 @@ import { decodeSetRegister, encodeSetRegister } from './register-codec.ts';
 
 /** Raise the level of a command when its meaning changes after a release. */
 function levelOf({ type }: LogCommand): number {
+  if (type === 'settle-doubt') return 4;
   return type === 'merge-note' || type === 'update-links' || type === 'withhold-lines' ? 2 : 1;
 }
 
@@ -77,6 +78,8 @@ function commandToWire(command: Exclude<LogCommand, { type: 'set-register' }>): 
       return { restoreNote: { note: command.note, sequence: command.sequence, ...timeToWire(command) } };
     case 'pin-note':
       return { pinNote: { note: command.note, pinned: command.pinned, sequence: command.sequence } };
+    case 'settle-doubt':
+      return { settleDoubt: { note: command.note, doubt: command.doubt, sequence: command.sequence } };
     case 'begin-revision':
       return { beginRevision: { note: command.note, sequence: command.sequence, ...timeToWire(command) } };
     case 'empty-bin':
@@ -163,6 +166,8 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
   if (wire.restoreNote)
     return { type: 'restore-note', ...numbered(wire.restoreNote), ...timeFromWire(wire.restoreNote) };
   if (wire.pinNote) return { type: 'pin-note', ...numbered(wire.pinNote), pinned: wire.pinNote.pinned ?? false };
+  if (wire.settleDoubt)
+    return { type: 'settle-doubt', ...numbered(wire.settleDoubt), doubt: wholeNumber(wire.settleDoubt.doubt, 'doubt') };
   if (wire.beginRevision)
     return { type: 'begin-revision', ...numbered(wire.beginRevision), ...timeFromWire(wire.beginRevision) };
   if (wire.emptyBin) return { type: 'empty-bin', upTo: wholeNumber(wire.emptyBin.upTo, 'upTo') };

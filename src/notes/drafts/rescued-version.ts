@@ -8,7 +8,7 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
  * they never made these steps in the new note. Every laptop derives the same names, so two rescued drafts merge like any others: the
  * old lines count once, and the changes of both stay.
  */
-export function rescuedVersion({ title, text, runs, clock, repeated, earlier }: StampedNote): StampedNote {
+export function rescuedVersion({ title, text, runs, clock, repeated, earlier, doubts }: StampedNote): StampedNote {
   return {
     title: restamped(title),
     text,
@@ -16,6 +16,7 @@ export function rescuedVersion({ title, text, runs, clock, repeated, earlier }: 
     clock: new Map(Array.from(clock, ([writer, step]) => [renamed(writer), step])),
     repeated: repeated.map((each) => ({ ...each, wasProposed: false })),
     earlier: earlier.map((line) => ({ ...restamped(line), until: renamedStamp(line.until) })),
+    doubts: doubts.map((doubt) => ({ ...doubt, stamp: renamedStamp(doubt.stamp) })),
   };
 }
 

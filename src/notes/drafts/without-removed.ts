@@ -5,6 +5,7 @@ import type { EarlierLine } from '../stamps/earlier-lines.ts';
 import type { EditName, LineId, StampedLine, StampedText } from '../stamps/lines.ts';
 import { sharedEnds } from '../stamps/pair-lines.ts';
 import { fromLines, linesOf, newNote, type StampedNote } from '../stamps/stamped-note.ts';
+import { locateDoubts } from '../text/doubts.ts';
 import type { EditorId } from '../types.ts';
 
 export interface Suspicion {
@@ -95,10 +96,14 @@ class Screening {
     );
     const overwritten = [...restored].flatMap(([id, line]) => this.#overwrittenText(id, line) ?? []);
     const text = [...(isRetitled ? [draft.title] : []), ...keptOut, ...overwritten].map((part) => part.text).join('\n');
+    const content = fromLines(lines, stamp);
+    // A doubt would show the text of a removed laptop to everyone.
+    const doubts = draft.doubts.filter(({ sides }) => !sides.some(({ editor }) => this.editors.has(editor ?? '')));
     return {
       version: {
         ...draft,
-        ...fromLines(lines, stamp),
+        ...content,
+        doubts: locateDoubts(doubts, content.text),
         title: isRetitled ? this.#committed.title : draft.title,
         clock: clockAfter(draft.clock, stamp),
         // The history of the note must not show the texts either. Committed ones stay, as the base of a merge by word.

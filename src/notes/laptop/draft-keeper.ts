@@ -1,6 +1,7 @@
 import { changedBy } from '../drafts/changed-by.ts';
 import { OwnWriter } from '../drafts/own-writer.ts';
 import { rescuedVersion } from '../drafts/rescued-version.ts';
+import { rulesOf } from '../feature-levels.ts';
 import { isText } from '../session/listed-commands.ts';
 import { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
@@ -101,11 +102,14 @@ export class DraftKeeper {
   }
 
   merge(theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp): FineMerge {
-    const { host } = this.#parts;
-    return mergeFinely(theirs, own, nextStamp, ({ editor, atMs }) => ({
+    const { host, notes } = this.#parts;
+    const merged = mergeFinely(theirs, own, nextStamp, ({ editor, atMs }) => ({
       name: host.nameOf(editor) ?? '?',
       time: host.localTime(atMs),
     }));
+    // Earlier releases cannot read a draft with doubts.
+    const hasUnreadableDoubts = merged.note.doubts.length > 0 && !rulesOf(notes.featureLevel).storesDoubts;
+    return hasUnreadableDoubts ? { ...merged, note: { ...merged.note, doubts: [] } } : merged;
   }
 
   /** Ends a draft that the committed note covers. Edits that still wait go to the log. */

@@ -2,6 +2,7 @@
  * The merge that a laptop makes as a step of its own. The state machine does not use it, so it can improve in any release.
  * docs/merge-rules.md lists the rules. Each folder uses only those below it:
  *
+ *     doubts/     the doubted places that stay marked in the note
  *     lines/      rules about whole lines: moves, columns, equal and new lines
  *     passages/   the texts that both sides changed, and their second versions
  *     places/     each line with its text on both sides, and its base
@@ -13,6 +14,8 @@ import { findingsOfKind, type MergeFinding } from '../stamps/findings.ts';
 import { derivedId, type LineId, type StampedLine } from '../stamps/lines.ts';
 import { mergeVersions } from '../stamps/merge.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
+import { joinDoubts } from '../text/doubts.ts';
+import { doubtsOfMerge } from './doubts/doubts-of-merge.ts';
 import { alignColumns } from './lines/columns.ts';
 import { followDistantJoins } from './lines/distant-joins.ts';
 import { doubtDisplacedLines } from './lines/doubts.ts';
@@ -21,6 +24,7 @@ import { pairMoves } from './lines/moves.ts';
 import { arrangeGaps, followMoves } from './lines/new-lines.ts';
 import { keepRejoinedLines } from './lines/rejoined-lines.ts';
 import { keepRestoredTextOnce } from './lines/restored-text.ts';
+import type { Passage } from './passages/passages.ts';
 import { withoutRepeatedQuotes } from './passages/quotes.ts';
 import { settlePassages, type Signer } from './passages/settle-passage.ts';
 import { align } from './places/align.ts';
@@ -41,23 +45,25 @@ export function mergeFinely(theirs: StampedNote, own: StampedNote, nextStamp: ()
   if (Math.max(theirs.text.lines, own.text.lines) > mostLines)
     return { note: mergeVersions(theirs, own, nextStamp), findings: [] };
   let alignment: AlignedLines | undefined;
+  let passages: readonly Passage[] = [];
   const note = mergeVersions(theirs, own, nextStamp, (a, b, stamp) => {
     alignment = align(comesFirst(a.clock, b.clock) ? [a, b] : [b, a], stamp);
-    applyRules(alignment, sign);
+    passages = applyRules(alignment, sign);
     return resultOf(alignment);
   });
   // One version covers the other, so nothing was merged.
   if (alignment === undefined) return { note, findings: [] };
   const { places, histories } = alignment;
   const replacedInLog = sides.flatMap((side) => histories.replacedInLog(side));
+  const earlier = replacedInLog.length === 0 ? note.earlier : joinEarlier(replacedInLog, note.earlier);
   return {
-    note: replacedInLog.length === 0 ? note : { ...note, earlier: joinEarlier(replacedInLog, note.earlier) },
+    note: { ...note, earlier, doubts: joinDoubts(note.doubts, doubtsOfMerge(alignment, passages, note)) },
     findings: [...findingsIn(places, 'two-versions'), ...findingsIn(places, 'doubt')],
   };
 }
 
 /** Each rule changes the alignment for the next ones. Moves and columns come before the merge of texts, and the order of lines after it. */
-function applyRules(alignment: AlignedLines, sign: Signer): void {
+function applyRules(alignment: AlignedLines, sign: Signer): Passage[] {
   const effort = new Effort();
   takeBackEarlyMerges(alignment, effort);
   const moved = pairMoves(alignment, effort);
@@ -70,6 +76,7 @@ function applyRules(alignment: AlignedLines, sign: Signer): void {
   arrangeGaps(alignment);
   followMoves(alignment, moved, parents);
   doubtDisplacedLines(alignment, parents);
+  return passages;
 }
 
 function resultOf({ places, histories, stamp }: AlignedLines): StampedLine[] {

@@ -29,6 +29,7 @@ export type WaitingCommand =
   | { readonly type: 'restore-note' }
   | { readonly type: 'begin-revision' }
   | { readonly type: 'pin-note'; readonly pinned: boolean }
+  | { readonly type: 'settle-doubt'; readonly doubt: number }
   | WaitingEdit;
 
 /** `isRest`: the second part of an edit that was too large for one command. Both parts are rejected together. */
@@ -64,9 +65,9 @@ export function isEdit(command: Listed): command is Listed<WaitingEdit> {
   return command.type === 'edit-note';
 }
 
-/** Returns true for the commands that a draft takes over. Pins and deletions wait for the log. */
+/** Returns true for the commands that a draft takes over. Pins, settled doubts and deletions wait for the log. */
 export function isText({ type }: Pick<NoteCommand, 'type'>): boolean {
-  return type !== 'pin-note' && type !== 'delete-note' && type !== 'restore-note';
+  return type !== 'pin-note' && type !== 'settle-doubt' && type !== 'delete-note' && type !== 'restore-note';
 }
 
 /**
@@ -125,6 +126,7 @@ export function numberedCommand(
   const { type, atMs } = command;
   if (type === 'delete-note') return { type, note, base: command.base ?? version, sequence, atMs };
   if (type === 'pin-note') return { type, note, pinned: command.pinned, sequence };
+  if (type === 'settle-doubt') return { type, note, doubt: command.doubt, sequence };
   if (type === 'rename-note') return { type, note, title: command.title, sequence, atMs };
   return { type, note, sequence, atMs };
 }
@@ -134,6 +136,7 @@ export function commandToJson(command: Listed): WaitingCommandsJson['commands'][
   if (type === 'delete-note') return { type, base: command.base, atMs };
   if (type === 'restore-note' || type === 'begin-revision') return { type, atMs };
   if (type === 'pin-note') return { type, pinned: command.pinned, atMs };
+  if (type === 'settle-doubt') return { type, doubt: command.doubt, atMs };
   if (type !== 'edit-note') return { type, title: command.title, atMs };
   const { changes, continues, isRest, sinceMs } = command;
   return { type, changes: changesToJson(changes), continues, isRest, sinceMs, atMs };
@@ -155,12 +158,13 @@ export function parseWaiting(json: unknown): (Omit<WaitingCommandsJson, 'command
 
 function restoreCommand(json: unknown): Listed | null {
   if (!isRecord(json)) return null;
-  const { type, title, pinned, continues, isRest, base, sinceMs, atMs } = json;
+  const { type, title, pinned, doubt, continues, isRest, base, sinceMs, atMs } = json;
   if (!isCount(atMs)) return null;
   const listed = { upTo: 0, atMs };
   if (type === 'delete-note') return base === null || isCount(base) ? { type, base, ...listed } : null;
   if (type === 'restore-note' || type === 'begin-revision') return { type, ...listed };
   if (type === 'pin-note') return typeof pinned === 'boolean' ? { type, pinned, ...listed } : null;
+  if (type === 'settle-doubt') return isCount(doubt) ? { type, doubt, ...listed } : null;
   if (type === 'create-note' || type === 'rename-note')
     return typeof title === 'string' ? { type, title, ...listed } : null;
   const changes = parseChangesOfAnyLength(json['changes']);
@@ -171,12 +175,13 @@ function restoreCommand(json: unknown): Listed | null {
 
 function restoreInFlight(json: unknown, note: NoteId, lastSequence: number): NoteCommand | null {
   if (!isRecord(json)) return null;
-  const { type, title, pinned, base, sequence, continues, atMs = 0 } = json;
+  const { type, title, pinned, doubt, base, sequence, continues, atMs = 0 } = json;
   if (!isCount(atMs)) return null;
   if (type === 'create-note' && typeof title === 'string') return { type, note, title, atMs };
   if (!isCount(sequence) || sequence > lastSequence) return null;
   if (type === 'restore-note' || type === 'begin-revision') return { type, note, sequence, atMs };
   if (type === 'pin-note' && typeof pinned === 'boolean') return { type, note, pinned, sequence };
+  if (type === 'settle-doubt' && isCount(doubt)) return { type, note, doubt, sequence };
   if (type === 'delete-note' && isCount(base)) return { type, note, base, sequence, atMs };
   if (type === 'rename-note' && typeof title === 'string') return { type, note, title, sequence, atMs };
   const changes = parseChangesOfAnyLength(json['changes']);

@@ -189,6 +189,11 @@ export class NoteSession {
     return this.#waiting.pinned;
   }
 
+  /** The doubts that a person has settled on this laptop, and that the log still has. */
+  get settledDoubts(): readonly number[] {
+    return this.#waiting.settledDoubts;
+  }
+
   /** The time of the last uncommitted change, if any. */
   get changedAtMs(): number | null {
     return this.#edits.atMs ?? this.#waiting.atMs ?? this.draft?.lastChange?.atMs ?? null;
@@ -315,6 +320,10 @@ export class NoteSession {
 
   pin(pinned: boolean, atMs: number): void {
     this.#waiting.add({ type: 'pin-note', pinned }, atMs);
+  }
+
+  settleDoubt(doubt: number, atMs: number): void {
+    this.#waiting.add({ type: 'settle-doubt', doubt }, atMs);
   }
 
   beginRevision(atMs: number): void {

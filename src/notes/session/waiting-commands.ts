@@ -221,9 +221,14 @@ export class WaitingCommands {
     return this.#commands.reduce<boolean | null>((pinned, each) => ('pinned' in each ? each.pinned : pinned), null);
   }
 
-  /** The time of the last waiting change, if any. A pin is no change. */
+  /** The doubts that the waiting commands settle. */
+  get settledDoubts(): readonly number[] {
+    return this.#commands.flatMap((each) => (each.type === 'settle-doubt' ? each.doubt : []));
+  }
+
+  /** The time of the last waiting change, if any. A pin or a settled doubt is no change. */
   get atMs(): number | null {
-    return this.#commands.filter(({ type }) => type !== 'pin-note').at(-1)?.atMs ?? null;
+    return this.#commands.filter(({ type }) => type !== 'pin-note' && type !== 'settle-doubt').at(-1)?.atMs ?? null;
   }
 
   /** Returns all waiting edits as one change of the confirmed text, or null. */

@@ -1,6 +1,7 @@
 /** The part of a draft that the log lacks. */
 import { firstStamp, hasSeen, newestStamp } from './clock.ts';
 import type { Clock, Stamp } from './clock.ts';
+import { unseenDoubts } from './draft-doubts.ts';
 import { draftVersions } from './draft-versions.ts';
 import type { DraftVersion } from './draft-versions.ts';
 import type { MergeFinding } from './findings.ts';
@@ -8,7 +9,7 @@ import { LineRuns } from './line-runs.ts';
 import type { IdRun, LineRun, StampedLine, StampedText } from './lines.ts';
 import type { RepeatedEdit } from './repeated-edits.ts';
 import { linesOf } from './stamped-note.ts';
-import type { StampedNote } from './stamped-note.ts';
+import type { DraftDoubt, StampedNote } from './stamped-note.ts';
 
 export interface NoteDelta {
   /** The newest step of the committed version that the sender knew. */
@@ -24,6 +25,8 @@ export interface NoteDelta {
   readonly versions: readonly DraftVersion[];
   /** From the merges that made the draft. The log only passes them on to their authors. */
   readonly findings: readonly MergeFinding[];
+  /** From these merges too. The log stores them, from feature level 4 on. */
+  readonly doubts: readonly DraftDoubt[];
 }
 
 /** `committed`: null if the log does not have the note. */
@@ -46,6 +49,7 @@ export function deltaOf(
     texts,
     versions: draftVersions(draft, committed),
     findings,
+    doubts: unseenDoubts(draft.doubts, known),
   };
 }
 

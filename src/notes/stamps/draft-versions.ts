@@ -25,6 +25,9 @@ export interface DraftVersion {
 /** Above these limits, the oldest versions become one. */
 export const versionLimits = { versions: 24, edits: 65, places: 100_000, textLength: 2 * limits.noteLength } as const;
 
+/** Only so many merged texts of one line get a version each. */
+const lastRound = 8;
+
 /** A line gets a text, or is deleted. */
 interface LineEvent {
   readonly id: LineId;
@@ -35,6 +38,8 @@ interface LineEvent {
   /** The number of characters that the event removes. */
   readonly deleted: number;
   readonly growth: number;
+  /** The number of texts of this line that merges have replaced so far. See `inRounds`. */
+  readonly round: number;
 }
 
 export function draftVersions(draft: StampedNote, committed: StampedNote | null): DraftVersion[] {
@@ -42,7 +47,8 @@ export function draftVersions(draft: StampedNote, committed: StampedNote | null)
   const known = committed?.clock ?? new Map<string, number>();
   const earlier = draft.earlier.filter(({ until }) => !hasSeen(known, until));
   const unseen = [...earlier, ...lines].filter(({ stamp }) => !hasSeen(known, stamp));
-  const groups = grouped(eventsOf(old, unseen, lines, earlier), committed?.text.length ?? 0);
+  const rounds = inRounds(eventsOf(old, unseen, lines, earlier));
+  const groups = rounds.flatMap((events) => grouped(events, committed?.text.length ?? 0));
   const order = orderOf(old, earlier, lines);
   const texts = new Map<LineId, string | null>(old.map(({ id, text }) => [id, text]));
   const present = (): Pick<StampedLine, 'id' | 'text'>[] =>
@@ -65,23 +71,31 @@ export function draftVersions(draft: StampedNote, committed: StampedNote | null)
 
 function eventsOf(
   old: readonly StampedLine[],
-  unseen: readonly StampedLine[],
+  unseen: readonly (StampedLine | EarlierLine)[],
   lines: readonly StampedLine[],
   earlier: readonly EarlierLine[],
 ): LineEvent[] {
-  const latest = new Map<LineId, Pick<LineEvent, 'text' | 'atMs'>>(old.map(({ id, text }) => [id, { text, atMs: 0 }]));
+  const latest = new Map<LineId, Pick<LineEvent, 'text' | 'atMs' | 'round'>>(
+    old.map(({ id, text }) => [id, { text, atMs: 0, round: 0 }]),
+  );
+  /** The lines whose latest text went into a merge. */
+  const merged = new Set<LineId>();
   const events: LineEvent[] = [];
   const add = (id: LineId, text: string | null, edit: EditName | null): void => {
-    const previous = latest.get(id) ?? { text: null, atMs: 0 };
+    const previous = latest.get(id) ?? { text: null, atMs: 0, round: 0 };
+    const round = Math.min(previous.round + Number(merged.delete(id)), lastRound);
     if (previous.text === text) return;
     const [was, is] = [previous.text === null ? '' : `${previous.text}\n`, text === null ? '' : `${text}\n`];
     const { start, end } = sharedEnds(was, is);
     const atMs = Math.max(previous.atMs, edit?.atMs ?? Infinity);
-    const event = { id, text, edit, atMs, deleted: was.length - start - end, growth: is.length - was.length };
+    const event = { id, text, edit, atMs, round, deleted: was.length - start - end, growth: is.length - was.length };
     latest.set(id, event);
     events.push(event);
   };
-  for (const { id, text, edit } of unseen) add(id, text, edit);
+  for (const line of unseen) {
+    add(line.id, line.text, line.edit);
+    if ('replacedBy' in line && line.replacedBy === null) merged.add(line.id);
+  }
   const deleters = new Map(
     earlier.flatMap(({ id, replacedBy }) => (replacedBy === null ? [] : [[id, replacedBy] as const])),
   );
@@ -89,6 +103,24 @@ function eventsOf(
   for (const id of [...latest.keys()]) if (!remaining.has(id)) add(id, null, deleters.get(id) ?? null);
   const sequenceOf = ({ edit }: LineEvent): number => edit?.sequence ?? 0;
   return events.sort((a, b) => (a.atMs === b.atMs ? sequenceOf(a) - sequenceOf(b) : a.atMs - b.atMs));
+}
+
+/**
+ * A text that a merge has replaced must be in a version, so that a wrong guess can be undone. Bo's `may not be opened` is in round 0,
+ * with all his other lines. The merged `may not be kept shut` is in round 1, which counts as written at the end of round 0.
+ */
+function inRounds(events: readonly LineEvent[]): LineEvent[][] {
+  const rounds = [events.filter(({ round }) => round === 0)];
+  for (let round = 1; events.some((event) => event.round === round); round += 1) {
+    const startMs = rounds.flat().reduce((latest, { edit }) => Math.max(latest, edit?.atMs ?? 0), 0);
+    const postponed = ({ edit, ...event }: LineEvent): LineEvent => ({
+      ...event,
+      edit: edit && { ...edit, atMs: Math.max(edit.atMs, startMs) },
+      atMs: Math.max(event.atMs, startMs),
+    });
+    rounds.push(events.filter((event) => event.round === round).map(postponed));
+  }
+  return rounds;
 }
 
 /** Begins a version after a pause, after an hour, and before a large deletion, like the revisions of the log. */

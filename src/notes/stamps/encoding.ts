@@ -1,8 +1,9 @@
 /**
  * The bytes of drafts, deltas and the stamps of committed notes. Numbers and texts are those of `ByteWriter`.
  *
- *     draft    = format, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*
- *     delta    = format, stamps, title text, base stamp, count, version*, text*, findings (findings.ts)
+ *     draft    = format, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*, doubts
+ *     delta    = format, stamps, title text, base stamp, count, version*, text*, findings (findings.ts), doubts
+ *     doubts   = only in format 3: count, (stamp, doubt (doubt-encoding.ts))*
  *     version  = count, edit*, count, (kept units, replaced units, text)*
  *     stamps   = clock, stamp and edit of the title, runs, repeated
  *     clock    = count, stamp*
@@ -14,7 +15,8 @@
  *     name     = position in the list of the names so far, from 1; after the end of the list, the new name follows
  *     relative = 2 * distance, + 1 unless the value is lower; or 0, value
  *
- * The format is 1 unless a stamp needs feature level 3, so a laptop of release 38f6b2b reads all that its group shares.
+ * The format is 1 unless a stamp needs feature level 3, so a laptop of release 38f6b2b reads all that its group shares. It is 3 only
+ * if there is a doubt, and doubts are made from level 4 on.
  *
  * With relative numbers, a line that one edit wrote takes half the bytes (`bench snapshot`).
  */
@@ -22,18 +24,20 @@ import { Text } from '@codemirror/state';
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
+import { doubtLimits, locateDoubts } from '../text/doubts.ts';
 import { isTitle } from '../text/names.ts';
 import { limits } from '../types.ts';
 import type { EditorId } from '../types.ts';
 import type { Clock } from './clock.ts';
 import type { NoteDelta } from './delta.ts';
+import { readDoubt, writeDoubt } from './doubt-encoding.ts';
 import { versionLimits } from './draft-versions.ts';
 import type { DraftVersion } from './draft-versions.ts';
 import { earlierLimits } from './earlier-lines.ts';
 import { readFindings, writeFindings } from './findings.ts';
 import { StampReader } from './stamp-reader.ts';
 import { StampWriter, type StampFormat } from './stamp-writer.ts';
-import type { StampedNote } from './stamped-note.ts';
+import type { DraftDoubt, StampedNote } from './stamped-note.ts';
 
 export const draftLimits = {
   /** A merge of two notes can exceed the limit of a note. The log rejects such a draft. */
@@ -43,7 +47,7 @@ export const draftLimits = {
 } as const;
 
 export function encodeDraft(note: StampedNote): Uint8Array {
-  return encoded((bytes, out) => {
+  return encoded(note.doubts, (bytes, out) => {
     out.stamps(note);
     bytes.text(note.title.text);
     bytes.text(note.text.toString());
@@ -61,7 +65,7 @@ export function encodeDraft(note: StampedNote): Uint8Array {
 
 /** Returns null if the bytes are damaged or exceed a limit. */
 export function decodeDraft(encoding: Uint8Array): StampedNote | null {
-  return decoded(encoding, 2, (bytes, input) => {
+  const draft = decoded(encoding, 3, (bytes, input) => {
     const { lines, title, ...stamps } = input.stamps(draftLimits.textLength + 1);
     const stampedTitle = { ...title, text: readTitle(bytes) };
     const text = Text.of(readText(bytes).split('\n'));
@@ -73,10 +77,11 @@ export function decodeDraft(encoding: Uint8Array): StampedNote | null {
     });
     return { ...stamps, title: stampedTitle, text, earlier };
   });
+  return draft && { ...draft, doubts: locateDoubts(draft.doubts, draft.text) };
 }
 
 export function encodeDelta(delta: NoteDelta): Uint8Array {
-  return encoded((bytes, out) => {
+  return encoded(delta.doubts, (bytes, out) => {
     out.stamps(delta);
     bytes.text(delta.title.text);
     out.stamp(delta.base);
@@ -96,7 +101,7 @@ export function encodeDelta(delta: NoteDelta): Uint8Array {
 }
 
 /** Returns null if the bytes are damaged, exceed a limit, or have a format after `newest`. */
-export function decodeDelta(encoding: Uint8Array, newest: StampFormat = 2): NoteDelta | null {
+export function decodeDelta(encoding: Uint8Array, newest: StampFormat = 3): NoteDelta | null {
   return decoded(encoding, newest, (bytes, input) => {
     const { title, clock, runs, repeated } = input.stamps(draftLimits.textLength + 1);
     const stampedTitle = { ...title, text: readTitle(bytes) };
@@ -122,7 +127,7 @@ export function readStamps(encoding: Uint8Array, title: string, text: Text, edit
     runs,
     repeated,
   } = new StampReader(new ByteReader(encoding), editors).stamps(text.lines);
-  return { clock, title: { ...stamped, text: title }, runs, repeated, text, earlier: [] };
+  return { clock, title: { ...stamped, text: title }, runs, repeated, text, earlier: [], doubts: [] };
 }
 
 /** Returns the clock in the result of `writeStamps`, and ignores the rest. */
@@ -139,13 +144,18 @@ export function verifiedClock(encoding: Uint8Array, text: Text, editors: Iterabl
   return clock;
 }
 
-function encoded(write: (bytes: ByteWriter, out: StampWriter) => void): Uint8Array {
+function encoded(doubts: readonly DraftDoubt[], write: (bytes: ByteWriter, out: StampWriter) => void): Uint8Array {
   const bytes = new ByteWriter();
   const out = new StampWriter(bytes, []);
   bytes.byte(0);
   write(bytes, out);
+  if (doubts.length > 0)
+    out.list(doubts, (doubt) => {
+      out.stamp(doubt.stamp);
+      writeDoubt(bytes, doubt);
+    });
   const encoding = bytes.view().slice();
-  encoding[0] = out.format;
+  encoding[0] = doubts.length > 0 ? 3 : out.format;
   return encoding;
 }
 
@@ -153,13 +163,16 @@ function decoded<Value>(
   encoding: Uint8Array,
   newest: StampFormat,
   read: (bytes: ByteReader, input: StampReader) => Value,
-): Value | null {
+): (Value & { readonly doubts: readonly DraftDoubt[] }) | null {
   const bytes = new ByteReader(encoding);
   try {
     const format = bytes.number();
-    if (encoding.length > draftLimits.bytes || (format !== 1 && format !== newest)) return null;
-    const value = read(bytes, new StampReader(bytes, [], format === 1 ? 1 : newest));
-    return bytes.atEnd ? value : null;
+    if (encoding.length > draftLimits.bytes || format < 1 || format > newest) return null;
+    const input = new StampReader(bytes, [], format === 1 ? 1 : 2);
+    const value = read(bytes, input);
+    const doubts =
+      format < 3 ? [] : input.list(doubtLimits.doubts, () => ({ stamp: input.stamp(), ...readDoubt(bytes) }));
+    return bytes.atEnd ? { ...value, doubts } : null;
   } catch (error) {
     if (error instanceof SnapshotError) return null;
     throw error;

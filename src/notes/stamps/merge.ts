@@ -1,6 +1,8 @@
 /** Merges two versions of a note by their stamps. The state machine uses these rules, so they change only with a feature level. */
+import { joinDoubts } from '../text/doubts.ts';
 import { clockAfter, covers, hasSeen, isLogWriter, sameStamp } from './clock.ts';
 import type { Stamp } from './clock.ts';
+import { carryDoubts } from './draft-doubts.ts';
 import { joinEarlier } from './earlier-lines.ts';
 import type { EarlierLine } from './earlier-lines.ts';
 import { derivedId } from './lines.ts';
@@ -48,7 +50,7 @@ export function mergedVersion(
   lines: readonly StampedLine[],
   stamp: Stamp,
 ): StampedNote {
-  return {
+  const merged: StampedNote = {
     title: mergedTitle(theirs, own, stamp),
     ...fromLines(lines, stamp),
     clock: clockAfter(theirs.clock, stamp, own.clock),
@@ -56,7 +58,10 @@ export function mergedVersion(
     earlier: isLogWriter(stamp.writer)
       ? []
       : joinEarlier(theirs.earlier, own.earlier, replacedLines([theirs, own], lines, stamp)),
+    doubts: [],
   };
+  const doubts = joinDoubts(carryDoubts(theirs.doubts, theirs, merged), carryDoubts(own.doubts, own, merged));
+  return { ...merged, doubts };
 }
 
 /** The merger of the state machine: if both sides changed a line, both versions stay. */

@@ -1,4 +1,5 @@
 import { Text } from '@codemirror/state';
+import type { Doubt } from '../text/doubts.ts';
 import { firstStamp } from './clock.ts';
 import type { Clock, Stamp } from './clock.ts';
 import type { EarlierLine } from './earlier-lines.ts';
@@ -17,6 +18,13 @@ export interface StampedNote {
   readonly repeated: readonly RepeatedEdit[];
   /** Oldest first. Empty in a committed note. */
   readonly earlier: readonly EarlierLine[];
+  /** Oldest first. Empty in a committed note, whose doubts the state machine keeps. */
+  readonly doubts: readonly DraftDoubt[];
+}
+
+/** `stamp`: the step of the merge that has guessed. */
+export interface DraftDoubt extends Doubt {
+  readonly stamp: Stamp;
 }
 
 const oneEmptyLine = LineRuns.of([{ id: 0, count: 1, stamp: firstStamp, edit: null }]);
@@ -24,7 +32,15 @@ const oneEmptyLine = LineRuns.of([{ id: 0, count: 1, stamp: firstStamp, edit: nu
 /** Returns a note before its first step. The log and a laptop that create the same note get the same version. */
 export function newNote(title: string, edit: EditName | null): StampedNote {
   const stamped = { text: title, stamp: firstStamp, edit };
-  return { title: stamped, text: Text.empty, runs: oneEmptyLine, clock: new Map(), repeated: [], earlier: [] };
+  return {
+    title: stamped,
+    text: Text.empty,
+    runs: oneEmptyLine,
+    clock: new Map(),
+    repeated: [],
+    earlier: [],
+    doubts: [],
+  };
 }
 
 /** Returns a note whose whole content is from one step, without known authors. */
@@ -36,6 +52,7 @@ export function stampWhole(title: string, text: Text, stamp: Stamp): StampedNote
     clock: new Map([[stamp.writer, stamp.step]]),
     repeated: [],
     earlier: [],
+    doubts: [],
   };
 }
 

@@ -1,6 +1,7 @@
 /** The steps of a writer, except merges. The caller chooses the stamp, and must never use one twice for a note. */
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
+import { followDoubts } from '../text/doubts.ts';
 import { clockAfter, isLogWriter } from './clock.ts';
 import type { Stamp } from './clock.ts';
 import { isWorthKeeping, withEarlier } from './earlier-lines.ts';
@@ -55,7 +56,7 @@ function keystroke(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: Ed
   if (last > old.to || old.length === 0) return null;
   const text = applyChanges(changes, note.text);
   if (text.lines !== note.text.lines || text.line(old.number).text === old.text) return null;
-  const { title, repeated, earlier } = note;
+  const { title, repeated, earlier, doubts } = note;
   return {
     title,
     text,
@@ -63,6 +64,7 @@ function keystroke(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: Ed
     clock: clockAfter(note.clock, stamp),
     repeated,
     earlier,
+    doubts,
   };
 }
 
@@ -108,7 +110,8 @@ function stepOf(
   const { title, repeated } = note;
   const runs = note.runs.replace(places);
   const earlier = withEarlier(note.earlier, replaced);
-  return { after: { title, text, runs, clock: clockAfter(note.clock, stamp), repeated, earlier }, written };
+  const doubts = followDoubts(note.doubts, changes, text);
+  return { after: { title, text, runs, clock: clockAfter(note.clock, stamp), repeated, earlier, doubts }, written };
 }
 
 /** The lines from `from` to before `to` became those from `newFrom` to before `newTo`. */

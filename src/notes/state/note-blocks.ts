@@ -2,6 +2,7 @@ import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import type { NoteCapture } from './note-capture.ts';
+import { doubtBytes } from './note-doubts.ts';
 import { stampBytes } from './note-stamps.ts';
 import { cutLength, historyBlockBytes, idLength, stampBlockBytes } from './state-format.ts';
 import { wholePairsLength } from '../text/unicode.ts';
@@ -17,6 +18,7 @@ export function* noteBlocks(block: ByteWriter, note: NoteCapture): Generator<Uin
   const stamps = stampBytes(note.stamps, note.editors);
   for (let from = 0; from <= stamps.length; from += stampBlockBytes)
     yield stamps.subarray(from, from + stampBlockBytes);
+  if (note.doubts.length > 0) yield doubtBytes(note.doubts);
 }
 
 /** Returns the size of a note in a snapshot. The largest notes take 40 ms. */
@@ -31,7 +33,7 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
   block.clear();
   writeId(block, note.id);
   block.text(note.title);
-  block.number(Number(note.pinned) + 2 * Number(note.isDated));
+  block.number(Number(note.pinned) + 2 * Number(note.isDated) + 4 * Number(note.doubts.length > 0));
   block.number(note.changedIndex);
   block.text(note.changedBy);
   block.number(note.changedAtMs);

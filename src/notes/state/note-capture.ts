@@ -1,6 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import type { Revisions } from '../revisions/revisions.ts';
+import type { Doubt } from '../text/doubts.ts';
 import type { EditorId, HeldTitle, NoteId } from '../types.ts';
 import type { NoteStamps } from './note-stamps.ts';
 
@@ -37,4 +38,6 @@ export interface NoteCapture {
   readonly stamps: NoteStamps | null;
   /** Oldest first, and the present title last. Empty at feature level 1. */
   readonly titles: readonly HeldTitle[];
+  /** Oldest first. Empty below feature level 4. */
+  readonly doubts: readonly Doubt[];
 }

@@ -1,6 +1,7 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import type { NoteCapture } from './note-capture.ts';
+import { doubtBytes } from './note-doubts.ts';
 import { stampBytes } from './note-stamps.ts';
 
 /** Hashes a note in small steps. `history`: the hash of its recent edits. */
@@ -23,6 +24,7 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
     .bytes(capture.revisions.encode());
   if (capture.stamps !== null) hasher.bytes(stampBytes(capture.stamps, editors));
   for (const held of capture.titles) hasher.text(held.title).number(held.index);
+  if (capture.doubts.length > 0) hasher.bytes(doubtBytes(capture.doubts));
   // Hash lines, because the structure of CodeMirror's tree depends on earlier edits.
   hasher.number(text.lines);
   let unitsInStep = 0;

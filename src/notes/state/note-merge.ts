@@ -7,6 +7,7 @@ import type { Clock, Stamp, Writer } from '../stamps/clock.ts';
 import { linesOfDelta } from '../stamps/delta.ts';
 import type { NoteDelta } from '../stamps/delta.ts';
 import { changeBetween, changeBetweenTexts } from '../stamps/difference.ts';
+import { unseenDoubts } from '../stamps/draft-doubts.ts';
 import type { DraftVersion } from '../stamps/draft-versions.ts';
 import { LineRuns } from '../stamps/line-runs.ts';
 import { sameEdit } from '../stamps/lines.ts';
@@ -15,6 +16,7 @@ import { keepBoth, mergedVersion } from '../stamps/merge.ts';
 import { fromLines, linesOf } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
+import { locateDoubts, type Doubt, type DoubtSide } from '../text/doubts.ts';
 import { keepsPairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
 import type { ApplyContext, EditorId, NoEffectReason } from '../types.ts';
@@ -39,6 +41,8 @@ export interface AcceptedMerge {
   readonly versions: readonly MergedVersion[];
   /** Edits that the draft contains, and that must have no effect if they still arrive. */
   readonly usedUp: readonly EditName[];
+  /** The new doubts, with their places in the merged text. */
+  readonly doubts: readonly Doubt[];
   /** The last author. Null if the merge changes neither title nor text. */
   readonly lastChange: (ApplyContext & { readonly atMs: number }) | null;
 }
@@ -54,6 +58,7 @@ interface MergedVersion {
 interface MergeTarget {
   readonly note: {
     readonly revisions: Revisions;
+    readonly changedBy: string;
     stamped(): StampedNote | null;
     hasRoomFor(editor: EditorId): boolean;
   };
@@ -79,7 +84,7 @@ export function judgeDraft(
 
   const stamp = logStamp(committed, writer, context);
   const lines = linesOfDelta(delta, linesOf(committed));
-  const own = { ...delta, ...fromLines(lines, firstStamp), earlier: [] };
+  const own = { ...delta, ...fromLines(lines, firstStamp), earlier: [], doubts: [] };
   const version = mergedVersion(committed, own, isAhead ? lines : keepBoth(committed, own, stamp), stamp);
   const merged = isVouchingLog(writer) ? vouchedFor(version, committed.clock, stamp) : version;
   if (merged.text.length > limits.noteLength) return 'too-large';
@@ -104,7 +109,17 @@ export function judgeDraft(
     .filter((edit) => !committed.repeated.some((known) => sameEdit(known.edit, edit)))
     .sort((a, b) => a.sequence - b.sequence);
   const lastChange = last === undefined ? null : { index: context.index, member: last.editor, atMs: last.atMs };
-  return { merged, changes, versions, usedUp, lastChange };
+  const doubts = locateDoubts(unseenDoubts(delta.doubts, committed.clock), merged.text)
+    .filter(({ from }) => from !== null)
+    .map((doubt) => storedDoubt(doubt, note.changedBy));
+  return { merged, changes, versions, usedUp, doubts, lastChange };
+}
+
+/** A line that the log has deleted leaves no name behind. The last author of the note then stands for that side. */
+function storedDoubt({ id, from, text, sides: [first, second], isCut }: Doubt, lastAuthor: EditorId): Doubt {
+  const named = (side: DoubtSide, other: DoubtSide): DoubtSide =>
+    side.editor === null && other.editor !== lastAuthor ? { ...side, editor: lastAuthor } : side;
+  return { id, from, text, sides: [named(first, second), named(second, first)], isCut };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import { changesToJson } from '../text/change-json.ts';
+import { followDoubts, joinDoubts, type Doubt } from '../text/doubts.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import type { LevelRules } from '../feature-levels.ts';
 import { isTitle } from '../text/names.ts';
@@ -44,6 +45,7 @@ export type DeleteCommand = Extract<Command, { type: 'delete-note' }>;
 export type RestoreCommand = Extract<Command, { type: 'restore-note' }>;
 export type RenameCommand = Extract<Command, { type: 'rename-note' }>;
 export type PinCommand = Extract<Command, { type: 'pin-note' }>;
+export type DoubtCommand = Extract<Command, { type: 'settle-doubt' }>;
 export type RevisionCommand = Extract<Command, { type: 'begin-revision' }>;
 export type EditResult =
   | { readonly type: 'edited'; readonly edit: AcceptedEdit }
@@ -64,6 +66,7 @@ export class Note {
   #revisions: Revisions;
   #stamps: NoteStamps | null;
   #titles: readonly HeldTitle[];
+  #doubts: readonly Doubt[];
   /** Separate from the history, so that a repeated edit counts as a duplicate even after the history has dropped it. */
   #editors: ReadonlyMap<EditorId, EditorProgress>;
   /** The same map while no capture uses it; null if it must be copied before the next change. */
@@ -86,6 +89,7 @@ export class Note {
     this.#revisions = capture.revisions;
     this.#stamps = capture.stamps;
     this.#titles = capture.titles;
+    this.#doubts = capture.doubts;
     this.#editors = capture.editors;
     this.#changedIndex = capture.changedIndex;
     this.#changedBy = capture.changedBy;
@@ -108,6 +112,7 @@ export class Note {
       revisions: Revisions.none,
       stamps: hasStamps ? newNote(title, null) : null,
       titles: hasStamps ? [{ title, index: context.index }] : [],
+      doubts: [],
     });
   }
 
@@ -117,6 +122,10 @@ export class Note {
 
   get titles(): readonly HeldTitle[] {
     return this.#titles;
+  }
+
+  get doubts(): readonly Doubt[] {
+    return this.#doubts;
   }
 
   get text(): Text {
@@ -183,6 +192,13 @@ export class Note {
     return refusal;
   }
 
+  /** Two people may settle one doubt, so an unknown doubt is no fault. */
+  settleDoubt(command: DoubtCommand, context: ApplyContext): NoEffectReason | null {
+    const refusal = this.count(command, context);
+    if (refusal === null) this.#doubts = this.#doubts.filter(({ id }) => id !== command.doubt);
+    return refusal;
+  }
+
   beginRevision(command: RevisionCommand, { index, member }: ApplyContext, rules: LevelRules): NoEffectReason | null {
     const last = this.#lastOf(member, command.sequence);
     if (typeof last === 'string') return last;
@@ -246,6 +262,7 @@ export class Note {
     this.#revisions = this.#revisions.withEdit({ ...by, changes, before: this.#text, after }, rules);
     this.#text = after;
     this.#stamps = step;
+    this.#doubts = followDoubts(this.#doubts, changes, after);
     this.#history.push({ author: last.number, sequence, changes, continues });
     this.#progress(editor, { number: last.number, sequence, accepted: sequence, version: this.version, atMs });
     this.#touch(context, atMs);
@@ -262,7 +279,7 @@ export class Note {
 
   /** Takes over the result of a merge, as one edit of `bringer`. Requires room for this editor. */
   merge(
-    { merged, changes, versions, usedUp, lastChange }: AcceptedMerge,
+    { merged, changes, versions, usedUp, doubts, lastChange }: AcceptedMerge,
     { member: bringer, index }: ApplyContext,
     rules: LevelRules,
   ): AcceptedEdit {
@@ -278,6 +295,7 @@ export class Note {
     }
     for (const edit of usedUp) this.#useUp(edit);
     [this.#text, this.#stamps] = [merged.text, merged];
+    this.#doubts = joinDoubts(followDoubts(this.#doubts, changes, merged.text), doubts);
     this.#retitle(merged.title.text, index);
     if (lastChange !== null) this.#touch(lastChange, lastChange.atMs);
     this.#changed();
@@ -295,6 +313,7 @@ export class Note {
     if (revisions === null) return refused('note-changed');
     const step = linkStep(stamped, changes, logStamp(stamped, writer, context));
     [this.#text, this.#stamps, this.#revisions] = [step.text, step, revisions];
+    this.#doubts = followDoubts(this.#doubts, changes, step.text);
     const progress = this.#progressOf(editor);
     this.#progress(editor, progress);
     this.#history.push({ author: progress.number, changes, ...linkUpdateMark });
@@ -357,6 +376,7 @@ export class Note {
       revisions: this.#revisions,
       stamps: this.#stamps,
       titles: this.#titles,
+      doubts: this.#doubts,
     };
   }
 

@@ -14,6 +14,7 @@ import { validTime } from './valid-values.ts';
 import type {
   CreateCommand,
   DeleteCommand,
+  DoubtCommand,
   EditCommand,
   PinCommand,
   RenameCommand,
@@ -27,6 +28,7 @@ import type { Clock, Writer } from '../stamps/clock.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { RevisionBudget } from './revision-budget.ts';
 import type { NotePast } from '../revisions/versions.ts';
+import type { Doubt } from '../text/doubts.ts';
 import { isTitle } from '../text/names.ts';
 import type { Hashing } from './state-digest.ts';
 import { limits } from '../types.ts';
@@ -105,6 +107,13 @@ export class Notebook {
     const note = this.#require(command.note);
     const refusal = typeof note === 'string' ? note : note.pin(command, context);
     return refusal === null ? applied({ type: 'note-pinned', note: command.note }) : noEffect(refusal);
+  }
+
+  settleDoubt(command: DoubtCommand, context: ApplyContext, rules: LevelRules): Applied {
+    if (!rules.storesDoubts) return noEffect('bad-command');
+    const note = this.#require(command.note);
+    const refusal = typeof note === 'string' ? note : note.settleDoubt(command, context);
+    return refusal === null ? applied({ type: 'doubt-settled', note: command.note }) : noEffect(refusal);
   }
 
   edit(command: EditCommand, context: ApplyContext, rules: LevelRules): Applied {
@@ -249,6 +258,10 @@ export class Notebook {
 
   titlesOf(id: NoteId): readonly HeldTitle[] {
     return this.#find(id)?.titles ?? [];
+  }
+
+  doubtsOf(id: NoteId): readonly Doubt[] {
+    return this.#find(id)?.doubts ?? [];
   }
 
   /** Returns the notes in the bin, last deleted first. */

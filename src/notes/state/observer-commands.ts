@@ -7,6 +7,7 @@ export function isOpenToObservers(command: Command, { member }: ApplyContext): b
     case 'create-note':
     case 'rename-note':
     case 'pin-note':
+    case 'settle-doubt':
     case 'edit-note':
     case 'merge-note':
     case 'update-links':

@@ -12,11 +12,12 @@
  *       head     = id, title, flags, changedIndex, changedBy, changedAtMs, text units, version, edits,
  *                  in format 2: former titles, (former title, log index)*, log index of the title,
  *                  (editor, sequence, last accepted sequence, version, atMs)*
- *       flags    = 1 for a pinned note, plus 2 for a dated one in format 2
+ *       flags    = 1 for a pinned note, plus 2 for a dated one in format 2, plus 4 for one with doubts in format 4
  *       text*    = up to `cutLength` UTF-16 units of the text, as UTF-8 to the end of the block
  *       edits*   = record* (edit-record.ts): the latest edits of the note, oldest first
  *       past     = record* (revision-record.ts): the revisions of the note, oldest first
  *       stamps*  = in format 2: see stamps/encoding.ts
+ *       doubts   = if the flags say so: doubt* (stamps/doubt-encoding.ts), oldest first
  *     then for each note in the bin: index, member, time and size of its deletion; then its blocks, as above
  *     deleted* = id*, up to `deletedPerBlock` in a block
  *     for each register: name, value to the end of the block
@@ -27,7 +28,7 @@
  *
  * The feature level decides the format version (feature-levels.ts). In format 2, `past` may be larger, and has two more kinds of
  * records. A merge is an edit with the sequence 0, which may insert a whole note. An update of links also has the sequence 0, and `continues`.
- * Format 3 is format 2 with the stamps of feature level 3. Format 4 is that of feature level 4.
+ * Format 3 is format 2 with the stamps of feature level 3. Format 4 adds the doubts.
  *
  * Numbers are LEB128 in their shortest form. Texts are UTF-8 after their number of bytes. IDs of notes are 16 bytes.
  * Every value has only one valid form, and the order comes from the log: equal states have equal bytes.

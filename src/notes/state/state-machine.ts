@@ -5,7 +5,9 @@ import { logWriter, vouchingLogWriter } from '../stamps/clock.ts';
 import type { Clock, Writer } from '../stamps/clock.ts';
 import { decodeDelta } from '../stamps/encoding.ts';
 import { derivedId } from '../stamps/lines.ts';
+import type { StampFormat } from '../stamps/stamp-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { Doubt } from '../text/doubts.ts';
 import { applied, noEffect } from './applied.ts';
 import type { Applied } from './applied.ts';
 import { InviteTable } from './invite-table.ts';
@@ -105,6 +107,8 @@ export class NotesState {
         return this.#notebook.rename(command, context);
       case 'pin-note':
         return this.#notebook.pin(command, context);
+      case 'settle-doubt':
+        return this.#notebook.settleDoubt(command, context, this.rules);
       case 'edit-note':
         return this.#notebook.edit(command, context, this.rules);
       case 'merge-note':
@@ -192,6 +196,11 @@ export class NotesState {
   /** Returns the latest titles of a note, the present one last. Empty at feature level 1. */
   titlesOf(id: NoteId): readonly HeldTitle[] {
     return this.#notebook.titlesOf(id);
+  }
+
+  /** Returns the places of a note where a merge has guessed, oldest first. Empty below feature level 4. */
+  doubtsOf(id: NoteId): readonly Doubt[] {
+    return this.#notebook.doubtsOf(id);
   }
 
   /** Returns true for a note that is in the bin or left it, unless too many left it since then. */
@@ -332,7 +341,7 @@ export class NotesState {
     const whole = this.#staged.add(command, context);
     if (whole === null) return applied();
     if (typeof whole === 'string') return noEffect(whole);
-    const delta = decodeDelta(whole.data, this.rules.vouches ? 2 : 1);
+    const delta = decodeDelta(whole.data, newestDeltaFormat(this.rules));
     if (delta === null) return noEffect('bad-change');
     const isKnown = (editor: EditorId): boolean => this.#members.includes(editor) || this.member(editor) !== undefined;
     const result = this.#notebook.merge({ command, delta, indexes: whole.indexes, isKnown }, context, this.rules);
@@ -351,6 +360,11 @@ export class NotesState {
   #renameLog(epoch: number): void {
     this.#notebook.useWriter(this.rules.vouches ? vouchingLogWriter(epoch) : logWriter(epoch));
   }
+}
+
+function newestDeltaFormat({ vouches, storesDoubts }: LevelRules): StampFormat {
+  if (storesDoubts) return 3;
+  return vouches ? 2 : 1;
 }
 
 function done(reason: NoEffectReason | null, event: NotesEvent): Applied {

@@ -13,6 +13,7 @@ import { MemberColors } from './member-colors.ts';
 import { isId } from './valid-values.ts';
 import type { EditorProgress, NoteCapture } from './note-capture.ts';
 import { isLogWriter, isVouchingLog, isWriter } from '../stamps/clock.ts';
+import { parseDoubts } from './note-doubts.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
 import { parseStaged, StagedMerges } from './staged-merges.ts';
 import { Notebook } from './notebook.ts';
@@ -219,7 +220,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   const head = new ByteReader(yield);
   const id = readId(head);
   const title = head.text();
-  const flags = head.number(3);
+  const flags = head.number(rules.storesDoubts ? 7 : 3);
   const changedIndex = head.number();
   const changedBy = head.text();
   if (!isId(changedBy)) throw damaged('the author of a change has no valid ID');
@@ -235,11 +236,12 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   while (!history.complete) history.read(yield);
   const revisions = Revisions.decode(yield, text.length, rules);
   const stamps = rules.hasStamps ? packedStamps(yield* parseStamps(), text, editors, origin) : null;
+  const doubts = flags >= 4 ? parseDoubts(yield, text) : [];
   return {
     id,
     title,
     pinned: flags % 2 === 1,
-    isDated: flags >= 2,
+    isDated: flags % 4 >= 2,
     text,
     changedIndex,
     changedBy,
@@ -249,6 +251,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
     revisions,
     stamps,
     titles,
+    doubts,
   };
 }
 

@@ -1338,6 +1338,7 @@ export declare namespace raftpad {
         mergeNote?: raftpad.MergeNote;
         updateLinks?: raftpad.UpdateLinks;
         withholdLines?: raftpad.WithholdLines;
+        settleDoubt?: raftpad.SettleDoubt;
     }
     namespace Command {
         const codec: () => Codec<Command>;
@@ -1396,6 +1397,16 @@ export declare namespace raftpad {
         const codec: () => Codec<PinNote>;
         function encode(obj: Partial<PinNote>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<PinNote>): PinNote;
+    }
+    interface SettleDoubt {
+        note?: string;
+        doubt?: number;
+        sequence?: number;
+    }
+    namespace SettleDoubt {
+        const codec: () => Codec<SettleDoubt>;
+        function encode(obj: Partial<SettleDoubt>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<SettleDoubt>): SettleDoubt;
     }
     interface BeginRevision {
         note?: string;

@@ -8356,6 +8356,10 @@ export var raftpad;
                         w.uint32(170);
                         raftpad.WithholdLines.codec().encode(obj.withholdLines, w);
                     }
+                    if (obj.settleDoubt != null) {
+                        w.uint32(178);
+                        raftpad.SettleDoubt.codec().encode(obj.settleDoubt, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -8491,6 +8495,12 @@ export var raftpad;
                                 });
                                 break;
                             }
+                            case 22: {
+                                obj.settleDoubt = raftpad.SettleDoubt.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.settleDoubt
+                                });
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
@@ -8498,6 +8508,8 @@ export var raftpad;
                         }
                     }
                     let found = 0;
+                    if (obj.settleDoubt != null && found++ > 0)
+                        delete obj.settleDoubt;
                     if (obj.withholdLines != null && found++ > 0)
                         delete obj.withholdLines;
                     if (obj.updateLinks != null && found++ > 0)
@@ -8888,6 +8900,68 @@ export var raftpad;
         }
         PinNote.decode = decode;
     })(PinNote = raftpad.PinNote || (raftpad.PinNote = {}));
+    let SettleDoubt;
+    (function (SettleDoubt) {
+        let _codec;
+        SettleDoubt.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.note != null) {
+                        w.uint32(10);
+                        w.string(obj.note);
+                    }
+                    if (obj.doubt != null) {
+                        w.uint32(16);
+                        w.uint64Number(obj.doubt);
+                    }
+                    if (obj.sequence != null) {
+                        w.uint32(24);
+                        w.uint64Number(obj.sequence);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.doubt = reader.uint64Number();
+                                break;
+                            }
+                            case 3: {
+                                obj.sequence = reader.uint64Number();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, SettleDoubt.codec());
+        }
+        SettleDoubt.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, SettleDoubt.codec(), opts);
+        }
+        SettleDoubt.decode = decode;
+    })(SettleDoubt = raftpad.SettleDoubt || (raftpad.SettleDoubt = {}));
     let BeginRevision;
     (function (BeginRevision) {
         let _codec;

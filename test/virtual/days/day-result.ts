@@ -2,7 +2,7 @@ import type { Audit } from './ledger.ts';
 
 export interface DayResult extends Audit {
   readonly description: string;
-  /** The number of `repeated` words in notes about whose merges nobody got a notice. */
-  readonly repeatedUntold: number;
+  /** The `repeated` words to which no doubt and no second version points. */
+  readonly unmarked: readonly string[];
   readonly trace: readonly string[];
 }

@@ -3,7 +3,7 @@ import type { Laptop } from '../support/laptop.ts';
 import { Office, type ShownNote } from '../support/office.ts';
 import { wordsIn } from '../support/versions.ts';
 import type { DayResult } from './day-result.ts';
-import { Ledger } from './ledger.ts';
+import { Ledger, unmarkedWords } from './ledger.ts';
 import { Person, type Workplace } from './person.ts';
 import { Words } from './words.ts';
 
@@ -31,11 +31,10 @@ export async function playGroupDay(seed: number): Promise<DayResult & { readonly
     const notes = await office.gather();
     for (const { note, title, text } of notes) office.trace.add(`${note.slice(0, 4)} ends as ${title}\n${text}`);
     const found = audit(place, notes);
-    const untoldWords = wordsIn(notes.filter(({ note }) => !office.wasToldOfMerge(note)).map(({ text }) => text));
-    const repeatedUntold = found.repeated.filter((word) => untoldWords.includes(word)).length;
-    return { ...result, ...found, repeatedUntold, checksum: office.trace.checksum };
+    const marked = notes.map(({ note, text }) => ({ text, doubts: office.doubtsIn(note).map((doubt) => doubt.text) }));
+    return { ...result, ...found, unmarked: unmarkedWords(found.repeated, marked), checksum: office.trace.checksum };
   } catch (error) {
-    const nothing = { words: 0, repeated: [], repeatedUntold: 0 };
+    const nothing = { words: 0, repeated: [], unmarked: [] };
     return { ...result, ...nothing, problems: [String(error)], checksum: office.trace.checksum };
   } finally {
     await office.close();

@@ -67,6 +67,17 @@ export class Ledger {
   }
 }
 
+/** Returns those of the words that stand neither in two versions nor in the place of a doubt. A notice passes, so it is no mark. */
+export function unmarkedWords(
+  words: readonly string[],
+  notes: readonly { readonly text: string; readonly doubts: readonly string[] }[],
+): string[] {
+  const all = wordsIn(notes.map(({ text }) => text));
+  const outsideOfVersions = wordsIn(notes.flatMap(({ text }) => linesWithoutVersions(text)));
+  const doubted = wordsIn(notes.flatMap(({ doubts }) => doubts));
+  return words.filter((word) => countOf(word, outsideOfVersions) === countOf(word, all) && !doubted.includes(word));
+}
+
 /** Returns the lines that belong to neither of two versions. */
 function linesWithoutVersions(text: string): string[] {
   const lines: string[] = [];

@@ -10,16 +10,16 @@ const [first = NaN, last = first] = process.argv.slice(2).map(Number);
 if (!Number.isSafeInteger(first) || !Number.isSafeInteger(last) || last < first)
   throw new Error('Usage: node test/virtual/days/main.ts FIRST_SEED [LAST_SEED]');
 
-const totals = { failed: 0, words: 0, repeated: 0, untold: 0 };
+const totals = { failed: 0, words: 0, repeated: 0, unmarked: 0 };
 for (let seed = first; seed <= last; seed++) {
-  const { description, problems, words, repeated, repeatedUntold, trace } = await playSeed(seed);
+  const { description, problems, words, repeated, unmarked, trace } = await playSeed(seed);
   if (first === last) console.log(trace.join('\n'));
   if (problems.length > 0) console.log(`seed ${seed} (${description}) fails: ${problems.slice(0, 4).join('; ')}`);
-  const how = repeatedUntold > 0 ? 'without a notice' : 'with a notice';
+  const how = unmarked.length > 0 ? 'without a mark' : 'with a mark';
   if (repeated.length > 0)
     console.log(`seed ${seed} (${description}) repeats ${how}: ${repeated.slice(0, 8).join(' ')}`);
   totals.failed += problems.length > 0 ? 1 : 0;
-  totals.untold += repeatedUntold;
+  totals.unmarked += unmarked.length;
   totals.words += words;
   totals.repeated += repeated.length;
 }
@@ -30,6 +30,6 @@ const { user, system } = process.cpuUsage();
 console.log(
   `${totals.failed} of ${last - first + 1} seeds failed, in ${((user + system) / 1e6).toFixed(0)} s of processor time.`,
 );
-console.log(`${shareOf(totals.repeated - totals.untold)} are repeated with a notice, but outside of second versions.`);
-console.log(`${shareOf(totals.untold)} are repeated without any mark.`);
-if (totals.failed > 0 || totals.untold / totals.words >= mostRepeatedShare) process.exitCode = 1;
+console.log(`${shareOf(totals.repeated - totals.unmarked)} are repeated, and a doubt or two versions point to them.`);
+console.log(`${shareOf(totals.unmarked)} are repeated without any mark.`);
+if (totals.failed > 0 || totals.unmarked / totals.words >= mostRepeatedShare) process.exitCode = 1;

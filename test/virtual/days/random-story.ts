@@ -6,7 +6,7 @@ import { textAfter, type Action } from '../stories/story.ts';
 import { wordsIn } from '../support/versions.ts';
 import type { DayResult } from './day-result.ts';
 import { intentionFor } from './intentions.ts';
-import { Ledger } from './ledger.ts';
+import { Ledger, unmarkedWords } from './ledger.ts';
 import { Words } from './words.ts';
 
 /** Two people make random changes apart. Bo comes back in a random order, whose text must be that of a calm return. */
@@ -28,8 +28,8 @@ export async function playRandomStory(seed: number): Promise<DayResult> {
     if (!hasSameLines(ending.text, calm.text, base)) problems.push(calm.fault ?? 'the calm return gives other lines');
     trace.push(`--- calm return\n${calm.text}`);
   }
-  const repeatedUntold = ending.isTold ? 0 : audit.repeated.length;
-  return { ...audit, problems, repeatedUntold, description: `two sides, ${order.name}`, trace };
+  const unmarked = unmarkedWords(audit.repeated, [ending]);
+  return { ...audit, problems, unmarked, description: `two sides, ${order.name}`, trace };
 }
 
 function randomActions(base: string, words: Words, ledger: Ledger, random: Random): Action[] {

@@ -18,6 +18,7 @@ export function judge(story: Story, order: Order, ending: Ending, calm: Ending):
   const damage = isRight ? null : damageIn(story, order, ending);
   if (damage !== null) return { type: 'wrong', problem: damage };
   if (order.meetsHalfWord !== true) {
+    if (isRight && ending.doubts.length > 0) return { type: 'needless mark', problem: 'a right text has a doubt' };
     if (!isRight && story.mustEndRight === true) return { type: 'needless mark', problem: 'a mark is not needed' };
     if (!hasSameLines(ending.text, calm.text))
       return { type: 'other text', problem: `the calm return gives ${JSON.stringify(calm.text)}` };
@@ -39,9 +40,10 @@ export function hasSameLines(text: string, other: string, base = ''): boolean {
   return sorted(a) === sorted(b) && a.secondVersions === b.secondVersions && oldLines(a) === oldLines(b);
 }
 
-/** Checks a text that is not one of the right ones. */
-function damageIn(story: Story, order: Order, { text, isTold }: Ending): string | null {
-  const { plain, quoted, hasNestedVersions } = readVersions(text);
+/** Checks a text that is not one of the right ones. A notice passes, so it is no mark. */
+function damageIn(story: Story, order: Order, { text, isTold, doubts }: Ending): string | null {
+  const { plain, quoted, secondVersions, hasNestedVersions } = readVersions(text);
+  if (secondVersions === 0 && doubts.length === 0) return 'it has neither two versions nor a doubt';
   if (!isTold) return 'nobody was told';
   if (hasNestedVersions) return 'versions nest';
   const lost = story.keep.find((part) => !text.includes(part));

@@ -8,6 +8,8 @@ export interface Ending {
   readonly text: string;
   /** True if somebody got a notice about the merge. */
   readonly isTold: boolean;
+  /** The texts of the stored doubts. */
+  readonly doubts: readonly string[];
   /** A fault of the members, such as different notes. `text` is empty then. */
   readonly fault: string | null;
   readonly snapshotsSent: number;
@@ -22,6 +24,7 @@ export async function playStory(story: Pick<Story, 'base' | 'a' | 'b'>, order: O
     text: shown?.text ?? '',
     fault,
     isTold: shown !== null && office.wasToldOfMerge(shown.note),
+    doubts: shown === null ? [] : office.doubtsIn(shown.note).map(({ text }) => text),
     snapshotsSent: office.network.snapshotsSent,
     trace: [...office.trace.lines],
   });

@@ -1,5 +1,5 @@
 import { setImmediate as nextRealTurn } from 'node:timers/promises';
-import type { Notice } from '../../../src/api/contract.ts';
+import type { DoubtLine, Notice } from '../../../src/api/contract.ts';
 import { defaultSnapshotPolicy, type SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { lanTiming, type VoteRule } from '../../../src/raft/types.ts';
@@ -122,6 +122,11 @@ export class Office {
     return notices.some((each) => (each.type === 'two-versions' || each.type === 'check-merge') && each.note === note);
   }
 
+  /** Returns the doubts that a laptop shows in a note. After `gather`, these are the stored ones. */
+  doubtsIn(note: string, laptop = this.laptops[0]!): readonly DoubtLine[] {
+    return partsOf(laptop).doubts.list({ note, mine: false }, Infinity).doubts;
+  }
+
   /**
    * Brings all laptops into one room, waits until nothing changes any more, and returns the notes. All lids must be open.
    *
@@ -137,6 +142,8 @@ export class Office {
       if (alarm !== undefined) throw new Error(`${laptop.name} was told ${JSON.stringify(alarm)}`);
       if (JSON.stringify(views[position]) !== JSON.stringify(notes))
         throw new Error(`${laptop.name} has other notes than Ana.`);
+      if (notes.some(({ note }) => placesOf(this.doubtsIn(note, laptop)) !== placesOf(this.doubtsIn(note))))
+        throw new Error(`${laptop.name} has other doubts than Ana.`);
       if (notes.some(({ note, text }) => (laptop.windowOf(note)?.text ?? text) !== text))
         throw new Error(`A window of ${laptop.name} differs from its note.`);
     }
@@ -178,6 +185,10 @@ export class Office {
 
 function partsOf(laptop: Laptop) {
   return laptop.member.lifecycle.requireCluster().parts;
+}
+
+function placesOf(doubts: readonly DoubtLine[]): string {
+  return JSON.stringify(doubts.map(({ doubt, place }) => [doubt, place]));
 }
 
 function isAtRest(laptop: Laptop, lastIndex: number): boolean {

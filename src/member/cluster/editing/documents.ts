@@ -25,6 +25,7 @@ export type LocalNote = Pick<
   | 'text'
   | 'title'
   | 'pinned'
+  | 'settledDoubts'
   | 'isNew'
   | 'isDeleted'
   | 'changedAtMs'
@@ -148,7 +149,7 @@ export class Documents {
     this.#local.close(note);
   }
 
-  // Commands. `create`, `rename`, `pin`, `delete` and `undelete` resolve when the command is on this disk and a majority has it,
+  // Commands. `create`, `rename`, `pin`, `settleDoubt`, `delete` and `undelete` resolve when the command is on this disk and a majority has it,
   // or after `limit`. The result is the log index, or null without a majority. The command is sent as soon as there is
   // one.
 
@@ -169,6 +170,13 @@ export class Documents {
     this.#require();
     const session = this.#take(note);
     session.pin(pinned, this.#options.clock.dateMs());
+    return this.#changed(session, limit);
+  }
+
+  settleDoubt(note: NoteId, doubt: number, limit: TimeLimit): Promise<number | null> {
+    this.#require();
+    const session = this.#take(note);
+    session.settleDoubt(doubt, this.#options.clock.dateMs());
     return this.#changed(session, limit);
   }
 

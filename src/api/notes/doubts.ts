@@ -1,0 +1,61 @@
+/** The places where a merge has guessed, also those of drafts. A cluster has them from feature level 4 on. */
+import { z } from 'zod';
+import { noteId, wait } from '../shared/parameters.ts';
+import type { MatchRange } from './notes.ts';
+
+export const doubtMethods = {
+  /**
+   * Returns the doubts that nobody has settled: those of the last changed note first, each note from the top. `note`: only those of one
+   * note. `mine`: only those in which this laptop wrote a side. `limit`: 1,000 by default.
+   */
+  'doubts.list': z
+    .object({
+      note: noteId.optional(),
+      mine: z.boolean().optional(),
+      limit: z.number().int().min(0).max(100_000).optional(),
+    })
+    .strict(),
+  /**
+   * Ends a doubt for everyone. `take` puts the text of that side into the place, and the replaced text stays in the history. Without
+   * `take`, the text stays as it is. Resolves like `notes.pin`. Fails with `unknown-doubt`, or with `too-large` for a side that is cut.
+   */
+  'doubts.settle': z
+    .object({ note: noteId, doubt: z.number().int().min(0), take: z.literal([0, 1]).optional(), ...wait })
+    .strict(),
+} as const;
+
+export interface DoubtResults {
+  /** `total`: the number without the limit. */
+  'doubts.list': { doubts: readonly DoubtLine[]; total: number };
+  'doubts.settle': { index: number | null };
+}
+
+export interface DoubtLine {
+  readonly note: string;
+  readonly title: string;
+  /** Names the doubt within its note. */
+  readonly doubt: number;
+  /** The place in the local text. */
+  readonly place: MatchRange;
+  /** The local text that `place` refers to, see `DocumentState`. The epoch is '' if nobody has the note open. */
+  readonly epoch: string;
+  readonly version: number;
+  /** The line of `place`, from 1. */
+  readonly line: number;
+  /** The present text of the place, as Markdown. */
+  readonly text: string;
+  readonly sides: readonly [DoubtSideLine, DoubtSideLine];
+  /** True if a text had over 2,000 characters, and has lost its end. The history has the whole texts. */
+  readonly isCut: boolean;
+  readonly mine: boolean;
+}
+
+/** The place as one side had it before the merge. */
+export interface DoubtSideLine {
+  /** Null: the author is not known. */
+  readonly by: { readonly member: string; readonly name: string } | null;
+  /** The time on the clock of the author, but never in the future. 0: not known. */
+  readonly atMs: number;
+  /** Markdown without comments. Null: this side had no such line. */
+  readonly text: string | null;
+}

@@ -1,0 +1,121 @@
+import type { DoubtLine, DoubtResults, DoubtSideLine } from '../../../api/notes/doubts.ts';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import { carryDoubts, unseenDoubts } from '../../../notes/stamps/draft-doubts.ts';
+import { newNote } from '../../../notes/stamps/stamped-note.ts';
+import { applyChanges } from '../../../notes/text/apply-changes.ts';
+import { followDoubts, joinDoubts, locateDoubts, type Doubt, type DoubtSide } from '../../../notes/text/doubts.ts';
+import { takeSide } from '../../../notes/text/take-side.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { ApiError } from '../../errors.ts';
+import { noEffectError } from '../../raft/proposals.ts';
+import type { TimeLimit } from '../../shared/time-limits.ts';
+import type { LocalNote } from '../editing/documents.ts';
+import type { MendWatch } from '../editing/mend-watch.ts';
+import { localTexts } from './local-texts.ts';
+import type { NoteListOptions } from './note-list.ts';
+
+export type NoteDoubtsOptions = NoteListOptions & { readonly mends: Pick<MendWatch, 'restoring'> };
+
+/** A doubt whose text is in the note. */
+type ShownDoubt = Doubt & { readonly from: number };
+
+/** Lists and settles the doubts of the local texts. See `src/api/notes/doubts.ts`. */
+export class NoteDoubts {
+  readonly #options: NoteDoubtsOptions;
+
+  constructor(options: NoteDoubtsOptions) {
+    this.#options = options;
+  }
+
+  list(only: { readonly note: NoteId | null; readonly mine: boolean }, limit: number): DoubtResults['doubts.list'] {
+    const sources = only.note === null ? localTexts(this.#options) : [this.#localText(only.note)];
+    const doubts = sources
+      .flatMap((source) => this.#shownIn(source.note).map((doubt) => this.#line(source, doubt)))
+      .filter(({ mine }) => mine || !only.mine);
+    return { doubts: doubts.slice(0, limit), total: doubts.length };
+  }
+
+  /** `take`: the side whose text replaces the place. Resolves like `Documents.pin`. */
+  async settle(note: NoteId, id: number, take: 0 | 1 | null, limit: TimeLimit): Promise<number | null> {
+    const { documents, mends } = this.#options;
+    const { text } = documents.use(note);
+    const doubt = this.#shownIn(note).find((each) => each.id === id);
+    if (doubt === undefined) throw unknownDoubtError();
+    if (take !== null && doubt.isCut) throw cutDoubtError();
+    const { from, sides } = doubt;
+    const splices = take === null ? [] : takeSide(text, from, from + doubt.text.length, sides[take].text);
+    // Two people who take the same side at once get its text once, like a restored version.
+    const taken = splices.length === 0 ? null : mends.restoring(note, () => documents.revise(note, splices, limit));
+    const [index] = await Promise.all([documents.settleDoubt(note, id, limit), taken]);
+    return index;
+  }
+
+  /** Throws `unknown-note`. */
+  #localText(note: NoteId): SearchableNote {
+    const { notes, documents } = this.#options;
+    const [local, committed] = [documents.local(note), notes.document(note)];
+    const text = (local ?? committed)?.text;
+    if (text === undefined || local?.isDeleted === true) throw noEffectError('unknown-note');
+    return { note, title: local?.title ?? committed?.title ?? '', text };
+  }
+
+  /** Returns the doubts in the order of the local text. */
+  #shownIn(note: NoteId): ShownDoubt[] {
+    const local = this.#options.documents.local(note);
+    const doubts = local?.isWaiting === true ? this.#afterWaiting(local) : this.#options.notes.doubtsOf(note);
+    return doubts.filter((doubt): doubt is ShownDoubt => doubt.from !== null).sort((a, b) => a.from - b.from);
+  }
+
+  /** Adds the doubts of the draft, moves all through the waiting edits, and leaves out those that are settled on this laptop. */
+  #afterWaiting({ note, draft, base, text: localText, waitingEdits, settledDoubts }: LocalNote): readonly Doubt[] {
+    const { notes } = this.#options;
+    let doubts = notes.doubtsOf(note);
+    if (doubts.length + (draft?.version.doubts.length ?? 0) === 0) return [];
+    if (draft !== null) {
+      const committed = notes.stamped(note) ?? newNote('', null);
+      const own = unseenDoubts(draft.version.doubts, committed.clock);
+      doubts = joinDoubts(carryDoubts(doubts, committed, draft.version), own);
+    }
+    let text = draft?.version.text ?? base?.text ?? localText;
+    doubts = locateDoubts(doubts, text);
+    for (const { changes } of waitingEdits) {
+      text = applyChanges(changes, text);
+      doubts = followDoubts(doubts, changes, text);
+    }
+    return doubts.filter(({ id }) => !settledDoubts.includes(id));
+  }
+
+  #line({ note, title, text: whole }: SearchableNote, { id, from, text, sides, isCut }: ShownDoubt): DoubtLine {
+    const { self, documents } = this.#options;
+    return {
+      note,
+      title,
+      doubt: id,
+      place: [from, from + text.length],
+      ...(documents.local(note)?.position() ?? { epoch: '', version: 0 }),
+      line: whole.lineAt(from).number,
+      text,
+      sides: [this.#sideLine(sides[0]), this.#sideLine(sides[1])],
+      isCut,
+      mine: sides.some(({ editor }) => editor === self),
+    };
+  }
+
+  #sideLine({ editor, atMs, text }: DoubtSide): DoubtSideLine {
+    const { clock, directory } = this.#options;
+    const by = editor === null ? null : { member: editor, name: directory.nameOf(editor) };
+    return { by, atMs: Math.min(atMs, clock.dateMs()), text };
+  }
+}
+
+const unknownDoubtError = (): ApiError =>
+  new ApiError(
+    'unknown-doubt',
+    'Someone has settled this doubt or deleted its text meanwhile. Nothing was changed. List the doubts again.',
+  );
+
+const cutDoubtError = (): ApiError =>
+  new ApiError(
+    'too-large',
+    'The doubt has only the beginning of this text. Nothing was changed. Copy the whole text from the history.',
+  );

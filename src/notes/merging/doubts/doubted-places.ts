@@ -1,0 +1,50 @@
+/** Collects what each side had written at the places that the rules have doubted. */
+import { textOf } from '../passages/merge-passage.ts';
+import type { Passage } from '../passages/passages.ts';
+import { textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
+import { WordBag } from '../words/word-bag.ts';
+
+export interface DoubtedPlace {
+  readonly place: LinePlace;
+  readonly base: string | null;
+  /** Several lines after a split or a join. Null: the side has no such line. */
+  readonly texts: Both<string | null>;
+}
+
+export function doubtedPlaces({ places }: AlignedLines, passages: readonly Passage[], effort: Effort): DoubtedPlace[] {
+  const byHost = new Map(passages.map((passage) => [passage.host, passage]));
+  const dropped = places.filter(({ result, isChanged }) => result.length === 0 && isChanged.includes(true));
+  return places
+    .filter(({ finding, result }) => finding === 'doubt' && result.length > 0)
+    .map((place) => {
+      const passage = byHost.get(place);
+      const texts = forBoth((side) => {
+        const lines = passage?.lines[side] ?? [place.lines[side]].filter((line) => line !== null);
+        const all = [...lines, ...carriedLines(place, side, dropped, effort).filter((line) => !lines.includes(line))];
+        return all.length === 0 ? null : textOf(all);
+      });
+      return { place, base: passage?.base ?? place.base, texts };
+    });
+}
+
+/** Returns the lines that `side` has changed elsewhere, and that the other side has put into `holder` (lines/distant-joins.ts). */
+function carriedLines(
+  holder: LinePlace,
+  side: Side,
+  dropped: readonly LinePlace[],
+  effort: Effort,
+): NonNullable<LinePlace['lines'][Side]>[] {
+  const gained = WordBag.of(textOn(holder, otherSide(side))).without(WordBag.of(holder.base ?? ''));
+  return dropped.flatMap(({ lines, base }) => {
+    const line = lines[side];
+    if (line === null || base === null || !effort.spend(base.length)) return [];
+    return hasMostOf(WordBag.of(base), gained) ? [line] : [];
+  });
+}
+
+/** Returns true if `whole` has at least two thirds of the words of `part`. */
+export function hasMostOf(part: WordBag, whole: WordBag): boolean {
+  return part.size > 0 && 3 * part.shared(whole) >= 2 * part.size;
+}

@@ -1,0 +1,76 @@
+/** Two changes of one sentence can say something that nobody wrote. This file has the pairs that cannot. */
+import { sharedEnds } from '../../stamps/pair-lines.ts';
+import type { Effort } from '../words/effort.ts';
+import { splitMarker } from '../words/line-syntax.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { hasWords, tokensOf, wordsOf } from '../words/tokens.ts';
+import { smallestChanges } from '../words/word-changes.ts';
+
+/** One change of a side, as words. */
+export interface Rewording {
+  readonly removed: string;
+  readonly added: string;
+  /** True if no word of the base follows. */
+  readonly isAtEnd: boolean;
+}
+
+/** Returns true if a side has made this replacement in several lines. */
+type IsEverywhere = (change: Rewording, side: Side) => boolean;
+
+const itemSeparator = /^\s*(?:[,，、&和]|and\b)|(?:[,，、&和]|\band)\s*$/;
+
+/**
+ *     one side                           the other side
+ *     mends a typing error               anything
+ *     ticks a task                       adds a detail at its end, but no further task
+ *     adds or removes an item of a list  does the same
+ *     replaces a word in several lines   adds words at the end
+ */
+export function areHarmless(base: string, texts: Both<string>, isEverywhere: IsEverywhere, effort: Effort): boolean {
+  if (texts.includes(base)) return false;
+  const changes = forBoth((side) => rewordingsOf(base, texts[side], effort));
+  if (changes.every((ofSide) => ofSide.length > 0 && ofSide.every(isItem))) return true;
+  return sides.some((side) => {
+    const [own, other] = [changes[side], changes[otherSide(side)]];
+    const hasOtherMarker = splitMarker(texts[side]).marker.join('') !== splitMarker(base).marker.join('');
+    if (own.length > 0 && own.every(isCorrection) && !hasOtherMarker) return true;
+    const addsDetail = other.length > 0 && other.every((each) => each.removed === '' && each.isAtEnd && !isItem(each));
+    return addsDetail && own.every((change) => isCorrection(change) || isEverywhere(change, side));
+  });
+}
+
+/** Leaves out the marker of the line, and changes of marks and spaces. */
+export function rewordingsOf(base: string, text: string, effort: Effort): Rewording[] {
+  const tokens = tokensOf(splitMarker(base).body);
+  const wordsEnd = tokens.map(hasWords).lastIndexOf(true) + 1;
+  return smallestChanges(tokens, tokensOf(splitMarker(text).body), effort)
+    .map(({ from, to, insert }) => ({
+      removed: tokens.slice(from, to).join(''),
+      added: insert.join(''),
+      isAtEnd: to >= wordsEnd,
+    }))
+    .filter(({ removed, added }) => hasWords(removed + added));
+}
+
+/** `, Wen` in `Present: Ines, Omar, Wen`. */
+function isItem({ removed, added }: Rewording): boolean {
+  return (removed === '' || added === '') && itemSeparator.test(removed + added);
+}
+
+/**
+ * Returns true for “teh” and “the”, or “libary” and “library”. One letter makes another word of “now” and “not”, “hire” and “fire”,
+ * “Meier” and “Meyer”, or “Eric” and “Erica”.
+ */
+function isCorrection({ removed, added }: Rewording): boolean {
+  const [[before, ...moreBefore], [after, ...moreAfter]] = [wordsOf(removed), wordsOf(added)];
+  if (before === undefined || after === undefined || moreBefore.length + moreAfter.length > 0) return false;
+  if (!/^\p{LC}+$/u.test(before + after)) return false;
+  const [a, b] = [before.toLowerCase(), after.toLowerCase()];
+  const { start, end } = sharedEnds(a, b);
+  const [lost, gained] = [a.slice(start, a.length - end), b.slice(start, b.length - end)];
+  if (a === b || (lost.length === 2 && gained === `${lost.charAt(1)}${lost.charAt(0)}`)) return true;
+  if (lost.length > 1 || gained.length > 1 || start === 0) return false;
+  const mayBeName = before !== a;
+  const longer = Math.max(a.length, b.length);
+  return lost === '' || gained === '' ? longer >= 4 && !(mayBeName && end === 0) : longer >= 6 && !mayBeName;
+}

@@ -1,0 +1,102 @@
+/**
+ * A notice passes, but a mark stays until somebody acts. So a doubted place gets a mark only if its result may be false. Any place is
+ * a real doubt, unless one of these rules knows it to be harmless.
+ */
+import { withoutCriticMarks } from '../../text/critic-marks.ts';
+import { textOf } from '../passages/merge-passage.ts';
+import { newLine, parentsIn, parentsOnSides, resultText, textOn } from '../places/places.ts';
+import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { isFence, isListItem, isRow, saysSomething } from '../words/line-syntax.ts';
+import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
+import { WordBag } from '../words/word-bag.ts';
+import { hasMostOf, type DoubtedPlace } from './doubted-places.ts';
+import { sentencesOf } from './doubted-sentences.ts';
+import { areHarmless, rewordingsOf, type Rewording } from './harmless-changes.ts';
+
+/** A word that a side has replaced in so many lines is a new name for the same thing. */
+const linesOfRenaming = 3;
+
+export class RealDoubts {
+  readonly #orders: AlignedLines['orders'];
+  readonly #effort: Effort;
+  /** The places whose line each side has changed or added. */
+  readonly #changed: Both<readonly LinePlace[]>;
+  readonly #parentsBefore: Both<Parents>;
+  readonly #parentsNow: Parents;
+
+  constructor(alignment: AlignedLines, effort: Effort) {
+    const kept = alignment.places.filter(({ result }) => result.length > 0);
+    this.#orders = alignment.orders;
+    this.#effort = effort;
+    this.#changed = forBoth((side) => kept.filter((place) => place.isChanged[side]));
+    this.#parentsBefore = parentsOnSides(alignment);
+    this.#parentsNow = parentsIn(kept, resultText);
+  }
+
+  isReal({ place, base, texts: [first, second] }: DoubtedPlace): boolean {
+    const parent = this.#parentsNow.get(place);
+    if (first === second) return false;
+    // A program has no harmless changes.
+    if (parent !== undefined && isFence(resultText(parent))) return true;
+    if (first !== null && second !== null) return !this.#isHarmlessMerge(place, base, [first, second]);
+    const side = first === null ? 1 : 0;
+    return base === null ? !this.#isHarmlessNewLine(place, side) : !this.#isHarmlessSurvivor(place, base, side);
+  }
+
+  #isHarmlessMerge(place: LinePlace, base: string | null, written: Both<string>): boolean {
+    const texts = forBoth((side) => withoutCriticMarks(written[side]));
+    const result = withoutCriticMarks(textOf(place.result));
+    // One side has put another text into the line, and both stay. A list can take another item, but a paragraph may contradict itself.
+    if (result === texts.join('\n') || result === `${texts[1]}\n${texts[0]}`) return texts.every(isListItem);
+    if (base !== null && areHarmless(withoutCriticMarks(base), texts, this.#isEverywhere, this.#effort)) return true;
+    if (!place.isChanged.includes(false)) return false;
+    // A changed sentence has followed its line into another one.
+    const sentences = new Set(texts.flatMap(sentencesOf).map((sentence) => sentence.trim()));
+    return !texts.includes(result) && sentencesOf(result).every((sentence) => sentences.has(sentence.trim()));
+  }
+
+  /** A line is harmless if its section is gone and it stands in no other one, or if the other side has added an equal line. */
+  #isHarmlessNewLine(place: LinePlace, side: Side): boolean {
+    if (this.#parentsNow.get(place) === undefined && this.#parentsBefore[side].get(place) !== undefined) return true;
+    const other = otherSide(side);
+    return this.#changed[other].some((twin) => newLine(twin, other)?.text === textOn(place, side));
+  }
+
+  /**
+   * A change wins over a deletion. That is harmless unless the line now stands under another parent, is a fragment of a deleted
+   * paragraph, or repeats words that the other side has taken elsewhere.
+   */
+  #isHarmlessSurvivor(place: LinePlace, base: string, side: Side): boolean {
+    const [before, now] = [this.#parentsBefore[side].get(place), this.#parentsNow.get(place)];
+    if (now !== undefined && now !== before) return false;
+    return !this.#isFragment(place, side) && !this.#wasTakenElsewhere(base, otherSide(side));
+  }
+
+  #isFragment(place: LinePlace, side: Side): boolean {
+    const isProse = (text: string): boolean => saysSomething(text) && !isListItem(text) && !isRow(text);
+    const order = this.#orders[side];
+    const at = order.indexOf(place);
+    const isDroppedProse = (each?: LinePlace): boolean => each?.result.length === 0 && isProse(textOn(each, side));
+    return isProse(resultText(place)) && (isDroppedProse(order[at - 1]) || isDroppedProse(order[at + 1]));
+  }
+
+  #wasTakenElsewhere(base: string, side: Side): boolean {
+    const words = WordBag.of(base);
+    return this.#changed[side].some((place) => {
+      if (!this.#effort.spend(textOn(place, side).length)) return true;
+      const gained = WordBag.of(textOn(place, side)).without(WordBag.of(place.base ?? ''));
+      return hasMostOf(words, gained) || hasMostOf(gained, words);
+    });
+  }
+
+  readonly #isEverywhere = ({ removed, added }: Rewording, side: Side): boolean => {
+    const hasSameChange = (place: LinePlace): boolean =>
+      place.base?.includes(removed) === true &&
+      this.#effort.spend(place.base.length) &&
+      rewordingsOf(place.base, textOn(place, side), this.#effort).some(
+        (change) => change.removed === removed && change.added === added,
+      );
+    return removed !== '' && added !== '' && this.#changed[side].filter(hasSameChange).length >= linesOfRenaming;
+  };
+}

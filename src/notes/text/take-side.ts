@@ -1,0 +1,33 @@
+/** The edit that puts one side of a doubt into its place. */
+import { Text } from '@codemirror/state';
+import { criticMarksIn, withoutCriticMarks } from './critic-marks.ts';
+import type { Splice } from './splices.ts';
+import { diffText } from './text-diff.ts';
+
+/**
+ * Replaces the whole place. If two people take different sides at once, smaller changes would combine into a third text that nobody
+ * wrote. `wanted` null: the side had no such line, so a line that the place fills goes with its break.
+ */
+export function takeSide(note: Text, from: number, to: number, wanted: string | null): Splice[] {
+  const present = note.sliceString(from, to);
+  const insert = withMarksOf(present, wanted ?? '');
+  if (insert === present) return [];
+  const fillsLines = note.lineAt(from).from === from && note.lineAt(to).to === to;
+  if (insert !== '' || wanted !== null || !fillsLines) return [{ from, to, insert }];
+  return [to < note.length ? { from, to: to + 1, insert } : { from: Math.max(0, from - 1), to, insert }];
+}
+
+/** The comments of the place stay, each at its words if these remain. */
+function withMarksOf(present: string, wanted: string): string {
+  const marks = criticMarksIn(present);
+  if (marks.length === 0) return wanted;
+  const changes = diffText(Text.of(withoutCriticMarks(present).split('\n')), Text.of(wanted.split('\n')));
+  let [result, copied, marksLength] = ['', 0, 0];
+  for (const { type, from, source } of marks) {
+    const at = Math.max(copied, changes.mapPos(from - marksLength, type === 'start' ? -1 : 1));
+    result += wanted.slice(copied, at) + source;
+    copied = at;
+    marksLength += source.length;
+  }
+  return result + wanted.slice(copied);
+}

@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest';
+import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
+import { restoreState } from '../../../src/notes/state/state-restorer.ts';
+import type { Outcome } from '../../../src/notes/types.ts';
+import { edited, merge } from '../merging/apart.ts';
+import { machineWithNote, note, type Machine } from '../support/commands.ts';
+
+/** Brings the merge of two drafts, which has one doubt. `alter` stands for a modified app. */
+function bringGuess(machine: Machine, alter = (draft: StampedNote) => draft): Outcome | undefined {
+  const committed = machine.stamped(note)!;
+  const start = edited(committed, 'Ana', ['{>Trip\nThe hut costs 80.}']);
+  const draft = alter(merge(edited(start, 'Ana', ['{hut>inn}']), edited(start, 'Bo', ['{80>95}'])).note);
+  const commands = mergeCommands(note, draft, committed, { onlyIfCovers: true, atMs: 0 });
+  return commands.map((command) => machine.run(command).outcome).at(-1);
+}
+
+it('a doubt is in the snapshot and in the digest until it is settled', () => {
+  const [machine, without] = [machineWithNote(), machineWithNote()];
+  let brought: StampedNote;
+  bringGuess(machine, (draft) => (brought = draft));
+  bringGuess(without, () => ({ ...brought, doubts: [] }));
+  expect(machine.doubtsOf(note)).toMatchObject([{ from: 5, text: 'The inn costs 95.' }]);
+  expect(machine.digest()).not.toBe(without.digest());
+  const restored = restoreState(machine.capture().chunks());
+  expect(restored.doubtsOf(note)).toEqual(machine.doubtsOf(note));
+  expect(restored.digest()).toBe(machine.digest());
+
+  const doubt = machine.doubtsOf(note)[0]!.id;
+  for (const each of [machine, without]) each.run({ type: 'settle-doubt', note, doubt, sequence: 1 });
+  expect(machine.digest()).toBe(without.digest());
+});
+
+it.each([
+  ['a wrong position is corrected', { from: 1e9 }, [{ from: 5 }]],
+  ['a text that the note lacks is dropped', { text: 'Never written' }, []],
+])('in a doubt of a delta, %s', (_name, fault, expected) => {
+  const machine = machineWithNote();
+  bringGuess(machine, (draft) => ({ ...draft, doubts: draft.doubts.map((doubt) => ({ ...doubt, ...fault })) }));
+  expect(machine.doubtsOf(note)).toMatchObject(expected);
+});
+
+it('level 3 rejects a delta with a doubt and the command that settles one, as release 1aaf3fc does', () => {
+  const machine = machineWithNote('Plan', 3);
+  expect(bringGuess(machine)).toEqual({ type: 'no-effect', reason: 'bad-change' });
+  const { outcome } = machine.run({ type: 'settle-doubt', note, doubt: 1, sequence: 1 });
+  expect(outcome).toEqual({ type: 'no-effect', reason: 'bad-command' });
+});

@@ -1,0 +1,82 @@
+import { ChangeSet, Text } from '@codemirror/state';
+import { describe, expect, it } from 'vitest';
+import { doubtLimits, followDoubts, joinDoubts, type Doubt } from '../../../src/notes/text/doubts.ts';
+import { takeSide } from '../../../src/notes/text/take-side.ts';
+
+const sideOf = (editor: string) => ({ editor, atMs: 0, text: '' });
+const textOf = (text: string): Text => Text.of(text.split('\n'));
+
+function doubtAt(from: number | null, text: string, id = 1, other = 'Bo'): Doubt {
+  return { id, from, text, sides: [sideOf('Ana'), sideOf(other)], isCut: false };
+}
+
+/** Brackets mark the place. Each edit replaces the first `old` behind the first `after`. */
+function placeAfter(marked: string, ...edits: [after: string, old: string, insert: string][]): string {
+  let text = textOf(marked.replace(/[[\]]/g, ''));
+  let doubts: readonly Doubt[] = [doubtAt(marked.indexOf('['), /\[([^]*)\]/.exec(marked)![1]!)];
+  for (const [after, old, insert] of edits) {
+    const from = text.toString().indexOf(after + old) + after.length;
+    const changes = ChangeSet.of({ from, to: from + old.length, insert }, text.length);
+    text = changes.apply(text);
+    doubts = followDoubts(doubts, changes, text);
+  }
+  const { from = null, text: place = '' } = doubts[0] ?? {};
+  return from === null
+    ? text.toString()
+    : `${text.sliceString(0, from)}[${place}]${text.sliceString(from + place.length)}`;
+}
+
+describe('the place of a doubt', () => {
+  it('moves with the text in front of it, and takes in changes and breaks within it', () => {
+    expect(placeAfter('[We go.] Eat.', ['', '', 'Hi. '], ['We ', 'go', 'walk'], ['We', ' ', '\n'])).toBe(
+      'Hi. [We\nwalk.] Eat.',
+    );
+  });
+
+  it('takes in typing at its end, but not the next sentence or line', () => {
+    expect(placeAfter('[- tea]', ['tea', '', 's'], ['teas', '', '\n- jam'])).toBe('[- teas]\n- jam');
+    expect(placeAfter('[We go.]', ['go.', '', ' Eat.'])).toBe('[We go.] Eat.');
+  });
+
+  it('is hidden by a cut, and returns with the paste', () => {
+    expect(placeAfter('[- tea]\n- jam', ['', '- tea\n', ''])).toBe('- jam');
+    expect(placeAfter('[- tea]\n- jam', ['', '- tea\n', ''], ['jam', '', '\n- tea'])).toBe('- jam\n[- tea]');
+  });
+
+  it('survives a paste over the whole note', () => {
+    expect(placeAfter('a\n[We go.]', ['', 'a\nWe go.', 'b\nc\nWe go.'])).toBe('b\nc\n[We go.]');
+  });
+
+  it('does not return with a key after Backspace has taken it', () => {
+    expect(placeAfter('[Go]', ['G', 'o', ''], ['', 'G', ''], ['', '', 'G'])).toBe('G');
+  });
+});
+
+describe('the doubts of a note', () => {
+  it('stay within the limit, and hidden ones leave before the oldest', () => {
+    const many = Array.from({ length: doubtLimits.doubts }, (_, i) => doubtAt(i === 5 ? null : 2 * i, 'ab', i));
+    const joined = joinDoubts(many, [doubtAt(900, 'ab', 900), doubtAt(902, 'ab', 902)]);
+    expect(joined).toHaveLength(doubtLimits.doubts);
+    expect(joined.slice(0, 5).map(({ id }) => id)).toEqual([1, 2, 3, 4, 6]);
+  });
+
+  it('give way to a newer doubt at their place only if it is about the same people', () => {
+    const joined = joinDoubts([doubtAt(0, 'abc', 1), doubtAt(0, 'abc', 2, 'Chen')], [doubtAt(1, 'bc', 3)]);
+    expect(joined.map(({ id }) => id)).toEqual([2, 3]);
+  });
+});
+
+it.each([
+  [
+    'keeps a comment at its words',
+    'a\n[The {==inn==}{>>Why?<<} costs 95.]',
+    'The inn costs 80.',
+    'a\nThe {==inn==}{>>Why?<<} costs 80.',
+  ],
+  ['removes a line with its break', '[- tea]\n- jam', null, '- jam'],
+  ['removes the last line with the break above', '- jam\n[- tea]', null, '- jam'],
+])('taking a side %s', (_name, marked, wanted, expected) => {
+  const text = textOf(marked.replace(/[[\]]/g, ''));
+  const splices = takeSide(text, marked.indexOf('['), marked.indexOf(']') - 1, wanted);
+  expect(ChangeSet.of(splices, text.length).apply(text).toString()).toBe(expected);
+});

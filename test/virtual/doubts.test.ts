@@ -1,0 +1,218 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import type { Laptop } from './support/laptop.ts';
+import { Office, type OfficeOptions } from './support/office.ts';
+
+const base = 'Rules\n\nThe gate may be opened.\n\nLock up at ten.\n';
+const [byAna, byBo] = ['The gate may be kept shut.', 'The gate may not be opened.'];
+const guess = 'The gate may not be kept shut.';
+/** Long enough for the streams to close and for a new election, or for neighbours to exchange their drafts. */
+const whileMs = 8_000;
+
+let office: Office;
+let note: string;
+let [ana, bo, chen] = [] as unknown as [Laptop, Laptop, Laptop];
+afterEach(() => office.close());
+
+describe('a doubt', () => {
+  it('has the text of each side, and is mine on the laptops of both authors', async () => {
+    await mergeOnReturn();
+    expect(office.doubtsIn(note, chen)).toMatchObject([
+      {
+        place: [7, 7 + guess.length],
+        line: 3,
+        text: guess,
+        sides: [
+          { by: { name: 'Ana' }, text: byAna },
+          { by: { name: 'Bo' }, text: byBo },
+        ],
+      },
+    ]);
+    const own = await office.time.finish(
+      Promise.all([ana, bo, chen].map((on) => on.call('doubts.list', { mine: true }))),
+    );
+    expect(own.map(({ total }) => total)).toEqual([1, 1, 0]);
+    expect(await textOn(chen)).toBe(base.replace('The gate may be opened.', guess));
+    expect(bo.notices).toMatchObject([{ type: 'check-merge', note, at: 7 }]);
+  });
+
+  it('is still there after a restart, and reaches a laptop in a snapshot', async () => {
+    await begin({ laptops: 5, snapshots: { everyEntries: 1, everyBytes: Infinity, trailingEntries: 0 } });
+    await changeApart('ACD');
+    await stay('ABCD');
+    const { snapshotsSent } = office.network;
+    for (const laptop of [ana, bo]) await restart(laptop);
+    await office.gather();
+    expect(office.network.snapshotsSent).toBeGreaterThan(snapshotsSent);
+    for (const laptop of office.laptops) expect(doubtedOn(laptop)).toEqual([guess]);
+  });
+
+  it('names the colleague who has only deleted lines in the log', async () => {
+    await begin({ laptops: 3 }, '# Food\n- rice\n# Gear\n- tent\n');
+    await stay('AC');
+    await replace(bo, '- tent', '- tent\n- stove');
+    await replace(chen, '# Gear\n- tent\n', '');
+    await stay('AC');
+    await office.gather();
+    const sides = [
+      { by: { name: 'Chen' }, text: null },
+      { by: { name: 'Bo' }, text: '- stove' },
+    ];
+    expect(office.doubtsIn(note)).toMatchObject([{ text: '- stove', sides }]);
+    await settle(chen, 0);
+    expect(await textOn(chen)).toBe('# Food\n- rice\n');
+  });
+
+  it('follows its place through waiting edits, a draft and a later merge', async () => {
+    await mergeOnReturn();
+    await stay('AB');
+    await replace(chen, 'Rules', 'Our rules\nfor the camp');
+    expect(await placeOn(chen)).toBe(guess);
+    await replace(ana, 'The gate', 'The north gate');
+    await stay('AB');
+    expect(await placeOn(chen)).toBe(guess);
+    await office.gather();
+    expect(await placeOn(chen)).toBe('The north gate may not be kept shut.');
+  });
+
+  it('of a stand-in is shown to its neighbours, survives their restarts, and reaches the log with a third laptop', async () => {
+    await begin({ laptops: 7 });
+    await changeApart();
+    await stay('ABC');
+    for (const laptop of [ana, bo, chen]) await restart(laptop);
+    for (const laptop of [ana, bo, chen]) expect(doubtedOn(laptop)).toEqual([guess]);
+    await stay('CDEFG');
+    await stay('CDEFG');
+    expect(doubtedOn(office.laptops[6]!)).toEqual([guess]);
+    const versions = await versionsOn(chen);
+    for (const sentence of [byAna, byBo]) expect(versions).toContainEqual(expect.stringContaining(sentence));
+  });
+});
+
+describe('settling a doubt', () => {
+  it.each([
+    [0, byAna],
+    [1, byBo],
+    [undefined, guess],
+  ] as const)('with the side %s gives everyone “%s”, and no mark', async (take, sentence) => {
+    await mergeOnReturn();
+    const { doubt } = office.doubtsIn(note)[0]!;
+    await settle(chen, take);
+    expect(await office.gather()).toMatchObject([{ text: base.replace('The gate may be opened.', sentence) }]);
+    expect(doubtedOn(bo)).toEqual([]);
+    expect(await versionsOn(bo)).toContainEqual(expect.stringContaining(guess));
+    const again = office.time.finish(bo.call('doubts.settle', { note, doubt, take: 1 }));
+    await expect(again).rejects.toMatchObject({ code: 'unknown-doubt' });
+  });
+
+  it('works without a majority, also through a restart', async () => {
+    await begin({ laptops: 5 });
+    await changeApart();
+    await stay('AB');
+    await settle(bo, office.doubtsIn(note, bo)[0]!.sides[0].text === byBo ? 0 : 1);
+    await restart(bo);
+    expect(doubtedOn(bo)).toEqual([]);
+    expect(await office.gather()).toMatchObject([{ text: expect.stringContaining(byBo) as string }]);
+    expect(doubtedOn(chen)).toEqual([]);
+  });
+
+  it('is final, although a laptop returns with a draft that still has the doubt', async () => {
+    await begin({ laptops: 5 });
+    await changeApart();
+    await stay('AB');
+    await stay('ACDE');
+    await stay('ACDE');
+    await settle(chen);
+    await replace(bo, 'ten', 'nine');
+    await office.gather();
+    expect(doubtedOn(chen)).toEqual([]);
+  });
+
+  it.each([
+    [1, 1],
+    [0, 1],
+  ] as const)('with the sides %i and %i at the same moment invents and repeats no sentence', async (first, second) => {
+    await mergeOnReturn();
+    await Promise.all([settleSoon(ana, first), settleSoon(bo, second), office.time.pass(whileMs)]);
+    const [merged] = await office.gather();
+    const sentences = merged!.text.match(/The gate[^.]*\./g);
+    expect(sentences?.sort()).toEqual([...new Set([first, second])].map((side) => [byAna, byBo][side]));
+  });
+});
+
+it('the history has the text of the side that came back, also of a guess without a mark', async () => {
+  await begin({ laptops: 3 }, 'We meet at nine. Bring tea.\nBo drives.\n');
+  await stay('AC');
+  await replace(bo, 'tea', 'soup');
+  await replace(bo, 'drives', 'walks');
+  await replace(ana, 'nine', 'ten');
+  await stay('AC');
+  await office.gather();
+  expect(doubtedOn(bo)).toEqual([]);
+  expect(await versionsOn(chen)).toEqual([
+    'We meet at ten. Bring soup.\nBo walks.\n',
+    'We meet at nine. Bring soup.\nBo walks.\n',
+    'We meet at ten. Bring tea.\nBo drives.\n',
+  ]);
+});
+
+async function begin(options: OfficeOptions, text = base): Promise<void> {
+  office = await Office.open(options);
+  [ana, bo, chen] = office.laptops as [Laptop, Laptop, Laptop];
+  note = await office.createNote(text);
+}
+
+async function mergeOnReturn(): Promise<void> {
+  await begin({ laptops: 3 });
+  await changeApart('AC');
+  await office.gather();
+}
+
+async function changeApart(...rooms: string[]): Promise<void> {
+  await stay(...rooms);
+  await replace(bo, 'may ', 'may not ');
+  await replace(ana, 'opened', 'kept shut');
+  await stay(...rooms);
+}
+
+async function stay(...rooms: string[]): Promise<void> {
+  office.arrange(...rooms);
+  await office.time.pass(whileMs);
+}
+
+async function restart(laptop: Laptop): Promise<void> {
+  laptop.cutPower();
+  await office.time.finish(laptop.start());
+}
+
+async function replace(laptop: Laptop, old: string, insert: string): Promise<void> {
+  const from = (await textOn(laptop)).indexOf(old);
+  await office.time.finish(laptop.call('notes.edit', { note, splices: [{ from, to: from + old.length, insert }] }));
+}
+
+function settleSoon(laptop: Laptop, take?: 0 | 1): Promise<unknown> {
+  const { doubt } = office.doubtsIn(note, laptop)[0]!;
+  return laptop.call('doubts.settle', { note, doubt, take });
+}
+
+async function settle(laptop: Laptop, take?: 0 | 1): Promise<void> {
+  await office.time.finish(settleSoon(laptop, take));
+}
+
+async function textOn(laptop: Laptop): Promise<string> {
+  return (await office.time.finish(laptop.call('notes.read', { note, local: true }))).text;
+}
+
+function doubtedOn(laptop: Laptop): string[] {
+  return office.doubtsIn(note, laptop).map(({ text }) => text);
+}
+
+async function placeOn(laptop: Laptop): Promise<string> {
+  return (await textOn(laptop)).slice(...office.doubtsIn(note, laptop)[0]!.place);
+}
+
+/** Newest first. */
+async function versionsOn(laptop: Laptop): Promise<string[]> {
+  const { versions } = await office.time.finish(laptop.call('history.list', { note }));
+  const reads = versions.map(({ index }) => laptop.call('history.read', { note, index }));
+  return (await office.time.finish(Promise.all(reads))).map(({ text }) => text);
+}
