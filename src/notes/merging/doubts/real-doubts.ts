@@ -18,7 +18,7 @@ import { areHarmless, rewordingsOf, type Rewording } from './harmless-changes.ts
 const linesOfRenaming = 3;
 
 export class RealDoubts {
-  readonly #orders: AlignedLines['orders'];
+  readonly #places: readonly LinePlace[];
   readonly #effort: Effort;
   /** The places whose line each side has changed or added. */
   readonly #changed: Both<readonly LinePlace[]>;
@@ -27,7 +27,7 @@ export class RealDoubts {
 
   constructor(alignment: AlignedLines, effort: Effort) {
     const kept = alignment.places.filter(({ result }) => result.length > 0);
-    this.#orders = alignment.orders;
+    this.#places = alignment.places;
     this.#effort = effort;
     this.#changed = forBoth((side) => kept.filter((place) => place.isChanged[side]));
     this.#parentsBefore = parentsOnSides(alignment);
@@ -64,7 +64,7 @@ export class RealDoubts {
   }
 
   /**
-   * A change wins over a deletion. That is harmless unless the line now stands under another parent, is a fragment of a deleted
+   * A change wins over a deletion. That is harmless unless the line now stands under another parent, is a fragment of a deleted or rewritten
    * paragraph, or repeats words that the other side has taken elsewhere.
    */
   #isHarmlessSurvivor(place: LinePlace, base: string, side: Side): boolean {
@@ -73,12 +73,14 @@ export class RealDoubts {
     return !this.#isFragment(place, side) && !this.#wasTakenElsewhere(base, otherSide(side));
   }
 
+  /** Returns true for a line of a paragraph next to which the other side has deleted or written more of that paragraph. */
   #isFragment(place: LinePlace, side: Side): boolean {
     const isProse = (text: string): boolean => saysSomething(text) && !isListItem(text) && !isRow(text);
-    const order = this.#orders[side];
-    const at = order.indexOf(place);
-    const isDroppedProse = (each?: LinePlace): boolean => each?.result.length === 0 && isProse(textOn(each, side));
-    return isProse(resultText(place)) && (isDroppedProse(order[at - 1]) || isDroppedProse(order[at + 1]));
+    const other = otherSide(side);
+    const isRewritten = (neighbour: LinePlace): boolean =>
+      isProse(neighbour.result.length === 0 ? textOn(neighbour, side) : (newLine(neighbour, other)?.text ?? ''));
+    const at = this.#places.indexOf(place);
+    return isProse(resultText(place)) && this.#places.slice(Math.max(0, at - 1), at + 2).some(isRewritten);
   }
 
   #wasTakenElsewhere(base: string, side: Side): boolean {
