@@ -15,8 +15,17 @@ import {
 import { dropSelection } from '../marks/refusal.ts';
 import { passageIn, placeNear } from './passages.ts';
 import { outsideOfMarks } from './runs.ts';
-import { activate, activeField, cardsOf, draftsField, dropDraft, setDraft, threadAt, threadsIn } from './threads.ts';
-import type { CommentCard, CommentDraft } from './threads.ts';
+import {
+  activate,
+  activeField,
+  draftsField,
+  dropDraft,
+  marginCardsOf,
+  setDraft,
+  threadAt,
+  threadsIn,
+} from './threads.ts';
+import type { CommentCard, CommentDraft, MarginCard } from './threads.ts';
 
 /**
  * Opens the field for a comment on the selection. Without a selection, takes the thread at the cursor, or else the word or the line.
@@ -40,10 +49,11 @@ export function beginComment(view: EditorView, random = Math.random): boolean {
   return true;
 }
 
-/** Turns to the thread after the active one, or after the cursor. */
-export const nextComment: Command = (view) => {
+export const nextComment: Command = (view) => nextCard(view, marginCardsOf(view.state));
+
+/** Turns to the card after the active one, or after the cursor. */
+export function nextCard(view: EditorView, cards: readonly MarginCard[]): boolean {
   const { state } = view;
-  const cards = cardsOf(state);
   const active = cards.findIndex(({ key }) => key === state.field(activeField));
   const card = (active < 0 ? cards.find(({ to }) => to >= state.selection.main.head) : cards[active + 1]) ?? cards[0];
   if (card === undefined) return dropSelection(view);
@@ -54,7 +64,7 @@ export const nextComment: Command = (view) => {
   ];
   view.dispatch({ selection: { anchor }, effects });
   return true;
-};
+}
 
 /** Remembers the words in the fields of a card. */
 export function editDraft(card: CommentCard, words: Partial<Pick<CommentCard, 'draft' | 'edit'>>): TransactionSpec {

@@ -1,9 +1,10 @@
-/** The colour of passages, and the updates that their cards follow. */
+/** The colour of passages and doubts, and the updates that their cards follow. */
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, type ViewUpdate } from '@codemirror/view';
 import type { SourceRange } from '../../../src/notes/markdown/parsed-note.ts';
 import { inlineTexts } from '../marks/inline-text.ts';
 import { within } from '../marks/nodes.ts';
+import { doubtsField } from './doubts.ts';
 import { activeField, draftsField, threadsField } from './threads.ts';
 
 const highlight = Decoration.mark({ class: 'cm-highlight' });
@@ -12,6 +13,7 @@ const activePassage = Decoration.mark({
   class: 'cm-passage cm-passage-active',
   attributes: { 'data-testid': 'passage' },
 });
+const doubt = Decoration.mark({ class: 'cm-doubt', attributes: { 'data-testid': 'doubted-place' } });
 
 /** A mark around the bars of a table would break its grid, so each line and cell gets its own. */
 const passages = EditorView.decorations.of(({ state, viewport }) => {
@@ -32,6 +34,18 @@ const passages = EditorView.decorations.of(({ state, viewport }) => {
   );
 });
 
+/** Code has no inline texts, but can have a doubt. */
+const doubts = EditorView.decorations.of(({ state, viewport }) => {
+  const ranges = within(viewport, state.field(doubtsField)).flatMap((range) => {
+    const texts = inlineTexts(state, range);
+    return texts.length > 0 ? texts : [range];
+  });
+  return Decoration.set(
+    ranges.filter(({ from, to }) => from < to).map(({ from, to }) => doubt.range(from, to)),
+    true,
+  );
+});
+
 const watchers = new WeakMap<EditorView, (update: ViewUpdate) => void>();
 
 /** Calls `watch` after each update that may change or move a card. Returns a function that ends this. */
@@ -42,7 +56,7 @@ export function watchCards(view: EditorView, watch: (update: ViewUpdate) => void
 
 const cardUpdates = EditorView.updateListener.of((update) => {
   const hasCards = (state: EditorState): boolean =>
-    state.field(threadsField) !== null || state.field(draftsField).length > 0;
+    state.field(threadsField) !== null || state.field(draftsField).length > 0 || state.field(doubtsField).length > 0;
   const isChanged = update.transactions.length > 0 || update.geometryChanged || update.viewportChanged;
   if (isChanged && (hasCards(update.state) || hasCards(update.startState))) watchers.get(update.view)?.(update);
 });
@@ -53,6 +67,7 @@ const style = EditorView.theme({
     borderBottom: '2px solid var(--gold)',
   },
   '.cm-passage-active': { background: 'color-mix(in srgb, var(--gold) 28%, transparent)', '--ink-3': 'var(--ink-2)' },
+  '.cm-doubt': { background: 'var(--warn-soft)', borderBottom: '2px dashed var(--warn)', '--ink-3': 'var(--ink-2)' },
 });
 
-export const commentLook: Extension = [passages, cardUpdates, style];
+export const commentLook: Extension = [passages, doubts, cardUpdates, style];

@@ -8,6 +8,7 @@ import { threadsOf, type CommentThread, type CommentThreads } from '../../../src
 import { mayHaveCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
 import { isParsed } from '../marks/nodes.ts';
 import { parsedNoteOf } from '../syntax/markdown-language.ts';
+import { doubtAt, doubtsField, type DoubtCard } from './doubts.ts';
 
 /** Null until the note has a mark. A keystroke then costs only a look at the typed text. */
 export const threadsField = StateField.define<CommentThreads | null>({
@@ -38,7 +39,7 @@ export const threadsIn = (state: EditorState): readonly CommentThread[] => state
 
 /** In a long note, the first thread may lie behind the parsed part. */
 export const mayHaveCards = (state: EditorState): boolean =>
-  cardsOf(state).length > 0 || (state.field(threadsField) !== null && !isParsed(state, state.doc.length));
+  marginCardsOf(state).length > 0 || (state.field(threadsField) !== null && !isParsed(state, state.doc.length));
 
 /** Returns the thread with the shortest passage around a position. */
 export function threadAt(state: EditorState, position: number): CommentThread | undefined {
@@ -92,7 +93,7 @@ export const draftsField = StateField.define<readonly CommentDraft[]>({
 /** `wantsFocus`: the next input belongs to the field of this thread. Without a key, no thread is active. */
 export const activate = StateEffect.define<{ readonly key: string | null; readonly wantsFocus: boolean }>();
 
-/** The key of the thread at the cursor, or of the one that the person has turned to. Typing elsewhere ends that. */
+/** The key of the thread or doubt at the cursor, or of the one that the person has turned to. Typing elsewhere ends that. */
 export const activeField = StateField.define<string | null>({
   create: () => null,
   update(key, transaction) {
@@ -100,7 +101,8 @@ export const activeField = StateField.define<string | null>({
     if (chosen !== undefined) return chosen.value.key;
     const isTypingOn = key !== null && transaction.isUserEvent('input');
     if (!transaction.isUserEvent('select') && !isTypingOn) return key;
-    return threadAt(transaction.state, transaction.newSelection.main.head)?.key ?? null;
+    const { head } = transaction.newSelection.main;
+    return (threadAt(transaction.state, head) ?? doubtAt(transaction.state, head))?.key ?? null;
   },
 });
 
@@ -124,4 +126,11 @@ export function cardsOf(state: EditorState): CommentCard[] {
     cards.set(key, { ...(cards.get(key) ?? { key, from, to, comments: earlier, status }), draft: text, edit });
   }
   return [...cards.values()].sort((a, b) => a.from - b.from);
+}
+
+export type MarginCard = CommentCard | DoubtCard;
+
+/** Like `cardsOf`, with the doubts among them. */
+export function marginCardsOf(state: EditorState): MarginCard[] {
+  return [...state.field(doubtsField), ...cardsOf(state)].sort((a, b) => a.from - b.from);
 }

@@ -2,8 +2,8 @@ import { count } from './grammar.ts';
 
 export const doubtsEn = {
   title: 'Please read this place',
-  joined: 'It was merged from two changes that were made apart. Nobody has read it like this yet.',
-  placed: 'The text around it was changed while you were apart. Does it still fit here?',
+  joined: 'It was merged from two changes that were made apart.',
+  placed: 'It was merged with a change of the text around it. Does it still fit?',
   isCut: 'The texts are too long for this card. The history has them whole.',
   unknown: 'Someone',
   withoutLine: 'Did not have this line',
@@ -15,6 +15,6 @@ export const doubtsEn = {
   kept: 'Kept as it is. The mark is gone for everyone.',
   count: (doubts: number) => `${count(doubts, 'place', 'places')} to read`,
   forMe: 'Merged places to read',
-  mergedFrom: (first: string, second: string) => `Changed by ${first} and ${second}`,
+  mergedFrom: (names: readonly string[]) => `Changed by ${names.join(' and ')}`,
   logEntry: (title: string) => `A merged place in “${title}” was read`,
 };

@@ -2,7 +2,7 @@ import type { doubtsEn } from '../en/doubts.ts';
 
 export const doubtsZhCN: typeof doubtsEn = {
   title: '请看一下此处',
-  joined: '这里由断开期间的两处修改合并而成，还没有人确认过。',
+  joined: '这里由断开期间的两处修改合并而成。',
   placed: '断开期间，周围的内容被修改了。它放在这里还合适吗？',
   isCut: '文字太长，卡片中无法完整显示。完整内容在历史记录中。',
   unknown: '某人',
@@ -15,6 +15,6 @@ export const doubtsZhCN: typeof doubtsEn = {
   kept: '已保持现状。所有人都不会再看到这个标记。',
   count: (doubts) => `${doubts} 处待确认`,
   forMe: '待确认的合并内容',
-  mergedFrom: (first, second) => `${first} 和 ${second} 都修改过`,
+  mergedFrom: (names) => `${names.join(' 和 ')} 都修改过`,
   logEntry: (title) => `已确认“${title}”中的一处合并内容`,
 };

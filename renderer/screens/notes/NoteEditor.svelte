@@ -25,6 +25,8 @@
   import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
   import { commentButton, commentHost } from './comments/app-comments.ts';
   import Comments from './comments/Comments.svelte';
+  import DoubtSides from './doubts/DoubtSides.svelte';
+  import { OpenDoubts } from './doubts/open-doubts.ts';
   import { noteImages } from './images/note-images.ts';
   import Backlinks from './organizing/Backlinks.svelte';
   import { linkTargets } from './organizing/link-targets.ts';
@@ -69,6 +71,11 @@
   const tagsOf = (isShown: boolean): string =>
     isShown && view !== null ? tagsAndLinksOf(view.state.doc.toString()).tags.join(', ') : '';
   const restoring = new Action();
+  const doubts = new OpenDoubts(app.connection, note);
+
+  $effect(() => {
+    if (view !== null && session !== null && phase.type === 'open') doubts.showIn(view, session);
+  });
 
   $effect(() => {
     if (line !== null) lastTitle = line.title;
@@ -157,6 +164,7 @@
     measure.observe(heading);
     return () => {
       measure.disconnect();
+      doubts.stop();
       if (view !== null) closeEditor(view);
       app.openNotes.leave(note);
     };
@@ -246,11 +254,14 @@
     <SharedMark {note} />
     <PeopleHere {note} />
     {#if phase.type === 'open'}<Backlinks {note} {title} />{/if}
-    {#if view !== null}{#key view}<Comments
-          {view}
-          host={commentHost(app)}
-          isReadOnly={phase.type === 'deleted'}
-        />{/key}{/if}
+    {#if view !== null}
+      {@const shown = view}
+      {#key view}
+        <Comments {view} host={commentHost(app)} isReadOnly={phase.type === 'deleted'} awaitsDoubts={doubts.hasAny}>
+          {#snippet doubtCard(card, isActive)}<DoubtSides view={shown} {card} {isActive} />{/snippet}
+        </Comments>
+      {/key}
+    {/if}
     {#if view !== null}<Outline bind:this={outline} {view} />{/if}
     <CommandButton id="history" aria-expanded={app.notes.showsHistory} data-testid="history-button" />
     {#if phase.type !== 'deleted'}

@@ -1,4 +1,4 @@
-import type { MentionLine, TaskLine } from '../../../src/api/contract.ts';
+import type { DoubtLine, MentionLine, TaskLine } from '../../../src/api/contract.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { NoteQuery } from './note-query.svelte.ts';
 
@@ -8,6 +8,7 @@ export interface PartialList<Line> {
 }
 
 interface ForMeLists {
+  readonly doubts: PartialList<DoubtLine>;
   readonly mine: PartialList<TaskLine>;
   readonly mentions: PartialList<MentionLine>;
   readonly others: PartialList<TaskLine>;
@@ -28,7 +29,7 @@ const lastLists = new WeakMap<MemberConnection, ForMeLists>();
 export class ForMeState {
   readonly query: NoteQuery<ForMeLists>;
   readonly #connection: MemberConnection;
-  readonly #limits = { mine: firstLines, mentions: firstLines, others: firstLines };
+  readonly #limits = { doubts: firstLines, mine: firstLines, mentions: firstLines, others: firstLines };
   #hasAsked = false;
 
   constructor(connection: MemberConnection) {
@@ -55,18 +56,20 @@ export class ForMeState {
     await this.#connection.call('tasks.tick', { note, task, done }).finally(() => this.query.load());
   }
 
-  /** The first call reads the texts for all three. With thousands of unread texts, the lines of the latest ones appear first. */
+  /** The first call reads the texts for the tasks and mentions. With thousands of unread texts, the lines of the latest ones appear first. */
   async #ask(): Promise<ForMeLists> {
     const reading = this.#hasAsked ? {} : { withinMs: firstReadingMs };
     this.#hasAsked = true;
     const mine = await this.#connection.call('tasks.list', { mine: true, limit: this.#limits.mine, ...reading });
     const listing = mine.isComplete ? {} : { withinMs: firstListingMs };
-    const [others, mentions] = await Promise.all([
+    const [others, mentions, doubts] = await Promise.all([
       this.#connection.call('tasks.list', { others: true, limit: this.#limits.others, ...listing }),
       this.#connection.call('mentions.list', { limit: this.#limits.mentions, ...listing }),
+      this.#connection.call('doubts.list', { mine: true, limit: this.#limits.doubts }),
     ]);
     if (!mine.isComplete) setTimeout(() => void this.query.load());
     return {
+      doubts: { lines: doubts.doubts, total: doubts.total },
       mine: { lines: mine.tasks, total: mine.total },
       mentions: { lines: mentions.mentions, total: mentions.total },
       others: { lines: others.tasks, total: others.total },

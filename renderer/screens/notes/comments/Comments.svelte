@@ -1,22 +1,42 @@
 <!--
   The threads of the open note, and a button that leads from one to the next. With room in the margin, each thread is a card there.
-  Otherwise it is a bubble, and the opened one has its card in a sheet below the text. So a card never covers text.
+  Otherwise it is a bubble, and the opened one has its card in a sheet below the text. So a card never covers text. Doubts stand among
+  the threads in the same way.
 -->
 <script lang="ts">
   import { EditorView, type ViewUpdate } from '@codemirror/view';
-  import { onMount, tick, untrack } from 'svelte';
+  import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { on } from 'svelte/events';
-  import { nextComment } from '../../../editor/comments/commands.ts';
+  import { nextCard } from '../../../editor/comments/commands.ts';
+  import { doubtsField, type DoubtCard } from '../../../editor/comments/doubts.ts';
   import { watchCards } from '../../../editor/comments/look.ts';
-  import { activate, activeField, cardsOf, mayHaveCards, type CommentCard } from '../../../editor/comments/threads.ts';
+  import {
+    activate,
+    activeField,
+    cardsOf,
+    marginCardsOf,
+    mayHaveCards,
+    type MarginCard,
+  } from '../../../editor/comments/threads.ts';
+  import { showFoundText } from '../../../editor/found-text.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
+  import Bubble from './Bubble.svelte';
   import { topsInMargin } from './card-layout.ts';
   import { provideCommentHost, type CommentHost } from './comment-host.ts';
   import Thread from './Thread.svelte';
   import ThreadBubble from './ThreadBubble.svelte';
 
-  let { view, isReadOnly, host }: { view: EditorView; isReadOnly: boolean; host: CommentHost } = $props();
+  interface Props {
+    view: EditorView;
+    isReadOnly: boolean;
+    host: CommentHost;
+    /** Draws the card of a doubt. The page of a visitor has no doubts. */
+    doubtCard?: Snippet<[card: DoubtCard, isActive: boolean]>;
+    /** True if doubts are on their way to the editor. */
+    awaitsDoubts?: boolean;
+  }
+  let { view, isReadOnly, host, doubtCard, awaitsDoubts = false }: Props = $props();
   provideCommentHost(untrack(() => host));
 
   /** In pixels. From this width on, the cards fit if the text moves aside. The window has it at its first size. */
@@ -26,14 +46,15 @@
 
   const t = $derived(i18n.messages.comments);
   let count = $state(0);
+  let doubtCount = $state(0);
   /** Only the cards near the screen exist. */
-  let cards = $state.raw<readonly CommentCard[]>([]);
+  let cards = $state.raw<readonly MarginCard[]>([]);
   let active = $state<string | null>(null);
   /** The active thread, if the person has asked for it. The arrow keys make a thread active without opening it. */
   let opened = $state<string | null>(null);
   let width = $state(untrack(() => view.dom.clientWidth));
   /** The text moves aside when the note opens, or when the person opens a thread. The comments of others never move it. */
-  let mayMoveText = $state(untrack(() => mayHaveCards(view.state)));
+  let mayMoveText = $state(untrack(() => awaitsDoubts || mayHaveCards(view.state)));
   const hasMargin = $derived(width >= (mayMoveText ? leastWidthForMargin : widthWithFreeMargin));
   const inSheet = $derived(hasMargin ? undefined : cards.find(({ key }) => key === opened));
   let layer: HTMLElement;
@@ -67,7 +88,7 @@
    * has replaced the element of the passage.
    */
   function openClickedPassage({ target, button }: MouseEvent): void {
-    const isPassage = button === 0 && target instanceof Element && target.closest('.cm-passage') !== null;
+    const isPassage = button === 0 && target instanceof Element && target.closest('.cm-passage, .cm-doubt') !== null;
     if (isPassage && view.state.selection.main.empty) turnTo(view.state.field(activeField), false);
   }
 
@@ -82,13 +103,21 @@
 
   async function refresh(update?: ViewUpdate): Promise<void> {
     const { state, visibleRanges } = view;
-    const all = cardsOf(state);
-    const isNear = ({ from, to }: CommentCard): boolean =>
+    const all = marginCardsOf(state);
+    const isNear = ({ from, to }: MarginCard): boolean =>
       visibleRanges.some((range) => range.from <= to && from <= range.to) ||
       // The marks of a passage without text are no visible range.
       (from === to && view.viewport.from <= from && from <= view.viewport.to);
-    const request = update?.transactions.flatMap(({ effects }) => effects).find((effect) => effect.is(activate))?.value;
-    count = all.filter(({ status, draft, edit }) => status === 'open' || draft !== '' || edit !== null).length;
+    const effects = update?.transactions.flatMap((transaction) => transaction.effects) ?? [];
+    const request = effects.find((effect) => effect.is(activate))?.value;
+    const found = effects.find((effect) => effect.is(showFoundText))?.value;
+    // “Show the place” also shows what each side had written.
+    const foundDoubt = found && state.field(doubtsField).find(({ from, to }) => from <= found.to && found.from <= to);
+    if (foundDoubt) return turnTo(foundDoubt.key, false);
+    count = cardsOf(state).filter(
+      ({ status, draft, edit }) => status === 'open' || draft !== '' || edit !== null,
+    ).length;
+    doubtCount = state.field(doubtsField).length;
     active = state.field(activeField);
     opened = request !== undefined || opened === active ? active : null;
     mayMoveText ||= opened !== null;
@@ -100,9 +129,9 @@
 
   function reveal(wantsFocus: boolean): void {
     const card = hasMargin ? layer.querySelector('[data-active=true]') : sheet;
-    const field = wantsFocus ? card?.querySelector('textarea') : null;
+    const field = wantsFocus ? card?.querySelector<HTMLElement>('textarea, [tabindex="-1"]') : null;
     field?.focus({ preventScroll: hasMargin });
-    field?.setSelectionRange(field.value.length, field.value.length);
+    if (field instanceof HTMLTextAreaElement) field.setSelectionRange(field.value.length, field.value.length);
     // The sheet may have taken the place of the passage.
     if (inSheet !== undefined) view.dispatch({ effects: EditorView.scrollIntoView(inSheet.to) });
     // A card in the margin has its place after the next measurement.
@@ -131,6 +160,22 @@
   }
 </script>
 
+{#snippet wholeCard(card: MarginCard, isActive: boolean)}
+  {#if 'doubt' in card}{@render doubtCard?.(card, isActive)}{:else}<Thread {view} {card} {isReadOnly} {isActive} />{/if}
+{/snippet}
+
+{#if doubtCount > 0}
+  {@const label = i18n.messages.doubts.count(doubtCount)}
+  <button
+    type="button"
+    class="button quiet next doubts"
+    aria-label={label}
+    title={label}
+    data-testid="next-doubt"
+    onclick={() => nextCard(view, view.state.field(doubtsField))}
+    ><Icon name="warning" />{width >= leastWidthForMargin ? label : i18n.number(doubtCount)}</button
+  >
+{/if}
 {#if count > 0}
   <button
     type="button"
@@ -138,7 +183,7 @@
     aria-label="{t.count(count)} {host.next.label}"
     title={host.next.title}
     data-testid="next-comment"
-    onclick={() => nextComment(view)}><Icon name="comment" />{i18n.number(count)}</button
+    onclick={() => nextCard(view, cardsOf(view.state))}><Icon name="comment" />{i18n.number(count)}</button
   >
 {/if}
 
@@ -146,7 +191,7 @@
 <div hidden>
   <div class="cards" class:comment-margin={hasMargin} bind:this={layer}>
     {#each cards as card (card.key)}
-      {@const isOnlyBubble = !hasMargin && card.key !== opened}
+      {@const isOnlyBubble = !hasMargin && card.key !== opened && !('doubt' in card)}
       <div
         class="place"
         data-active={card.key === active}
@@ -154,17 +199,24 @@
         {@attach observed}
       >
         {#if hasMargin}
-          <Thread {view} {card} {isReadOnly} isActive={card.key === active} />
+          {@render wholeCard(card, card.key === active)}
         {:else}
           {@const isOpen = card.key === opened}
-          <ThreadBubble {card} {isOpen} onclick={() => (isOpen ? closeSheet() : turnTo(card.key, true))} />
+          {@const onclick = () => (isOpen ? closeSheet() : turnTo(card.key, true))}
+          {#if 'doubt' in card}
+            {@const { title } = i18n.messages.doubts}
+            <Bubble label={title} words={title} {isOpen} testId="doubt-bubble" {onclick}><Icon name="warning" /></Bubble
+            >
+          {:else}
+            <ThreadBubble {card} {isOpen} {onclick} />
+          {/if}
         {/if}
       </div>
     {/each}
   </div>
   <div class="sheet" class:open={inSheet !== undefined} data-testid="comment-sheet" bind:this={sheet}>
     {#each inSheet === undefined ? [] : [inSheet] as card (card.key)}
-      <Thread {view} {card} {isReadOnly} isActive />
+      {@render wholeCard(card, true)}
       <button
         type="button"
         class="button quiet square close"
@@ -180,6 +232,9 @@
 <style>
   .next {
     padding-inline: 8px;
+  }
+  .next.doubts {
+    color: var(--warn);
   }
   .cards,
   .sheet {

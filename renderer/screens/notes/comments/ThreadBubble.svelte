@@ -1,8 +1,9 @@
-<!-- Stands for a thread where the margin has no room for its card. Shows as much of the last comment as fits. -->
+<!-- The bubble of a thread, with its last comment or the unsent one. -->
 <script lang="ts">
   import type { CommentCard } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
+  import Bubble from './Bubble.svelte';
   import CommentAuthor from './CommentAuthor.svelte';
 
   let { card, isOpen, onclick }: { card: CommentCard; isOpen: boolean; onclick: () => void } = $props();
@@ -13,12 +14,11 @@
   const words = $derived(isWriting ? t.unsent(unsent) : (last?.text ?? ''));
 </script>
 
-<button
-  type="button"
-  aria-expanded={isOpen}
-  aria-label={isWriting ? words : `${t.open(card.comments.length)}: ${words}`}
-  title={words}
-  data-testid="comment-bubble"
+<Bubble
+  label={isWriting ? words : `${t.open(card.comments.length)}: ${words}`}
+  {words}
+  {isOpen}
+  testId="comment-bubble"
   {onclick}
 >
   {#if isWriting}
@@ -28,42 +28,4 @@
   {:else}
     <Icon name="comment" />
   {/if}
-  <span class="words" dir="auto">{words}</span>
-</button>
-
-<style>
-  button {
-    display: flex;
-    gap: 6px;
-    max-width: 100%;
-    padding: 3px;
-    border: 0;
-    border-radius: 13px 13px 13px 4px;
-    background: var(--raised);
-    box-shadow: 0 0 0 1px var(--line-strong);
-    color: var(--ink-2);
-    font-size: var(--text-hint);
-    text-align: start;
-  }
-  button:is(:hover, [aria-expanded='true']) {
-    box-shadow: 0 0 0 2px var(--gold);
-  }
-  .words {
-    display: none;
-    padding: 1px 4px 1px 0;
-    overflow: hidden;
-    overflow-wrap: anywhere;
-    -webkit-box-orient: vertical;
-    -webkit-line-clamp: 3;
-    line-clamp: 3;
-  }
-  @container (min-width: 100px) {
-    button {
-      margin-inline-start: 16px;
-      max-width: calc(100% - 20px);
-    }
-    .words {
-      display: -webkit-box;
-    }
-  }
-</style>
+</Bubble>

@@ -1,9 +1,9 @@
 /** Places the cards of comments in the margin, beside their passages. */
 import type { EditorView } from '@codemirror/view';
-import type { CommentCard } from '../../../editor/comments/threads.ts';
+import type { MarginCard } from '../../../editor/comments/threads.ts';
 
 export interface MeasuredCard {
-  readonly card: CommentCard;
+  readonly card: MarginCard;
   /** In pixels, with the space to the next card. */
   readonly height: number;
 }

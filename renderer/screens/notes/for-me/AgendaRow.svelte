@@ -1,12 +1,12 @@
-<!-- A task or a mention. A click leads to its line. -->
+<!-- A task, a mention or a doubt. A click leads to its line. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { MentionLine, TaskLine } from '../../../../src/api/contract.ts';
+  import type { DoubtLine, MentionLine, TaskLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
 
   interface Props {
-    line: TaskLine | MentionLine;
+    line: TaskLine | MentionLine | DoubtLine;
     text: string;
     due?: string | null;
     author?: string | null;
@@ -22,9 +22,9 @@
   /** The cursor goes behind the box of a task, where typing cannot damage it. */
   function open(): void {
     const [from, to] = line.place;
-    const isComment = 'type' in line && line.type !== 'text';
+    const hasCard = 'doubt' in line || ('type' in line && line.type !== 'text');
     const cursor = 'task' in line ? to + 1 : from;
-    app.openNote(line.note, isComment ? [to, to] : [cursor, cursor]);
+    app.openNote(line.note, hasCard ? [to, to] : [cursor, cursor]);
   }
 </script>
 

@@ -1,4 +1,4 @@
-<!-- The tasks of all notes, and the places where someone addresses this person. -->
+<!-- The tasks of all notes, the places where someone addresses this person, and those where a merge has guessed about their words. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { MentionLine, TaskLine } from '../../../../src/api/contract.ts';
@@ -59,10 +59,28 @@
         <button type="button" class="button" onclick={() => void page.query.load()}>{t.app.tryAgain}</button>
       {:else if lists === null}
         <Spinner label={t.app.loadingShort} />
-      {:else if lists.isComplete && lists.mine.total + lists.mentions.total + lists.others.total === 0}
+      {:else if lists.isComplete && lists.doubts.total + lists.mine.total + lists.mentions.total + lists.others.total === 0}
         <p class="lead">{t.forMe.empty} {t.forMe.emptyHint(app.member.status?.self.name ?? '')}</p>
       {:else}
         {#if !lists.isComplete}<Spinner label={t.forMe.reading} />{/if}
+        <AgendaList
+          title={t.doubts.forMe}
+          list={lists.doubts}
+          testId="my-doubts"
+          onmore={() => page.showMore('doubts')}
+        >
+          {#each lists.doubts.lines as line (`${line.note} ${line.doubt}`)}
+            {@const names = line.sides.map(({ by }) => by?.name ?? t.doubts.unknown)}
+            <AgendaRow
+              {line}
+              text={plainPreview(line.text) || line.text}
+              author={t.doubts.mergedFrom(names)}
+              testId="my-doubt"
+            >
+              <span><Icon name="warning" /></span>
+            </AgendaRow>
+          {/each}
+        </AgendaList>
         <AgendaList title={t.forMe.mine} list={lists.mine} testId="my-tasks" onmore={() => page.showMore('mine')}>
           {@render taskRows(lists.mine.lines)}
         </AgendaList>

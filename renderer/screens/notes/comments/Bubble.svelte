@@ -1,0 +1,57 @@
+<!-- Stands for a card where the margin has no room for it. Shows as many of its words as fit. -->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+
+  interface Props {
+    label: string;
+    words: string;
+    isOpen: boolean;
+    testId: string;
+    onclick: () => void;
+    /** The face or the icon in front. */
+    children: Snippet;
+  }
+  let { label, words, isOpen, testId, onclick, children }: Props = $props();
+</script>
+
+<button type="button" aria-expanded={isOpen} aria-label={label} title={words} data-testid={testId} {onclick}>
+  {@render children()}
+  <span class="words" dir="auto">{words}</span>
+</button>
+
+<style>
+  button {
+    display: flex;
+    gap: 6px;
+    max-width: 100%;
+    padding: 3px;
+    border: 0;
+    border-radius: 13px 13px 13px 4px;
+    background: var(--raised);
+    box-shadow: 0 0 0 1px var(--line-strong);
+    color: var(--ink-2);
+    font-size: var(--text-hint);
+    text-align: start;
+  }
+  button:is(:hover, [aria-expanded='true']) {
+    box-shadow: 0 0 0 2px var(--gold);
+  }
+  .words {
+    display: none;
+    padding: 1px 4px 1px 0;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 3;
+    line-clamp: 3;
+  }
+  @container (min-width: 100px) {
+    button {
+      margin-inline-start: 16px;
+      max-width: calc(100% - 20px);
+    }
+    .words {
+      display: -webkit-box;
+    }
+  }
+</style>

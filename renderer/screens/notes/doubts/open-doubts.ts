@@ -1,0 +1,62 @@
+import type { EditorView } from '@codemirror/view';
+import type { DoubtLine, Events } from '../../../../src/api/contract.ts';
+import type { MemberConnection } from '../../../client/rpc.ts';
+import { doubtsField, showDoubts, type DoubtCard } from '../../../editor/comments/doubts.ts';
+import type { DocumentSession } from '../../../state/sync/document-session.ts';
+
+/** The time until the next question, if an answer was for another version of the text. */
+const retryMs = 250;
+
+/** Keeps the doubts of an open note in step with the member. */
+export class OpenDoubts {
+  /** Known before the text arrives, so that the note opens with room for the cards. */
+  hasAny = false;
+  readonly #connection: MemberConnection;
+  readonly #note: string;
+  readonly #stopListening: () => void;
+  #editor: { readonly view: EditorView; readonly session: DocumentSession } | null = null;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(connection: MemberConnection, note: string) {
+    this.#connection = connection;
+    this.#note = note;
+    const matters = (event: Events['notes']): boolean =>
+      event.type === 'replaced' || event.notes.some((line) => line.note === note);
+    this.#stopListening = connection.on('notes', (event) => void (matters(event) && this.#load()));
+    void this.#load();
+  }
+
+  /** Call this whenever the session has opened the note. */
+  showIn(view: EditorView, session: DocumentSession): void {
+    this.#editor = { view, session };
+    void this.#load();
+  }
+
+  stop(): void {
+    this.#editor = null;
+    this.#stopListening();
+    clearTimeout(this.#retry);
+  }
+
+  /** After a failure, the next change or opening of the note asks again. */
+  async #load(): Promise<void> {
+    const answer = await this.#connection.call('doubts.list', { note: this.#note }).catch(() => null);
+    if (answer === null) return;
+    this.hasAny = answer.total > 0;
+    clearTimeout(this.#retry);
+    if (this.#editor?.session.state.type !== 'open') return;
+    const { view, session } = this.#editor;
+    if (!this.hasAny && view.state.field(doubtsField).length === 0) return;
+    session.catchUp();
+    const cards = answer.doubts.flatMap((doubt) => cardOf(doubt, session) ?? []);
+    if (cards.length < answer.doubts.length) this.#retry = setTimeout(() => void this.#load(), retryMs);
+    else view.dispatch({ effects: showDoubts.of(cards) });
+  }
+}
+
+/** Null: the editor has another version. */
+function cardOf(doubt: DoubtLine, session: DocumentSession): DoubtCard | null {
+  const { epoch, version, place } = doubt;
+  const shown = session.toEditor({ epoch, version, anchor: place[0], head: place[1] });
+  return shown && { key: `doubt ${doubt.doubt}`, from: shown.anchor, to: shown.head, doubt };
+}

@@ -1,0 +1,10 @@
+import { expect, vi } from 'vitest';
+import type { MemberProcess } from './harness.ts';
+import { patiently } from './notes.ts';
+
+/** Waits until the changes of a note that found no majority have become a draft. */
+export async function untilDraft(member: Pick<MemberProcess, 'call'>, note: string): Promise<void> {
+  const holders = async (): Promise<unknown> =>
+    (await member.call('notes.list', {})).notes.find((line) => line.note === note)?.draftHolders ?? null;
+  await vi.waitFor(async () => expect(await holders()).not.toBeNull(), { timeout: patiently.timeoutMs });
+}
