@@ -57,6 +57,8 @@ async function openNewNote(above: string): Promise<string> {
   await app.untilText(text);
   // A message offers the words that an earlier test has left in a field of its deleted note.
   while ((await app.get('discard-unsent').count()) > 0) await app.get('discard-unsent').click();
+  // No other message of an earlier test may cover a control.
+  while ((await app.get('notice-close').count()) > 0) await app.get('notice-close').first().click();
   await app.type('');
   return note;
 }
@@ -120,13 +122,21 @@ function look(): Promise<{ focus: string }> {
   })()`);
 }
 
+async function memberHasShownText(): Promise<boolean> {
+  if ((await app.get('editor').count()) === 0) return true;
+  const note = await app.page.evaluate<string>(`localStorage.getItem('note')`);
+  return (await ana.call('notes.read', { note, local: true })).text === (await app.text());
+}
+
 /** Ends whatever a test has left open. */
 async function tidyUp(note: string): Promise<void> {
   await app.page.mouse.up();
   await app.page.mouse.move(0, 0);
   await press('Escape', 'Escape');
-  // On Bo's laptop, a deletion could cross the last edit of Ana, which would bring the note back.
+  // A deletion that crosses the last key, on its way from the window or to the log, would bring the note back.
+  await expect.poll(memberHasShownText).toBe(true);
   await app.untilSaved();
+  await ana.call('notes.pin', { note, pinned: false, ...patiently });
   await ana.call('notes.delete', { note, ...patiently });
 }
 

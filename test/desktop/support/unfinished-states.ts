@@ -314,7 +314,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     ...focused(click('nav-for-me'), '[data-testid=mention] button'),
     // The page asks for its lists after a pause.
     async finish({ app }) {
-      await app.get('mention').filter({ hasText: 'please' }).waitFor();
+      await app.get('mention').filter({ hasText: 'please' }).first().waitFor();
       await app.page.locator('[data-testid=mention] :focus', { hasText: 'Is this enough' }).waitFor();
     },
   },
