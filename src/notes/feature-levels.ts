@@ -19,6 +19,10 @@ export interface LevelRules {
   readonly vouches: boolean;
   /** An edit that touches text which another edit has deleted goes back to its author, who may have made it a draft by now. */
   readonly returnsEditsOfDeletedText: boolean;
+  /** The edit of a merge keeps the words behind a new line break in place (stamps/across-lines.ts), and with them the cursors. */
+  readonly followsSplitLines: boolean;
+  /** An edit from a break goes back to its author if it has missed another such edit or a merge (`afterBreak`). */
+  readonly guardsEditsAfterBreak: boolean;
   /** A note stores the places where a merge has guessed (text/doubts.ts), and `settle-doubt` exists. */
   readonly storesDoubts: boolean;
   /** An imported note remembers that its time is older than its place in the log (`NoteSummary.dated`). */
@@ -38,6 +42,8 @@ const level1: LevelRules = {
   hasStamps: false,
   vouches: false,
   returnsEditsOfDeletedText: false,
+  followsSplitLines: false,
+  guardsEditsAfterBreak: false,
   storesDoubts: false,
   keepsDates: false,
   separatesDeletions: false,
@@ -52,6 +58,8 @@ const level2: LevelRules = {
   hasStamps: true,
   vouches: false,
   returnsEditsOfDeletedText: false,
+  followsSplitLines: false,
+  guardsEditsAfterBreak: false,
   storesDoubts: false,
   keepsDates: true,
   separatesDeletions: true,
@@ -68,6 +76,8 @@ const level3: LevelRules = { ...level2, snapshotFormat: 3, vouches: true, return
 const level4: LevelRules = {
   ...level3,
   snapshotFormat: 4,
+  followsSplitLines: true,
+  guardsEditsAfterBreak: true,
   storesDoubts: true,
 };
 

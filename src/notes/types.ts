@@ -121,6 +121,8 @@ export type Command =
       readonly sequence: number;
       readonly changes: ChangeJson;
       readonly continues?: boolean; // absent: false
+      /** The edit was made in a break. Its author has checked it against the edits up to `base`, and wants to check later ones too. */
+      readonly afterBreak?: true;
     } & Timed)
   /**
    * Brings a draft to the log, from feature level 2 on. Uses no sequence number, because any member may bring a draft, any number of
@@ -262,6 +264,7 @@ export interface AcceptedEdit {
   readonly sequence: number;
   readonly changes: ChangeJson;
   readonly continues: boolean;
+  readonly afterBreak?: true;
 }
 
 export interface NoteSummary {

@@ -124,7 +124,7 @@ function look(): Promise<{ focus: string }> {
 
 async function memberHasShownText(): Promise<boolean> {
   if ((await app.get('editor').count()) === 0) return true;
-  const note = await app.page.evaluate<string>(`localStorage.getItem('note')`);
+  const note = await app.page.evaluate<string>(`JSON.parse(localStorage.getItem('note'))`);
   return (await ana.call('notes.read', { note, local: true })).text === (await app.text());
 }
 

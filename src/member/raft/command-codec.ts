@@ -87,7 +87,7 @@ function commandToWire(command: Exclude<LogCommand, { type: 'set-register' }>): 
     case 'edit-note': {
       const { note, base, sequence, changes, continues } = command;
       const edit = { note, base, sequence, changes: changes.map(changePartToWire), ...timeToWire(command) };
-      return { editNote: continues ? { ...edit, continues } : edit };
+      return { editNote: { ...edit, ...(continues && { continues }), ...breakMark(command) } };
     }
     case 'merge-note': {
       const { note, delta, part, parts, data, onlyIfCovers } = command;
@@ -141,6 +141,7 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
       changes: changes.map(changePartFromWire),
       continues: continues ?? false,
       ...timeFromWire(wire.editNote),
+      ...breakMark(wire.editNote),
     };
   }
   if (wire.mergeNote) return mergeFromWire(wire.mergeNote);
@@ -295,6 +296,10 @@ function titledNote(wire: raftpad.CreateNote): {
 
 function numbered({ note, sequence }: raftpad.RestoreNote): { readonly note: string; readonly sequence: number } {
   return { note: text(note, shortText, 'note'), sequence: wholeNumber(sequence, 'sequence') };
+}
+
+function breakMark({ afterBreak }: { readonly afterBreak?: boolean }): { afterBreak?: true } {
+  return afterBreak === true ? { afterBreak } : {};
 }
 
 function timeToWire({ atMs }: { readonly atMs?: number }): { atMs?: number } {

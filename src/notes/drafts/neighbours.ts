@@ -4,6 +4,16 @@ import { maximumHops, type DraftMessage } from './messages.ts';
 export type Standing = Extract<DraftMessage, { type: 'apart' | 'led' }>;
 type Apart = Extract<Standing, { type: 'apart' }>;
 
+interface HeardStanding {
+  readonly standing: Standing;
+  readonly atMs: number;
+  /** The neighbour has been without a leader, or with one, since this time. */
+  readonly sinceMs: number;
+}
+
+/** Neighbours announce their standing every second, so a longer gap is a break. */
+const longestGapMs = 2_000;
+
 /**
  * Laptops without a leader form a tree, whose root is the stand-in: the smallest ID that they reach. No election is needed.
  * With two stand-ins, drafts only differ for a while.
@@ -11,7 +21,7 @@ type Apart = Extract<Standing, { type: 'apart' }>;
 export class Neighbours {
   readonly #self: EditorId;
   readonly #isAcceptedByAll: (editor: EditorId) => boolean;
-  readonly #heard = new Map<EditorId, { readonly standing: Standing; readonly atMs: number }>();
+  readonly #heard = new Map<EditorId, HeardStanding>();
 
   /** @param isAcceptedByAll see `LocalHost` */
   constructor(self: EditorId, isAcceptedByAll: (editor: EditorId) => boolean) {
@@ -20,7 +30,9 @@ export class Neighbours {
   }
 
   heard(peer: EditorId, standing: Standing, atMs: number): void {
-    this.#heard.set(peer, { standing, atMs });
+    const known = this.#heard.get(peer);
+    const goesOn = known?.standing.type === standing.type && Math.abs(atMs - known.atMs) <= longestGapMs;
+    this.#heard.set(peer, { standing, atMs, sinceMs: goesOn ? known.sinceMs : atMs });
   }
 
   forget(peer: EditorId): void {
@@ -45,9 +57,17 @@ export class Neighbours {
     return [...this.#heard.keys()].filter((peer) => this.isChild(peer));
   }
 
-  /** Returns a neighbour that has a leader, if any. */
-  relay(): EditorId | null {
-    const led = [...this.#heard].filter(([, { standing }]) => standing.type === 'led');
+  /** Returns true if a neighbour has been heard for this long, without a break. */
+  hasStayed(peer: EditorId, durationMs: number): boolean {
+    const heard = this.#heard.get(peer);
+    return heard !== undefined && Math.abs(heard.atMs - heard.sinceMs) >= durationMs;
+  }
+
+  /** Returns a neighbour that has had a leader for this long, if any. */
+  relay(durationMs: number): EditorId | null {
+    const led = [...this.#heard].filter(
+      ([peer, { standing }]) => standing.type === 'led' && this.hasStayed(peer, durationMs),
+    );
     return led.map(([peer]) => peer).sort()[0] ?? null;
   }
 

@@ -59,9 +59,9 @@ export class OwnWriter {
     return ++this.#lastSequence;
   }
 
-  /** Returns the start of a range of unused sequence numbers. */
+  /** Returns the start of a range of unused sequence numbers. All stay below 2 ** 48, the limit of messages. */
   newSequences(): number {
-    return firstSequence + Math.floor(this.#random() * 2 ** 48);
+    return firstSequence + Math.floor(this.#random() * 2 ** 47);
   }
 
   /** Returns true if the stamp has a present or earlier name of this laptop, and a step that it never made. */

@@ -1,12 +1,14 @@
-import { disturbs, takesLineOf, type Disturbance } from '../drafts/disturbance.ts';
 import type { DraftMessage } from '../drafts/messages.ts';
 import type { Standing } from '../drafts/neighbours.ts';
 import { rulesOf } from '../feature-levels.ts';
+import { fitByPosition } from '../merging/positions/fit.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import { stalledMs } from '../session/waiting-commands.ts';
 import { findingsAbout } from '../stamps/findings.ts';
 import type { Applied } from '../state/applied.ts';
+import { isFromBreak } from '../state/rebase-edit.ts';
+import { disturbs, takesLineOf, type Disturbance } from '../text/disturbance.ts';
 import type { ApplyContext, Command, EditorId, NoteId, Outcome } from '../types.ts';
 import { CommittedChanges } from './committed-changes.ts';
 import { DraftExchange } from './draft-exchange.ts';
@@ -17,6 +19,8 @@ import { DraftRelay } from './draft-relay.ts';
 import { LogContact } from './log-contact.ts';
 import { Neighbourhood } from './neighbourhood.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
+
+const needsMerge: Disturbance = (other, edits, text) => !fitByPosition(text, other, edits, 'same-note');
 
 /**
  * Decides where the changes of this laptop go: to the log, into a draft, or to the neighbours.
@@ -118,8 +122,11 @@ export class Dispatcher {
   }
 
   caughtUp(): void {
+    const wasShortBreak = this.#contact.isInShortBreak;
     if (!this.#contact.caughtUp()) return;
     for (const open of [...this.#inUse.open.values()]) {
+      if (wasShortBreak) this.#drafts.takeBack(open, this.#index);
+      open.session.shareDraft();
       if (open.session.needsLineMerge) this.#committed.mergeByLine(open, this.#index);
       else this.#sendWaitingCommands(open.session);
     }
@@ -176,7 +183,8 @@ export class Dispatcher {
     const [contact, neighbourhood] = [this.#contact, this.#neighbourhood];
     this.checkSleep();
     neighbourhood.tick(nowMs);
-    if (neighbourhood.hasNoLeader || contact.isLongLost) this.#arrange();
+    if (neighbourhood.hasNoLeader || (contact.isLongLost && !contact.isInShortBreak)) this.#arrange();
+    else if (!contact.hearsLeader && contact.isInShortBreak) neighbourhood.search(nowMs);
     this.#draftLateChanges();
     this.#exchange.tick(nowMs);
     if (contact.isCaughtUp) this.#relay.tick();
@@ -184,13 +192,14 @@ export class Dispatcher {
     this.#postponed.clear();
     contact.tick();
     this.#advanceAll([]);
-    const isAlone = neighbourhood.hasNoLeader && neighbourhood.isEmpty;
+    const isAlone = neighbourhood.isEmpty && (neighbourhood.hasNoLeader || contact.isLongLost);
     if ((!contact.hearsLeader && !isAlone) || !this.#parts.unanswered.isEmpty) this.#parts.wantsTick();
   }
 
   #leaderHeard(): void {
     this.#draftLateChanges();
     this.#contact.leaderHeard();
+    if (this.#neighbourhood.neighbours.children().length > 0) this.#partWithChild();
     this.#neighbourhood.leave();
     this.#exchange.stop();
     const waiting = [...this.#inUse.open.values()].filter(({ session }) => session.isWaiting);
@@ -218,15 +227,27 @@ export class Dispatcher {
   #heardStanding(peer: EditorId, standing: Standing): void {
     if (this.#neighbourhood.link(peer) === undefined) return;
     if (standing.type === 'apart' && this.#parts.host.nameOf(standing.standIn) === null) return;
-    this.#neighbourhood.neighbours.heard(peer, standing, this.#parts.host.now());
+    const { neighbours } = this.#neighbourhood;
+    if (standing.type === 'led' && neighbours.isChild(peer)) this.#partWithChild();
+    neighbours.heard(peer, standing, this.#parts.host.now());
     if (this.#contact.hearsLeader) {
       if (standing.type === 'apart') this.#neighbourhood.send(peer, { type: 'led' });
-    } else if (this.#neighbourhood.hasNoLeader || standing.type === 'apart') this.#arrange();
+      return;
+    }
+    // A shared draft cannot be taken back. So in a short break, an election or the way to a leader gets its time first.
+    const hasCompany = this.#contact.isInShortBreak ? neighbours.hasStayed(peer, stalledMs) : standing.type === 'apart';
+    if (this.#neighbourhood.hasNoLeader || hasCompany) this.#arrange();
+  }
+
+  /** The present texts are the base of the next merge with that laptop. A draft keeps them only if another writer replaces them. */
+  #partWithChild(): void {
+    this.#drafts.writer.renew();
   }
 
   /** Takes a place among the laptops without a leader. */
   #arrange(): void {
     if (!this.#neighbourhood.arrange()) return;
+    for (const { session } of this.#inUse.open.values()) session.shareDraft();
     this.#exchange.restart();
     this.#advanceAll([...this.#inUse.open.values()]);
   }
@@ -276,6 +297,8 @@ export class Dispatcher {
 
   /** Commands without a draft need no step here: each write calls `launch`. */
   #advanceTowardsLog(open: NoteInUse): void {
+    if (this.#contact.isLongLost && this.#contact.isInShortBreak && open.session.hasWaitingText)
+      this.#moveToDraft(open);
     const { draft } = open.session;
     if (draft === null) return;
     this.#drafts.endIfCommitted({ open, draft }, this.#index);
@@ -295,6 +318,7 @@ export class Dispatcher {
       const open = this.#inUse.open.get(session.note);
       if (open === undefined || !this.#expectsAnswer(session)) unanswered.forget(session);
       else if (unanswered.isLate(session)) {
+        this.#contact.answerIsLate();
         this.#moveToDraft(open);
         this.#advance(open);
       }
@@ -309,6 +333,8 @@ export class Dispatcher {
     const meets = (kind: Disturbance): boolean => edits.some((edit) => session.isDisturbedBy(edit, kind));
     // After a short break, such as an election, the person has not seen what the others did to a word.
     if (this.#contact.isBehind) return !meets(disturbs);
+    // The log returns a guarded edit that has missed another laptop's return, so that this laptop can check it first.
+    if (session.isGuarded && edits.some(isFromBreak) && meets(needsMerge)) return false;
     // Below feature level 3, a draft would not help: the log still glues the edit in flight to another line.
     return !(rulesOf(this.#parts.notes.featureLevel).returnsEditsOfDeletedText && meets(takesLineOf));
   }
@@ -330,7 +356,7 @@ export class Dispatcher {
   /** Makes the waiting changes of a note steps of its draft. At feature level 1, they will be merged by line. */
   #moveToDraft(open: NoteInUse): void {
     const { session, proposal } = open;
-    const begun = this.#neighbourhood.hasNoLeader ? null : this.#drafts.begin(open);
+    const begun = this.#neighbourhood.hasNoLeader ? null : this.#drafts.begin(open, this.#contact.isInShortBreak);
     if (begun === null) this.#exchange.writeAlone(open);
     else this.#drafts.takeWaiting(begun);
     // Feature level 1 has no drafts, so its edits are still waiting here.

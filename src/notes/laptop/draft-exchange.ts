@@ -39,13 +39,14 @@ export class DraftExchange {
   readonly #toRelay = new Set<NoteId>();
   /** The versions that the stand-in merges after a pause in the typing: the newest one of each writer. */
   readonly #held = new Map<NoteId, Map<Writer, StampedNote>>();
-  readonly #pauses = new TypingPauses();
+  readonly #pauses: TypingPauses;
 
   constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper, neighbourhood: Neighbourhood) {
     this.#parts = parts;
     this.#inUse = inUse;
     this.#drafts = drafts;
     this.#neighbourhood = neighbourhood;
+    this.#pauses = new TypingPauses(drafts);
   }
 
   /** The way to the stand-in has changed, so nobody will answer the edits that are under way. */
@@ -192,7 +193,8 @@ export class DraftExchange {
     const [own, nowMs] = [this.#drafts.newest(note), this.#parts.host.now()];
     // All are judged first, because a merge would count as typing.
     const ready = [...held].filter(
-      ([writer, version]) => own === null || !this.#pauses.mustWait(`${note} ${writer}`, version, own, nowMs),
+      ([writer, version]) =>
+        own === null || !this.#pauses.mustWait(`${note} ${writer}`, { note, theirs: version, own }, nowMs),
     );
     for (const [writer, version] of ready) {
       held.delete(writer);
@@ -211,7 +213,7 @@ export class DraftExchange {
     if (each === null) return;
     const { draft } = each;
     const before = own === null ? null : draft.id;
-    const { note: merged, findings } = this.#drafts.merge(version, draft.version, () =>
+    const { note: merged, findings } = this.#drafts.merge(note, version, draft.version, () =>
       this.#drafts.writer.nextStamp(),
     );
     // People can shorten two separate drafts, but cannot edit a text above the limit.

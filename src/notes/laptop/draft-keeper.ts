@@ -7,7 +7,9 @@ import { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import { SessionDraft } from '../session/session-draft.ts';
 import { mergeFinely, type FineMerge } from '../merging/merge-finely.ts';
+import { positionMerger } from '../merging/positions/merge-by-position.ts';
 import { covers, hasSeen, isLogWriter, type Clock, type Stamp } from '../stamps/clock.ts';
+import { mergeVersions, type LineMerger } from '../stamps/merge.ts';
 import { newNote, type StampedNote } from '../stamps/stamped-note.ts';
 import { restamp } from '../stamps/steps.ts';
 import { limits, type NoEffectReason, type NoteId } from '../types.ts';
@@ -49,8 +51,12 @@ export class DraftKeeper {
     return this.#inUse.open.get(note)?.session.draft?.version ?? this.#parts.notes.stamped(note);
   }
 
-  /** Returns the draft of a session, which begins now if necessary. Null: the edits are from feature level 1. */
-  begin(open: NoteInUse): OpenDraft | null {
+  /**
+   * Returns the draft of a session, which begins now if necessary. Null: the edits are from feature level 1.
+   *
+   * @param isPrivate allows `takeBack`
+   */
+  begin(open: NoteInUse, isPrivate = false): OpenDraft | null {
     const { session, proposal } = open;
     if (session.draft !== null) return { open, draft: session.draft };
     const committed = open.committed ?? (session.isNew ? newNote(open.title, null) : null);
@@ -61,7 +67,7 @@ export class DraftKeeper {
     }
     this.writer.avoid(committed.clock);
     const firstLogStep = committed.clock.get(this.#parts.notes.logWriter ?? '') ?? 0;
-    const draft = session.beginDraft(committed, this.writer, firstLogStep);
+    const draft = session.beginDraft(committed, this.writer, firstLogStep, isPrivate);
     this.#changedSteps(open);
     return { open, draft };
   }
@@ -101,8 +107,15 @@ export class DraftKeeper {
     return true;
   }
 
-  merge(theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp): FineMerge {
+  /** Returns true if the two sides wrote at different words of a paragraph, so that their merge needs no pause. */
+  fitByPosition(note: NoteId, theirs: StampedNote, own: StampedNote): boolean {
+    return this.#positionMerger(note, theirs, own) !== null;
+  }
+
+  merge(note: NoteId, theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp): FineMerge {
     const { host, notes } = this.#parts;
+    const byPosition = this.#positionMerger(note, theirs, own);
+    if (byPosition !== null) return { note: mergeVersions(theirs, own, nextStamp, byPosition), findings: [] };
     const merged = mergeFinely(theirs, own, nextStamp, ({ editor, atMs }) => ({
       name: host.nameOf(editor) ?? '?',
       time: host.localTime(atMs),
@@ -121,6 +134,18 @@ export class DraftKeeper {
     if (!covers(committed.clock, draft.version.clock)) return;
     if (draft.waiting.sentEdit !== null) this.takeWaiting(each);
     else if (this.adopt(each, committed)) this.#end(open, index);
+  }
+
+  /** Ends a private draft if its edits can be rebased instead. This laptop must have caught up. */
+  takeBack(open: NoteInUse, index: number): void {
+    const change = open.session.takeBackDraft(this.#parts.notes);
+    if (change === null) return;
+    // Rule 1: the next step will not build on those of this draft.
+    this.writer.renew();
+    this.#parts.unanswered.forget(open.session);
+    this.#inUse.emit(open, change);
+    this.#inUse.refresh(open);
+    this.#inUse.settled(open, index);
   }
 
   /** Drops a draft that the log has rejected, and keeps its text in `found/`. */
@@ -186,6 +211,15 @@ export class DraftKeeper {
     this.#inUse.changed(open);
   }
 
+  #positionMerger(note: NoteId, theirs: StampedNote, own: StampedNote): LineMerger | null {
+    const { notes } = this.#parts;
+    // Only the log knows if an unanswered edit has reached it.
+    const proposed = theirs === notes.stamped(note) ? own.repeated.filter(({ wasProposed }) => wasProposed) : [];
+    const edits = proposed.map(({ edit }) => edit);
+    const arrived = edits.filter(({ editor, sequence }) => notes.lastAccepted(note, editor) === sequence);
+    return positionMerger(theirs, own, arrived);
+  }
+
   /** All laptops rescue their drafts of one note into the same new note. Returns false if that note can take no draft. */
   #rescue(former: OpenDraft): boolean {
     const { host } = this.#parts;
@@ -196,7 +230,7 @@ export class DraftKeeper {
     const each = this.beginFor(note, version);
     if (each === null) return false;
     this.takeWaiting(each);
-    const { note: merged, findings } = this.merge(each.draft.version, version, () => this.writer.nextStamp());
+    const { note: merged, findings } = this.merge(note, each.draft.version, version, () => this.writer.nextStamp());
     each.draft.findings.add(findings);
     this.adopt(each, merged);
     each.draft.changedHere();

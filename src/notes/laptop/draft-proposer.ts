@@ -43,7 +43,7 @@ export class DraftProposer {
   readonly #wanted = new Map<NoteId, FineMerge | null>();
   readonly #underWay = new Map<NoteId, Attempt>();
   readonly #failures = new WeakMap<SessionDraft, number>();
-  readonly #pauses = new TypingPauses();
+  readonly #pauses: TypingPauses;
   /** Commands that are not proposed yet. The parts of two merges must not mix. */
   #unsent: (MergeCommand | WithheldLines)[] = [];
 
@@ -51,6 +51,7 @@ export class DraftProposer {
     this.#parts = parts;
     this.#inUse = inUse;
     this.#drafts = drafts;
+    this.#pauses = new TypingPauses(drafts);
     this.#removed = new RemovedWriters(parts, drafts);
   }
 
@@ -122,8 +123,8 @@ export class DraftProposer {
     const draft = this.#inUse.open.get(note)?.session.draft ?? null;
     if (draft === null) this.#pauses.forget(note);
     const committed = notes.stamped(note);
-    if (draft === null || committed === null || !this.#pauses.mustWait(note, committed, draft.version, host.now()))
-      return false;
+    if (draft === null || committed === null) return false;
+    if (!this.#pauses.mustWait(note, { note, theirs: committed, own: draft.version }, host.now())) return false;
     this.#parts.wantsTick();
     return true;
   }
@@ -142,7 +143,7 @@ export class DraftProposer {
     const allowed = cleaned?.version ?? brought;
     const { note: merged, findings } = isAhead
       ? { note: allowed, findings: [] }
-      : this.#drafts.merge(committed, allowed, () => this.#drafts.writer.singleStamp());
+      : this.#drafts.merge(note, committed, allowed, () => this.#drafts.writer.singleStamp());
     const version = cleaned?.restamp(merged) ?? merged;
     const withheld =
       cleaned === null || isSameText(allowed, brought) ? [] : [this.#removed.withhold(note, brought, cleaned)];

@@ -1,3 +1,5 @@
+import { rulesOf } from '../feature-levels.ts';
+import { longBreakMs } from '../merging/positions/fit.ts';
 import { stalledMs } from '../session/waiting-commands.ts';
 import type { LaptopParts } from './notes-in-use.ts';
 
@@ -6,7 +8,7 @@ import type { LaptopParts } from './notes-in-use.ts';
  * | -------------------- | --------------------------------------------- | ----------- |
  * | `lost`               | a leader is heard                             | `heard`     |
  * | `heard`              | all committed entries are applied             | `caught-up` |
- * | `caught-up`          | the laptop wakes, or needs a merge by line    | `heard`     |
+ * | `caught-up`          | a sleep, a late answer, or a merge by line    | `heard`     |
  * | `heard`, `caught-up` | the leader is gone                            | `lost`      |
  */
 type Contact =
@@ -20,7 +22,8 @@ export class LogContact {
   readonly #parts: LaptopParts;
   #contact: Contact;
   #isOutdated = true;
-  #isReturning = true;
+  /** The last time at which this laptop followed the log. Null: it does now. */
+  #behindSinceMs: number | null = -Infinity;
   #awakeAtMs: number;
 
   constructor(parts: LaptopParts) {
@@ -53,11 +56,21 @@ export class LogContact {
 
   /** Like `isOutdated`, but also from a short break until the laptop has caught up. */
   get isBehind(): boolean {
-    return this.#isReturning || this.#isOutdated;
+    return this.#behindSinceMs !== null;
+  }
+
+  /**
+   * Like `isBehind`, but not after a start or a long break. New drafts are private meanwhile. Below feature level 4, no break counts as
+   * short, because the log would glue the edits of two laptops that return together.
+   */
+  get isInShortBreak(): boolean {
+    const { host, notes } = this.#parts;
+    if (this.#behindSinceMs === null || !rulesOf(notes.featureLevel).guardsEditsAfterBreak) return false;
+    return Math.abs(host.now() - this.#behindSinceMs) < longBreakMs;
   }
 
   leaderLost(): void {
-    this.#isReturning = true;
+    this.#behindSinceMs ??= this.#parts.host.now();
     this.#contact = { type: 'lost', sinceMs: this.#parts.host.now() };
   }
 
@@ -70,14 +83,16 @@ export class LogContact {
   /** Records that the laptop runs. Returns true if it has slept since the previous call. */
   checkSleep(): boolean {
     const hasSlept = this.#isLongAgo(this.#awakeAtMs);
+    const asleepAtMs = this.#awakeAtMs;
     this.#awakeAtMs = this.#parts.host.now();
-    if (hasSlept) this.fellBehind();
+    if (hasSlept) this.#fellBehind(asleepAtMs);
     return hasSlept;
   }
 
-  fellBehind(): void {
-    this.#isOutdated = true;
-    this.catchUp();
+  /** An edit has had no answer for long, although a leader is heard. This is a break too, which ends when the laptop has caught up. */
+  answerIsLate(): void {
+    const { host, notes } = this.#parts;
+    if (this.isCaughtUp && rulesOf(notes.featureLevel).guardsEditsAfterBreak) this.#fellBehind(host.now());
   }
 
   /** Asks the host to report when all committed entries are applied. Asks again only after a while without an answer. */
@@ -95,12 +110,18 @@ export class LogContact {
     if (this.#contact.type !== 'heard') return false;
     this.#contact = { type: 'caught-up' };
     this.#isOutdated = false;
-    this.#isReturning = false;
+    this.#behindSinceMs = null;
     return true;
   }
 
   tick(): void {
     if (this.#contact.type === 'heard' && this.#contact.askedAtMs !== null) this.catchUp();
+  }
+
+  #fellBehind(sinceMs: number): void {
+    this.#behindSinceMs ??= sinceMs;
+    this.#isOutdated = true;
+    this.catchUp();
   }
 
   #isLongAgo(atMs: number): boolean {

@@ -1,4 +1,5 @@
 import { DraftLink } from '../drafts/link.ts';
+import { maximumHops } from '../drafts/messages.ts';
 import type { DraftMessage, ListedNote, NoteMessage, VersionId } from '../drafts/messages.ts';
 import { Neighbours, type Standing } from '../drafts/neighbours.ts';
 import { groupOf, summaryOf, versionId } from '../drafts/version-id.ts';
@@ -9,7 +10,23 @@ import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
 
 type ApartStanding = Extract<Standing, { type: 'apart' }>;
 
+/**
+ * | from               | event                                                       | to          |
+ * | ------------------ | ----------------------------------------------------------- | ----------- |
+ * | `led`              | `search`: the leader is gone, in a short break              | `searching` |
+ * | `led`, `searching` | `arrange`: the break is long, or a neighbour has stayed     | `placed`    |
+ * | any                | `leave`: a leader is heard                                  | `led`       |
+ */
+type Participation =
+  /** This laptop has a leader, or has lost it only a moment ago. */
+  | { readonly type: 'led' }
+  /** This laptop asks who is there, but keeps its drafts private. */
+  | { readonly type: 'searching' }
+  | { readonly type: 'placed'; readonly place: ApartStanding };
+
 const announceMs = 1_000;
+/** A laptop mostly hears the leader soon after its neighbour does. Both would otherwise merge the same versions, each in its own way. */
+const relayAfterMs = announceMs / 2;
 const silenceMs = 3_500;
 /** Changes are sent at once. The comparison only repairs what a change of roles has dropped. */
 const compareMs = 5_000;
@@ -20,8 +37,7 @@ export class Neighbourhood {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
   readonly #links = new Map<EditorId, DraftLink>();
-  /** Null: this laptop has a leader, or has lost it only a moment ago. */
-  #place: ApartStanding | null = null;
+  #participation: Participation = { type: 'led' };
   #relay: EditorId | null = null;
   #announcedAtMs = 0;
   #comparedAtMs = 0;
@@ -35,6 +51,10 @@ export class Neighbourhood {
   /** True once this laptop has given up waiting for a leader, and has taken a place among its neighbours. */
   get hasNoLeader(): boolean {
     return this.#place !== null;
+  }
+
+  get #place(): ApartStanding | null {
+    return this.#participation.type === 'placed' ? this.#participation.place : null;
   }
 
   get isEmpty(): boolean {
@@ -72,9 +92,10 @@ export class Neighbourhood {
 
   /** Takes the best place among the neighbours. Returns true if the way to the stand-in has changed. */
   arrange(): boolean {
-    const [before, place, relay] = [this.#place, this.neighbours.place(), this.neighbours.relay()];
+    const [before, place, relay] = [this.#place, this.neighbours.place(), this.neighbours.relay(relayAfterMs)];
     const isNewRelay = relay !== this.#relay;
-    [this.#place, this.#relay] = [place, relay];
+    this.#participation = { type: 'placed', place };
+    this.#relay = relay;
     const isNewParent = place.parent !== before?.parent;
     const isNewWay = isNewParent || place.standIn !== before.standIn;
     if (isNewWay || place.hops !== before.hops) this.#announce(place);
@@ -82,10 +103,18 @@ export class Neighbourhood {
     return isNewWay;
   }
 
+  /** Asks who is there, without taking a place. Nobody takes a laptop at this distance as its parent. */
+  search(nowMs: number): void {
+    if (this.#participation.type === 'searching' && Math.abs(nowMs - this.#announcedAtMs) < announceMs) return;
+    this.#participation = { type: 'searching' };
+    this.#announce({ type: 'apart', standIn: this.#parts.self, hops: maximumHops, parent: null });
+  }
+
   /** This laptop has a leader again. */
   leave(): void {
-    if (this.#place !== null) this.#announce({ type: 'led' });
-    this.#place = this.#relay = null;
+    if (this.#participation.type !== 'led') this.#announce({ type: 'led' });
+    this.#participation = { type: 'led' };
+    this.#relay = null;
   }
 
   tick(nowMs: number): void {

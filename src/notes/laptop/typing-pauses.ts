@@ -1,6 +1,8 @@
 import { covers, firstStamp, hasSeen, isLogWriter, newestStamp, type Clock } from '../stamps/clock.ts';
 import { alignLines, type MergeSide } from '../stamps/merge.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { NoteId } from '../types.ts';
+import type { DraftKeeper } from './draft-keeper.ts';
 
 const pauseMs = 2_000;
 /** New lines in one gap do not harm each other. Their wait only helps to recognise equal lines, so it is short. */
@@ -9,6 +11,12 @@ const longestWaitMs = { 'same-text': 20_000, 'same-gap': 4_000 } as const;
 const forgetAfterMs = 20_000;
 
 type Overlap = keyof typeof longestWaitMs;
+
+interface PlannedMerge {
+  readonly note: NoteId;
+  readonly theirs: StampedNote;
+  readonly own: StampedNote;
+}
 
 interface Wait {
   readonly overlap: Overlap;
@@ -22,21 +30,26 @@ interface Wait {
 }
 
 /**
- * Delays a merge until the people on both sides pause, if they have written at the same place. For example, Ana replaces "800" by
+ * Delays a merge until the people on both sides pause, if they have written at the same words. For example, Ana replaces "800" by
  * "700" key by key while Bo returns with "950". A merge after her first key would keep "7" as her version.
  */
 export class TypingPauses {
   readonly #waits = new Map<string, Wait>();
+  readonly #drafts: Pick<DraftKeeper, 'fitByPosition'>;
+
+  constructor(drafts: Pick<DraftKeeper, 'fitByPosition'>) {
+    this.#drafts = drafts;
+  }
 
   /** Ask again at each tick while the answer is true. `key` names the merge. */
-  mustWait(key: string, theirs: StampedNote, own: StampedNote, nowMs: number): boolean {
+  mustWait(key: string, { note, theirs, own }: PlannedMerge, nowMs: number): boolean {
     if (covers(theirs.clock, own.clock) || covers(own.clock, theirs.clock)) return false;
     // A clock that is set back must not prolong the wait.
     const hasPassed = (durationMs: number, sinceMs: number): boolean => Math.abs(nowMs - sinceMs) >= durationMs;
     const known = this.#waits.get(key);
     const previous = known === undefined || hasPassed(forgetAfterMs, known.askedAtMs) ? null : known;
     const overlap = previous?.overlap ?? overlapOf(theirs, own);
-    if (overlap === null) return false;
+    if (overlap === null || (previous === null && this.#drafts.fitByPosition(note, theirs, own))) return false;
     const isTyping =
       previous === null || wasTyped(previous.clocks[0], theirs.clock) || wasTyped(previous.clocks[1], own.clock);
     const [sinceMs, typedAtMs] = [previous?.sinceMs ?? nowMs, isTyping ? nowMs : previous.typedAtMs];

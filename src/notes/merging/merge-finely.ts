@@ -38,7 +38,7 @@ export interface FineMerge {
 }
 
 /** The finer merge takes about three times as long as that of the state machine, and blocks the member meanwhile. */
-const mostLines = 50_000;
+export const mostLines = 50_000;
 
 /** Like `mergeVersions`, but merges by word and by cell, and follows moved, split and joined lines. */
 export function mergeFinely(theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp, sign: Signer): FineMerge {
@@ -88,7 +88,7 @@ function resultOf({ places, histories, stamp }: AlignedLines): StampedLine[] {
  * The first side breaks ties and gives the order of the common lines, so the choice must not depend on who merges. The side with more
  * of the log comes first: if committed lines changed places, a keystroke on its way to the log would miss its line.
  */
-function comesFirst(a: Clock, b: Clock): boolean {
+export function comesFirst(a: Clock, b: Clock): boolean {
   const logSteps = (clock: Clock): number =>
     [...clock].reduce((sum, [writer, step]) => (isLogWriter(writer) ? sum + step : sum), 0);
   const lead = logSteps(a) - logSteps(b);
@@ -96,7 +96,7 @@ function comesFirst(a: Clock, b: Clock): boolean {
 }
 
 /** Like `fromLines`, but the new IDs do not depend on who merges. Another merge may have quoted the same line with the same IDs. */
-function withUniqueIds(lines: readonly StampedLine[], stamp: Stamp): StampedLine[] {
+export function withUniqueIds(lines: readonly StampedLine[], stamp: Stamp): StampedLine[] {
   if (lines.length === 0) return [{ id: derivedId('empty'), text: '', stamp, edit: null }];
   const used = new Set<LineId>();
   return lines.map((line) => {

@@ -13,6 +13,8 @@ export interface HistoryEdit extends Edit {
   readonly author: number;
   /** 0: a merge. */
   readonly sequence: number;
+  /** See the command `edit-note`. */
+  readonly afterBreak?: true;
 }
 
 /** An edit without its changes. */
@@ -35,12 +37,15 @@ export const maximumRecordBytes = 8 * limits.noteLength + 3 * limits.editLength 
 
 const kinds = { keep: 0, delete: 1, replace: 2 } as const;
 
+const flags = { continues: 1, afterBreak: 2 } as const;
+
 const body = new ByteWriter();
 
 /**
  * Appends an edit as a record:
  *
- *     record  = length of the rest in bytes, author, sequence, continues (0 or 1), part*
+ *     record  = length of the rest in bytes, author, sequence, flags, part*
+ *     flags   = 1 for `continues`, plus 2 for `afterBreak` from feature level 4 on
  *     part    = length * 4 + kind, and for `replace` the inserted text (not empty)
  *     kind    = 0 keep | 1 delete | 2 replace (deletes `length` units, which may be 0)
  */
@@ -51,11 +56,11 @@ export function writeEdit(writer: ByteWriter, edit: HistoryEdit): void {
 }
 
 /** Returns the record without its length. Valid until the next call. */
-function editBody({ author, sequence, changes, continues }: HistoryEdit): Uint8Array {
+function editBody({ author, sequence, changes, continues, afterBreak }: HistoryEdit): Uint8Array {
   body.clear();
   body.number(author);
   body.number(sequence);
-  body.number(continues ? 1 : 0);
+  body.number((continues ? flags.continues : 0) + (afterBreak ? flags.afterBreak : 0));
   for (const part of changesToJson(changes)) {
     if (typeof part === 'number') body.number(part * 4 + kinds.keep);
     else if (part.length === 1) body.number(part[0] * 4 + kinds.delete);
@@ -78,7 +83,7 @@ export function checkRecord(record: Uint8Array): EditShape {
   const reader = new ByteReader(record);
   const author = reader.number();
   const sequence = reader.number();
-  reader.number(1);
+  reader.number(flags.continues + flags.afterBreak);
   let lengthBefore = 0;
   let lengthAfter = 0;
   let inserted = 0;
@@ -108,7 +113,7 @@ export function checkRecord(record: Uint8Array): EditShape {
 
 export function readEdit(record: Uint8Array): HistoryEdit {
   const reader = new ByteReader(record);
-  const { author, sequence, continues } = readHead(reader);
+  const origin = readHead(reader);
   const json: WireChange = [];
   while (!reader.atEnd) {
     const head = reader.number();
@@ -118,7 +123,7 @@ export function readEdit(record: Uint8Array): HistoryEdit {
     else if (kind === kinds.delete) json.push([length]);
     else json.push([length, ...reader.text().split('\n')]);
   }
-  return { author, sequence, changes: ChangeSet.fromJSON(json), continues };
+  return { ...origin, changes: ChangeSet.fromJSON(json) };
 }
 
 export function readOrigin(record: Uint8Array): EditOrigin {
@@ -145,5 +150,7 @@ export function countPlaces(record: Uint8Array): number {
 }
 
 function readHead(reader: ByteReader): Omit<HistoryEdit, 'changes'> {
-  return { author: reader.number(), sequence: reader.number(), continues: reader.number() === 1 };
+  const [author, sequence, set] = [reader.number(), reader.number(), reader.number()];
+  const head = { author, sequence, continues: (set & flags.continues) !== 0 };
+  return (set & flags.afterBreak) === 0 ? head : { ...head, afterBreak: true };
 }

@@ -11,17 +11,19 @@ import { mapSelection, type TextSelection } from '../text/selections.ts';
 import { changesFromSplices, type Splice } from '../text/splices.ts';
 import type { VersionAuthor } from '../text/second-version.ts';
 import { diffText } from '../text/text-diff.ts';
-import type { Disturbance } from '../drafts/disturbance.ts';
+import type { Disturbance } from '../text/disturbance.ts';
 import type { VersionId } from '../drafts/messages.ts';
 import type { OwnWriter } from '../drafts/own-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { NoteDocument } from '../state/notebook.ts';
 import type { NotesState } from '../state/state-machine.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../types.ts';
+import { KeptPositions } from './kept-positions.ts';
 import { mergeByLine } from './merge-by-line.ts';
 import { receivedAfter, type ReceivedUpdates } from './received-updates.ts';
+import { TurnTaking } from './turn-taking.ts';
 import { WaitingCommands } from './waiting-commands.ts';
-import type { NoteCommand, WaitingCommandsJson } from './listed-commands.ts';
+import { composed, type NoteCommand, type WaitingCommandsJson } from './listed-commands.ts';
 import { SessionDraft, type RecentChange } from './session-draft.ts';
 import { lostEdits, restoreSession } from './saved-session.ts';
 import type { LostEdits, SavedSession, SessionNotes, SessionParts, UnopenedSession } from './saved-session.ts';
@@ -30,20 +32,31 @@ export type OpenResult =
   { readonly type: 'open'; readonly session: NoteSession; readonly lost: LostEdits | null } | UnopenedSession;
 
 /**
- * | from               | event                                                                 | to                 |
- * | ------------------ | --------------------------------------------------------------------- | ------------------ |
- * | `follows-log`      | `beginDraft`: edits cannot reach the log, or a neighbour has a draft  | `has-draft`        |
- * | `has-draft`        | `endDraft`: the committed note covers the draft, or the log rejects it | `follows-log`      |
- * | `follows-log`      | `requireLineMerge`: edits of feature level 1 cannot reach the log     | `needs-line-merge` |
- * | `needs-line-merge` | `merge`: the laptop has caught up                                     | `follows-log`      |
+ * | from                | event                                                                   | to                  |
+ * | ------------------- | ----------------------------------------------------------------------- | ------------------- |
+ * | `follows-log`       | `beginDraft`: edits cannot reach the log, in a short break              | `has-private-draft` |
+ * | `has-private-draft` | `takeBackDraft`: the laptop has caught up, and the edits fit            | `follows-log`       |
+ * | `has-private-draft` | `shareDraft`: neighbours or the log may get the draft; or a new title   | `has-draft`         |
+ * | `follows-log`       | `beginDraft`: in any other break, or a neighbour has a draft            | `has-draft`         |
+ * | either draft        | `endDraft`: the committed note covers the draft, or the log rejects it  | `follows-log`       |
+ * | `follows-log`       | `requireLineMerge`: edits of feature level 1 cannot reach the log       | `needs-line-merge`  |
+ * | `needs-line-merge`  | `merge`: the laptop has caught up                                       | `follows-log`       |
  */
 type SessionMode =
   /** Waiting edits are sent to the log, and rebased over the edits of others. */
   | { readonly type: 'follows-log' }
-  /** The draft takes the edits and titles. `settledBefore`: the value of `settledCount` when the draft began. */
-  | { readonly type: 'has-draft'; readonly draft: SessionDraft; readonly settledBefore: number }
+  /** The draft takes the edits and titles. */
+  | ({ readonly type: 'has-draft' } & HeldDraft)
+  /** The same, but no other laptop has the draft, so the session can still do without it. */
+  | ({ readonly type: 'has-private-draft'; readonly positions: KeptPositions } & HeldDraft)
   /** The session stays at its base: it skips accepted edits and sends nothing. Windows can keep typing. */
   | { readonly type: 'needs-line-merge' };
+
+interface HeldDraft {
+  readonly draft: SessionDraft;
+  /** The value of `settledCount` when the draft began. */
+  readonly settledBefore: number;
+}
 
 /** Visitors who begin within this time share a revision. Otherwise the first letters of a class would need sixty commits in a row. */
 const sharedRevisionMs = 3_000;
@@ -56,6 +69,7 @@ export class NoteSession {
   readonly note: NoteId;
   readonly #waiting: WaitingCommands;
   readonly #document: LocalDocument;
+  readonly #turns = new TurnTaking();
   #mode: SessionMode;
   #confirmed: Text;
   #received: readonly ReceivedUpdates[];
@@ -128,7 +142,7 @@ export class NoteSession {
   }
 
   get draft(): SessionDraft | null {
-    return this.#mode.type === 'has-draft' ? this.#mode.draft : null;
+    return 'draft' in this.#mode ? this.#mode.draft : null;
   }
 
   get hasDraft(): boolean {
@@ -206,7 +220,7 @@ export class NoteSession {
 
   /** The number of accepted commands, from the first, that are confirmed or rejected. */
   get settledCount(): number {
-    return this.#mode.type === 'has-draft' ? this.#mode.settledBefore : this.#waiting.settledCount;
+    return 'draft' in this.#mode ? this.#mode.settledBefore : this.#waiting.settledCount;
   }
 
   /** The position after the last change on this laptop, if any. */
@@ -315,6 +329,7 @@ export class NoteSession {
   }
 
   rename(title: string, atMs: number): void {
+    this.shareDraft();
     this.#addText({ type: 'rename-note', title }, atMs);
   }
 
@@ -353,11 +368,13 @@ export class NoteSession {
    * Begins a draft, which takes over the waiting edits and titles. A command in flight becomes its first step.
    *
    * @param committed the note that the waiting edits apply to
+   * @param isPrivate no other laptop will get the draft before `shareDraft`
    */
-  beginDraft(committed: StampedNote, writer: OwnWriter, firstLogStep: number): SessionDraft {
+  beginDraft(committed: StampedNote, writer: OwnWriter, firstLogStep: number, isPrivate = false): SessionDraft {
     const draft = SessionDraft.begin(committed, this.note, this.editor, writer, firstLogStep);
     draft.compareWith(committed);
     const settledBefore = this.#waiting.settledCount;
+    const isSamePlace = this.#turns.wasGoingOn(this.#waiting.edits[0]?.sinceMs ?? 0);
     const { commands, sent } = this.#waiting.takeText();
     const steps = sent !== null || commands[0]?.type === 'create-note' ? 1 : 0;
     draft.take({ commands: commands.slice(0, steps), sent }, writer, true);
@@ -365,8 +382,38 @@ export class NoteSession {
       0,
       commands.slice(steps).filter(({ type }) => type !== 'begin-revision'),
     );
-    this.#mode = { type: 'has-draft', draft, settledBefore };
+    const positions = isPrivate ? KeptPositions.of({ commands, sent }, isSamePlace ? 'same-place' : 'same-note') : null;
+    const held = { draft, settledBefore };
+    this.#mode =
+      positions === null ? { type: 'has-draft', ...held } : { type: 'has-private-draft', positions, ...held };
     return draft;
+  }
+
+  /** Gives up the positions of a private draft. Only a merge can end it now. */
+  shareDraft(): void {
+    if (this.#mode.type !== 'has-private-draft') return;
+    const { draft, settledBefore } = this.#mode;
+    this.#mode = { type: 'has-draft', draft, settledBefore };
+  }
+
+  /** Ends a private draft, and rebases its edits over all missed ones. Returns null, and changes nothing, if they need a merge. */
+  takeBackDraft(state: SessionNotes): DocumentChange | null {
+    if (this.#mode.type !== 'has-private-draft' || this.isDeleted || state.document(this.note) === null) return null;
+    const { positions } = this.#mode;
+    const missed = state.history(this.note, this.#waiting.version);
+    if (missed === null || !positions.fitWith(missed, this.#confirmed, this.editor)) return null;
+    this.#waiting.putBack(positions.text);
+    this.#mode = { type: 'follows-log' };
+    // As one update, because a window can only follow a limited number of them.
+    const changes = composed(missed.flatMap((edit) => this.#rebaseOver(edit, null) ?? []));
+    this.#waiting.settledUpTo(state.lastSequence(this.note, this.editor));
+    if (positions.closeness !== 'same-place') this.#waiting.guardEdits();
+    return this.show(changes === null ? null : { changes, continues: false });
+  }
+
+  /** True if the waiting edits are from a break, and must be checked against the edits from other laptops' breaks. */
+  get isGuarded(): boolean {
+    return this.#waiting.isGuarded;
   }
 
   /** Shows the effect of a change of the draft. */
@@ -410,12 +457,10 @@ export class NoteSession {
    */
   applied(edit: AcceptedEdit, present: NoteDocument | null = null): DocumentChange {
     if (this.#mode.type !== 'follows-log' || edit.version <= this.#waiting.version) return this.#change([]);
-    const changes = parseChanges(edit.changes, this.#confirmed.length);
-    if (changes === null)
-      throw new Error(`edit ${edit.version} of note ${this.note} does not fit the session's confirmed text`);
-    const meant = this.#waiting.applied(edit, changes);
-    this.#confirmed = present?.version === edit.version ? present.text : applyChanges(changes, this.#confirmed);
-    return this.#change(meant.type === 'confirmed' ? [] : [this.#applyRemote(meant.edit)]);
+    const remote = this.#rebaseOver(edit, present);
+    if (remote === null) return this.#change([]);
+    this.#turns.otherTyped(remote.changes, this.typingAt);
+    return this.#change([this.#applyRemote(remote)]);
   }
 
   /**
@@ -508,6 +553,16 @@ export class NoteSession {
     return this.draft === null ? saved : { ...saved, draft: this.draft };
   }
 
+  /** Returns the effect of an accepted edit on the local text. Null: it is the own edit in flight. */
+  #rebaseOver(edit: AcceptedEdit, present: NoteDocument | null): Edit | null {
+    const changes = parseChanges(edit.changes, this.#confirmed.length);
+    if (changes === null)
+      throw new Error(`edit ${edit.version} of note ${this.note} does not fit the session's confirmed text`);
+    const meant = this.#waiting.applied(edit, changes);
+    this.#confirmed = present?.version === edit.version ? present.text : applyChanges(changes, this.#confirmed);
+    return meant.type === 'confirmed' ? null : meant.edit;
+  }
+
   #pendingRanges(): PendingRanges {
     return pendingRangesOf(this.draft?.pendingChanges() ?? this.#waiting.changes()?.desc);
   }
@@ -515,10 +570,13 @@ export class NoteSession {
   #addText(command: Parameters<WaitingCommands['add']>[0], atMs: number): void {
     this.#edits.add(command, atMs);
     if (this.draft !== null) this.#waiting.count();
+    if (this.#mode.type === 'has-private-draft' && command.type === 'edit-note')
+      this.#mode.positions.add(command, atMs);
   }
 
   #pushed(result: PushResult, atMs: number): LocalEditResult {
     if (result.type === 'refused') return refusedEdit(result.reason);
+    this.#turns.typed(atMs);
     for (const edit of result.edits) this.#addText({ type: 'edit-note', ...edit }, atMs);
     for (const update of result.updates) this.#received = receivedAfter(this.#received, update);
     return { type: 'accepted', change: this.#change(result.updates), isTooLong: result.isTooLong };

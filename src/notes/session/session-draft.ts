@@ -1,15 +1,16 @@
 import { ChangeSet, type ChangeDesc } from '@codemirror/state';
-import { disturbs } from '../drafts/disturbance.ts';
 import type { DraftEdit, DraftStep, VersionId } from '../drafts/messages.ts';
 import { highestSequence, type OwnWriter } from '../drafts/own-writer.ts';
 import { PendingFindings } from '../drafts/pending-findings.ts';
 import { versionId } from '../drafts/version-id.ts';
+import { acrossLines } from '../stamps/across-lines.ts';
 import { hasSeen, isWriter, type Stamp, type Writer } from '../stamps/clock.ts';
 import { changeBetween } from '../stamps/difference.ts';
 import type { EditName } from '../stamps/lines.ts';
 import { newNote, type StampedNote } from '../stamps/stamped-note.ts';
 import { applyStep, repeatEdit, retitle } from '../stamps/steps.ts';
 import { changesToJson, parseChanges } from '../text/change-json.ts';
+import { disturbs } from '../text/disturbance.ts';
 import { rebaseOver, type Edit } from '../text/rebase.ts';
 import { keepsPairs } from '../text/unicode.ts';
 import { limits, type EditorId, type NoteId } from '../types.ts';
@@ -257,7 +258,7 @@ export class SessionDraft {
   adopt(version: StampedNote, typingAt: number | null): Edit | null {
     const waiting = this.#waiting.asOneEdit();
     const at = typingAt === null ? null : (waiting?.changes.invertedDesc.mapPos(typingAt) ?? typingAt);
-    const changes = changeBetween(this.#version, version, at);
+    const changes = acrossLines(changeBetween(this.#version, version, at), this.#version.text);
     if (waiting !== null && disturbs(changes, waiting, this.#version.text)) return null;
     const edit = { changes, continues: false };
     this.#replace(version, edit);

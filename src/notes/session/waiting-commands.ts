@@ -28,6 +28,9 @@ export const stalledMs = 3_000;
  */
 export const pieceLength = 32_768;
 
+/** Each round lets one laptop through. If many return together, they stop checking each other, so that no edit waits long. */
+const mostGuardedRounds = 4;
+
 /** The effect of an accepted edit on the waiting ones. */
 export type AppliedEdit =
   | { readonly type: 'confirmed' } // the edit in flight, which the local text already contains
@@ -64,6 +67,8 @@ export class WaitingCommands {
   #isUnsent = false;
   #added = 0;
   #settled = 0;
+  /** The edits up to this value of `added` were made in a break, and are sent with `afterBreak` for so many more rounds. */
+  #guard = { upTo: 0, rounds: 0 };
 
   /** @param lastSequence the last processed sequence number of this editor in the note */
   constructor(note: NoteId, editor: EditorId, version: number, lastSequence: number) {
@@ -170,6 +175,26 @@ export class WaitingCommands {
     this.#commands = all.map((each, i) => ({ ...each, upTo: i === all.length - 1 ? this.#added : this.#settled }));
     if (all.length === 0) this.#settled = this.#added;
     this.#version = version;
+  }
+
+  /** The reverse of `takeText`. */
+  putBack({ commands, sent }: TakenText): void {
+    this.resume(this.#version, commands);
+    this.#inFlight ??= sent;
+    this.sendAgain();
+  }
+
+  /** True if the log returns the next edit when it has missed the edit of another laptop's break. */
+  get isGuarded(): boolean {
+    return this.#settled < this.#guard.upTo && this.#guard.rounds > 0;
+  }
+
+  /** Guards the edits that wait now. The one in flight keeps its number, so it counts once even if its first copy still arrives. */
+  guardEdits(): void {
+    this.#guard = { upTo: this.#added, rounds: mostGuardedRounds };
+    const sent = this.sentEdit;
+    if (sent === null || this.#inFlight?.type !== 'edit-note') return;
+    this.#inFlight = { ...this.#inFlight, base: this.#version, changes: changesToJson(sent.changes), afterBreak: true };
   }
 
   /** Counts a command that a draft holds. */
@@ -325,8 +350,9 @@ export class WaitingCommands {
     if (this.#inFlight?.type !== 'edit-note' || this.#inFlight.sequence !== sequence) return null;
     if (reason === 'base-too-old' || reason === 'duplicate-edit') {
       // If others write very fast, only a smaller edit can arrive in time.
-      const parts = this.#inFlight.changes.length;
-      this.#launch(reason === 'base-too-old' ? Math.ceil(parts / 2) : limits.editParts);
+      const isTooLate = reason === 'base-too-old' && !this.isGuarded;
+      this.#guard.rounds -= 1;
+      this.#launch(isTooLate ? Math.ceil(this.#inFlight.changes.length / 2) : limits.editParts);
       return null;
     }
     const end = this.#commands.findIndex((command, i) => i > 0 && !(command.type === 'edit-note' && command.isRest));
@@ -411,7 +437,8 @@ export class WaitingCommands {
       this.#commands = [{ ...first, changes, upTo: rest === null ? first.upTo : this.#settled }, ...others];
       const sequence = ++this.#sequence;
       const base = this.#version;
-      this.#inFlight = { type: first.type, note, base, sequence, changes: changesToJson(changes), continues, atMs };
+      const edit = { type: first.type, note, base, sequence, changes: changesToJson(changes), continues, atMs };
+      this.#inFlight = this.isGuarded ? { ...edit, afterBreak: true } : edit;
     } else if (first.type === 'create-note') {
       this.#inFlight = { type: first.type, note, title: first.title, atMs };
     } else {

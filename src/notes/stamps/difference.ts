@@ -84,7 +84,7 @@ const wordPattern = / +|[^ \u2e80-\u{10ffff}]+|[^ ]/gu;
 /** The mark of a comment is one word, so that no edit that is moved over a change lands in it or deletes half of it. */
 const commentMark = /(\{>>#\w{6}<<\}\{==|\{==|==\}|\{>>[^{}]*<<\})/;
 /** Above this length, only the common start and end of a line stay. */
-const longestComparedLine = 20_000;
+export const longestComparedLine = 20_000;
 
 const wordPairings: readonly Pairing<string>[] = [
   equalEnds,
@@ -93,10 +93,10 @@ const wordPairings: readonly Pairing<string>[] = [
 ];
 
 /** Replaces only the changed words of a line that starts at `at`, so that a cursor between two changes stays. */
-function splicesOfWords(old: string, text: string, at: number): Splice[] {
+export function splicesOfWords(old: string, text: string, at: number, word = wordPattern): Splice[] {
   const hasComments = commentMark.test(old) || commentMark.test(text);
   if (!hasComments && old.length + text.length > longestComparedLine) return [withoutSharedEnds(old, text, at)];
-  const [before, after] = [wordsOf(old), wordsOf(text)];
+  const [before, after] = [wordsOf(old, word), wordsOf(text, word)];
   const splices: Splice[] = [];
   let [nextOld, next, from] = [0, 0, at];
   for (const [i, j] of [...pairInTurn(before, after, wordPairings), [before.length, after.length] as const]) {
@@ -117,8 +117,8 @@ function splicesOfWords(old: string, text: string, at: number): Splice[] {
   return splices.filter((splice) => splice.from < splice.to || splice.insert !== '');
 }
 
-function wordsOf(line: string): string[] {
-  return line.split(commentMark).flatMap((part, i) => (i % 2 === 1 ? part : (part.match(wordPattern) ?? [])));
+function wordsOf(line: string, word: RegExp): string[] {
+  return line.split(commentMark).flatMap((part, i) => (i % 2 === 1 ? part : (part.match(word) ?? [])));
 }
 
 function withoutSharedEnds(old: string, text: string, at: number): Splice {

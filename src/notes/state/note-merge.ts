@@ -1,7 +1,9 @@
 /** Decides what `merge-note` does to a note. Changes nothing. */
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
+import type { LevelRules } from '../feature-levels.ts';
 import type { Revisions } from '../revisions/revisions.ts';
+import { acrossLines } from '../stamps/across-lines.ts';
 import { covers, firstStamp, hasSeen, isLogWriter, isVouchingLog } from '../stamps/clock.ts';
 import type { Clock, Stamp, Writer } from '../stamps/clock.ts';
 import { linesOfDelta } from '../stamps/delta.ts';
@@ -64,11 +66,12 @@ interface MergeTarget {
   };
   readonly isNew: boolean;
   readonly writer: Writer;
+  readonly rules: LevelRules;
 }
 
 export function judgeDraft(
   draft: BroughtDraft,
-  { note, isNew, writer }: MergeTarget,
+  { note, isNew, writer, rules }: MergeTarget,
   context: ApplyContext,
 ): AcceptedMerge | NoEffectReason {
   const { command, delta, isKnown } = draft;
@@ -89,7 +92,8 @@ export function judgeDraft(
   const merged = isVouchingLog(writer) ? vouchedFor(version, committed.clock, stamp) : version;
   if (merged.text.length > limits.noteLength) return 'too-large';
 
-  const changes = changeBetween(committed, merged);
+  const byLine = changeBetween(committed, merged);
+  const changes = rules.followsSplitLines ? acrossLines(byLine, committed.text) : byLine;
   const bringer = { editor: context.member, sequence: 0, atMs: validTime(command.atMs) };
   const authored = delta.versions.map((version) => {
     const edits = version.edits.filter(({ editor }) => isKnown(editor));

@@ -263,12 +263,14 @@ export class Note {
     this.#text = after;
     this.#stamps = step;
     this.#doubts = followDoubts(this.#doubts, changes, after);
-    this.#history.push({ author: last.number, sequence, changes, continues });
+    const origin =
+      command.afterBreak && rules.guardsEditsAfterBreak ? ({ continues, afterBreak: true } as const) : { continues };
+    this.#history.push({ author: last.number, sequence, changes, ...origin });
     this.#progress(editor, { number: last.number, sequence, accepted: sequence, version: this.version, atMs });
     this.#touch(context, atMs);
     return {
       type: 'edited',
-      edit: { version: this.version, editor, sequence, changes: changesToJson(changes), continues },
+      edit: { version: this.version, editor, sequence, changes: changesToJson(changes), ...origin },
     };
   }
 
@@ -326,10 +328,10 @@ export class Note {
     const edits = this.#history.since(version);
     if (edits === null) return null;
     const editors = [...this.#editors.keys()];
-    return edits.map(({ author, sequence, changes, continues }, i) => {
+    return edits.map(({ author, changes, ...origin }, i) => {
       const editor = editors[author];
       if (editor === undefined) throw new Error('a note has an edit of an unknown editor');
-      return { version: version + i + 1, editor, sequence, changes: changesToJson(changes), continues };
+      return { version: version + i + 1, editor, changes: changesToJson(changes), ...origin };
     });
   }
 

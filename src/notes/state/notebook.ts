@@ -146,7 +146,7 @@ export class Notebook {
           true,
         )
       : known;
-    const merge = judgeDraft(draft, { note, isNew, writer: this.#writer }, context);
+    const merge = judgeDraft(draft, { note, isNew, writer: this.#writer, rules }, context);
     if (typeof merge === 'string') return noEffect(merge);
 
     const { revisions, title } = note;

@@ -7,11 +7,20 @@ import type { Edit } from '../text/rebase.ts';
 import { deletedRanges, touchesAny } from '../text/deleted-ranges.ts';
 import { keepsPairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
-import type { Command, NoEffectReason } from '../types.ts';
+import type { AcceptedEdit, Command, NoEffectReason } from '../types.ts';
+
+/** Returns true for a merge, and for an edit that was made in a break. */
+export function isFromBreak({
+  sequence,
+  continues,
+  afterBreak,
+}: Omit<AcceptedEdit, 'version' | 'editor' | 'changes'>): boolean {
+  return afterBreak === true || (sequence === 0 && !continues);
+}
 
 /** Returns the change of the note's present text, or the reason to reject the edit. `ownVersion`: see `EditorProgress`. */
 export function rebaseEdit(
-  { base, changes: json, continues = false }: Extract<Command, { type: 'edit-note' }>,
+  { base, changes: json, continues = false, afterBreak }: Extract<Command, { type: 'edit-note' }>,
   ownVersion: number,
   history: NoteHistory,
   text: Text,
@@ -23,6 +32,8 @@ export function rebaseEdit(
   if (json.length > limits.editParts) return 'too-large';
   const since = history.isTooMuchWork(json.length, base) ? null : history.since(base);
   if (since === null) return 'base-too-old';
+  // Two laptops that return together cannot have checked their edits against each other.
+  if (afterBreak && rules.guardsEditsAfterBreak && since.some(isFromBreak)) return 'base-too-old';
   const made = parseChanges(json, since[0]?.changes.length ?? text.length);
   if (made === null) return 'bad-change';
   if (insertedLength(made) > limits.editLength) return 'too-large';

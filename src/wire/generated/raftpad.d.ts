@@ -1461,6 +1461,7 @@ export declare namespace raftpad {
         changes: raftpad.ChangePart[];
         continues?: boolean;
         atMs?: number;
+        afterBreak?: boolean;
     }
     namespace EditNote {
         const codec: () => Codec<EditNote>;

@@ -9300,6 +9300,10 @@ export var raftpad;
                         w.uint32(48);
                         w.uint64Number(obj.atMs);
                     }
+                    if (obj.afterBreak != null) {
+                        w.uint32(56);
+                        w.bool(obj.afterBreak);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -9338,6 +9342,10 @@ export var raftpad;
                             }
                             case 6: {
                                 obj.atMs = reader.uint64Number();
+                                break;
+                            }
+                            case 7: {
+                                obj.afterBreak = reader.bool();
                                 break;
                             }
                             default: {

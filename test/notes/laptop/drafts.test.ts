@@ -90,8 +90,7 @@ describe('laptops without a majority', () => {
     type(a, 'Bring:', ' milk');
     move(office);
     const sent = record(office);
-    office.arrange('AB');
-    office.drain();
+    move(office, 'AB');
     expect(b.text(note)).toBe('Bring: milk\nWe meet at nine');
     expect(sent.flatMap(({ message }) => (message.type === 'version' ? message.note : []))).toEqual([note]);
   });

@@ -143,6 +143,15 @@ export const orders: readonly Order[] = [
     },
   },
   {
+    name: 'both were alone, and return at once',
+    async play({ office, ana, bo }) {
+      await stay(office, partingMs, 'CDE');
+      await bo.types();
+      await ana.types();
+      await office.time.pass(pauseMs);
+    },
+  },
+  {
     name: 'just woken',
     async play({ office, ana, bo, bosLaptop }) {
       bosLaptop.closeLid();

@@ -1,11 +1,13 @@
 import type { ChangeSet, Text } from '@codemirror/state';
-import { deletedRanges, touchesAny } from '../text/deleted-ranges.ts';
-import type { Edit } from '../text/rebase.ts';
+import { deletedRanges, touchesAny } from './deleted-ranges.ts';
+import type { Edit } from './rebase.ts';
 
 export type Disturbance = (other: ChangeSet, edits: Edit, text: Text) => boolean;
 
 /** The search for the ends of a word stops here, for languages without spaces. */
-const longestWord = 30;
+export const longestWord = 30;
+const wordBefore = /[^\s，。！？；：、]*$/;
+const wordBehind = /^[^\s，。！？；：、]*/;
 
 /**
  * Returns true if `merge` changes the effect of waiting `edits`: rebasing them could glue two words, or leave a fragment of a
@@ -18,8 +20,8 @@ export function disturbs(merge: ChangeSet, edits: Edit, text: Text): boolean {
   });
   let [next, isDisturbed] = [0, false];
   edits.changes.desc.iterChangedRanges((from, to) => {
-    const start = from - wordLength(text.sliceString(Math.max(0, from - longestWord), from), /\S*$/);
-    const end = to + wordLength(text.sliceString(to, to + longestWord), /^\S*/);
+    const start = from - wordLength(text.sliceString(Math.max(0, from - longestWord), from), wordBefore);
+    const end = to + wordLength(text.sliceString(to, to + longestWord), wordBehind);
     while ((places[next]?.to ?? Infinity) < start) next += 1;
     for (let i = next; !isDisturbed && (places[i]?.from ?? Infinity) <= end; i += 1)
       isDisturbed = !(edits.continues && from === to && places[i]?.isBehindWord === true && places[i]?.from === to);

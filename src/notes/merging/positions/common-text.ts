@@ -1,0 +1,81 @@
+/** Rebuilds the text from which two versions parted, out of the earlier lines that drafts keep. */
+import { ChangeSet, Text } from '@codemirror/state';
+import { acrossLines } from '../../stamps/across-lines.ts';
+import { hasSeen, isLogWriter, sameStamp, type Stamp } from '../../stamps/clock.ts';
+import { changeBetweenTexts } from '../../stamps/difference.ts';
+import { orderOf } from '../../stamps/draft-versions.ts';
+import type { EarlierLine } from '../../stamps/earlier-lines.ts';
+import { sameEdit, type EditName, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
+import { applyChanges } from '../../text/apply-changes.ts';
+
+export interface CommonText {
+  readonly text: Text;
+  /** The time of its last known edit, or 0. */
+  readonly atMs: number;
+}
+
+/** The present and the earlier lines of both versions. */
+interface KnownLines {
+  readonly present: readonly StampedLine[];
+  readonly earlier: readonly EarlierLine[];
+  readonly order: readonly LineId[];
+}
+
+/**
+ * Returns null if two texts of one line could be the common one. A line whose text is forgotten is missing. Both sides then seem to
+ * have written at its place, so that no merge by position follows.
+ *
+ * @param arrived edits that `own` has made again, and that `theirs` has got too. They are part of the common text
+ */
+export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditName[]): CommonText | null {
+  const [theirLines, ownLines] = [linesOf(theirs), linesOf(own)];
+  const earlier = [...theirs.earlier, ...own.earlier];
+  const known = { present: [...theirLines, ...ownLines], earlier, order: orderOf(theirLines, earlier, ownLines) };
+  const isCommon = (stamp: Stamp): boolean => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp);
+  const lines = linesAfter(known, isCommon);
+  if (lines === null) return null;
+
+  const text = textOf(lines);
+  let lateKeys = ChangeSet.empty(text.length);
+  for (const step of arrived.flatMap((edit) => stepOf(edit, own) ?? []).filter((each) => !isCommon(each))) {
+    const withKey = linesAfter(known, isCommon, step);
+    if (withKey === null) return null;
+    lateKeys = lateKeys.compose(changeByWord(text, textOf(withKey)).map(lateKeys));
+  }
+  const atMs = lines.reduce((last, { edit }) => Math.max(last, edit?.atMs ?? 0), 0);
+  return { text: applyChanges(lateKeys, text), atMs };
+}
+
+export function changeByWord(before: Text, after: Text): ChangeSet {
+  return acrossLines(changeBetweenTexts(before, after), before);
+}
+
+/** Returns the lines after the common steps and one `further` step. */
+function linesAfter(known: KnownLines, isCommon: (stamp: Stamp) => boolean, further?: Stamp): StampedLine[] | null {
+  const isFurther = (stamp: Stamp): boolean => further !== undefined && sameStamp(stamp, further);
+  const isDone = (stamp: Stamp): boolean => isCommon(stamp) || isFurther(stamp);
+  const isLater = (a: Stamp, b: Stamp): boolean => !isFurther(b) && (isFurther(a) || isLaterInLog(a, b));
+  const chosen = new Map<LineId, StampedLine>();
+  for (const line of [...known.present, ...known.earlier.filter(({ until }) => !isDone(until))]) {
+    if (!isDone(line.stamp)) continue;
+    const rival = chosen.get(line.id);
+    if (rival === undefined || isLater(line.stamp, rival.stamp)) chosen.set(line.id, line);
+    else if (line.text !== rival.text && !isLater(rival.stamp, line.stamp)) return null;
+  }
+  return known.order.flatMap((id) => chosen.get(id) ?? []);
+}
+
+/** Two laptops can have left the log at different steps. Each then keeps its own text of a line. */
+function isLaterInLog(a: Stamp, b: Stamp): boolean {
+  const [first, second] = [a.logged ?? a, b.logged ?? b];
+  return isLogWriter(first.writer) && first.writer === second.writer && first.step > second.step;
+}
+
+function stepOf(edit: EditName, note: StampedNote): Stamp | undefined {
+  return note.earlier.find(({ replacedBy }) => sameEdit(replacedBy, edit))?.until;
+}
+
+function textOf(lines: readonly StampedLine[]): Text {
+  return lines.length === 0 ? Text.empty : Text.of(lines.map(({ text }) => text));
+}

@@ -1,0 +1,133 @@
+/** Decides if two changes of one text may simply both apply, each at its position. Otherwise they need the rules of `mergeFinely`. */
+import { ChangeSet, type Text } from '@codemirror/state';
+import { sharedEnds } from '../../stamps/pair-lines.ts';
+import { stampWhole } from '../../stamps/stamped-note.ts';
+import { applyStep } from '../../stamps/steps.ts';
+import { applyChanges } from '../../text/apply-changes.ts';
+import { disturbs } from '../../text/disturbance.ts';
+import type { Edit } from '../../text/rebase.ts';
+import type { Splice } from '../../text/splices.ts';
+import { mergeFinely } from '../merge-finely.ts';
+
+/**
+ * Says how closely the authors worked together before they lost sight of each other. They may both add plain words to:
+ *
+ * - `apart`: different sentences.
+ * - `same-note`: one sentence, because they wrote in this note a moment ago.
+ * - `same-place`: even one word, because they were already typing there in turn.
+ */
+export type Closeness = 'apart' | 'same-note' | 'same-place';
+
+/** After this time, people have worked apart: words that fit by position may still say what nobody meant. */
+export const longBreakMs = 10 * 60_000;
+
+interface ChangedSpot extends Splice {
+  readonly isOwn: boolean;
+}
+
+const sentenceEnd = /[.!?;]\s|[。！？；]./;
+/** A tick or a value belongs to all words of its task or row. */
+const taskOrRow = /^\s*(?:\||(?:[-*+]|\d+[.)]) \[.?\])/;
+const markdownMark = /[*_~`=[\]{}|$]/;
+const longestSlip = 2;
+
+export function fitByPosition(base: Text, theirs: ChangeSet, own: Edit, closeness: Closeness): boolean {
+  if (closeness !== 'same-place' && disturbs(theirs, own, base)) return false;
+  const spots = spotsOf(theirs, own.changes);
+  const sentences = sharedGroups(spots, (from, to) => isOneSentence(base, from, to));
+  const mayShare = (spot: ChangedSpot): boolean => closeness !== 'apart' && addsPlainWords(spot, base);
+  return sentences.flat().every(mayShare) && lineRulesAgree(base, spots);
+}
+
+/** Returns true if the changes have a part that a merge by line can get wrong. */
+export function needsPositions(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
+  return !theirs.empty && !own.empty && spotsWithinLines(base, spotsOf(theirs, own)).size > 0;
+}
+
+function spotsOf(theirs: ChangeSet, own: ChangeSet): ChangedSpot[] {
+  const spots: ChangedSpot[] = [];
+  for (const changes of [theirs, own])
+    changes.iterChanges((from, to, _fromB, _toB, inserted) => {
+      spots.push({ from, to, insert: inserted.toString(), isOwn: changes === own });
+    });
+  return spots.sort((a, b) => a.from - b.from);
+}
+
+/** Groups spots for which the text between them belongs together, and returns the groups with spots of both sides. */
+function sharedGroups(
+  spots: readonly ChangedSpot[],
+  belongsTogether: (from: number, to: number) => boolean,
+): ChangedSpot[][] {
+  const groups: ChangedSpot[][] = [];
+  let end = 0;
+  for (const spot of spots) {
+    const last = groups.at(-1);
+    if (last !== undefined && (spot.from <= end || belongsTogether(end, spot.from))) last.push(spot);
+    else groups.push([spot]);
+    end = Math.max(end, spot.to);
+  }
+  return groups.filter((group) => new Set(group.map(({ isOwn }) => isOwn)).size === 2);
+}
+
+/** The position behind a full stop belongs to the next sentence of the line, if there is one. */
+function isOneSentence(base: Text, from: number, to: number): boolean {
+  const line = base.lineAt(from);
+  if (to > line.to) return false;
+  return taskOrRow.test(line.text) || !sentenceEnd.test(base.sliceString(from, Math.min(to + 1, line.to)));
+}
+
+/** Backspace over the last letters of a word counts as typing: `campq` → `camp fire`, but not `Bo` → `Eva` or `120` → `125`. */
+function addsPlainWords({ from, to, insert }: Splice, base: Text): boolean {
+  const line = base.lineAt(from);
+  if (taskOrRow.test(line.text) || markdownMark.test(insert)) return false;
+  const old = base.sliceString(from, to);
+  const { start, end } = sharedEnds(old, insert);
+  const removed = old.slice(start, old.length - end);
+  const letterBefore = base.sliceString(Math.max(line.from, from + start - 1), from + start);
+  return removed === '' || (removed.length <= longestSlip && /^\p{L}{2,}$/u.test(letterBefore + removed));
+}
+
+/** Returns the spots in lines that both sides changed, and those at which Enter has split a line. */
+function spotsWithinLines(base: Text, spots: readonly ChangedSpot[]): ReadonlySet<ChangedSpot> {
+  const inText = spots.filter((spot) => !isOfWholeLines(spot, base));
+  const shared = sharedGroups(inText, (from, to) => to <= base.lineAt(from).to).flat();
+  const splitsLine = ({ from, to, insert }: Splice): boolean =>
+    insert.includes('\n') && base.lineAt(from).from < from && to < base.lineAt(to).to;
+  return new Set([...shared, ...inText.filter(splitsLine)]);
+}
+
+function isOfWholeLines({ from, to, insert }: Splice, base: Text): boolean {
+  const isAtStart = (at: number): boolean => base.lineAt(at).from === at;
+  const isAtEnd = (at: number): boolean => base.lineAt(at).to === at;
+  if (isAtStart(from) && isAtStart(to) && (insert === '' || insert.endsWith('\n'))) return true;
+  return isAtEnd(from) && isAtEnd(to) && (insert === '' || insert.startsWith('\n'));
+}
+
+/**
+ * Asks the rules about whole lines, such as equal items or a new column. They see only the changes that they can judge, and agree if
+ * they doubt nothing and give the same lines. Only positions know the order of new lines.
+ */
+function lineRulesAgree(base: Text, spots: readonly ChangedSpot[]): boolean {
+  const withinLines = spotsWithinLines(base, spots);
+  const changesOf = (chosen: readonly ChangedSpot[]): ChangeSet => ChangeSet.of(chosen, base.length, '\n');
+  const settled = changesOf([...withinLines]);
+  const judgedOf = (isOwn: boolean): ChangeSet =>
+    changesOf(spots.filter((spot) => spot.isOwn === isOwn && !withinLines.has(spot))).map(settled);
+  const [theirs, own] = [judgedOf(false), judgedOf(true)];
+  if (theirs.empty || own.empty) return true;
+
+  const start = stampWhole('', applyChanges(settled, base), { writer: 'base', step: 1 });
+  const versionAfter = (changes: ChangeSet, writer: string): typeof start =>
+    applyStep(start, changes, { writer, step: 1 }, { editor: writer, sequence: 1, atMs: 0 });
+  const theirVersion = versionAfter(theirs, 'theirs');
+  const { note, findings } = mergeFinely(
+    theirVersion,
+    versionAfter(own, 'own'),
+    () => ({ writer: 'merge', step: 1 }),
+    () => ({ name: '', time: '' }),
+  );
+  const sortedLines = (text: Text): string => text.toJSON().sort().join('\n');
+  return (
+    findings.length === 0 && sortedLines(note.text) === sortedLines(applyChanges(own.map(theirs), theirVersion.text))
+  );
+}

@@ -1,0 +1,66 @@
+import { ChangeSet, type Text } from '@codemirror/state';
+import { fitByPosition, type Closeness } from '../merging/positions/fit.ts';
+import { applyChanges } from '../text/apply-changes.ts';
+import { parseChanges } from '../text/change-json.ts';
+import { rebaseAll, type Edit } from '../text/rebase.ts';
+import type { AcceptedEdit, EditorId } from '../types.ts';
+import { appendEdit, composed, isEdit, type Listed, type NoteCommand } from './listed-commands.ts';
+import type { TakenText } from './waiting-commands.ts';
+
+/**
+ * The edits of a private draft, as they would wait without the draft. A draft has only lines, but these edits have the exact positions
+ * at which the person typed. They live only in memory.
+ */
+export class KeptPositions {
+  readonly closeness: Closeness;
+  readonly #sent: NoteCommand | null;
+  #commands: readonly Listed[];
+
+  /** Returns null if a command is no edit. */
+  static of(taken: TakenText, closeness: Closeness): KeptPositions | null {
+    return taken.commands.every(isEdit) ? new KeptPositions(taken, closeness) : null;
+  }
+
+  private constructor({ commands, sent }: TakenText, closeness: Closeness) {
+    this.#commands = commands;
+    this.#sent = sent;
+    this.closeness = closeness;
+  }
+
+  get text(): TakenText {
+    return { commands: this.#commands, sent: this.#sent };
+  }
+
+  add(edit: Edit, atMs: number): void {
+    if (edit.changes.empty) return;
+    const added = { type: 'edit-note', ...edit, isRest: false, sinceMs: atMs, upTo: 0, atMs } as const;
+    // Nothing joins the edit in flight.
+    const fixed = this.#sent === null ? 0 : 1;
+    this.#commands = [...this.#commands.slice(0, fixed), ...appendEdit(this.#commands.slice(fixed), added)];
+  }
+
+  /** Returns true if the edits may be rebased over those that the log has accepted since `base`. */
+  fitWith(missed: readonly AcceptedEdit[], base: Text, self: EditorId): boolean {
+    const sequence = this.#sent?.type === 'edit-note' ? this.#sent.sequence : null;
+    const isSent = (edit: AcceptedEdit): boolean => edit.editor === self && edit.sequence === sequence;
+    const edits = this.#commands.filter(isEdit);
+    // A key that has reached the log is on both sides, so it counts as part of the base.
+    const arrived = missed.some(isSent) ? edits.splice(0, 1) : [];
+    const start = arrived.reduce((text, { changes }) => applyChanges(changes, text), base);
+
+    let [theirs, length] = [ChangeSet.empty(start.length), base.length];
+    let underWay: readonly Edit[] = arrived;
+    for (const edit of missed) {
+      const changes = parseChanges(edit.changes, length);
+      if (changes === null) return false;
+      length = changes.newLength;
+      const rebased = isSent(edit) ? null : rebaseAll(underWay, { changes, continues: edit.continues });
+      underWay = rebased?.edits ?? [];
+      if (rebased === null && length !== theirs.newLength) return false;
+      if (rebased !== null) theirs = theirs.compose(rebased.accepted.changes);
+    }
+    const changes = composed(edits);
+    if (changes === null || theirs.empty) return true;
+    return fitByPosition(start, theirs, { changes, continues: edits.every((each) => each.continues) }, this.closeness);
+  }
+}

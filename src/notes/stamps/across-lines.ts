@@ -1,0 +1,63 @@
+// The state machine uses this file from feature level 4 on, so its results change only with a feature level.
+import { ChangeSet, type Text } from '@codemirror/state';
+import { applyChanges } from '../text/apply-changes.ts';
+import type { Splice } from '../text/splices.ts';
+import { longestComparedLine, splicesOfWords } from './difference.ts';
+
+/** Neighbouring changed lines. `from` and `to` are in the old text, `newFrom` and `newTo` in the new one. */
+interface ChangedPassage {
+  readonly from: number;
+  readonly to: number;
+  readonly newFrom: number;
+  readonly newTo: number;
+  readonly splices: Splice[];
+}
+
+/** Like the words of a line, with each line break as one more word. */
+const wordOrBreak = / +|\n|[^ \n\u2e80-\u{10ffff}]+|[^ ]/gu;
+
+/**
+ * Improves a change that was found line by line. If Enter has split `We go. We stay.`, such a change deletes `We stay.` and inserts it
+ * anew, so a cursor in these words would jump. The result only inserts the line break. Both changes give the same text.
+ */
+export function acrossLines(byLine: ChangeSet, before: Text): ChangeSet {
+  const after = applyChanges(byLine, before);
+  const splices = passagesOf(byLine, before, after).flatMap(({ from, to, newFrom, newTo, splices }) => {
+    const deleted = deletedLength(splices);
+    if (deleted === 0 || to - from + newTo - newFrom > longestComparedLine) return splices;
+    const byWord = splicesOfWords(before.sliceString(from, to), after.sliceString(newFrom, newTo), from, wordOrBreak);
+    // Different lines share a few words by chance. A cursor must not follow these into another line.
+    return 2 * deletedLength(byWord) <= deleted ? byWord : splices;
+  });
+  return ChangeSet.of(splices, before.length, '\n');
+}
+
+function passagesOf(changes: ChangeSet, before: Text, after: Text): ChangedPassage[] {
+  const passages: ChangedPassage[] = [];
+  changes.iterChanges((from, to, newFrom, newTo, inserted) => {
+    const last = passages.at(-1);
+    const joined = last !== undefined && !hasTextBetween(before, last.to, from) ? passages.pop() : undefined;
+    const splices = joined?.splices ?? [];
+    splices.push({ from, to, insert: inserted.toString() });
+    passages.push({
+      from: joined?.from ?? before.lineAt(from).from,
+      to: before.lineAt(to).to,
+      newFrom: joined?.newFrom ?? after.lineAt(newFrom).from,
+      newTo: after.lineAt(newTo).to,
+      splices,
+    });
+  }, true);
+  return passages;
+}
+
+/** Returns true if a line that is not empty lies between the lines of two positions. */
+function hasTextBetween(text: Text, first: number, second: number): boolean {
+  const end = text.lineAt(second).number;
+  for (let number = text.lineAt(first).number + 1; number < end; number += 1)
+    if (text.line(number).length > 0) return true;
+  return false;
+}
+
+function deletedLength(splices: readonly Splice[]): number {
+  return splices.reduce((sum, { from, to }) => sum + to - from, 0);
+}

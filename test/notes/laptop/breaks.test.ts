@@ -1,0 +1,167 @@
+import { describe, expect, it } from 'vitest';
+import { OwnWriter } from '../../../src/notes/drafts/own-writer.ts';
+import { note } from '../support/commands.ts';
+import { Office, type OfficeOptions } from './support/office.ts';
+import type { TestLaptop } from './support/test-laptop.ts';
+
+const paragraph = 'We leave at six. The camp is at the lake. Bring food.';
+const everyone = 'ABCDE';
+const hourMs = 3_600_000;
+
+/** Five laptops that have followed the log until now, and have parted into these rooms. */
+function parted(rooms: string[], options: Partial<OfficeOptions> = {}) {
+  const office = new Office({ laptops: 5, text: paragraph, ...options });
+  move(office, everyone);
+  move(office, ...rooms);
+  const [a, b, c] = office.laptops as [TestLaptop, TestLaptop, TestLaptop];
+  return { office, a, b, c };
+}
+
+function move(office: Office, ...rooms: string[]): void {
+  office.arrange(...rooms);
+  office.wait(5_000);
+}
+
+/** Replaces `old` behind the first `before`. */
+function type(laptop: TestLaptop, before: string, insert: string, old = ''): void {
+  const from = laptop.text(note)!.indexOf(before + old) + before.length;
+  laptop.edit(note, { from, to: from + old.length, insert });
+}
+
+const merges = (office: Office): number =>
+  office.log.filter(({ command }) => command.type === 'merge-note' && command.part === 0).length;
+const committed = (office: Office): string => office.laptop('E').notes.note(note)!.text;
+
+describe('after a short break', () => {
+  it('edits of different sentences are rebased, without a merge', () => {
+    const { office, a, b } = parted(['ACDE']);
+    type(a, 'six.', ' Be early.\nWe wait for nobody.');
+    type(b, 'lake.', ' It is cold.\nPack socks.');
+    type(b, 'Bring ', 'soup', 'food');
+    move(office, everyone);
+    expect(committed(office)).toBe(
+      'We leave at six. Be early.\nWe wait for nobody. The camp is at the lake. It is cold.\nPack socks. Bring soup.',
+    );
+    expect(merges(office)).toBe(0);
+  });
+
+  it('a key that has reached the log counts once', () => {
+    const { office, a, b } = parted([everyone]);
+    type(b, 'lake.', ' I');
+    b.stepDisk();
+    b.stepDisk();
+    const [{ command }] = b.proposals as [(typeof b.proposals)[number]];
+    move(office, 'ACDE');
+    type(b, 'lake. I', 't is cold.');
+    type(a, 'six.', '\nBe early.');
+    office.drain();
+    office.log.push({ command, member: 'B' });
+    move(office, everyone);
+    expect(committed(office)).toBe('We leave at six.\nBe early. The camp is at the lake. It is cold. Bring food.');
+    expect(merges(office)).toBe(0);
+  });
+
+  it.each([
+    ['a restart', (office: Office) => office.crash(office.laptop('B'))],
+    ['a new title', (office: Office) => office.laptop('B').change(note, (session, atMs) => session.rename('Go', atMs))],
+    ['an hour', (office: Office) => office.wait(hourMs, 60_000)],
+  ])('and %s, a merge finds the positions again', (_name, happen) => {
+    const { office, a, b } = parted(['ACDE']);
+    type(a, 'six.', ' Be early.\nWe wait.');
+    type(b, 'lake.', ' It is cold.\nPack socks.');
+    office.drain();
+    happen(office);
+    move(office, everyone);
+    expect(committed(office)).toBe(
+      'We leave at six. Be early.\nWe wait. The camp is at the lake. It is cold.\nPack socks. Bring food.',
+    );
+    expect(merges(office)).toBe(1);
+  });
+
+  describe.each([
+    ['one returns', ['ACDE']],
+    ['both return at once', []],
+  ])('the rules of a merge still apply if %s', (_name, rooms) => {
+    it('to one word', () => {
+      const { office, a, b } = parted(rooms, { text: 'Price: 1' });
+      type(a, 'Price: 1', '0');
+      type(b, 'Price: 1', '5');
+      move(office, everyone);
+      expect(committed(office)).toMatch(/^Price: 1[05]\n> .*\n> Price: 1[05]\n$/);
+    });
+
+    it('to a sentence in which one replaces a word', () => {
+      const { office, a, b } = parted(rooms, { text: 'Invoice to Meier today' });
+      type(a, 'to ', 'Okafor', 'Meier');
+      type(b, 'today', ' with a discount');
+      move(office, everyone);
+      expect(merges(office)).toBe(1);
+    });
+
+    it('to equal items at different places', () => {
+      const { office, a, b } = parted(rooms, { text: '- tea\n- rice\n- salt' });
+      type(a, 'tea', '\n- milk');
+      type(b, 'salt', '\n- milk');
+      move(office, everyone);
+      expect(committed(office).match(/milk/g)).toHaveLength(1);
+    });
+  });
+
+  it('people who typed at one place in turn go on letter by letter', () => {
+    const { office, a, b, c } = parted([everyone], { text: 'Names: ' });
+    const eachTypes = (): void => {
+      for (const laptop of [a, b, c]) {
+        const end = laptop.text(note)!.length;
+        laptop.edit(note, { from: end, to: end, insert: laptop.name });
+        office.wait(200, 200);
+      }
+    };
+    for (let turn = 0; turn < 4; turn++) eachTypes();
+    office.arrange();
+    for (let turn = 0; turn < 8; turn++) eachTypes();
+    office.arrange(everyone);
+    office.wait(500);
+    expect(committed(office)).toMatch(/^Names: [ABC]{36}$/);
+  });
+
+  it('a group at feature level 3 still merges', () => {
+    const { office, a, b } = parted(['ACDE'], { featureLevel: 3 });
+    type(a, 'six.', ' Be early.');
+    type(b, 'lake.', ' It is cold.');
+    move(office, everyone);
+    expect(committed(office)).toBe('We leave at six. Be early. The camp is at the lake. It is cold. Bring food.');
+    expect(merges(office)).toBe(1);
+  });
+});
+
+describe('a shared draft', () => {
+  it('begins only when neighbours have stayed for three seconds', () => {
+    const { office, a, b } = parted([]);
+    type(a, 'six.', ' Be early.');
+    office.arrange('AB');
+    office.wait(2_000);
+    expect(b.text(note)).toBe(paragraph);
+    office.wait(2_000);
+    expect(b.text(note)).toContain('Be early.');
+  });
+
+  it('is merged without a pause, and leaves a cursor behind a new line break at its word', () => {
+    const { office, a, b, c } = parted(['AB', 'CDE'], { text: `${paragraph} Ask me.` });
+    const window = c.window(note)!;
+    type(a, 'six.', ' Our driver wants everybody outside before the sun rises over the hills.\nBe early.');
+    type(b, 'lake.', '\nIt is cold.');
+    type(c, 'Ask', ' only');
+    office.wait(1_000);
+    window.cursor = c.text(note)!.indexOf(' me.');
+    office.arrange(everyone);
+    office.wait(500);
+    c.edit(note, { from: window.cursor, to: window.cursor, insert: ' Chen or' });
+    expect(c.text(note)).toMatch(
+      /hills\.\nBe early\. The camp is at the lake\.\nIt is cold\. Bring food\. Ask only Chen or me\.$/,
+    );
+  });
+});
+
+it('the highest sequence numbers of a draft fit into a message', () => {
+  expect(new OwnWriter(() => 1 - Number.EPSILON).newSequences() + 2 ** 32).toBeLessThan(2 ** 48);
+});

@@ -1,0 +1,30 @@
+/**
+ * Plays breaks of the network while people type in one paragraph, and prints each wrong text and a table.
+ *
+ *     npm run stalls -- [--seeds 4] [--cut PART_OF_NAME]
+ */
+import { parseArgs } from 'node:util';
+import { cuts, playStall, type Stall } from './play-stall.ts';
+
+const { values } = parseArgs({
+  options: { seeds: { type: 'string', default: '4' }, cut: { type: 'string', default: '' } },
+});
+const breaksMs = [1_000, 3_000, 4_500, 8_000, 30_000];
+const chosenCuts = (Object.keys(cuts) as Stall['cut'][]).filter((cut) => cut.includes(values.cut));
+
+const table: Record<string, unknown> = {};
+for (const cut of chosenCuts) {
+  const row = { exact: 0, marked: 0, wrong: 0, 'longest unseen (ms)': 0 };
+  for (const breakMs of breaksMs)
+    for (let seed = 1; seed <= Number(values.seeds); seed++) {
+      const stall: Stall = { cut, breakMs, seed, language: seed % 3 === 0 ? 'Chinese' : 'English' };
+      const { text, wanted, isMarked, unseenMs } = await playStall(stall);
+      if (text === wanted) row.exact += 1;
+      else row[isMarked ? 'marked' : 'wrong'] += 1;
+      row['longest unseen (ms)'] = Math.max(row['longest unseen (ms)'], unseenMs);
+      if (text !== wanted) console.log(`${JSON.stringify(stall)} gives\n${text}instead of\n${wanted}`);
+    }
+  table[cut] = row;
+  if (row.wrong > 0) process.exitCode = 1;
+}
+console.table(table);
