@@ -1,4 +1,5 @@
 /** File dialogs of the system. The member gets the chosen path. The page gets only the file name. */
+import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { app, dialog, type BrowserWindow, type FileFilter } from 'electron';
 import { proposedFileName } from '../../src/api/files/file-names.ts';
@@ -19,7 +20,7 @@ export async function askForFile(
     case 'save-backup': {
       const { canceled, filePath } = await dialog.showSaveDialog(window, {
         title: messages.saveBackup,
-        defaultPath: path.join(documents, proposedFileName(name, backupExtension)),
+        defaultPath: unusedDocument(name, backupExtension),
         filters: [backups],
         properties: ['createDirectory', 'showOverwriteConfirmation'],
       });
@@ -63,7 +64,7 @@ export async function askForFile(
 /** Asks where to save an HTML or PDF file. Returns null if the user cancels. */
 export async function askForPageFile(window: BrowserWindow, { name, format }: PageExport): Promise<string | null> {
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
-    defaultPath: path.join(app.getPath('documents'), proposedFileName(name, format)),
+    defaultPath: unusedDocument(name, format),
     filters: [{ name: format.toUpperCase(), extensions: [format] }],
     properties: ['createDirectory', 'showOverwriteConfirmation'],
   });
@@ -77,6 +78,14 @@ export async function askWhereToSave(window: BrowserWindow, fileName: string): P
     properties: ['createDirectory', 'showOverwriteConfirmation'],
   });
   return canceled || filePath === '' ? null : filePath;
+}
+
+/** A file with the usual name may come from another group with the same name, so a dialog never proposes to replace it. */
+function unusedDocument(name: string, extension: string): string {
+  for (let count = 1; ; count += 1) {
+    const file = path.join(app.getPath('documents'), proposedFileName(name, extension, count));
+    if (!existsSync(file)) return file;
+  }
 }
 
 function firstOf({ canceled, filePaths }: { canceled: boolean; filePaths: string[] }): string | null {

@@ -11,7 +11,7 @@ export async function replaceFile(
 ): Promise<void> {
   const temporary = temporaryBeside(file);
   try {
-    await writeFile(temporary, content, { flag: 'wx' });
+    await writeFile(temporary, content, { flag: 'wx', flush: true });
     if (isFromOthers) await markOrigin(temporary);
     await renameFile(temporary, file);
   } finally {

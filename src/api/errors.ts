@@ -59,6 +59,7 @@ export const errorCodes = [
   'not-a-backup', // the file has another type
   'backup-damaged',
   'backup-newer', // a newer version of Raftpad wrote the backup
+  'other-backup', // the file is a backup that this one must not replace, such as that of another group
   'file-unreadable', // the file does not exist, or this account has no permission
   'file-unwritable', // the disk is full, or this account has no permission
   'too-many-files', // the folder has over 100,000 entries or 10,000 Markdown files; nothing was imported

@@ -114,7 +114,7 @@ export function handlersFor(member: Member): Handlers {
       return {};
     },
     leave: async ({ force = false, timeoutMs = defaultTimeoutMs }) => ({
-      keptIn: await lifecycle.leaving.leave(force, timeoutMs),
+      keptIn: await lifecycle.leaving.leave({ force, timeoutMs }),
     }),
     remove: async ({ members, timeoutMs = defaultTimeoutMs }) => {
       const cluster = lifecycle.requireFullMember();
@@ -308,8 +308,9 @@ export function handlersFor(member: Member): Handlers {
     'backup.save': ({ path, copy, local = false }, client) =>
       member.backups.save(client.pathOf(path, 'write'), copy, local),
     'backup.inspect': ({ path }, client) => member.backups.inspect(client.pathOf(path, 'read')),
-    'backup.restore': async ({ path, clusterName, name }, client) => {
-      await member.backups.restore(client.pathOf(path, 'read'), clusterName, name);
+    'backup.restore': async ({ path, clusterName, name, leave }, client) => {
+      const departure = leave && { force: leave.force ?? false, timeoutMs: defaultTimeoutMs };
+      await member.backups.restore(client.pathOf(path, 'read'), { clusterName, name, departure });
       return {};
     },
     'backup.startAnew': async ({ clusterName }) => ({ keptIn: await member.backups.startAnew(clusterName) }),

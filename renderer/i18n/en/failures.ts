@@ -64,6 +64,8 @@ export const failuresEn = {
   'not-a-backup': 'This file is not a Raftpad backup. Choose another one.',
   'backup-damaged': 'This backup is damaged. Nothing was imported. Use another backup if you have one.',
   'backup-newer': 'This backup is from a newer Raftpad. Update Raftpad here, then try again.',
+  'other-backup':
+    'That file is a different backup, for example of another group, and stays as it is. Choose another name.',
   'file-unreadable': 'This file could not be read. Choose it again.',
   'too-many-files': 'This folder has too many files, so nothing was imported. Choose a smaller folder.',
   'attachment-missing':
@@ -72,7 +74,8 @@ export const failuresEn = {
   'file-unwritable': 'Nothing could be saved there. Choose another folder, and check that the disk has space.',
   'disk-full': 'The disk is full. Free some space, and saving goes on by itself.',
   diverged: 'This laptop is getting its notes again. Try again in a moment.',
-  'storage-failed': 'This laptop’s disk did not save this. Free some space, then try again.',
+  'storage-failed':
+    'This laptop’s disk did not save this. All earlier notes are kept. Free some space, then try again.',
   'update-needed': 'Update Raftpad on this laptop. Your notes are safe.',
   internal: 'Something went wrong in Raftpad. Try again. If it happens again, restart Raftpad.',
   disconnected: 'Raftpad is restarting in the background. Try again in a moment.',

@@ -47,14 +47,20 @@ export const groupsEn = {
     title: (subject: string): string => `Copy ${subject} to`,
     action: 'Copy',
     busy: 'Copying…',
-    done: (group: string): string => `Copied to ${group}.`,
   },
   move: {
     title: (subject: string): string => `Move ${subject} to`,
     action: 'Move',
     busy: 'Moving…',
-    done: (group: string): string => `Moved to ${group}.`,
   },
+  outcomes: {
+    copied: (group: string): string => `Copied to ${group}.`,
+    moved: (group: string): string => `Moved to ${group}.`,
+    changed: (group: string): string =>
+      `Copied to ${group}. The original stays here, because someone has just changed it.`,
+    undeleted: (group: string): string => `Copied to ${group}. The original could not be deleted here.`,
+  },
+  notMoved: 'Nothing was moved. All notes are still here.',
   target: 'Where to',
   everyoneReads: 'Everyone in this group can read it',
   noTarget: 'This laptop is in no group yet. Choose “Join or start a group…” in the menu beside “Private”.',

@@ -24,7 +24,7 @@ const noWait = { timeoutMs: 1 };
  * @throws MemberError, with `attachment-missing` if this laptop lacks a file of a note
  */
 export async function copyNotes(notes: readonly string[], source: CopySource, target: CopyTarget): Promise<string[]> {
-  const contents = await Promise.all(notes.map((note) => source.member.call('notes.read', { note, local: true })));
+  const contents = await readNotes(notes, source);
   const newNames = await copyAttachments(contents, source, target);
   const copies: string[] = [];
   try {
@@ -38,6 +38,38 @@ export async function copyNotes(notes: readonly string[], source: CopySource, ta
     throw error;
   }
   return copies;
+}
+
+/** `changed`: someone wrote in a note during the copy. `undeleted`: a deletion has failed. */
+export type MoveOutcome = 'moved' | 'changed' | 'undeleted';
+
+/**
+ * Copies notes, and puts the originals into the bin only if the copies have all of their text.
+ *
+ * @throws the errors of `copyNotes`, and then all originals stay
+ */
+export async function moveNotes(
+  notes: readonly string[],
+  source: CopySource & { remove(note: string): Promise<unknown> },
+  target: CopyTarget,
+): Promise<{ readonly copies: string[]; readonly outcome: MoveOutcome }> {
+  const before = await readNotes(notes, source);
+  const copies = await copyNotes(notes, source, target);
+  try {
+    const after = await readNotes(notes, source);
+    const isSame = after.every(
+      ({ title, text }, index) => title === before[index]?.title && text === before[index].text,
+    );
+    if (isSame) await Promise.all(notes.map((note) => source.remove(note)));
+    return { copies, outcome: isSame ? 'moved' : 'changed' };
+  } catch {
+    // An error would make the person try again, and copy the notes twice.
+    return { copies, outcome: 'undeleted' };
+  }
+}
+
+function readNotes(notes: readonly string[], { member }: CopySource): Promise<NoteContent[]> {
+  return Promise.all(notes.map((note) => member.call('notes.read', { note, local: true })));
 }
 
 /** Returns the name of each attachment in the target. */

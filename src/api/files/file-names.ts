@@ -15,9 +15,14 @@ export function safeFileName(title: string, maxBytes = maxNameBytes): string {
   return device.test(name) ? `_${name}` : name;
 }
 
-/** Returns the name that a dialog proposes for a file. */
-export function proposedFileName(title: string, extension: string): string {
-  return `${safeFileName(title) || 'Raftpad'}.${extension}`;
+/** Returns the name that a dialog or a command proposes for a file. `count`: see `numbered`. */
+export function proposedFileName(title: string, extension: string, count = 1): string {
+  return `${numbered(safeFileName(title) || 'Raftpad', count)}.${extension}`;
+}
+
+/** Distinguishes equal names. `count` starts at 1. */
+export function numbered(name: string, count: number): string {
+  return count === 1 ? name : `${name} (${count})`;
 }
 
 function cut(text: string, maxBytes: number): string {

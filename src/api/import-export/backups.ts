@@ -5,14 +5,25 @@ import { name, path, wait } from '../shared/parameters.ts';
 
 export const backupMethods = {
   /**
-   * Writes the committed notes into one file. Replaces an existing file. Needs no majority. `copy`: as in `notes.export`.
+   * Writes the committed notes into one file. Replaces an existing file, except for another group's backup. Needs no majority.
+   * `copy`: as in `notes.export`.
    * `local`: also writes the drafts and waiting changes of the present cluster, as if they were committed.
    */
   'backup.save': z.object({ path, copy: copyId.optional(), local: z.boolean().optional() }).strict(),
   /** Checks every byte of a backup and describes its contents. */
   'backup.inspect': z.object({ path }).strict(),
-  /** Creates a cluster, as `create` does, with the notes and their history from a backup. */
-  'backup.restore': z.object({ path, clusterName: name.optional(), name: name.optional() }).strict(),
+  /**
+   * Creates a cluster, as `create` does, with the notes and their history from a backup. `leave`: a laptop that is in a cluster
+   * leaves it, as with the method `leave`, once the new cluster is ready on its disk.
+   */
+  'backup.restore': z
+    .object({
+      path,
+      clusterName: name.optional(),
+      name: name.optional(),
+      leave: z.object({ force: z.boolean().optional() }).strict().optional(),
+    })
+    .strict(),
   /**
    * Adds the notes of a backup to this cluster, except for notes with the same text as an existing one. If another note has
    * the same title, `mark` is appended to the new title. `timeoutMs` applies to each note.

@@ -40,7 +40,7 @@ export const recover = subcommand({
 export const restore = subcommand({
   operands: 'FILE',
   description:
-    'Starts a new group with the notes and the history of a backup. A member that is in a group leaves it first.\n' +
+    'Starts a new group with the notes and the history of a backup. A member that is in a group leaves it last.\n' +
     '“raftpad import FILE” adds the notes to the present group instead.',
   examples: ['raftpad restore "Field team 2027-03-14.raftpad"'],
   options: {
@@ -51,20 +51,20 @@ export const restore = subcommand({
   async run({ operands: [file = ''], options, terminal }) {
     const { member, status } = await findMember(options);
     const source = { path: path.resolve(file) };
-    // Every mistake must show before the member leaves its group.
     const clusterName = options.name?.trim();
     if (clusterName !== undefined && !isName(clusterName))
       throw new CommandFailure('usage', 'A name is one line of at most 80 characters.');
     const backup = await callWithFile(member, terminal, 'backup.inspect', source);
-    if (['member', 'read-only', 'repairing', 'rejoining'].includes(status.phase.type)) {
+    const hasGroup = ['member', 'read-only', 'repairing', 'rejoining'].includes(status.phase.type);
+    if (hasGroup) {
       await terminal.confirm(
         `This member leaves the group “${groupNameOf(status) ?? ''}”, and keeps only a copy of its notes. It starts a new ` +
           `group with the ${counted(backup.notes, 'note')} of ${new Date(backup.savedAtMs).toLocaleString()}.`,
         options.yes,
       );
-      await member.call('leave', { force: status.cluster?.writable !== true });
     }
-    await callWithFile(member, terminal, 'backup.restore', { ...source, clusterName });
+    const leave = hasGroup ? { force: status.cluster?.writable !== true } : undefined;
+    await callWithFile(member, terminal, 'backup.restore', { ...source, clusterName, leave });
     printStanding(await member.status(), terminal);
     return 'done';
   },

@@ -3,8 +3,8 @@ import { existsSync, statSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import type { ImportRemark, ImportReport } from '../../api/contract.ts';
-import { safeFileName } from '../../api/files/file-names.ts';
+import type { ImportRemark, ImportReport, Results } from '../../api/contract.ts';
+import { numbered, safeFileName } from '../../api/files/file-names.ts';
 import { callWithFile, ownRightsAdvice } from '../members/file-calls.ts';
 import { findMember, groupNameOf, memberOptions, warnOfProblems } from '../members/find-member.ts';
 import type { RunningMember } from '../members/running-member.ts';
@@ -70,26 +70,44 @@ export const backup = subcommand({
   operands: 'PATH',
   description:
     'Saves all notes with their history and attachments in one file, and prints its path. Needs no majority.\n' +
-    'If PATH is a folder, the file gets the name of the group and the date. An earlier backup of that name is replaced.',
+    'If PATH is a folder, the file gets the name of the group and the date. It replaces a backup of the same group from\n' +
+    'that day. The backup of another group always stays: in a folder, the new file then gets a number.',
   examples: ['raftpad backup /media/stick', 'raftpad backup camp.raftpad'],
   options: { ...yesOption, ...memberOptions },
   async run({ operands: [given = ''], options, terminal }) {
-    let file = absolute(given);
+    const target = absolute(given);
     const { member, status } = await findMember(options);
-    if (given.endsWith('/') || given.endsWith(path.sep) || (existsSync(file) && statSync(file).isDirectory())) {
-      const day = localTime(Date.now()).slice(0, 10);
-      file = path.join(file, `${safeFileName(groupNameOf(status) ?? '') || 'Raftpad'} ${day}${backupEnding}`);
-    } else if (!file.toLowerCase().endsWith(backupEnding) && existsSync(file)) {
-      await terminal.confirm(`The backup replaces ${file}, whose name does not end in ${backupEnding}.`, options.yes);
-    }
-    const stampBefore = stampOf(file);
-    const result = await callWithFile(member, terminal, 'backup.save', { path: file, local: true });
-    if (stampOf(file) === stampBefore) throw unseenFailure(file);
-    reportWritten(file, result, terminal);
+    const isFolder =
+      given.endsWith('/') || given.endsWith(path.sep) || (existsSync(target) && statSync(target).isDirectory());
+    if (!isFolder && !target.toLowerCase().endsWith(backupEnding) && existsSync(target))
+      await terminal.confirm(`The backup replaces ${target}, whose name does not end in ${backupEnding}.`, options.yes);
+    const name = `${safeFileName(groupNameOf(status) ?? '') || 'Raftpad'} ${localTime(Date.now()).slice(0, 10)}`;
+    const result = await (isFolder
+      ? saveInFolder(member, terminal, path.join(target, name))
+      : saveAs(member, terminal, target));
+    reportWritten(result.path, result, terminal);
     warnOfProblems(status, terminal);
     return 'done';
   },
 });
+
+/** Takes the first name that no other group has taken. `stem`: the wanted path without its ending. */
+async function saveInFolder(member: RunningMember, terminal: Terminal, stem: string): Promise<Results['backup.save']> {
+  for (let count = 1; ; count += 1) {
+    try {
+      return await saveAs(member, terminal, numbered(stem, count) + backupEnding);
+    } catch (error) {
+      if (!(error instanceof CommandFailure) || error.details['code'] !== 'other-backup') throw error;
+    }
+  }
+}
+
+async function saveAs(member: RunningMember, terminal: Terminal, file: string): Promise<Results['backup.save']> {
+  const stampBefore = stampOf(file);
+  const result = await callWithFile(member, terminal, 'backup.save', { path: file, local: true });
+  if (stampOf(file) === stampBefore) throw unseenFailure(file);
+  return result;
+}
 
 /** An unset variable of the shell must not stand for the current folder. */
 function absolute(given: string): string {

@@ -2,27 +2,37 @@ import { basename, join } from 'node:path';
 import type { BackupLine, Results } from '../../api/contract.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { BackupFile } from '../../storage/snapshot/backup-file.ts';
-import { DiskFullError } from '../../storage/errors.ts';
 import { collectReferences, referencesInTexts } from '../cluster/images/references.ts';
 import { attachmentsOf, notesIn, openBackup, saveBackup } from '../lifecycle/save-backup.ts';
 import type { FoundTexts } from '../lifecycle/found/found-texts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { unchangedError } from '../disk/disk-trial.ts';
 import { ApiError } from '../errors.ts';
 import { requireOutside } from './shared/user-files.ts';
 import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
 import type { FileWork } from './shared/file-work.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
+import { placeFor } from './backup-place.ts';
 import { startFromOwnCopy } from './own-cluster.ts';
 import { withLocalChanges } from './local-backup.ts';
 import type { Imported } from './import/add-notes.ts';
 import { systemClock } from '../../system/clock.ts';
 import type { MemberParts } from '../lifecycle/current-cluster.ts';
+import type { Departure } from '../lifecycle/leaving.ts';
 import { saveFoundTexts } from '../lifecycle/found/save-found-texts.ts';
 
 export interface BackupsOptions
   extends NotesSources, Pick<MemberParts, 'directory' | 'record' | 'foundTextStore' | 'events'> {
   readonly work: FileWork;
   readonly foundTexts: FoundTexts;
+}
+
+interface RestoreChoices {
+  readonly clusterName: string | undefined;
+  /** A new name for this laptop. */
+  readonly name?: string | undefined;
+  /** The way out of the present cluster. Absent: this laptop must have none. */
+  readonly departure?: Departure | undefined;
 }
 
 /**
@@ -40,10 +50,11 @@ export class Backups {
     return this.#options.work.run('saving', async () => {
       const committed = await notesSource(this.#options, copy);
       await requireOutside(this.#options.directory.path, path);
+      const place = await placeFor(path, committed);
       const { cluster } = this.#options.lifecycle;
       const addsLocal = isLocal && committed.notes === cluster?.parts.notes;
       const source = addsLocal ? await withLocalChanges(committed, cluster.parts) : committed;
-      return await saveBackup(source, path, this.#options.record.file.name);
+      return await saveBackup(source, path, this.#options.record.file.name, place);
     });
   }
 
@@ -54,14 +65,15 @@ export class Backups {
   }
 
   /** Creates a cluster from a backup. After a crash, either nothing or all of it is done. */
-  restore(path: string, clusterName: string | undefined, name: string | undefined): Promise<void> {
+  restore(path: string, { clusterName, name, departure }: RestoreChoices): Promise<void> {
     return this.#options.work.run('reading', async () => {
-      const { lifecycle } = this.#options;
-      lifecycle.requireNoCluster();
+      const { lifecycle, record } = this.#options;
+      if (departure === undefined) lifecycle.requireNoCluster();
       const { file, description } = await openBackup(path);
-      const notes = await this.#notesIn(file);
       const newName = clusterName ?? description.clusterName;
-      await onDisk(() => lifecycle.create(newName, name, bootstrapFromNotes(notes, file, newName)));
+      const bootstrap = bootstrapFromNotes(await this.#notesIn(file), file, newName);
+      if (departure === undefined || record.file.cluster === null) await lifecycle.create(newName, name, bootstrap);
+      else await lifecycle.replace({ clusterName: newName, name, bootstrap }, departure);
     });
   }
 
@@ -72,13 +84,18 @@ export class Backups {
     const folder = basename(record.file.copied);
     const keptIn = join(directory.leftPath, folder);
     const path = join(keptIn, 'copied.raftpad');
-    await work.run('saving', async () => {
-      const notes = await keptCopies.copiedNotes(folder, clusterName);
-      await saveBackup(notes.source(), path, record.file.name);
-      await saveFoundTexts(this.#options, keptIn, clusterName, null);
-    });
-    await this.restore(path, clusterName, undefined);
-    await directory.files.removeTree(path);
+    try {
+      await work.run('saving', async () => {
+        const notes = await keptCopies.copiedNotes(folder, clusterName);
+        await saveBackup(notes.source(), path, record.file.name);
+        await saveFoundTexts(this.#options, keptIn, clusterName, null).catch((error: unknown) => {
+          throw unchangedError(error);
+        });
+      });
+      await this.restore(path, { clusterName });
+    } finally {
+      await directory.files.removeTree(path);
+    }
   }
 
   /** Creates a cluster from damaged files, or from the notes of an observer. Returns the folder with the earlier files. */
@@ -86,7 +103,7 @@ export class Backups {
     const { work, lifecycle } = this.#options;
     const isObserver = lifecycle.readyCluster?.isObserver() === true;
     return work.run('saving', () =>
-      onDisk(() => (isObserver ? startFromOwnCopy(this.#options, clusterName) : lifecycle.startAnew(clusterName))),
+      isObserver ? startFromOwnCopy(this.#options, clusterName) : lifecycle.startAnew(clusterName),
     );
   }
 
@@ -115,14 +132,5 @@ async function importImages({ parts }: Cluster, file: BackupFile, notes: NotesSt
   const shown = await collectReferences(systemClock, referencesInTexts(notes));
   for await (const [content, described] of attachmentsOf(file)) {
     if (shown.has(described.name)) await parts.attachments.add(content, described);
-  }
-}
-
-/** Reports a full data disk as `storage-failed`, because the person cannot choose another path as for a backup file. */
-async function onDisk<T>(run: () => Promise<T>): Promise<T> {
-  try {
-    return await run();
-  } catch (error) {
-    throw error instanceof DiskFullError ? new ApiError('storage-failed', error.message) : error;
   }
 }

@@ -18,8 +18,8 @@ interface OwnClusterOptions extends NotesSources {
 const leaveTimeoutMs = 3_000;
 
 /**
- * Leaves the cluster, and creates a new one with all that the person sees. The new cluster has another ID, so it is no epoch of
- * the old one. A crash between the two steps leaves a kept copy. Returns the folder of that copy.
+ * Replaces the cluster by a new one with all that the person sees. The new cluster has another ID, so it is no epoch of the old
+ * one. Returns the folder of the kept copy.
  *
  * @throws ApiError
  */
@@ -34,8 +34,8 @@ export async function startFromOwnCopy(options: OwnClusterOptions, clusterName: 
     const { file } = await openBackup(path);
     const notes = await notesIn(file, () => undefined);
     const foundBefore = new Set(foundTexts.list().map(({ id }) => id));
-    const keptIn = await lifecycle.leaving.leave(true, leaveTimeoutMs);
-    await lifecycle.create(name, undefined, bootstrapFromNotes(notes, file, name));
+    const own = { clusterName: name, name: undefined, bootstrap: bootstrapFromNotes(notes, file, name) };
+    const keptIn = await lifecycle.replace(own, { force: true, timeoutMs: leaveTimeoutMs });
     // Leaving has turned each draft into a found text, but the new notes contain them.
     for (const { id } of foundTexts.list()) {
       if (!foundBefore.has(id) && hasText(notes, await foundTexts.read(id))) await foundTexts.discard(id);

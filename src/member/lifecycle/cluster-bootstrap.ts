@@ -6,27 +6,19 @@ import type { DataDirectory } from '../../storage/data-directory.ts';
 import { openLogStore, type OpenedLog } from '../../storage/log/log-store.ts';
 import type { BackupFile } from '../../storage/snapshot/backup-file.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
-import type { LogWrite } from '../../storage/types.ts';
+import type { LogWrite, SpaceState } from '../../storage/types.ts';
 import { AttachmentStore } from '../cluster/images/attachment-store.ts';
 import { encodeSnapshotMetadata, interruptible } from '../disk/restore-state.ts';
 import { attachmentsOf } from './save-backup.ts';
 
-/**
- * Writes the first files of a new cluster with `self` as its only member. They have no effect until `member.json` names
- * the cluster.
- */
+/** Writes the first files of a new cluster with `self` as its only member. */
 export type ClusterBootstrap = (directory: DataDirectory, self: MemberId) => Promise<void>;
 
 /** Creates the log of a laptop that joins a cluster. The leader of that epoch fills the log. */
-export async function createEmptyLog(directory: DataDirectory, epoch = 0): Promise<void> {
-  const { store } = await openLog(directory);
-  try {
-    const hardState = { ...emptyRestored.hardState, epoch };
-    const write = { resetTo: null, truncateFrom: null, entries: [], hardState, mustSync: true };
-    if (epoch > 0) await store.write(write);
-  } finally {
-    await store.close();
-  }
+export function createEmptyLog(directory: DataDirectory, epoch = 0): Promise<void> {
+  const hardState = { ...emptyRestored.hardState, epoch };
+  const write = { resetTo: null, truncateFrom: null, entries: [], hardState, mustSync: true };
+  return writeLog(directory, epoch > 0 ? write : null);
 }
 
 export function emptyBootstrap(votes?: VoteRule): ClusterBootstrap {
@@ -70,24 +62,20 @@ async function restoreImages({ attachmentsPath, files, clock }: DataDirectory, b
   const attachments = new AttachmentStore(attachmentsPath, files, clock);
   try {
     for await (const [content, described] of attachmentsOf(backup)) await attachments.addCopy(content, described);
+  } finally {
     await attachments.close();
-  } catch (error) {
-    await attachments.close();
-    // The backup still has these images, and the disk may be full.
-    await files.removeTree(attachmentsPath);
-    throw error;
   }
 }
 
-async function writeLog(directory: DataDirectory, write: LogWrite): Promise<void> {
-  const { store } = await openLog(directory);
+/** Creates a log. Unlike the log of a running cluster, it fails on a full disk instead of waiting for space. */
+async function writeLog({ logPath, logSizes, files, clock }: DataDirectory, write: LogWrite | null): Promise<void> {
+  const onSpace = (space: SpaceState): void => {
+    if (space === 'full') store.close().catch(() => undefined); // the write reports the failure
+  };
+  const { store }: OpenedLog = await openLogStore(logPath, { ...logSizes, files, clock, onSpace });
   try {
-    await store.write(write);
+    if (write !== null) await store.write(write);
   } finally {
     await store.close();
   }
-}
-
-function openLog({ logPath, logSizes, files, clock }: DataDirectory): Promise<OpenedLog> {
-  return openLogStore(logPath, { ...logSizes, files, clock });
 }

@@ -1,11 +1,12 @@
 import { basename, join } from 'node:path';
 import type { MemberId } from '../../raft/types.ts';
-import { clusterPaths, moveToArchive, unusedLeftPath } from '../../storage/archive.ts';
+import { archiveCluster, clusterPaths, hasClusterFiles, moveToArchive, unusedLeftPath } from '../../storage/archive.ts';
 import { originalsName } from '../../storage/earlier-files.ts';
 import type { KeptCopyRecord } from '../../storage/types.ts';
 import { delay } from '../../system/clock.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { noClusterError } from '../errors.ts';
+import { requireRoom, unchangedError } from '../disk/disk-trial.ts';
+import { ApiError, messageOf, noClusterError } from '../errors.ts';
 import type { Removal } from '../cluster/membership/admissions.ts';
 import { keptCopyOfRejoin, withKeptCopy, type SelfRepair } from './repair/self-repair.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
@@ -13,6 +14,14 @@ import { saveFoundTexts } from './found/save-found-texts.ts';
 
 /** The streams stay open for this long, so that the last messages about the removal still arrive. */
 const lingerMs = 400;
+/** Enough for `member.json` and a few folders. A person must be able to leave with a nearly full disk, to delete the kept copy. */
+const recordBytes = 64 * 1024;
+
+export interface Departure {
+  /** True: this laptop also leaves without a majority, and with images that only it has. */
+  readonly force: boolean;
+  readonly timeoutMs: number;
+}
 
 /** The exit from a cluster, by a person's decision or a removal. The files of the cluster are archived. */
 export class Leaving {
@@ -33,27 +42,43 @@ export class Leaving {
   }
 
   /** Returns the folder with the archived files. Throws ApiError. */
-  leave(force: boolean, timeoutMs: number): Promise<string> {
-    return this.#current.transitions.run(async () => {
-      const { cluster } = this.#current;
-      if (cluster === null) return await this.#leaveDuringRepair();
-      if (!force) await cluster.parts.images.handOver(timeoutMs);
-      this.#isLeaving = true;
-      this.#wasRemoved = false;
-      try {
-        const leaving = this.#membersToRemove(cluster);
-        if (leaving.length > 0) {
-          await cluster.remove(leaving, timeoutMs).catch((error: unknown) => {
-            // The removal may be committed although the answer got lost. No majority ever waits for an observer.
-            if (!force && !this.#wasRemoved && !cluster.isObserver()) throw error;
-          });
-          await delay(this.#parts.clock, lingerMs);
-        }
-        return await this.#exit(cluster, null);
-      } finally {
-        this.#isLeaving = false;
+  leave(departure: Departure): Promise<string> {
+    return this.#current.transitions.run(() => this.leaveNow(departure));
+  }
+
+  /** Like `leave`, for a caller within `CurrentCluster.transitions`. */
+  async leaveNow({ force, timeoutMs }: Departure): Promise<string> {
+    const { cluster } = this.#current;
+    if (cluster === null) return await this.#leaveDuringRepair();
+    if (!force) await cluster.parts.images.handOver(timeoutMs);
+    await requireRoom(this.#parts.directory, bytesToLeave(cluster));
+    this.#isLeaving = true;
+    this.#wasRemoved = false;
+    try {
+      const leaving = this.#membersToRemove(cluster);
+      if (leaving.length > 0) {
+        await cluster.remove(leaving, timeoutMs).catch((error: unknown) => {
+          // The removal may be committed although the answer got lost. No majority ever waits for an observer.
+          if (!force && !this.#wasRemoved && !cluster.isObserver()) throw error;
+        });
+        await delay(this.#parts.clock, lingerMs);
       }
-    });
+      return await this.#exit(cluster, null).catch(async (error: unknown) => {
+        throw await this.#afterFailedExit(error, leaving.length > 0);
+      });
+    } finally {
+      this.#isLeaving = false;
+    }
+  }
+
+  /** Opens the cluster again if `member.json` still names it. Returns the error for the person. */
+  async #afterFailedExit(error: unknown, hasToldOthers: boolean): Promise<ApiError> {
+    const { record, events } = this.#parts;
+    if (record.file.cluster === null) return unfinishedError(error);
+    // A removal that is in the log then ends the membership.
+    this.#isLeaving = false;
+    await this.#current.enter().catch((failure: unknown) => events.halt(failure));
+    return hasToldOthers ? unfinishedError(error) : unchangedError(error);
   }
 
   #membersToRemove(cluster: Cluster): readonly MemberId[] {
@@ -82,6 +107,7 @@ export class Leaving {
   async #leaveDuringRepair(): Promise<string> {
     const { cluster } = this.#parts.record.file;
     if (cluster === null) throw noClusterError();
+    await requireRoom(this.#parts.directory, recordBytes);
     this.#selfRepair.cancel();
     return await this.archive(cluster.name, null);
   }
@@ -98,12 +124,22 @@ export class Leaving {
    * @param appliedIndex the last entry that the notes contain, if known
    */
   async archive(clusterName: string, removal: Removal | null, appliedIndex?: number): Promise<string> {
-    this.#current.readOnly = null;
     const keptIn = await this.#record(clusterName, removal, appliedIndex);
-    await this.finish();
-    this.#parts.network.announce();
-    this.#current.left.emit();
+    this.#current.readOnly = null;
+    try {
+      await this.finish();
+    } finally {
+      this.#parts.network.announce();
+      this.#current.left.emit();
+    }
     return keptIn;
+  }
+
+  /** Frees the places for the files of the next cluster. An exit may be unfinished, and so may an entry that a crash interrupted. */
+  async clearAway(): Promise<void> {
+    const { directory, clock } = this.#parts;
+    await this.finish();
+    if (await hasClusterFiles(directory)) await archiveCluster(directory, 'unfinished', clock.dateMs());
   }
 
   /** Removes the cluster from `member.json` before any file is moved. After a crash, the next start moves the files. */
@@ -155,3 +191,15 @@ export class Leaving {
     await record.save({ leaving: undefined });
   }
 }
+
+/** Each note with waiting changes becomes a found text, with up to three bytes for a character. */
+function bytesToLeave({ parts: { documents } }: Cluster): number {
+  const lengths = documents.waitingNotes().map((note) => documents.local(note)?.text.length ?? 0);
+  return lengths.reduce((bytes, length) => bytes + 3 * length, recordBytes);
+}
+
+const unfinishedError = (error: unknown): ApiError =>
+  new ApiError(
+    'storage-failed',
+    `This laptop is leaving its cluster, but its disk has failed: ${messageOf(error)}. No note is lost, and the next start completes the kept copy.`,
+  );

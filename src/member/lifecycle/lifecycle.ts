@@ -1,20 +1,20 @@
 import type { ClusterStatus, InvitationLine, Phase } from '../../api/contract.ts';
-import { archiveCluster, hasClusterFiles } from '../../storage/archive.ts';
-import type { MemberFile } from '../../storage/types.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { requireRoom } from '../disk/disk-trial.ts';
 import { ApiError, damagedError, noClusterError, observerError, readOnlyError, rejoiningError } from '../errors.ts';
 import { readInvitation } from './joining/join-by-invite.ts';
 import type { Approval } from './joining/join-by-request.ts';
 import { Joining, type ClusterEntry } from './joining/joining.ts';
-import { bootstrapFromBackup, type ReadOnlyNotes } from './repair/read-only-notes.ts';
+import type { ReadOnlyNotes } from './repair/read-only-notes.ts';
 import { SelfRepair } from './repair/self-repair.ts';
-import { requireName } from '../shared/names.ts';
-import { createEmptyLog, emptyBootstrap, type ClusterBootstrap } from './cluster-bootstrap.ts';
+import { createEmptyLog, emptyBootstrap } from './cluster-bootstrap.ts';
 import { OpenOrRepair } from './open-or-repair.ts';
 import { CurrentCluster, type ClusterPolicies, type MemberParts } from './current-cluster.ts';
-import { Leaving } from './leaving.ts';
+import { Founding, type NewCluster } from './founding.ts';
+import { Leaving, type Departure } from './leaving.ts';
 import { RecoverAlone } from './recover-alone.ts';
 import { RejoinByInvite } from './rejoin-by-invite.ts';
+import { discardStaged } from './staged-cluster.ts';
 
 /** The way of this laptop into a cluster, and out of it. Creates clusters, and enters them after an approval. */
 export class Lifecycle implements ClusterEntry {
@@ -25,6 +25,7 @@ export class Lifecycle implements ClusterEntry {
   readonly recovery: RecoverAlone;
   readonly #parts: MemberParts;
   readonly #selfRepair: SelfRepair;
+  readonly #founding: Founding;
   readonly #rejoinByInvite: RejoinByInvite;
 
   constructor(parts: MemberParts, policies: ClusterPolicies) {
@@ -33,6 +34,7 @@ export class Lifecycle implements ClusterEntry {
     this.#selfRepair = new SelfRepair(parts);
     this.joining = new Joining({ ...parts, entry: this, transitions: this.current.transitions });
     this.leaving = new Leaving(parts, this.current, this.#selfRepair);
+    this.#founding = new Founding(parts, this.current, this.leaving);
     this.repair = new OpenOrRepair(parts, this.current, this.#selfRepair, this.leaving);
     this.#rejoinByInvite = new RejoinByInvite(parts, this.current, this.#selfRepair, this.repair);
     this.recovery = new RecoverAlone(parts, this.current);
@@ -110,10 +112,11 @@ export class Lifecycle implements ClusterEntry {
 
   /** Continues after a start: finishes interrupted changes, and opens the cluster in the data directory. */
   async resume(): Promise<void> {
+    await discardStaged(this.#parts.directory);
     await this.leaving.finish();
     const { cluster, anew } = this.#parts.record.file;
     if (cluster !== null) await this.repair.open();
-    else if (anew !== undefined) await this.#resumeStartAnew(anew);
+    else if (anew !== undefined) await this.#founding.resumeStartAnew(anew);
   }
 
   async stop(): Promise<void> {
@@ -146,35 +149,29 @@ export class Lifecycle implements ClusterEntry {
   create(clusterName: string, name: string | undefined, bootstrap = emptyBootstrap()): Promise<void> {
     return this.current.transitions.run(async () => {
       this.requireNoCluster();
-      requireName(clusterName);
-      if (name !== undefined) requireName(name);
-      this.joining.end();
-      await this.#create(clusterName, name, bootstrap);
+      await this.#founding.found({ clusterName, name, bootstrap }, () => Promise.resolve(this.joining.end()));
     });
   }
 
-  async #create(clusterName: string, name: string | undefined, bootstrap: ClusterBootstrap): Promise<void> {
-    const { directory, record, network } = this.#parts;
-    await this.#archiveUnfinished();
-    await bootstrap(directory, network.self);
-    await record.save({
-      ...(name === undefined ? {} : { name }),
-      cluster: { id: this.#parts.random.bytes(16).toString('hex'), name: clusterName, introduction: null },
-      epoch: 0,
-      recovery: undefined,
-      removed: null,
-      copied: undefined,
-      members: [{ member: network.self, name: record.file.name, addresses: [] }],
-      anew: undefined,
-    });
-    const cluster = await this.current.enter();
-    await cluster.run({ type: 'name-cluster', name: clusterName }, 'The name of the cluster', 10_000);
+  /** Like `create`, and leaves the present cluster once the new one is ready. Returns the folder of the kept copy. */
+  replace(cluster: NewCluster, departure: Departure): Promise<string> {
+    return this.current.transitions.run(() => this.#founding.found(cluster, () => this.leaving.leaveNow(departure)));
+  }
+
+  /** Creates a cluster from the readable notes of the damaged one. Returns the folder with the damaged files. Throws ApiError. */
+  startAnew(clusterName: string | undefined): Promise<string> {
+    return this.current.transitions.run(() => this.#founding.startAnew(clusterName));
+  }
+
+  /** Throws ApiError `storage-failed` unless the disk takes the files of a cluster. */
+  requireRoom(): Promise<void> {
+    return requireRoom(this.#parts.directory);
   }
 
   /** Enters the cluster whose members have approved this laptop. */
   async join({ clusterId: id, clusterName: name, configurationIndex, term, epoch, members }: Approval): Promise<void> {
     const { directory, record } = this.#parts;
-    await this.#archiveUnfinished();
+    await this.leaving.clearAway();
     // The log must exist before `member.json` names the cluster. Otherwise the next start would treat it as lost.
     await createEmptyLog(directory, epoch);
     await record.save({
@@ -186,47 +183,6 @@ export class Lifecycle implements ClusterEntry {
       members,
     });
     await this.current.enter();
-  }
-
-  /** A crash before `member.json` was written leaves the files of an unfinished entry. */
-  async #archiveUnfinished(): Promise<void> {
-    const { directory } = this.#parts;
-    if (await hasClusterFiles(directory)) await archiveCluster(directory, 'unfinished', this.#parts.clock.dateMs());
-  }
-
-  /**
-   * Creates a new cluster from the readable notes of the damaged one. Returns the folder with the damaged files.
-   *
-   * @throws ApiError `refused`, if this laptop is not read-only
-   */
-  startAnew(clusterName: string | undefined): Promise<string> {
-    return this.current.transitions.run(async () => {
-      const { directory, record } = this.#parts;
-      if (this.readOnly === null) throw new ApiError('refused', 'The cluster of this laptop is not damaged.');
-      if (clusterName !== undefined) requireName(clusterName);
-      const backup = await this.readOnly.backUp(directory, this.#parts.clock.dateMs());
-      const anew = { ...backup, clusterName: clusterName ?? backup.clusterName };
-      // A crash before this line leaves the laptop read-only. After it, the next start continues with the backup.
-      await record.save({ cluster: null, removed: null, members: undefined, anew });
-      this.current.readOnly = null;
-      await this.#createFromBackup(anew);
-      return anew.keptIn;
-    });
-  }
-
-  async #resumeStartAnew(anew: NonNullable<MemberFile['anew']>): Promise<void> {
-    try {
-      await this.#createFromBackup(anew);
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
-      // The backup is gone or unreadable, so this laptop starts without a cluster.
-      console.error(`raftpad: ${error.message} The damaged files are in ${anew.keptIn}.`);
-      await this.#parts.record.save({ anew: undefined });
-    }
-  }
-
-  async #createFromBackup(anew: NonNullable<MemberFile['anew']>): Promise<void> {
-    await this.#create(anew.clusterName, undefined, await bootstrapFromBackup(this.#parts.directory, anew));
   }
 
   /** Clears the notice of a failed attempt to join, or else that of a removal or a copied directory. */

@@ -4,9 +4,11 @@ import { ApiError, noClusterError } from '../errors.ts';
 import { ReadOnlyNotes } from './repair/read-only-notes.ts';
 import { leaveObserversBehind } from './repair/restored-host.ts';
 import type { RepairOutcome } from './repair/repair-request.ts';
-import type { SelfRepair } from './repair/self-repair.ts';
+import type { RejoinTarget, SelfRepair } from './repair/self-repair.ts';
+import { requireRoom, unchangedError } from '../disk/disk-trial.ts';
 import { openOrDiagnose } from '../disk/open-cluster.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
+import type { Approval } from './joining/join-by-request.ts';
 import type { Leaving } from './leaving.ts';
 import { saveFoundTexts } from './found/save-found-texts.ts';
 
@@ -116,12 +118,30 @@ export class OpenOrRepair {
         await this.#leaving.archive(cluster.name, outcome);
         return;
       case 'approved':
-        await this.#selfRepair.admitted(outcome.approval);
-        await this.#current.enter();
-        return;
+        return await this.enterAdmitted(outcome.approval).catch((error: unknown) => {
+          if (!(error instanceof ApiError)) throw error;
+          this.#parts.events.notice({ type: 'storage-failed', detail: error.message });
+        });
       default:
         outcome satisfies never;
     }
+  }
+
+  /**
+   * Replaces the files of this laptop after the others have admitted it. A rejoin whose disk fails before any file is moved is
+   * cancelled, so that the person has the earlier notes again.
+   *
+   * @throws ApiError in that case, and otherwise errors of the system
+   */
+  async enterAdmitted(approval: Approval): Promise<void> {
+    try {
+      await this.#selfRepair.admitted(approval);
+    } catch (error) {
+      if (this.#parts.record.file.repair?.over?.decided !== false) throw error;
+      await this.#cancelRejoin();
+      throw unchangedError(error);
+    }
+    await this.#current.enter();
   }
 
   /** The repair is complete when this laptop votes again, or observes again. */
@@ -153,11 +173,20 @@ export class OpenOrRepair {
       if (target === undefined || repairing?.step.type === 'catching-up') {
         throw new ApiError('unreachable', 'No known laptop of that cluster is on this network now.');
       }
-      if (cluster !== null) await this.#current.exit(cluster);
-      await this.#selfRepair.beginRejoin(target);
+      await requireRoom(this.#parts.directory);
+      await this.beginRejoin(target);
       this.#requestAdmission();
-      this.#current.left.emit();
     });
+  }
+
+  /** Records a rejoin, and only then closes the present cluster. Throws ApiError, and the cluster still runs. */
+  async beginRejoin(target: RejoinTarget): Promise<void> {
+    await this.#selfRepair.beginRejoin(target).catch((error: unknown) => {
+      throw unchangedError(error);
+    });
+    const { cluster } = this.#current;
+    if (cluster !== null) await this.#current.exit(cluster);
+    this.#current.left.emit();
   }
 
   /** Throws ApiError `refused` if the other members have already admitted this laptop. */
@@ -166,9 +195,13 @@ export class OpenOrRepair {
       if (this.#selfRepair.phase() === null) {
         throw new ApiError('refused', 'This laptop is not joining a recovered cluster.');
       }
-      if (await this.#selfRepair.cancelRejoin()) await this.open();
-      else this.#requestAdmission();
-      this.#parts.events.updateStatus();
+      await this.#cancelRejoin();
     });
+  }
+
+  async #cancelRejoin(): Promise<void> {
+    if (await this.#selfRepair.cancelRejoin()) await this.open();
+    else this.#requestAdmission();
+    this.#parts.events.updateStatus();
   }
 }

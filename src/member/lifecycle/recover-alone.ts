@@ -1,4 +1,5 @@
 import type { Cluster } from '../cluster/cluster.ts';
+import { requireRoom, unchangedError } from '../disk/disk-trial.ts';
 import { damagedError, noClusterError } from '../errors.ts';
 import { recoverOnDisk } from './repair/recover-on-disk.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
@@ -33,13 +34,20 @@ export class RecoverAlone {
       if (record.file.cluster !== null && record.file.repair !== undefined) throw damagedError();
       if (cluster === null) throw noClusterError();
       const plan = cluster.planRecovery(clusterName);
+      await requireRoom(directory);
       await cluster.parts.documents.prepareRecovery();
-      try {
-        await this.#current.reopen(cluster, () => recoverOnDisk(directory, record, plan, this.#parts.random.fraction));
-      } catch (error) {
+      const { epoch } = cluster.parts.recovery;
+      let failure: unknown;
+      const beginEpoch = (): Promise<void> =>
+        recoverOnDisk(directory, record, plan, this.#parts.random.fraction).catch((error: unknown) => {
+          failure = error;
+        });
+      const next = await this.#current.reopen(cluster, beginEpoch).catch((error: unknown) => {
         events.halt(error);
         throw error;
-      }
+      });
+      // Only the log knows whether a write that failed has reached the disk.
+      if (next.parts.recovery.epoch === epoch) throw unchangedError(failure);
     });
   }
 

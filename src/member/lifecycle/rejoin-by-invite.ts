@@ -1,4 +1,5 @@
 import type { Invitation } from '../../network/types.ts';
+import { requireRoom } from '../disk/disk-trial.ts';
 import { ApiError } from '../errors.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import { JoinByInvite, joiningError } from './joining/join-by-invite.ts';
@@ -11,10 +12,10 @@ export class RejoinByInvite {
   readonly #parts: MemberParts;
   readonly #current: CurrentCluster;
   readonly #selfRepair: SelfRepair;
-  readonly #repair: Pick<OpenOrRepair, 'open'>;
+  readonly #repair: OpenOrRepair;
   #attempt: JoinByInvite | null = null;
 
-  constructor(parts: MemberParts, current: CurrentCluster, selfRepair: SelfRepair, repair: Pick<OpenOrRepair, 'open'>) {
+  constructor(parts: MemberParts, current: CurrentCluster, selfRepair: SelfRepair, repair: OpenOrRepair) {
     this.#parts = parts;
     this.#current = current;
     this.#selfRepair = selfRepair;
@@ -36,18 +37,19 @@ export class RejoinByInvite {
       const target = this.targetOf(invitation);
       if (target === null)
         throw new ApiError('already-a-member', 'This laptop is in the cluster of the invite already.');
+      await requireRoom(this.#parts.directory);
       // A request that waits for a person could admit this laptop a second time.
       this.#selfRepair.cancel();
       const approval = await this.#ask(invitation, target).catch(async (error: unknown) => {
         if (this.#selfRepair.awaitsAdmission) await this.#repair.open();
         throw error;
       });
-      const { cluster } = this.#current;
-      if (cluster !== null) await this.#current.exit(cluster);
-      await this.#selfRepair.beginRejoin(target);
-      this.#current.left.emit();
-      await this.#selfRepair.admitted(approval);
-      await this.#current.enter();
+      await this.#repair.beginRejoin(target);
+      await this.#repair.enterAdmitted(approval).catch((error: unknown) => {
+        // The next start continues the rejoin.
+        if (!(error instanceof ApiError)) this.#parts.events.halt(error);
+        throw error;
+      });
     });
   }
 

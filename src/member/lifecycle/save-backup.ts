@@ -5,6 +5,7 @@ import type { StateCapture } from '../../notes/state/state-capture.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { limits } from '../../notes/types.ts';
 import type { LogIndex } from '../../raft/types.ts';
+import { nodeFiles } from '../../storage/files/file-layer.ts';
 import type { BackupAttachment } from '../../storage/snapshot/backup-attachments.ts';
 import { BackupError, readBackup, writeBackup, type BackupFile } from '../../storage/snapshot/backup-file.ts';
 import { systemClock } from '../../system/clock.ts';
@@ -38,9 +39,15 @@ export interface BackupSource {
  * Writes the current notes into a backup file. Other work goes on meanwhile.
  *
  * @param savedBy the name of this laptop
+ * @param place see `writeBackup`
  * @throws ApiError
  */
-export async function saveBackup(source: BackupSource, path: string, savedBy: string): Promise<Results['backup.save']> {
+export async function saveBackup(
+  source: BackupSource,
+  path: string,
+  savedBy: string,
+  place?: (verified: string) => Promise<void>,
+): Promise<Results['backup.save']> {
   const { notes: state, cluster, waiting, missing } = source;
   const captured = source.capture();
   if (captured === null) {
@@ -68,7 +75,8 @@ export async function saveBackup(source: BackupSource, path: string, savedBy: st
   });
   const data = interruptible(systemClock, captured.state.forBackup().chunks());
   try {
-    const { bytes } = await writeBackup(path, index, Buffer.from(JSON.stringify(metadata)), data, attachments());
+    const description = Buffer.from(JSON.stringify(metadata));
+    const { bytes } = await writeBackup(path, index, description, data, attachments(), nodeFiles, place);
     const { size: missingImages } = await collectReferences(systemClock, referencesInTexts(state), absent);
     return { path, bytes, notes, index, waiting, missingImages };
   } catch (error) {

@@ -36,6 +36,8 @@ export interface LogStoreOptions {
   readonly mustExist?: boolean;
 }
 
+export const defaultSpareBytes = 512 * 1024;
+
 export interface OpenedLog {
   readonly store: LogStore;
   /** The durable content. The store keeps no reference to it. */
@@ -105,7 +107,7 @@ class SegmentedLogStore implements LogStore {
     const space = new DiskSpace(clock, options);
     const writerOptions: SegmentWriterOptions = {
       files,
-      spareBytes: options.spareBytes ?? 512 * 1024,
+      spareBytes: options.spareBytes ?? defaultSpareBytes,
       onReserve: (hasSpace) => space.report(hasSpace),
     };
     const encoder = new FrameEncoder();

@@ -64,7 +64,8 @@ export interface BackupFile {
  * Writes a backup to `path`, mode 0600, and reads it back. An existing file is replaced atomically at the end. An
  * interrupted call may leave a file that ends in `.tmp`.
  *
- * @throws DiskFullError, or the error of the system; an existing file is then unchanged
+ * @param place gives the verified file its name
+ * @throws DiskFullError, or the error of the system or of `place`; an existing file is then unchanged
  */
 export async function writeBackup(
   path: string,
@@ -73,6 +74,7 @@ export async function writeBackup(
   data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   attachments: AsyncIterable<BackupAttachment> | Iterable<BackupAttachment>,
   files: FileLayer = nodeFiles,
+  place = (verified: string): Promise<void> => files.rename(verified, path),
 ): Promise<{ readonly bytes: number }> {
   if (metadata.length > maxMetadataBytes) throw new RangeError(`Metadata of ${metadata.length} bytes`);
   const temporary = temporaryBeside(path);
@@ -87,7 +89,7 @@ export async function writeBackup(
       await file.close();
     }
     const { bytes } = await readBackup(temporary, files);
-    await files.rename(temporary, path);
+    await place(temporary);
     await files.syncDirectory(dirname(path));
     return { bytes };
   } catch (error) {

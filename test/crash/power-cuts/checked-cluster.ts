@@ -101,7 +101,9 @@ export class CheckedCluster {
       await runner.start(laptop);
       const { lifecycle } = laptop;
       if (lifecycle === null || lifecycle.cluster === null) continue;
-      await runner.run(laptop, 'leaving', () => lifecycle.leaving.leave(false, timeoutMs).catch(ignoreApiError));
+      await runner.run(laptop, 'leaving', () =>
+        lifecycle.leaving.leave({ force: false, timeoutMs }).catch(ignoreApiError),
+      );
     }
     if (runner.laptops.length === 1) await this.#expectKeptLog(laptop);
   }

@@ -4,7 +4,7 @@
   import { MemberError } from '../../../client/rpc.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { copyNotes } from '../../../state/group/copy-notes.ts';
+  import { copyNotes, moveNotes } from '../../../state/group/copy-notes.ts';
   import type { NoteTransfer } from '../../../state/group/groups-state.svelte.ts';
   import { preparePrivateNotes } from '../../../state/group/private-notes.ts';
   import { Action } from '../../../ui/action.svelte.ts';
@@ -50,10 +50,14 @@
     const member = groups.memberOf(folder);
     if (folder === privateFolder) await preparePrivateNotes(member, texts.private);
     const pathOf = (name: string): Promise<string> => app.shell.shareAttachment({ name, folder });
-    const [note = ''] = await copyNotes(notes, { member: app.connection, pathOf }, member);
-    if (type === 'move') await Promise.all(notes.map((original) => app.notes.delete(original)));
+    const source = { member: app.connection, pathOf, remove: (original: string) => app.notes.delete(original) };
+    const { copies, outcome } =
+      type === 'move'
+        ? await moveNotes(notes, source, member)
+        : { copies: await copyNotes(notes, source, member), outcome: 'copied' as const };
+    const [note = ''] = copies;
     const run = (): void => void app.closing.switchTo(folder, { type: 'note', note, place: [] });
-    app.toast.show(texts[type].done(groups.nameOf(folder)), { label: texts.show, run });
+    app.toast.show(texts.outcomes[outcome](groups.nameOf(folder)), { label: texts.show, run });
   }
 
   /** A copy would lack text that only this window has. */
@@ -92,7 +96,9 @@
       />
     </div>
     <p>{t.groups.historyStays}</p>
-    {#if transfer.type === 'move'}
+    {#if transfer.type === 'move' && work.failure !== null}
+      <p><b>{t.groups.notMoved}</b></p>
+    {:else if transfer.type === 'move'}
       <p>{groups.isPrivate ? t.groups.originalInOwnBin : t.groups.originalInBin(groups.nameOf(groups.shown))}</p>
     {/if}
   {/if}

@@ -1,13 +1,14 @@
 import { mkdir, rm, utimes } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Results } from '../../../api/contract.ts';
+import { numbered } from '../../../api/files/file-names.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import { nodeFiles } from '../../../storage/files/file-layer.ts';
 import { temporaryIn } from '../../../storage/files/temporary-names.ts';
 import type { AttachmentReader } from '../../cluster/images/attachment-store.ts';
 import { withFileLinks } from './exported-links.ts';
-import { comparable, noteFileStem, numbered } from '../shared/file-names.ts';
+import { comparable, noteFileStem } from '../shared/file-names.ts';
 import { copyImages } from '../shared/image-copies.ts';
 import { writeUserFile } from '../shared/user-files.ts';
 

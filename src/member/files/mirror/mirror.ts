@@ -38,6 +38,8 @@ export class Mirror {
   /** Replaces an earlier mirror. Resolves before the files are written. Throws ApiError. */
   async start(folder: string, untitled: string): Promise<void> {
     const { id: clusterId, parts } = this.#lifecycle.requireNotes();
+    // The ledger would wait for space, with the earlier mirror stopped.
+    await this.#lifecycle.requireRoom();
     try {
       const probe = temporaryIn(folder);
       await requireOutside(this.#dataDirectory, probe);
@@ -100,12 +102,16 @@ export class Mirror {
       if (this.#isClosed) return;
       await this.#writer?.stop();
       this.#writer = null;
-      await change();
-      const lifecycle = this.#lifecycle;
-      const { cluster } = lifecycle;
-      const ledger = this.#ledger;
-      if (ledger?.settings?.isOn === true && cluster?.id === ledger.settings.clusterId)
-        this.#writer = new MirrorWriter({ cluster, lifecycle, ledger, settings: ledger.settings });
+      // After a failure, the earlier mirror goes on.
+      await change().finally(() => this.#startWriter());
     });
+  }
+
+  #startWriter(): void {
+    const lifecycle = this.#lifecycle;
+    const { cluster } = lifecycle;
+    const ledger = this.#ledger;
+    if (ledger?.settings?.isOn === true && cluster?.id === ledger.settings.clusterId)
+      this.#writer = new MirrorWriter({ cluster, lifecycle, ledger, settings: ledger.settings });
   }
 }

@@ -5,11 +5,6 @@ export function noteFileStem(title: string, untitled: string): string {
   return safeFileName(title) || safeFileName(untitled) || 'Note';
 }
 
-/** Distinguishes equal names. `count` starts at 1. */
-export function numbered(name: string, count: number): string {
-  return count === 1 ? name : `${name} (${count})`;
-}
-
 /**
  * Returns the same value for names that some file systems treat as equal: with other case or another encoding of accents.
  */

@@ -73,9 +73,10 @@ export class FoundTexts {
     const created = await cluster.run(create, 'A note', limit);
     const isThere = created.outcome.type === 'no-effect' && created.outcome.reason === 'note-exists';
     if (!isThere) committedIndex(created);
-    if (cluster.parts.notes.document(id)?.version === 0) {
-      await cluster.parts.documents.edit(id, [{ from: 0, to: 0, insert: text }], limit);
-    }
+    const { documents } = cluster.parts;
+    // An earlier attempt may have left the note empty, and a person may have written into it since.
+    const isMissing = !documents.use(id).text.toString().includes(text);
+    await documents.edit(id, [{ from: 0, to: 0, insert: isMissing ? text : '' }], limit);
     await this.#remove(id);
     return id;
   }

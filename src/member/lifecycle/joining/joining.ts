@@ -22,6 +22,8 @@ import { SiblingClusters } from './sibling-clusters.ts';
 export interface ClusterEntry {
   /** Throws ApiError if this laptop is in a cluster. */
   requireNoCluster(): void;
+  /** Throws ApiError unless the disk has room. An invite or an approval would otherwise be used up in vain. */
+  requireRoom(): Promise<void>;
   join(approval: Approval): Promise<void>;
 }
 
@@ -87,6 +89,7 @@ export class Joining {
     this.#isFindingCluster = true;
     try {
       const { via, cluster } = await findCluster(network, target);
+      await entry.requireRoom();
       await this.#saveName(name);
       // This laptop may be entering another cluster at this moment.
       await transitions.run(() => {
@@ -151,6 +154,7 @@ export class Joining {
     this.#byInvite = attempt;
     this.#lastFailure = null;
     try {
+      await entry.requireRoom();
       await this.#saveName(name);
       events.updateStatus();
       const outcome = await attempt.run();

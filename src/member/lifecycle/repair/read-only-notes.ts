@@ -2,7 +2,6 @@ import { join } from 'node:path';
 import type { Damage, Phase } from '../../../api/contract.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { makeDirectoryDurably } from '../../../storage/files/durable-file.ts';
-import { clusterPaths, moveToArchive, unusedDamagedPath } from '../../../storage/archive.ts';
 import type { MemberFile } from '../../../storage/types.ts';
 import { AttachmentStore, type AttachmentReader } from '../../cluster/images/attachment-store.ts';
 import { type BackupSource, notesIn, openBackup, saveBackup } from '../save-backup.ts';
@@ -63,12 +62,10 @@ export class ReadOnlyNotes {
   }
 
   /** Writes a backup of the notes into a new folder, which will also contain the damaged files. */
-  async backUp(directory: DataDirectory, now: number): Promise<NonNullable<MemberFile['anew']>> {
-    const keptIn = await unusedDamagedPath(directory, now);
+  async backUp(directory: DataDirectory, keptIn: string): Promise<void> {
     await makeDirectoryDurably(directory.damagedPath);
     await makeDirectoryDurably(keptIn);
     await saveBackup(this.source(), backupIn(keptIn), this.#ownName);
-    return { keptIn, clusterName: this.#clusterName };
   }
 
   get #clusterName(): string {
@@ -76,12 +73,11 @@ export class ReadOnlyNotes {
   }
 }
 
-/** Moves the damaged files next to their backup, and starts a new cluster with the notes of the backup. */
-export async function bootstrapFromBackup(
-  directory: DataDirectory,
-  { keptIn, clusterName }: NonNullable<MemberFile['anew']>,
-): Promise<ClusterBootstrap> {
-  await moveToArchive(directory, clusterPaths(directory), keptIn);
+/** Starts a new cluster with the backup that `ReadOnlyNotes.backUp` has written. Throws ApiError. */
+export async function bootstrapFromBackup({
+  keptIn,
+  clusterName,
+}: NonNullable<MemberFile['anew']>): Promise<ClusterBootstrap> {
   const { file } = await openBackup(backupIn(keptIn));
   return bootstrapFromNotes(await notesIn(file, () => undefined), file, clusterName);
 }

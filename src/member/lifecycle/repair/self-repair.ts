@@ -5,6 +5,7 @@ import { asMemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { moveToArchive, unusedDamagedPath, unusedLeftPath } from '../../../storage/archive.ts';
 import type { KeptCopyRecord, MemberAddress, MemberFile, RepairRecord } from '../../../storage/types.ts';
+import { requireRoom } from '../../disk/disk-trial.ts';
 import { shareAttachments } from '../../disk/share-attachments.ts';
 import { ApiError } from '../../errors.ts';
 import type { Approval } from '../joining/join-by-request.ts';
@@ -106,8 +107,8 @@ export class SelfRepair {
     const keptIn = repair?.keptIn ?? (await unusedLeftPath(directory, cluster.id, sinceMs));
     const damage = repair?.damage ?? null;
     const over = { epoch, by, from: cluster.name, decided: false };
-    this.cancel();
     await record.save({ repair: { damage, over, keptIn, sinceMs, members: targets, letIn: false } });
+    this.cancel();
   }
 
   /**
@@ -173,6 +174,8 @@ export class SelfRepair {
     const { record, directory } = this.#options;
     const { repair: before } = requireRepair(record.file);
     if (before.over?.decided === false) {
+      // An approval can come hours after the request.
+      await requireRoom(directory);
       await record.save({ repair: { ...before, over: { ...before.over, decided: true } } });
     }
     const { repair } = requireRepair(record.file);

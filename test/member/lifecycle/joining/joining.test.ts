@@ -43,6 +43,7 @@ it('An approved laptop stays in the phase `asking` until its disk is ready, and 
   events.halted.listen((error) => expect.unreachable(String(error)));
   const entry: ClusterEntry = {
     requireNoCluster: () => undefined,
+    requireRoom: () => Promise.resolve(),
     join: async () => {
       begun();
       await isIn;

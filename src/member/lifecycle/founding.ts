@@ -1,0 +1,137 @@
+import { clusterPaths, moveToArchive, unusedDamagedPath } from '../../storage/archive.ts';
+import type { MemberFile } from '../../storage/types.ts';
+import type { Cluster } from '../cluster/cluster.ts';
+import { unchangedError } from '../disk/disk-trial.ts';
+import { ApiError, messageOf } from '../errors.ts';
+import { requireName } from '../shared/names.ts';
+import type { ClusterBootstrap } from './cluster-bootstrap.ts';
+import type { CurrentCluster, MemberParts } from './current-cluster.ts';
+import type { Leaving } from './leaving.ts';
+import { bootstrapFromBackup } from './repair/read-only-notes.ts';
+import { adoptStaged, discardStaged, stageCluster } from './staged-cluster.ts';
+
+export interface NewCluster {
+  readonly clusterName: string;
+  /** A new name for this laptop. */
+  readonly name: string | undefined;
+  readonly bootstrap: ClusterBootstrap;
+}
+
+type Anew = NonNullable<MemberFile['anew']>;
+
+const namingTimeoutMs = 10_000;
+
+/** Creates clusters with this laptop as their only member. Call the methods within `CurrentCluster.transitions`. */
+export class Founding {
+  readonly #parts: MemberParts;
+  readonly #current: CurrentCluster;
+  readonly #leaving: Pick<Leaving, 'clearAway'>;
+
+  constructor(parts: MemberParts, current: CurrentCluster, leaving: Pick<Leaving, 'clearAway'>) {
+    this.#parts = parts;
+    this.#current = current;
+    this.#leaving = leaving;
+  }
+
+  /**
+   * Writes the files of the new cluster, then gives up what this laptop had, and enters the new cluster.
+   *
+   * @param giveUp the destructive step. Its result is returned
+   * @throws ApiError
+   */
+  async found<T>(wanted: NewCluster, giveUp: () => Promise<T>): Promise<T> {
+    const { directory, network } = this.#parts;
+    const { clusterName, name, bootstrap } = wanted;
+    requireName(clusterName);
+    if (name !== undefined) requireName(name);
+    try {
+      await stageCluster(directory, network.self, bootstrap);
+      const result = await giveUp();
+      const cluster = await this.#enterStaged(wanted);
+      await cluster.run({ type: 'name-cluster', name: clusterName }, 'The name of the cluster', namingTimeoutMs);
+      return result;
+    } finally {
+      await discardStaged(directory);
+    }
+  }
+
+  /** Returns the folder with the damaged files. Throws ApiError, with `refused` if this laptop is not read-only. */
+  async startAnew(clusterName: string | undefined): Promise<string> {
+    const { directory, record, clock } = this.#parts;
+    const { readOnly } = this.#current;
+    if (readOnly === null) throw new ApiError('refused', 'The cluster of this laptop is not damaged.');
+    const keptIn = await unusedDamagedPath(directory, clock.dateMs());
+    const anew = { keptIn, clusterName: clusterName ?? readOnly.phase().clusterName };
+    let needsBackup = false;
+    try {
+      await readOnly.backUp(directory, keptIn);
+      await this.#foundAnew(anew, async () => {
+        // A write that fails may still have reached the disk.
+        needsBackup = true;
+        // A crash before this write leaves the laptop read-only. After it, the next start continues with the backup.
+        await record.save({ cluster: null, removed: null, members: undefined, anew });
+        this.#current.readOnly = null;
+      });
+      return keptIn;
+    } catch (error) {
+      if (this.#current.readOnly === null) throw record.file.anew === undefined ? error : this.#halt(error);
+      if (!needsBackup) await directory.files.removeTree(keptIn).catch(() => undefined); // report the first error
+      throw unchangedError(error);
+    }
+  }
+
+  /** Continues `startAnew` after a crash. */
+  async resumeStartAnew(anew: Anew): Promise<void> {
+    const { directory, record } = this.#parts;
+    try {
+      await this.#foundAnew(anew, () => Promise.resolve());
+    } catch (error) {
+      if (!(error instanceof ApiError) || error.code === 'storage-failed') throw error;
+      // The backup is gone or unreadable, so this laptop starts without a cluster.
+      await moveToArchive(directory, clusterPaths(directory), anew.keptIn);
+      console.error(`raftpad: ${error.message} The damaged files are in ${anew.keptIn}.`);
+      await record.save({ anew: undefined });
+    }
+  }
+
+  async #foundAnew(anew: Anew, decide: () => Promise<void>): Promise<void> {
+    const { directory } = this.#parts;
+    const bootstrap = await bootstrapFromBackup(anew);
+    await this.found({ clusterName: anew.clusterName, name: undefined, bootstrap }, async () => {
+      await decide();
+      await moveToArchive(directory, clusterPaths(directory), anew.keptIn);
+    });
+  }
+
+  async #enterStaged({ clusterName, name }: NewCluster): Promise<Cluster> {
+    const { directory, record, network, random } = this.#parts;
+    try {
+      await this.#leaving.clearAway();
+      await adoptStaged(directory);
+      await record.save({
+        ...(name === undefined ? {} : { name }),
+        cluster: { id: random.bytes(16).toString('hex'), name: clusterName, introduction: null },
+        epoch: 0,
+        recovery: undefined,
+        removed: null,
+        copied: undefined,
+        members: [{ member: network.self, name: record.file.name, addresses: [] }],
+        anew: undefined,
+      });
+    } catch (error) {
+      const kept = 'This laptop is in no cluster now, and keeps a copy of each one that it has left. Try again.';
+      throw new ApiError('storage-failed', `The new cluster could not start: ${messageOf(error)}. ${kept}`);
+    }
+    return await this.#current.enter().catch((error: unknown) => {
+      throw this.#halt(error);
+    });
+  }
+
+  /** `member.json` has the decision, so the next start completes the new cluster. */
+  #halt(error: unknown): ApiError {
+    const message = `The new cluster could not start: ${messageOf(error)}. Its notes are safe, and the next start continues.`;
+    const failure = new ApiError('storage-failed', message);
+    this.#parts.events.halt(failure);
+    return failure;
+  }
+}

@@ -1,0 +1,50 @@
+/**
+ * The first files of a new cluster wait in `staged/` until they are complete. A laptop gives up nothing for the new cluster before
+ * that, and needs only renames and one small write afterwards.
+ */
+import { basename, join } from 'node:path';
+import type { MemberId } from '../../raft/types.ts';
+import { clusterPaths, exists } from '../../storage/archive.ts';
+import { pathsIn, type DataDirectory } from '../../storage/data-directory.ts';
+import { makeDirectoryDurably } from '../../storage/files/durable-file.ts';
+import { requireRoom, unchangedError } from '../disk/disk-trial.ts';
+import { messageOf } from '../errors.ts';
+import type { ClusterBootstrap } from './cluster-bootstrap.ts';
+
+const stagedPath = ({ path }: DataDirectory): string => join(path, 'staged');
+
+/** Throws ApiError. Call `discardStaged` in the end, also after a failure. */
+export async function stageCluster(
+  directory: DataDirectory,
+  self: MemberId,
+  bootstrap: ClusterBootstrap,
+): Promise<void> {
+  const { files } = directory;
+  const path = stagedPath(directory);
+  try {
+    await files.removeTree(path);
+    await makeDirectoryDurably(path, files);
+    await bootstrap({ ...directory, ...pathsIn(path) }, self);
+  } catch (error) {
+    throw unchangedError(error);
+  }
+  await requireRoom(directory);
+}
+
+/** Moves the staged files to their places, which must be free. They have no effect until `member.json` names the cluster. */
+export async function adoptStaged(directory: DataDirectory): Promise<void> {
+  const { files } = directory;
+  for (const place of clusterPaths(directory)) {
+    const staged = join(stagedPath(directory), basename(place));
+    if (await exists(staged, files)) await files.rename(staged, place);
+  }
+  await files.syncDirectory(directory.path);
+  await files.syncDirectory(stagedPath(directory));
+}
+
+/** Never rejects, because the next start tries again. */
+export async function discardStaged(directory: DataDirectory): Promise<void> {
+  await directory.files.removeTree(stagedPath(directory)).catch((error: unknown) => {
+    console.error(`raftpad: the files of an unfinished cluster could not be removed: ${messageOf(error)}`);
+  });
+}
