@@ -122,6 +122,7 @@ function run({ profile, memberArguments }: CommandLine): void {
     settings,
     messages,
     onCrash: (isOutOfMemory) => alerts.windowCrashed(isOutOfMemory),
+    onProjector: (isOn) => groupAlerts.projectorChanged(isOn),
   });
   const tray = new TrayIcon({ title, iconFile, window });
   const alerts = new Alerts(new Notifications(window), messages);

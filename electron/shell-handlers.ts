@@ -72,6 +72,8 @@ function shellHandlers(parts: ShellParts): ShellHandlers {
     groups: () => groups.list,
     showGroup: ({ folder, arrival = null }) => window.showGroup(folder, arrival),
     takeArrival: () => window.takeArrival(),
+    projector: () => window.projection,
+    setProjector: (projection) => window.project(projection),
     callGroup: ({ folder, method, params }) => groups.memberOf(folder)?.call(method, params) ?? null,
     shareAttachment: ({ name, folder }) => {
       const member = groups.memberOf(folder);

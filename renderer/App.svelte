@@ -8,6 +8,7 @@
   import { followGroups } from './screens/frame/groups/follow-groups.svelte.ts';
   import GroupMenu from './screens/shared/GroupMenu.svelte';
   import PrivateNotes from './screens/frame/groups/PrivateNotes.svelte';
+  import HiddenNotes from './screens/frame/HiddenNotes.svelte';
   import Invitation from './screens/group/invites/Invitation.svelte';
   import JoinRequests from './screens/group/invites/JoinRequests.svelte';
   import Notices from './screens/frame/Notices.svelte';
@@ -18,7 +19,7 @@
   import UpdateBanner from './screens/frame/UpdateBanner.svelte';
   import Toast from './ui/feedback/Toast.svelte';
   import type { AppState } from './state/app-state.svelte.ts';
-  import { provideApp } from './state/app-state.svelte.ts';
+  import { provideApp, type Screen } from './state/app-state.svelte.ts';
   import { i18n } from './i18n/i18n.svelte.ts';
   import { runKeyCommand, runMouseCommand } from './screens/commands/commands.ts';
   import { removeEmptyNotes } from './state/notes/empty-notes.ts';
@@ -47,6 +48,20 @@
   const copy = $derived(status === null ? null : app.copies.shown(status));
   /** A recovery without this laptop, about which the user has not decided yet. */
   const undecided = $derived(cluster?.elsewhere.find(({ epoch }) => !app.putOff.includes(epoch)));
+
+  /** A new screen is hidden from a projector until it is listed here. */
+  const screensWithoutNotes: readonly Screen[] = ['cluster', 'network', 'missing'];
+  const showsNotes = $derived.by(() => {
+    if (status?.phase.type === 'read-only' || app.screen === 'found') return true;
+    if (copy !== null) return app.screen !== 'network';
+    return cluster !== null && !screensWithoutNotes.includes(app.screen);
+  });
+  const isProjecting = $derived(app.projector.isOn);
+  $effect(() => app.projector.report());
+  $effect.pre(() => {
+    // The last message may name a note.
+    if (isProjecting) app.toast.close();
+  });
 
   $effect(() =>
     i18n.nameMissing((cluster?.lostMajority?.missing ?? []).map(({ member }) => app.member.nameOf(member))),
@@ -82,12 +97,13 @@
   class="window"
   class:with-sidebar={cluster !== null && hasSidebar && !isNarrow}
   class:with-rail={cluster !== null && !hasSidebar && !isNarrow}
+  class:projected={app.projector.hidesNotes}
   class:with-strip={cluster !== null && isNarrow}
 >
   {#if cluster !== null}
     <Sidebar {cluster} />
     {#if isNarrow || !hasSidebar}<SidebarRail groupName={cluster.name} />{/if}
-    {#if isNarrow && hasSidebar}<div
+    {#if isNarrow && hasSidebar && !app.projector.hidesNotes}<div
         class="scrim"
         role="presentation"
         onclick={() => app.sidebar.uncoverPage()}
@@ -112,6 +128,10 @@
       {#await import('./screens/live/Recording.svelte') then { default: Recording }}
         {#key file}<Recording {file} />{/key}
       {/await}
+    {:else if app.screen === 'practice'}
+      {#await import('./screens/live/AppPractice.svelte') then { default: AppPractice }}<AppPractice />{/await}
+    {:else if app.projector.hidesNotes && showsNotes}
+      <HiddenNotes />
     {:else if status.phase.type === 'read-only'}
       <ReadOnly phase={status.phase} />
     {:else if copy !== null && app.screen !== 'found' && app.screen !== 'network'}
@@ -128,8 +148,6 @@
       {#await import('./screens/group/network/Network.svelte') then { default: Network }}
         <Network {status} />
       {/await}
-    {:else if app.screen === 'practice'}
-      {#await import('./screens/live/AppPractice.svelte') then { default: AppPractice }}<AppPractice />{/await}
     {:else if cluster === null}
       <Welcome {status} />
     {:else if undecided !== undefined}
@@ -181,7 +199,7 @@
     {#await import('./screens/frame/organizing/TagDialog.svelte') then { default: TagDialog }}
       <TagDialog {question} />
     {/await}
-  {:else if app.isChoosingTemplate}
+  {:else if app.isChoosingTemplate && !isProjecting}
     {#await import('./screens/frame/organizing/TemplateDialog.svelte') then { default: TemplateDialog }}
       <TemplateDialog />
     {/await}
@@ -248,9 +266,11 @@
     background: rgb(0 0 0 / 35%);
   }
   /* A screen with a single decision, and mostly with a way back. */
+  .window.projected,
   .window:has(> .content > :global(main.solo)) {
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   }
+  .window.projected > :global(nav),
   .window:has(> .content > :global(main.solo)) > :global(nav) {
     display: none;
   }

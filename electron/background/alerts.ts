@@ -1,4 +1,4 @@
-import type { MemberSummary } from '../../src/api/shell/member-summary.ts';
+import type { MemberSummary, NewMention } from '../../src/api/shell/member-summary.ts';
 import type { AvailableUpdate, MemberProcessState } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
 
@@ -25,6 +25,9 @@ export class Alerts {
   #announcedRequests = new Set<string>();
   #isJoinPaused = false;
   #mentionAtMs: number | null = null;
+  #isProjecting = false;
+  /** The last mention that came while a projector was on. */
+  #heldMention: NewMention | null = null;
   #waitingAtIndex: number | null = null;
   #waitingTimer: NodeJS.Timeout | undefined;
 
@@ -52,8 +55,15 @@ export class Alerts {
   mentioned(mention: MemberSummary['mention'], isWanted: boolean): void {
     if (mention === undefined || mention.atMs === this.#mentionAtMs) return;
     this.#mentionAtMs = mention.atMs;
-    const { mentions, mentionsAdvice } = this.#messages();
-    if (isWanted) this.#notifier.show('mention', mentions(mention.by, mention.title), mentionsAdvice);
+    if (isWanted) this.#announceMention(mention);
+  }
+
+  /** A mention names its note, and a click on it shows the notes. So it waits until the room no longer sees the screen. */
+  projectorChanged(isOn: boolean): void {
+    if (isOn === this.#isProjecting) return;
+    this.#isProjecting = isOn;
+    if (isOn) this.#notifier.withdraw('mention');
+    else if (this.#heldMention !== null) this.#announceMention(this.#heldMention);
   }
 
   processChanged({ type }: MemberProcessState): void {
@@ -71,6 +81,12 @@ export class Alerts {
     const { updateExists, updateAdvice } = this.#messages();
     if (isNew) this.#notifier.show('update', updateExists(version), updateAdvice);
     else this.#notifier.withdraw('update');
+  }
+
+  #announceMention(mention: NewMention): void {
+    this.#heldMention = this.#isProjecting ? mention : null;
+    const { mentions, mentionsAdvice } = this.#messages();
+    if (!this.#isProjecting) this.#notifier.show('mention', mentions(mention.by, mention.title), mentionsAdvice);
   }
 
   #announceJoinRequests(): void {

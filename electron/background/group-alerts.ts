@@ -13,6 +13,7 @@ interface GroupAlertsOptions {
 export class GroupAlerts {
   readonly #options: GroupAlertsOptions;
   readonly #alerts = new Map<GroupFolder, Alerts>();
+  #isProjecting = false;
 
   constructor(options: GroupAlertsOptions) {
     this.#options = options;
@@ -21,7 +22,14 @@ export class GroupAlerts {
   of(folder: GroupFolder): Alerts {
     const alerts = this.#alerts.get(folder) ?? this.#create(folder);
     this.#alerts.set(folder, alerts);
+    alerts.projectorChanged(this.#isProjecting);
     return alerts;
+  }
+
+  /** A projector shows the notifications of all groups. */
+  projectorChanged(isOn: boolean): void {
+    this.#isProjecting = isOn;
+    for (const alerts of this.#alerts.values()) alerts.projectorChanged(isOn);
   }
 
   #create(folder: GroupFolder): Alerts {

@@ -1,6 +1,6 @@
 import { app, type BrowserWindow } from 'electron';
 import type { GroupFolder } from '../../src/api/shell/groups.ts';
-import type { Arrival, ClosingAnswer, ShellEvents } from '../../src/api/shell/shell.ts';
+import type { Arrival, ClosingAnswer, Projection, ShellEvents } from '../../src/api/shell/shell.ts';
 import { channels } from '../channels.ts';
 import { showContextMenus } from './context-menu.ts';
 import type { Groups } from '../member/groups.ts';
@@ -15,6 +15,7 @@ interface MainWindowOptions extends WindowOptions {
   readonly settings: Pick<SettingsStore, 'current'>;
   readonly messages: () => Messages;
   readonly onCrash: (isOutOfMemory: boolean) => void;
+  readonly onProjector: (isOn: boolean) => void;
 }
 
 /** The window of the app. A closed window is destroyed instead of hidden, so that its page frees its memory. */
@@ -22,6 +23,7 @@ export class MainWindow {
   readonly #options: MainWindowOptions;
   #open: { readonly window: BrowserWindow; readonly closing: WindowClosing } | null = null;
   #arrival: Arrival | null = null;
+  #projection: Projection = 'off';
 
   constructor(options: MainWindowOptions) {
     this.#options = options;
@@ -34,6 +36,15 @@ export class MainWindow {
 
   get isFocused(): boolean {
     return this.current?.isFocused() ?? false;
+  }
+
+  get projection(): Projection {
+    return this.#projection;
+  }
+
+  project(projection: Projection): void {
+    this.#projection = projection;
+    this.#options.onProjector(projection !== 'off');
   }
 
   /** Opens the window, or brings it forward. Does nothing before the app is ready, and while it quits. */
@@ -114,6 +125,7 @@ export class MainWindow {
     });
     // A page can also close its window, without the event `close`.
     window.once('closed', () => {
+      this.project('off');
       if (this.current !== window) return;
       closing.pageGone();
       closing.begin('window');

@@ -27,6 +27,7 @@ import { MemberConnection } from '../client/rpc.ts';
 import { OpenedFilesState } from './files/opened-files-state.svelte.ts';
 import { failureCode } from '../client/failure.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
+import { ProjectorState } from './projector-state.svelte.ts';
 import { SearchState } from './notes/search-state.svelte.ts';
 import { SettingsState } from './settings-state.svelte.ts';
 import { SharesState } from './notes/shares-state.svelte.ts';
@@ -65,6 +66,7 @@ export class AppState {
   readonly search: SearchState;
   readonly presence: PresenceState;
   readonly notices: NoticesState;
+  readonly projector: ProjectorState;
   readonly bin: BinState;
   readonly closing: ClosingState;
   readonly invitations: InvitationsState;
@@ -94,6 +96,7 @@ export class AppState {
     this.shell = shell;
     this.settings = new SettingsState(shell);
     this.groups = new GroupsState(shell);
+    this.projector = new ProjectorState(shell, this);
     this.member = new MemberState(this.connection, shell);
     this.unread = new UnreadNotes(this.member);
     const storage = storageAtMember(this.connection, () => this.member.cluster?.id);
@@ -104,7 +107,7 @@ export class AppState {
     this.notes.onReplace = (before, after) => this.unread.changing(before, after);
     this.list = new ShownList(this.notes, this.listFilter);
     this.bin = new BinState(this.connection);
-    this.search = new SearchState(this.connection, this.notes);
+    this.search = new SearchState(this.connection, this.notes, this.projector);
     this.notices = new NoticesState(this.connection);
     this.openNotes = new OpenNotes({
       connection: this.connection,
@@ -131,6 +134,11 @@ export class AppState {
 
   get screen(): Screen {
     return this.#screens.at(-1) ?? 'notes';
+  }
+
+  /** Also true on a detour from the practice lab. */
+  get isPractising(): boolean {
+    return this.#screens[0] === 'practice';
   }
 
   show(screen: Screen): void {
@@ -270,7 +278,8 @@ export class AppState {
     const restoreAll = (): Promise<unknown> =>
       changeEach(deleted, (note) => this.connection.call('bin.restore', { note }));
     const [only] = notes.length === 1 ? notes : [];
-    this.toast.show(only === undefined ? t.list.deleted(deleted.length) : t.window.deleted(title), {
+    const isNameless = only === undefined || this.projector.isOn;
+    this.toast.show(isNameless ? t.list.deleted(deleted.length) : t.window.deleted(title), {
       label: t.window.undo,
       run: () => void (only === undefined ? this.toasting(restoreAll) : this.restoreNote(only)),
     });
@@ -315,7 +324,8 @@ export class AppState {
   /** Leaves the page that covers the notes, for the one before it. Returns false if the notes are shown. */
   back(): boolean {
     const { status } = this.member;
-    const copy = status === null || detours.includes(this.screen) ? null : this.copies.shown(status);
+    const copy =
+      status === null || detours.includes(this.screen) || this.isPractising ? null : this.copies.shown(status);
     if (this.openedFiles.recording !== null) this.openedFiles.recording = null;
     else if (copy !== null) this.copies.putAway(copy.copy);
     else if (this.#screens.length > 0) this.#screens = this.#screens.slice(0, -1);
@@ -326,7 +336,7 @@ export class AppState {
 
   async start(): Promise<void> {
     // An editor keeps the texts with which it was made.
-    await Promise.all([this.settings.load(), this.groups.load()]);
+    await Promise.all([this.settings.load(), this.groups.load(), this.projector.load()]);
     await this.member.start();
   }
 }

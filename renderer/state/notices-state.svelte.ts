@@ -80,8 +80,8 @@ const aboutCluster = new Set<WindowNotice['type']>([
   'notes-disputed',
 ]);
 
-/** True if a notice disappears by itself. Notices that ask for an action stay until they are dismissed. */
-function passes(notice: WindowNotice): boolean {
+/** True if a notice disappears by itself. Such a notice names no note, so a projector may show it. All others stay until they are dismissed. */
+export function passes(notice: WindowNotice): boolean {
   if (notice.type === 'copy-deleted') return notice.remainsIn === null;
   return notice.type === 'join-decided' || notice.type === 'failed' || notice.type === 'peer-misbehaves';
 }

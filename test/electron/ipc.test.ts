@@ -26,6 +26,8 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
     groups: note('groups', { shown: 'member' as const, lines: [], free: null }),
     showGroup: note('showGroup', undefined),
     takeArrival: note('takeArrival', null),
+    projector: note('projector', 'off' as const),
+    setProjector: note('setProjector', undefined),
     callGroup: note('callGroup', null),
     shareAttachment: note('shareAttachment', 'x'),
     memberState: note('memberState', { type: 'running' as const }),

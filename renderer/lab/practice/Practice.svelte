@@ -115,8 +115,7 @@
   >
 {/snippet}
 
-<!-- `solo` hides the sidebar, so that a projector shows no title of a note. -->
-<main class="solo" data-testid="practice" ontogglecapture={menuToggled}>
+<main data-testid="practice" ontogglecapture={menuToggled}>
   <Scaled width={1200} height={memberCount <= 5 ? 720 : 770}
     ><div class="page" class:checked={player !== null}>
       {@render children()}

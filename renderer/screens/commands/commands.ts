@@ -204,9 +204,13 @@ export function keysOf(id: AppCommandId): readonly string[] {
   return isMac ? macKeys : keys;
 }
 
+/** The other commands that need a group show notes in a dialog, or change notes that are out of sight. */
+const besideProjector: readonly AppCommandId[] = ['people', 'laptops', 'settings', 'bin', 'for-me', 'another-group'];
+
 export function applies(app: AppState, id: AppCommandId): boolean {
   const { needs } = appCommands[id];
   if (needs === undefined) return true;
+  if (app.projector.isOn && !besideProjector.includes(id)) return false;
   const hasGroup = app.member.cluster !== null;
   const holds = { group: true, 'selected-note': app.notes.selected !== null, 'edited-note': app.edited !== null };
   return hasGroup && holds[needs];
@@ -238,7 +242,7 @@ export function runMouseCommand(app: AppState, event: MouseEvent): void {
 export function runMenuCommand(app: AppState, id: MenuCommand): void {
   if (id === 'undo' || id === 'redo') undoAtFocus(id);
   else if (applies(app, id)) void runOverDialogs(app, id);
-  else app.toast.show(i18n.messages.help.needsGroup);
+  else app.toast.show(app.projector.isOn ? i18n.messages.live.textsHidden : i18n.messages.help.needsGroup);
 }
 
 /** The palette and the help give way to a command. Any other dialog waits for a decision, and only the help may cover it. */

@@ -3,22 +3,25 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { futureNote, textOfUnsent } from '../../state/notes/unsent-words.ts';
+  import { passes } from '../../state/notices-state.svelte.ts';
   import CopyButton from '../shared/CopyButton.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { sentences } from './notice-sentences.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);
-  /** Unsent words whose field is gone with its note or its group. The lab and the live view may be on a projector. */
+  /** Unsent words whose field is gone with its note or its group. */
   const stranded = $derived.by(() => {
     const { notes, member } = app;
     const hasLeft = member.status?.phase.type === 'alone' || member.status?.phase.type === 'removed';
-    const isInSight = hasLeft ? app.screen !== 'practice' : app.screen === 'notes';
-    if (!isInSight || app.openedFiles.recording !== null) return [];
+    const isInSight = hasLeft || app.screen === 'notes';
+    if (!isInSight || app.projector.isOn || app.openedFiles.recording !== null) return [];
     const isDeleted = (note: string): boolean =>
       notes.notes !== null && note !== notes.selected && notes.find(note) === null;
     return app.unsent.all.filter(({ note }) => note !== futureNote && (hasLeft || isDeleted(note)));
   });
+
+  const shown = $derived(app.notices.shown.filter(({ notice }) => !app.projector.isOn || passes(notice)));
 
   async function showLine(id: number, note: string, at: number): Promise<void> {
     app.notices.dismiss(id);
@@ -58,7 +61,7 @@
       </div>
     </section>
   {/each}
-  {#each app.notices.shown as { id, notice } (id)}
+  {#each shown as { id, notice } (id)}
     {@const { title, text, serious } = sentences(t, notice, (member) => app.member.nameOf(member))}
     {@const waiting = app.notices.waitingBehind(id)}
     <section class="notice" class:serious data-testid="notice" data-type={notice.type}>

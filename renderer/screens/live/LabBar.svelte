@@ -11,26 +11,29 @@
   interface Props {
     /** The name of an open recording, which replaces both views. */
     recording?: string;
-    /** True if the sidebar is hidden, so that the bar must lead back. */
-    isSolo?: boolean;
     children?: Snippet;
   }
-  let { recording, isSolo = false, children }: Props = $props();
+  let { recording, children }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages.lab);
   const hasOneView = $derived(app.member.cluster === null || recording !== undefined);
   const sharing = $derived(i18n.messages.sharing);
   const isShared = $derived(app.shares.links.some(({ scope }) => scope.type === 'lab'));
+
+  function back(): void {
+    if (recording === undefined) app.projector.isChosen = false;
+    app.show(recording === undefined ? 'notes' : app.screen);
+  }
 </script>
 
 <header>
-  {#if hasOneView || isSolo || app.screen === 'practice'}
+  {#if hasOneView || app.projector.hidesNotes}
     <button
       type="button"
       class="button quiet square"
       aria-label={i18n.messages.app.back}
       data-testid="back"
-      onclick={() => app.show(recording === undefined ? 'notes' : app.screen)}><Icon name="back" /></button
+      onclick={back}><Icon name="back" /></button
     >
   {/if}
   {#if hasOneView}

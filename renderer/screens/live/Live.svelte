@@ -15,7 +15,6 @@
   import { failureCode } from '../../client/failure.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { Steady } from '../../ui/steady.svelte.ts';
-  import { remember, remembered } from '../../ui/window-memory.ts';
   import Page from './Page.svelte';
   import type { EntryPosition } from './replay/live-view.ts';
   import { Watch } from './watch.svelte.ts';
@@ -29,9 +28,7 @@
   const watch = Watch.of(cluster.id, app.connection, app.member);
   const { playback } = watch;
 
-  const presentingKey = 'live.presenting';
-  /** True while the screen shows no title and no text of a note. */
-  let isPresenting = $state(remembered(presentingKey) === true);
+  const isPresenting = $derived(app.projector.isChosen);
   let visibility = $state<DocumentVisibilityState>();
   let dialog = $state<'invite' | 'leave' | null>(null);
   let members = $state<{ handOverTo(member: string): Promise<void>; askToRemove(member: MemberLine): void }>();
@@ -54,11 +51,6 @@
       ? null
       : Math.max(0, Math.floor((status.unpluggedUntilMs - playback.endMs - playback.delayMs) / 1_000)),
   );
-
-  function togglePresenting(): void {
-    isPresenting = !isPresenting;
-    remember(presentingKey, isPresenting);
-  }
 
   function unplug(): void {
     playback.follow();
@@ -90,9 +82,9 @@
 
 <svelte:document bind:visibilityState={visibility} />
 
-<Page testId="live" isSolo={isPresenting} playback={watch.hasStarted ? playback : null}>
+<Page testId="live" playback={watch.hasStarted ? playback : null}>
   {#snippet bar()}
-    <LabBar isSolo={isPresenting}>
+    <LabBar>
       <button
         type="button"
         class="button square"
@@ -102,7 +94,7 @@
         aria-pressed={isPresenting}
         title={t.live.present}
         data-testid="live-present"
-        onclick={togglePresenting}><Icon name="projector" /></button
+        onclick={() => (app.projector.isChosen = !isPresenting)}><Icon name="projector" /></button
       >
       <button
         type="button"

@@ -11,13 +11,11 @@
     testId: string;
     /** Null: there are no events yet. */
     playback: Playback | null;
-    /** True hides the sidebar, which shows the titles of the notes. */
-    isSolo?: boolean;
     bar: Snippet;
     stage: Snippet;
     children?: Snippet;
   }
-  let { testId, playback, isSolo = false, bar, stage, children }: Props = $props();
+  let { testId, playback, bar, stage, children }: Props = $props();
   const replay = $derived(playback?.replay);
   const laptops = $derived(playback?.names.size ?? 0);
   const isCrowd = $derived(laptops > smallClusterSize);
@@ -27,7 +25,7 @@
   const endMs = $derived(Math.ceil((playback?.endMs ?? 0) / 1_000) * 1_000);
 </script>
 
-<main class:solo={isSolo} data-testid={testId}>
+<main data-testid={testId}>
   {@render bar()}
   <div class="scrolling" class:crowd={isCrowd}>
     <div class="first" class:empty={playback === null} style:--least="{height}px">

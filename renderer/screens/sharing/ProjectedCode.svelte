@@ -2,12 +2,19 @@
 <script lang="ts">
   import type { VisitLine } from '../../../src/api/contract.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
   import QrCode from '../shared/QrCode.svelte';
 
   let { link, url, onclose }: { link: VisitLine; url: string; onclose: () => void } = $props();
   const t = $derived(i18n.messages.sharing);
+  const { projector } = useApp();
+
+  $effect(() => {
+    projector.showsCode = true;
+    return () => (projector.showsCode = false);
+  });
 </script>
 
 <Dialog title={t.scan} class="projected-code" data-testid="projected-code" {onclose}>

@@ -16,8 +16,11 @@
   <p role="status">{t.sharing.none}</p>
 {:else}
   <ul>
-    {#each shares.links as link (link.visit)}
-      {@const subject = subjectOf(link.scope, app.notes)}
+    {#each shares.links as link, index (link.visit)}
+      {@const subject =
+        app.projector.isOn && link.scope.type !== 'lab'
+          ? t.live.hiddenNote(index + 1)
+          : subjectOf(link.scope, app.notes)}
       <li data-testid="share-row">
         <div>
           <b class="one-line" dir="auto">{subject}</b>

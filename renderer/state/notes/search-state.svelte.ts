@@ -24,12 +24,14 @@ const mayHaveOperator = /(?:^|\s)(?:-|(?:tag|is)[:：])/i;
 export class SearchState {
   readonly #member: Member;
   readonly #notes: Pick<NoteListState, 'notes'>;
+  readonly #projector: { readonly isOn: boolean };
   #isOpen = $state(false);
   #answer = $state.raw<SearchAnswer>({ query: '', hits: [], failure: null });
   #latest: Promise<void> = Promise.resolve();
   #query = '';
 
-  constructor(member: Member, notes: Pick<NoteListState, 'notes'>) {
+  constructor(member: Member, notes: Pick<NoteListState, 'notes'>, projector = { isOn: false }) {
+    this.#projector = projector;
     this.#member = member;
     this.#notes = notes;
   }
@@ -65,6 +67,10 @@ export class SearchState {
   }
 
   async #find(query: string): Promise<void> {
+    if (this.#projector.isOn) {
+      this.#answer = { query, hits: [], failure: null };
+      return;
+    }
     // The member uses an empty query to prepare for the next ones.
     const searching = this.#member.call('search', { text: query, operators: true });
     if (query.trim() === '') {

@@ -86,6 +86,10 @@ export const shellMethods = {
   showGroup: { params: (z) => z.strictObject({ folder: z.enum(groupFolders), arrival: arrival(z).optional() }) },
   /** Returns the `arrival` of the last `showGroup`, only once. */
   takeArrival: { result: typed<Arrival | null>() },
+  /** Returns the last state that a page of this window has set. */
+  projector: { result: typed<Projection>() },
+  /** Notifications that name a note wait until the state is `off`. */
+  setProjector: { params: (z) => z.enum(['off', 'screen', 'chosen']) },
   /** Calls the member of any group, which validates `params`. Returns null if the member does not run. */
   callGroup: {
     params: (z) =>
@@ -255,6 +259,11 @@ export interface ShellSettings extends Settings {
 /** `window`: a person closes the window, and the member may continue. `app`: the whole app quits. */
 export type ClosingScope = 'window' | 'app';
 export type Arrival = z.output<ReturnType<typeof arrival>>;
+/**
+ * - `screen`: the page shows something that is made for a projector, such as the practice lab.
+ * - `chosen`: the person has hidden the notes. This lasts through reloads and switches of the group, until the window closes.
+ */
+export type Projection = ShellParams<'setProjector'>;
 export type ClosingAnswer = ShellParams<'closing'>;
 export type FileChoice = ShellParams<'chooseFile'>;
 export type PageExport = ShellParams<'savePage'>;

@@ -95,6 +95,8 @@ export class BrowserShell {
       },
       groups: () => ({ shown: 'member', lines: [], free: null }),
       takeArrival: () => null,
+      projector: () => 'off',
+      setProjector: () => undefined,
       memberState: () => ({ type: 'running' }),
       closing: (answer) => void this.#closingAnswers.emit(answer),
       openLink: (address) => void (this.openedLink = address),

@@ -26,7 +26,7 @@
   <ul>
     {#each texts as { title, text }, index (index)}
       <li data-testid="unkept-note">
-        <b>{title === '' ? t.notes.untitled : title}</b>
+        <b>{app.projector.isOn ? t.live.hiddenNote(index + 1) : title || t.notes.untitled}</b>
         <CopyButton {text} label={t.notices.copyText} />
       </li>
     {/each}

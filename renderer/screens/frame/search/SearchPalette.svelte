@@ -8,7 +8,7 @@
   import { isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { commandOfKey } from '../../commands/commands.ts';
+  import { applies, commandOfKey } from '../../commands/commands.ts';
   import { isName } from './command-words.ts';
   import { commandsFor } from './palette-commands.ts';
   import { previewBelowTitle } from '../../notes/plain-preview.ts';
@@ -25,7 +25,9 @@
   const isQuery = $derived(answer.query.trim() !== '');
   const commands = $derived(app.search.isOpen ? commandsFor(app, answer.query) : []);
   const elsewhere = new SearchElsewhere(app.groups);
-  const offersElsewhere = $derived(isQuery && elsewhere.answers === null && app.groups.openOthers.length > 0);
+  const offersElsewhere = $derived(
+    isQuery && !app.projector.isOn && elsewhere.answers === null && app.groups.openOthers.length > 0,
+  );
   const hitsElsewhere = $derived(
     (elsewhere.answers ?? []).flatMap(({ folder, hits }) => (hits ?? []).map((hit) => ({ folder, hit }))),
   );
@@ -63,7 +65,7 @@
     else if (isShortcut(event, allHitsKey)) void showAllHits();
     else if (event.key === 'Enter') void runSoon(() => selected);
     else if (event.key === 'Escape') app.search.close();
-    else if (commandOfKey(event) === 'new-note' && app.member.cluster !== null)
+    else if (commandOfKey(event) === 'new-note' && applies(app, 'new-note'))
       void runSoon(() => answer.hits.length + commands.findIndex(({ id }) => id === 'new-note'));
     else return;
     event.preventDefault();
@@ -72,7 +74,7 @@
 
   async function showAllHits(): Promise<void> {
     const text = input.value.trim();
-    if (text === '' || app.member.cluster === null) return;
+    if (text === '' || app.member.cluster === null || app.projector.isOn) return;
     app.search.close();
     app.listFilter.set({ type: 'search', text });
     app.show('notes');
@@ -194,6 +196,8 @@
           {@render noteOption(hit, index)}
         {/each}
       </div>
+    {:else if app.projector.isOn}
+      <p class="none">{t.live.textsHidden}</p>
     {:else if isQuery}
       <p class="none">{answer.failure === null ? t.search.none(answer.query.trim()) : t.failures[answer.failure]}</p>
     {/if}
