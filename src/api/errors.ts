@@ -27,7 +27,7 @@ export const errorCodes = [
   'invite-newer', // a newer version of Raftpad created the link
   'invite-expired',
   'invite-used',
-  'invite-revoked',
+  'invite-revoked', // also for one laptop, if that was removed after the invite was made
   'unknown-invite',
   'invite-failed', // the message states the reason
   'too-many-tests', // wait until one of the running tests is finished

@@ -51,6 +51,11 @@ export const subcommands: readonly ListedSubcommand[] = [
     load: async () => (await import('./group/status.ts')).invite,
   },
   {
+    name: 'invites',
+    summary: 'lists or ends the open invites of the group',
+    load: async () => (await import('./group/invites.ts')).invites,
+  },
+  {
     name: 'join',
     summary: 'joins a group with an invite, also after a removal',
     load: async () => (await import('./group/joining.ts')).join,

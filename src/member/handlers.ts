@@ -94,7 +94,8 @@ export function handlersFor(member: Member): Handlers {
     },
     removeGuests: async ({ invite, timeoutMs = defaultTimeoutMs }) => {
       const result = await invitations().removeGuests(invite, timeoutMs);
-      await soundParts().admissions.former.barGuests(invite, timeoutMs);
+      const cluster = lifecycle.requireCluster();
+      await cluster.expel(cluster.parts.admissions.former.guestsOf(invite), timeoutMs);
       return result;
     },
     readInvite: ({ link }) => lifecycle.readInvite(link),
@@ -124,10 +125,7 @@ export function handlersFor(member: Member): Handlers {
       if (members.includes(member.self)) {
         throw new ApiError('refused', 'This laptop cannot remove itself. Leave the cluster instead.');
       }
-      await former.bar(peers, timeoutMs);
-      // A barred laptop may have returned in the last moment.
-      const present = peers.filter((peer) => cluster.members().includes(peer));
-      if (present.length > 0) await cluster.remove(present, timeoutMs);
+      await cluster.expel(peers, timeoutMs);
       return {};
     },
     handOver: async ({ to, timeoutMs = defaultTimeoutMs }) => {

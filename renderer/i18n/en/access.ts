@@ -1,12 +1,15 @@
 /** The ends of access: invites that stay open, laptops that a recovery left out, and the text of removed laptops. */
-import { count, list, verb } from './grammar.ts';
+import { list, verb } from './grammar.ts';
 
 export const accessEn = {
-  endInvites: (invites: number): string =>
-    invites === 1
-      ? 'Also end the open invite for a room'
-      : `Also end the ${count(invites, 'open invite', 'open invites')} for a room`,
-  endInvitesHint: 'Otherwise, anyone with the link can still come in.',
+  endInvites: {
+    room: (invites: number): string =>
+      invites === 1 ? 'Also end the open invite for a room' : `Also end the ${invites} open invites for a room`,
+    single: (invites: number): string =>
+      invites === 1 ? 'Also end the open invite for one laptop' : `Also end the ${invites} open invites for one laptop`,
+  },
+  endInvitesHint:
+    'An open invite does not let a removed laptop back in. But with the link, a person can join from another laptop or profile.',
   former: {
     since: (by: string, time: string): string => `${by} went on without some laptops (${time}).`,
     mayReturn: 'can join again by itself',

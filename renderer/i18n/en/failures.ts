@@ -29,7 +29,7 @@ export const failuresEn = {
   'invite-newer': 'This invite link is from a newer Raftpad. Update Raftpad here, then use it again.',
   'invite-expired': 'This invite link has expired. Ask for a new one.',
   'invite-used': 'This invite link was used already, and it lets in only one laptop. Ask for a new one.',
-  'invite-revoked': 'This invite link was taken back. Ask for a new one.',
+  'invite-revoked': 'This invite link was taken back, or is older than this laptop’s removal. Ask for a new one.',
   'unknown-invite': 'The group no longer knows this invite link.',
   'invite-failed': 'This invite link did not work. Ask to join instead.',
   'too-many-tests': 'Several tests are running. Wait until one of them has finished.',

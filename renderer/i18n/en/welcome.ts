@@ -158,7 +158,8 @@ export const welcomeEn = {
       expired: (name: string): string => `The invite has expired. Ask ${name} for a new one.`,
       used: (name: string): string =>
         `The invite has been used, and does not let this laptop in. Ask ${name} for a new one.`,
-      revoked: (name: string): string => `The invite was taken back. Ask ${name} for a new one.`,
+      revoked: (name: string): string =>
+        `The invite was taken back, or is older than this laptop’s removal. Ask ${name} for a new one.`,
       'not-known': (name: string): string => `The group does not know this invite any more. Ask ${name} for a new one.`,
       unreachable: (name: string): string =>
         `No laptop of the group answers. Is Raftpad open on ${name}, on the same Wi-Fi? The invite still works.`,

@@ -2,8 +2,12 @@ import type { Messages } from '../en/index.ts';
 import { list } from './grammar.ts';
 
 export const accessZhCN: Messages['access'] = {
-  endInvites: (invites) => (invites === 1 ? '同时结束仍然有效的房间邀请' : `同时结束 ${invites} 个仍然有效的房间邀请`),
-  endInvitesHint: '否则，任何持有链接的人仍然可以加入。',
+  endInvites: {
+    room: (invites) => (invites === 1 ? '同时结束仍然有效的房间邀请' : `同时结束 ${invites} 个仍然有效的房间邀请`),
+    single: (invites) =>
+      invites === 1 ? '同时结束仍然有效的单台电脑邀请' : `同时结束 ${invites} 个仍然有效的单台电脑邀请`,
+  },
+  endInvitesHint: '仍然有效的邀请不会让被移除的电脑回来。但持有链接的人可以用另一台电脑或另一个配置加入。',
   former: {
     since: (by, time) => `${by} 在缺少部分电脑的情况下继续了（${time}）。`,
     mayReturn: '可以自行重新加入',

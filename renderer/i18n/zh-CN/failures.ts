@@ -28,7 +28,7 @@ export const failuresZhCN: typeof failuresEn = {
   'invite-newer': '这个邀请链接来自较新的 Raftpad。请更新这里的 Raftpad，然后再打开它。',
   'invite-expired': '这个邀请链接已过期。请对方重新发一个。',
   'invite-used': '这个邀请链接已被用过，它只能让一台电脑加入。请对方重新发一个。',
-  'invite-revoked': '这个邀请链接已被收回。请对方重新发一个。',
+  'invite-revoked': '这个邀请链接已被收回，或者是在这台电脑被移除之前创建的。请对方重新发一个。',
   'unknown-invite': '小组已不认得这个邀请链接。',
   'invite-failed': '这个邀请链接没有成功。请改为申请加入。',
   'too-many-tests': '几项测试正在进行。请等其中一项结束。',

@@ -150,7 +150,7 @@ export const welcomeZhCN: typeof welcomeEn = {
     reason: {
       expired: (name) => `邀请已过期。请向${name}要一个新的。`,
       used: (name) => `邀请已被用过，不能再让这台电脑加入。请向${name}要一个新的。`,
-      revoked: (name) => `邀请已被收回。请向${name}要一个新的。`,
+      revoked: (name) => `邀请已被收回，或者是在这台电脑被移除之前创建的。请向${name}要一个新的。`,
       'not-known': (name) => `小组已经不认得这个邀请。请向${name}要一个新的。`,
       unreachable: (name) => `小组里没有电脑回应。${name}上开着 Raftpad 吗？在同一个 Wi-Fi 里吗？邀请仍然有效。`,
       'no-majority': () => '对方开着的电脑太少，无法让任何人加入。邀请稍后仍然有效。',

@@ -47,11 +47,23 @@ export async function removeGuests(member: Member<'removeGuests'>, invites: read
   }
 }
 
-/** The invites with which any person who has seen the link can still join. */
-export function openRoomInvites(status: MemberStatus | null): readonly InviteLine[] {
-  return (status?.invites ?? []).filter(({ state, guests }) => state === 'open' && guests !== null);
+/** The invites with which a person who has seen the link can still join. */
+export function openInvites(status: MemberStatus | null): readonly InviteLine[] {
+  return (status?.invites ?? []).filter(({ state }) => state === 'open');
 }
 
-export async function endInvites(member: Member, invites: readonly InviteLine[]): Promise<void> {
-  for (const { invite } of invites) await member.call('revokeInvite', { invite });
+/** An invite is for a room, or for a single laptop. */
+export const audiences = ['room', 'single'] as const;
+export type Audience = (typeof audiences)[number];
+
+export const audienceOf = ({ guests }: InviteLine): Audience => (guests === null ? 'single' : 'room');
+
+/** Ends those of the invites that have one of the chosen audiences. */
+export async function endInvites(
+  member: Member,
+  invites: readonly InviteLine[],
+  chosen: readonly Audience[],
+): Promise<void> {
+  for (const line of invites)
+    if (chosen.includes(audienceOf(line))) await member.call('revokeInvite', { invite: line.invite });
 }

@@ -1,8 +1,10 @@
-import type { MemberLine } from '../../api/contract.ts';
+import type { InviteLine, MemberLine } from '../../api/contract.ts';
 import { findMember, memberOptions, requireGroup } from '../members/find-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { isSameName } from '../shared/names.ts';
 import { subcommand, yesOption } from '../shared/subcommand.ts';
+import { counted } from '../shared/terminal.ts';
+import { endInvites, openInvites } from './invites.ts';
 
 type NamedLaptop = Pick<MemberLine, 'member' | 'fingerprint' | 'name'>;
 
@@ -12,25 +14,38 @@ export const remove = subcommand({
     'Removes laptops from the group. LAPTOP is a name or a fingerprint, as “raftpad status” prints them.\n' +
     'Needs a majority. Without one, see “raftpad recover”.',
   examples: [`raftpad remove "Bo's laptop"`],
-  options: { ...yesOption, ...memberOptions },
+  options: { 'end-invites': { help: 'also end all open invites' }, ...yesOption, ...memberOptions },
   async run({ operands, options, terminal }) {
     const { member, status } = await findMember(options);
     const cluster = requireGroup(status);
     const known = [...cluster.members, ...(cluster.recovery?.former ?? [])];
     const laptops = operands.map((operand) => findLaptop(known, operand));
     const names = laptops.map(labelOf).join(', ');
-    await terminal.confirm(
+    const open = openInvites(status);
+    const consequence =
       `This removes ${names} from “${cluster.name}”. Changes that exist only there stay out of the notes, ` +
-        'and only a new invite leads back.',
-      options.yes,
-    );
+      'and only a new invite leads back.';
+    const offer = options['end-invites']
+      ? `It also ends ${counted(open.length, 'open invite')}.`
+      : `${riskOf(open)} Add --end-invites to prevent that.`;
+    await terminal.confirm(open.length === 0 ? consequence : `${consequence}\n${offer}`, options.yes);
     terminal.progress('Waiting for the other laptops…');
     const removed = laptops.map((laptop) => laptop.member);
     await member.call('remove', { members: removed });
-    terminal.result({ removed }, [`Removed ${names}.`]);
+    // The invites of a removed laptop have ended with it.
+    const remaining = openInvites(await member.status());
+    const ended = options['end-invites'] ? await endInvites(member, remaining) : [];
+    const endedLines = ended.length === 0 ? [] : [`Ended ${counted(ended.length, 'invite')}.`];
+    terminal.result({ removed, ended }, [`Removed ${names}.`, ...endedLines]);
+    if (remaining.length > ended.length)
+      terminal.remark(`${riskOf(remaining)} “raftpad invites --end all” prevents that.`);
     return 'done';
   },
 });
+
+function riskOf(open: readonly InviteLine[]): string {
+  return `The group has ${counted(open.length, 'open invite')}. With such a link, a removed person can join from another laptop or profile.`;
+}
 
 function findLaptop(known: readonly NamedLaptop[], wanted: string): NamedLaptop {
   const fitting = known.filter(({ member, fingerprint, name }) => {

@@ -10,8 +10,8 @@ import { findMember, groupNameOf, memberOptions, warnOfProblems } from '../membe
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand, yesOption } from '../shared/subcommand.ts';
-import { counted, oneLine, type Terminal } from '../shared/terminal.ts';
-import { findNote, localTime } from './find-note.ts';
+import { counted, localTime, oneLine, type Terminal } from '../shared/terminal.ts';
+import { findNote } from './find-note.ts';
 
 const backupEnding = '.raftpad';
 /** Follows the title of an imported note if another note has it. */

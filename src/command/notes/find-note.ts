@@ -2,7 +2,7 @@ import type { NoteLine } from '../../api/contract.ts';
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { isSameName, plainName } from '../shared/names.ts';
-import { oneLine } from '../shared/terminal.ts';
+import { localTime, oneLine } from '../shared/terminal.ts';
 
 const maxSuggestions = 10;
 
@@ -49,10 +49,4 @@ function withCandidates(
 /** Returns the ID, the time of the last change and the title, with tabs between them. */
 export function rowOf({ note, changedAtMs, title }: NoteLine): string {
   return [note, changedAtMs === 0 ? '-' : localTime(changedAtMs), oneLine(title)].join('\t');
-}
-
-/** Returns, for example, `2027-03-14 09:05`. */
-export function localTime(atMs: number): string {
-  const shifted = new Date(atMs - new Date(atMs).getTimezoneOffset() * 60_000);
-  return shifted.toISOString().slice(0, 16).replace('T', ' ');
 }

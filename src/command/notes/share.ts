@@ -5,8 +5,8 @@ import { findMember, memberOptions, requireGroup, warnOfProblems } from '../memb
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand, type Invocation } from '../shared/subcommand.ts';
-import { counted, oneLine, type Terminal } from '../shared/terminal.ts';
-import { findNote, localTime } from './find-note.ts';
+import { counted, localTime, oneLine, type Terminal } from '../shared/terminal.ts';
+import { findNote } from './find-note.ts';
 
 const durations: readonly VisitDuration[] = ['hour', 'day', 'week'];
 

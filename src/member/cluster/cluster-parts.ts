@@ -131,6 +131,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     clusterId: identity.id,
     approvals: admissions.approvals,
     guests: admissions.guests,
+    removals: admissions.removals,
   });
   const snapshots = new Snapshots({
     clock,

@@ -123,6 +123,17 @@ export class Cluster {
     await consensus.change(changes, Math.max(1, deadlineMs - this.parts.clock.awakeMs()));
   }
 
+  /** Removes or bars other laptops. Only an approval or a later invite lets them in again. */
+  expel(laptops: readonly MemberId[], timeoutMs: number): Promise<void> {
+    const { removals, former } = this.parts.admissions;
+    return removals.around(laptops, timeoutMs, async () => {
+      await former.bar(laptops, timeoutMs);
+      // A barred laptop may have returned in the last moment.
+      const present = laptops.filter((laptop) => this.members().includes(laptop));
+      if (present.length > 0) await this.remove(present, timeoutMs);
+    });
+  }
+
   /** A member is about to send a snapshot. */
   receiveSnapshot(from: MemberId, offer: SnapshotOffer): Promise<SnapshotReception> {
     return this.parts.snapshots.receive(from, offer);

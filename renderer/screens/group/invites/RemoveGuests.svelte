@@ -4,11 +4,11 @@
   import type { GroupFolder } from '../../../../src/api/shell/groups.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { endInvites, guestsOf, openRoomInvites, removeGuests } from '../../../state/group/guests.ts';
+  import { endInvites, guestsOf, openInvites, removeGuests, type Audience } from '../../../state/group/guests.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
-  import EndRoomInvites from './EndRoomInvites.svelte';
+  import EndInvites from './EndInvites.svelte';
   import GuestList from './GuestList.svelte';
 
   interface Props {
@@ -29,17 +29,17 @@
   const shown = $derived(confirmed ?? invites);
   /** The invites of the guests end anyway. The window knows only those of the shown group. */
   const otherInvites = $derived(
-    openRoomInvites(folder === null || folder === app.groups.shown ? app.member.status : null).filter((open) =>
+    openInvites(folder === null || folder === app.groups.shown ? app.member.status : null).filter((open) =>
       shown.every(({ invite }) => invite !== open.invite),
     ),
   );
-  let endsOthers = $state(true);
+  let endedAudiences = $state<Audience[]>(['room']);
 
   async function remove(): Promise<void> {
     confirmed = shown;
     const member = folder === null ? app.connection : app.groups.memberOf(folder);
     const isDone = await removal.run(async () => {
-      if (endsOthers) await endInvites(member, otherInvites);
+      await endInvites(member, otherInvites, endedAudiences);
       staying = await removeGuests(member, shown);
     });
     if (isDone && staying === 0) (onproceed ?? onclose)();
@@ -60,7 +60,7 @@
       <p>{shown.some(({ guestsVote }) => guestsVote) ? t.guests.reason : t.observers.removeReason}</p>
       <GuestList invites={shown} />
       <p>{t.guests.notes}</p>
-      <EndRoomInvites invites={otherInvites.length} bind:isChosen={endsOthers} />
+      <EndInvites invites={otherInvites} bind:chosen={endedAudiences} />
       {#if removal.failure !== null}<p class="error" role="alert">{t.failures[removal.failure]}</p>{/if}
     </div>
     <div class="actions">

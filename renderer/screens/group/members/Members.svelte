@@ -1,14 +1,12 @@
 <!-- The laptops of the group as they are now, and the changes that a person can make to the group. -->
 <script lang="ts">
   import type { ClusterStatus, MemberLine } from '../../../../src/api/contract.ts';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { endInvites, openRoomInvites } from '../../../state/group/guests.ts';
   import AbsentGuests from '../invites/AbsentGuests.svelte';
-  import EndRoomInvites from '../invites/EndRoomInvites.svelte';
+  import RemoveDialog from '../invites/RemoveDialog.svelte';
   import FormerLaptops from '../recovery/FormerLaptops.svelte';
   import GuestsOffer from '../invites/GuestsOffer.svelte';
   import MemberRow from './MemberRow.svelte';
@@ -18,27 +16,14 @@
   let { cluster, onleave }: { cluster: ClusterStatus; onleave: () => void } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
-  const removal = new Action();
   let removing = $state.raw<MemberLine | null>(null);
-  const roomInvites = $derived(openRoomInvites(app.member.status));
-  let endsInvites = $state(false);
   const handOver = new Action();
   /** The target of the latest transfer of leadership. */
   let successor = $state<string | null>(null);
   const hasTakenOver = $derived(successor !== null && successor === cluster.leader);
 
   export function askToRemove(member: MemberLine): void {
-    removal.clear();
     removing = member;
-    endsInvites = member.guest;
-  }
-
-  async function remove({ member }: MemberLine): Promise<void> {
-    const isDone = await removal.run(async () => {
-      if (endsInvites) await endInvites(app.connection, roomInvites);
-      await app.connection.call('remove', { members: [member], timeoutMs: 10_000 });
-    });
-    if (isDone) removing = null;
   }
 
   export async function handOverTo(member: string): Promise<void> {
@@ -95,18 +80,16 @@
 
 {#if removing !== null}
   {@const member = removing}
-  <ConfirmDialog
+  <RemoveDialog
     title={t.cluster.removeTitle(app.member.nameOf(member.member))}
-    confirmLabel={t.cluster.removeAction}
-    action={removal}
-    onconfirm={() => void remove(member)}
+    members={[member.member]}
+    areGuests={member.guest}
     onclose={() => (removing = null)}
   >
     <p>{t.cluster.removeText}</p>
     {#if member.member === cluster.leader}<p>{t.cluster.removeLeader}</p>{/if}
     <p><code class="fingerprint">{member.fingerprint}</code></p>
-    <EndRoomInvites invites={roomInvites.length} bind:isChosen={endsInvites} />
-  </ConfirmDialog>
+  </RemoveDialog>
 {/if}
 
 <style>

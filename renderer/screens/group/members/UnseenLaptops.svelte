@@ -1,11 +1,10 @@
 <!-- Offers to remove the laptops that were not seen for two weeks, because they raise the number that a majority needs. -->
 <script lang="ts">
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
-  import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { observes } from '../../../client/quorum.ts';
+  import RemoveDialog from '../invites/RemoveDialog.svelte';
   import Offer from '../Offer.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
@@ -14,17 +13,7 @@
   const counts = (member: string): boolean => cluster.members.some((line) => line.member === member && !line.observer);
   const members = $derived((app.member.status?.unseen ?? []).map(({ member }) => member).filter(counts));
   const names = $derived(members.map((member) => app.member.nameOf(member)));
-  const removal = new Action();
   let isAsked = $state(false);
-
-  function ask(): void {
-    removal.clear();
-    isAsked = true;
-  }
-
-  async function remove(): Promise<void> {
-    if (await removal.run(() => app.connection.call('remove', { members }))) isAsked = false;
-  }
 </script>
 
 <!-- Without a leader, this laptop may only have missed what the others did. -->
@@ -35,19 +24,13 @@
     label={t.removeUnseen(members.length)}
     testId="unseen-laptops"
     actionTestId="remove-unseen"
-    onclick={ask}
+    onclick={() => (isAsked = true)}
   />
 {/if}
 
 {#if isAsked && members.length > 0}
-  <ConfirmDialog
-    title={t.removeTitle(i18n.list(names))}
-    confirmLabel={t.removeAction}
-    action={removal}
-    onconfirm={() => void remove()}
-    onclose={() => (isAsked = false)}
-  >
+  <RemoveDialog title={t.removeTitle(i18n.list(names))} {members} onclose={() => (isAsked = false)}>
     {#if i18n.list(names) !== i18n.fullList(names)}<p>{i18n.fullList(names)}</p>{/if}
     <p>{t.removeUnseenText}</p>
-  </ConfirmDialog>
+  </RemoveDialog>
 {/if}

@@ -1,10 +1,9 @@
 <!-- The laptops that a recovery left out: who may return by itself, and who has. A person can bar them. -->
 <script lang="ts">
   import type { RecoveryLine } from '../../../../src/api/contract.ts';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
-  import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import RemoveDialog from '../invites/RemoveDialog.svelte';
   import LaptopList from './LaptopList.svelte';
 
   type Former = { readonly member: string; readonly name: string };
@@ -19,17 +18,7 @@
       return { ...laptop, text: laptop.seen ? `${words.here} · ${right}` : right };
     }),
   );
-  const barring = new Action();
   let asked = $state.raw<readonly Former[] | null>(null);
-
-  function ask(about: readonly Former[]): void {
-    barring.clear();
-    asked = about;
-  }
-
-  async function bar(members: string[]): Promise<void> {
-    if (await barring.run(() => app.connection.call('remove', { members }))) asked = null;
-  }
 </script>
 
 <div class="former">
@@ -42,7 +31,7 @@
             class="button quiet"
             aria-label={words.barNamed(laptop.name)}
             data-testid="bar-laptop"
-            onclick={() => ask([laptop])}
+            onclick={() => (asked = [laptop])}
           >
             {words.bar}
           </button>
@@ -51,7 +40,7 @@
     </LaptopList>
   {/if}
   {#if mayBar && laptops.length > 1}
-    <button type="button" class="button" data-testid="bar-all" onclick={() => ask(laptops)}>{words.barAll}</button>
+    <button type="button" class="button" data-testid="bar-all" onclick={() => (asked = laptops)}>{words.barAll}</button>
   {/if}
   {#if recovery.returned.length > 0}
     <p data-testid="returned-laptops">{words.returned(recovery.returned.map(({ name }) => name))}</p>
@@ -60,15 +49,14 @@
 
 {#if asked !== null}
   {@const barred = asked}
-  <ConfirmDialog
+  <RemoveDialog
     title={words.barTitle(barred.map(({ name }) => name))}
     confirmLabel={words.barAction}
-    action={barring}
-    onconfirm={() => void bar(barred.map(({ member }) => member))}
+    members={barred.map(({ member }) => member)}
     onclose={() => (asked = null)}
   >
     <p>{words.barText}</p>
-  </ConfirmDialog>
+  </RemoveDialog>
 {/if}
 
 <style>

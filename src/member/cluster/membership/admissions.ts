@@ -25,6 +25,7 @@ import { fingerprint } from '../../shared/names.ts';
 import { AdmissionRecord } from './joining/admission-record.ts';
 import { Guests } from './joining/guests.ts';
 import { JoinApprovals, withValidName } from './joining/join-approvals.ts';
+import { Removals } from './joining/removals.ts';
 import type { Newcomers } from './peers/newcomers.ts';
 import { FormerMembers } from './recovery/former-members.ts';
 import { Readmissions } from './recovery/readmissions.ts';
@@ -63,6 +64,7 @@ export class Admissions {
   readonly approvals: JoinApprovals;
   readonly guests: Guests;
   readonly former: FormerMembers;
+  readonly removals: Removals;
   /** This laptop was removed. */
   readonly removed = new Emitter<Removal>();
 
@@ -75,7 +77,8 @@ export class Admissions {
     this.#options = options;
     const { self } = options.network;
     this.#record = new AdmissionRecord(options.notes, options.consensus);
-    this.guests = new Guests({ ...options, self, record: this.#record });
+    this.removals = new Removals(options.notes, options.consensus);
+    this.guests = new Guests({ ...options, self, record: this.#record, removals: this.removals });
     this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
     this.former = new FormerMembers({ ...options, guests: this.guests });
     this.#readmissions = new Readmissions({ ...options, guests: this.guests, former: this.former });

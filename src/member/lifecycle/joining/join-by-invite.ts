@@ -235,7 +235,10 @@ export function joiningError(reason: InviteFailure, clusterName: string, isForRo
           : 'This invite was used already. Each invite admits one laptop. Ask for a new one.',
       );
     case 'revoked':
-      return new ApiError('invite-revoked', 'This invite was revoked. Ask for a new one.');
+      return new ApiError(
+        'invite-revoked',
+        'This invite was revoked, or is older than the removal of this laptop. Ask for a new one.',
+      );
     case 'not-known':
       return new ApiError('unknown-invite', `The reachable laptops of ${clusterName} do not know this invite.`);
     case 'unreachable':

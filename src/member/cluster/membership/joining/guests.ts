@@ -5,6 +5,7 @@ import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { AdmissionRecord, Guest } from './admission-record.ts';
+import type { Removals } from './removals.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MajorityRecovery } from '../recovery/majority-recovery.ts';
 
@@ -18,6 +19,7 @@ export interface GuestsOptions {
   readonly clock: LaptopClock;
   readonly self: MemberId;
   readonly record: AdmissionRecord;
+  readonly removals: Pick<Removals, 'around'>;
   readonly consensus: Pick<Consensus, 'status' | 'change' | 'transferLeadership'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly recovery: Pick<MajorityRecovery, 'facts'>;
@@ -90,8 +92,9 @@ export class Guests {
 
   /** Removes the guests of an invite in one change of membership. Throws ApiError. */
   async remove(invite: string, timeoutMs: number): Promise<Results['removeGuests']> {
-    const { self, consensus } = this.#options;
+    const { self, consensus, removals } = this.#options;
     const deadlineMs = this.#options.clock.awakeMs() + timeoutMs;
+    const leftMs = (): number => Math.max(1, deadlineMs - this.#options.clock.awakeMs());
     const guests = this.of(invite);
     const staying = this.#neededForMajority(guests);
     const removed = guests.filter((guest) => !staying.includes(guest));
@@ -103,7 +106,7 @@ export class Guests {
       });
     }
     const changes = removed.map((member) => ({ type: 'remove', member }) as const);
-    if (changes.length > 0) await consensus.change(changes, Math.max(1, deadlineMs - this.#options.clock.awakeMs()));
+    if (changes.length > 0) await removals.around(removed, leftMs(), () => consensus.change(changes, leftMs()));
     return { removed, staying };
   }
 

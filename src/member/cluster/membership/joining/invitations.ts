@@ -25,6 +25,7 @@ import type { Consensus } from '../../../raft/consensus.ts';
 import type { Guests, Room } from './guests.ts';
 import type { InviteAges } from './invite-ages.ts';
 import type { JoinApprovals } from './join-approvals.ts';
+import type { Removals } from './removals.ts';
 
 export interface InvitationsOptions {
   readonly clock: LaptopClock;
@@ -38,6 +39,7 @@ export interface InvitationsOptions {
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly approvals: Pick<JoinApprovals, 'admitInvited' | 'hasRoomFor'>;
   readonly guests: Pick<Guests, 'of' | 'invitesUsedBy' | 'remove'>;
+  readonly removals: Pick<Removals, 'excludes'>;
 }
 
 type InviteApproval = Extract<JoinAnswer, { type: 'approved' }>;
@@ -216,7 +218,7 @@ export class Invitations implements InviteRegistry {
   }
 
   async #admitGuest(invite: Invite, newcomer: InvitedNewcomer): Promise<InviteApproval | RefusedInvite> {
-    const { consensus, guests } = this.#options;
+    const { consensus, guests, removals } = this.#options;
     const { id } = invite;
     const { peer } = newcomer;
     await this.#arrivals.gather();
@@ -224,12 +226,13 @@ export class Invitations implements InviteRegistry {
     if (end !== null) return refused(end);
     // A guest that missed its answer may ask again. A guest that was removed or has left cannot return with the same link.
     if (guests.invitesUsedBy(peer).includes(id) && !guests.of(id).includes(peer)) return refused('used');
+    if (removals.excludes(id, peer)) return refused('revoked');
     const answer = await this.#add(
       newcomer,
       kindOf(invite).isForObservers ? { invite: id, isObserver: true } : { invite: id },
     );
-    // If the invite has ended meanwhile, its guests may have been removed without this one.
-    const lateEnd = this.#endOf(id);
+    // If the invite has ended meanwhile, its guests may have been removed without this one. The same holds for a removal.
+    const lateEnd = removals.excludes(id, peer) ? 'revoked' : this.#endOf(id);
     if (lateEnd === null) return answer;
     await consensus.change([{ type: 'remove', member: peer }], stepTimeoutMs);
     return refused(lateEnd);
@@ -244,7 +247,7 @@ export class Invitations implements InviteRegistry {
 
   /** Reserves an invite for one laptop for this newcomer. Returns why that is not possible, or null. */
   async #claim(invite: Invite, newcomer: MemberId): Promise<InviteRefusal | null> {
-    const { consensus, approvals } = this.#options;
+    const { consensus, approvals, removals } = this.#options;
     const { configuration } = consensus.status();
     const { state } = invite;
     // The newcomer may not have received its answer, so a learner may ask again. A laptop that was removed, or that already
@@ -254,6 +257,7 @@ export class Invitations implements InviteRegistry {
     const end = this.#endOf(invite.id);
     if (end !== null) return end;
     if (state.type === 'claimed' && state.member !== newcomer) return 'used';
+    if (removals.excludes(invite.id, newcomer)) return 'revoked';
     if (state.type === 'open' && !approvals.hasRoomFor([newcomer])) return 'cluster-full';
     if (state.type === 'open' && isMember(configuration, newcomer)) {
       // The laptop has left without a majority, and has no log any more. Its removal would revoke an invite of its own.

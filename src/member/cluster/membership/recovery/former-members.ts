@@ -64,11 +64,9 @@ export class FormerMembers {
     events.updateStatus();
   }
 
-  barGuests(invite: string, timeoutMs: number): Promise<void> {
-    return this.bar(
-      this.#all().filter((peer) => this.#options.guests.find(peer)?.invite === invite),
-      timeoutMs,
-    );
+  /** The former members that had joined with this invite for a room. */
+  guestsOf(invite: string): MemberId[] {
+    return this.#all().filter((peer) => this.#options.guests.find(peer)?.invite === invite);
   }
 
   /** An admission is committed. */

@@ -72,6 +72,7 @@ class FakeCluster {
         hasRoomFor: () => true,
       },
       guests: { of: () => [], invitesUsedBy: () => [], remove: () => Promise.resolve({ removed: [], staying: [] }) },
+      removals: { excludes: () => false },
     };
     const invites = new Invitations(options);
     this.#members.push(invites);

@@ -3,6 +3,7 @@ import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { AdmissionRecord } from '../../../../../src/member/cluster/membership/joining/admission-record.ts';
+import { Removals } from '../../../../../src/member/cluster/membership/joining/removals.ts';
 import { Guests } from '../../../../../src/member/cluster/membership/joining/guests.ts';
 import { InviteAges } from '../../../../../src/member/cluster/membership/joining/invite-ages.ts';
 import { Invitations } from '../../../../../src/member/cluster/membership/joining/invitations.ts';
@@ -85,7 +86,8 @@ function hostAt(featureLevel: number) {
     events: { updateStatus: () => undefined },
     recovery: { facts: () => null },
   } as unknown as JoinApprovalsOptions & { readonly notes: NotesState };
-  const guests = new Guests({ ...parts, record: new AdmissionRecord(notes, parts.consensus) });
+  const removals = new Removals(notes, parts.consensus);
+  const guests = new Guests({ ...parts, removals, record: new AdmissionRecord(notes, parts.consensus) });
   const approvals = new JoinApprovals({ ...parts, guests });
   const invitations = new Invitations({
     ...parts,
@@ -95,6 +97,7 @@ function hostAt(featureLevel: number) {
     ages: new InviteAges(systemClock, notes, { saved: null, save: () => Promise.resolve() }),
     approvals,
     guests,
+    removals,
   });
   notes.configured([host]);
   apply({ type: 'introduce-member', member: host, name: 'Ana', addresses: [], featureLevel });

@@ -1,0 +1,34 @@
+<!-- Offers, next to a removal, to end the invites with which the removed person could come back as a new laptop. -->
+<script lang="ts">
+  import type { InviteLine } from '../../../../src/api/contract.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { audienceOf, audiences, type Audience } from '../../../state/group/guests.ts';
+
+  /** `chosen`: the audiences whose invites end. */
+  let { invites, chosen = $bindable() }: { invites: readonly InviteLine[]; chosen: Audience[] } = $props();
+  const words = $derived(i18n.messages.access);
+</script>
+
+{#each audiences as audience (audience)}
+  {@const count = invites.filter((invite) => audienceOf(invite) === audience).length}
+  {#if count > 0}
+    <label>
+      <input type="checkbox" value={audience} bind:group={chosen} data-testid="end-{audience}-invites" />
+      <b>{words.endInvites[audience](count)}</b>
+    </label>
+  {/if}
+{/each}
+{#if invites.length > 0}<p class="hint">{words.endInvitesHint}</p>{/if}
+
+<style>
+  label {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+    align-items: center;
+    gap: 2px 8px;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,47 @@
+/** `raftpad invites`, and the open invites that `raftpad remove` offers to end. */
+import type { InviteLine, MemberStatus } from '../../api/contract.ts';
+import { findMember, memberOptions, requireGroup } from '../members/find-member.ts';
+import type { RunningMember } from '../members/running-member.ts';
+import { CommandFailure } from '../shared/failure.ts';
+import { subcommand } from '../shared/subcommand.ts';
+import { counted, localTime, oneLine } from '../shared/terminal.ts';
+
+export const invites = subcommand({
+  operands: '',
+  description:
+    'Lists the open invites of the group, whoever made them: the ID, whom each admits, its end and its inviter.\n' +
+    'Ending one needs a majority. The laptops that came with it stay.',
+  examples: ['raftpad invites', 'raftpad invites --end all'],
+  options: { end: { value: 'ID', help: 'end the invite with this ID, or all' }, ...memberOptions },
+  async run({ options, terminal }) {
+    const { member, status } = await findMember(options);
+    requireGroup(status);
+    const open = openInvites(status);
+    if (options.end === undefined) {
+      terminal.result({ invites: open }, open.map(rowOf));
+      if (open.length === 0) terminal.remark('No invite is open.');
+      return 'done';
+    }
+    const chosen = open.filter(({ invite }) => options.end === 'all' || options.end === invite);
+    if (chosen.length === 0 && options.end !== 'all')
+      throw new CommandFailure('notFound', `No open invite has the ID “${options.end}”. “raftpad invites” lists them.`);
+    const ended = await endInvites(member, chosen);
+    terminal.result({ ended }, [`Ended ${counted(ended.length, 'invite')}.`]);
+    return 'done';
+  },
+});
+
+export function openInvites({ invites: all }: MemberStatus): InviteLine[] {
+  return all.filter(({ state }) => state === 'open' || state === 'claimed');
+}
+
+/** Returns their IDs. Throws CommandFailure. */
+export async function endInvites(member: RunningMember, chosen: readonly InviteLine[]): Promise<string[]> {
+  for (const { invite } of chosen) await member.call('revokeInvite', { invite });
+  return chosen.map(({ invite }) => invite);
+}
+
+function rowOf({ invite, guests, expiresAtMs, inviterName }: InviteLine): string {
+  const audience = guests === null ? 'one laptop' : `a room, ${counted(guests.length, 'guest')}`;
+  return [invite, audience, expiresAtMs === null ? '-' : localTime(expiresAtMs), oneLine(inviterName)].join('\t');
+}
