@@ -71,7 +71,13 @@ export class NoticesState {
 
 const shownAtMost = 5;
 const shownForMs = 10_000;
-const aboutMerge = new Set<WindowNotice['type']>(['note-returned', 'note-rescued', 'two-versions', 'check-merge']);
+const aboutMerge = new Set<WindowNotice['type']>([
+  'deleted-by-guest',
+  'note-returned',
+  'note-rescued',
+  'two-versions',
+  'check-merge',
+]);
 const aboutCluster = new Set<WindowNotice['type']>([
   'lines-withheld',
   'came-back',

@@ -123,6 +123,14 @@ export type Notice =
       readonly names: readonly string[];
       readonly isOffered: boolean;
     }
+  /** A guest has put a note into the bin in which this laptop has written. `deletedBy`: the name of the guest. */
+  | {
+      readonly type: 'deleted-by-guest';
+      readonly note: string;
+      readonly title: string;
+      readonly deletedBy: string;
+      readonly deletedByMember: string;
+    }
   /** A laptop from before a recovery is a member again. */
   | { readonly type: 'came-back'; readonly member: string; readonly memberName: string }
   | { readonly type: 'peer-misbehaves'; readonly peer: string; readonly detail: string }

@@ -192,9 +192,11 @@ export function handlersFor(member: Member): Handlers {
     'notes.pin': async ({ note, pinned, timeoutMs }) => ({
       index: await soundParts().documents.pin(note, pinned, limitOf(timeoutMs)),
     }),
-    'notes.delete': async ({ note, timeoutMs }) => ({
-      index: await soundParts().documents.delete(note, limitOf(timeoutMs)),
-    }),
+    'notes.delete': async ({ note, timeoutMs }) => {
+      const { notes, documents } = soundParts();
+      if (lifecycle.requireCluster().isObserver() && !notes.fitsInBin(note)) throw noEffectError('bin-full');
+      return { index: await documents.delete(note, limitOf(timeoutMs)) };
+    },
     'notes.read': async ({ note, linearizable, local = false, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);
       const confirmed = member.notes().note(note);
@@ -275,6 +277,7 @@ export function handlersFor(member: Member): Handlers {
       index: await soundParts().documents.undelete(note, limitOf(timeoutMs)),
     }),
     'bin.empty': async ({ timeoutMs }) => {
+      lifecycle.requireFullMember();
       const cluster = lifecycle.requireNotes();
       const upTo = cluster.parts.consensus.status().appliedIndex;
       const index = committedIndex(

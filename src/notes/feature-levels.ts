@@ -29,6 +29,8 @@ export interface LevelRules {
   readonly keepsDates: boolean;
   /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
   readonly separatesDeletions: boolean;
+  /** No command of an observer takes a note out of the bin for ever: it neither empties the bin, nor makes it overflow. */
+  readonly guardsBin: boolean;
   /** The size and the number of the revisions of one note. The oldest revisions leave first. */
   readonly noteRevisionBytes: number;
   readonly noteRevisions: number;
@@ -47,6 +49,7 @@ const level1: LevelRules = {
   storesDoubts: false,
   keepsDates: false,
   separatesDeletions: false,
+  guardsBin: false,
   noteRevisionBytes: 256 * 1024,
   noteRevisions: Infinity,
   revisionPlaces: Infinity,
@@ -63,6 +66,7 @@ const level2: LevelRules = {
   storesDoubts: false,
   keepsDates: true,
   separatesDeletions: true,
+  guardsBin: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
   noteRevisionBytes: 8 * 1024 * 1024,
   // The bytes of level 1 allow almost these numbers, so a note has at most these when the level rises.
@@ -79,6 +83,7 @@ const level4: LevelRules = {
   followsSplitLines: true,
   guardsEditsAfterBreak: true,
   storesDoubts: true,
+  guardsBin: true,
 };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */

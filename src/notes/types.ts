@@ -197,7 +197,8 @@ export type NoEffectReason =
   | 'bad-color'
   | 'bad-level' // not above the current feature level, or not supported by every member
   | 'not-a-member' // the member to be introduced
-  | 'observer' // the sender may not change invites or the records of the cluster
+  | 'observer' // the sender may not change invites or the records of the cluster, or empty the bin
+  | 'bin-full' // the deletion by an observer would push other notes out of the bin
   | 'bad-change' // wrong length, not a change set
   | 'bad-base' // an unknown version, or one before the last edit of this editor
   | 'base-too-old' // older than the kept history, too much work to rebase, or at text that is deleted by now

@@ -27,6 +27,10 @@ export const observersEn = {
   leaveText: 'This laptop is a guest, and can simply leave. Its notes stay in a folder of the data directory.',
   leaveHost: 'Only guests would be left, so the group ends. Every laptop keeps a copy of the notes.',
 
+  bin: 'This laptop is a guest. Only a laptop with a vote can empty the bin.',
+  deleted: (guest: string, title: string): string => `${guest} deleted “${title}”`,
+  deletedText: 'This guest has put the note into the bin. You can bring it back, with its history.',
+
   absent: {
     full: 'The group is full.',
     outdated: 'The update of the group waits for absent guests.',

@@ -30,6 +30,11 @@
     app.openNote(note, [from, `${text}\n`.indexOf('\n', from)]);
   }
 
+  function restore(id: number, note: string): void {
+    app.notices.dismiss(id);
+    void app.restoreNote(note);
+  }
+
   function showFound(id: number): void {
     app.notices.dismiss(id);
     app.show('found');
@@ -71,6 +76,10 @@
         {#if notice.type === 'edit-lost'}
           {@render quote(notice.text)}
           <CopyButton text={notice.text} label={t.notices.copyText} />
+        {:else if notice.type === 'deleted-by-guest'}
+          <button type="button" class="button" data-testid="notice-restore" onclick={() => restore(id, notice.note)}>
+            {t.window.bin.restore}
+          </button>
         {:else if notice.type === 'lines-withheld' && notice.isOffered}
           <button type="button" class="button" data-testid="notice-show-found" onclick={() => showFound(id)}>
             {t.recovery.foundShow}

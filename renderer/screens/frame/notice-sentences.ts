@@ -37,6 +37,10 @@ export function sentences(t: Messages, notice: WindowNotice, nameOf: (member: st
       const title = t.access.withheld.notice(notice.title || t.notes.untitled);
       return { title, text: t.access.withheld.noticeText(notice.names), serious: false };
     }
+    case 'deleted-by-guest': {
+      const title = t.observers.deleted(notice.deletedBy, notice.title || t.notes.untitled);
+      return { title, text: t.observers.deletedText, serious: false };
+    }
     case 'came-back':
       return { title: t.access.former.cameBack(notice.memberName), text: null, serious: false };
     case 'peer-misbehaves':

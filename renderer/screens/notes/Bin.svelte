@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { BinLine } from '../../../src/api/contract.ts';
+  import { observes } from '../../client/quorum.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import Face from '../../ui/people/Face.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
@@ -73,15 +74,19 @@
             </li>
           {/each}
         </ul>
-        <button
-          type="button"
-          class="button quiet"
-          data-testid="empty-bin"
-          onclick={() => {
-            emptying.clear();
-            isAsked = true;
-          }}>{t.window.bin.clear}</button
-        >
+        {#if app.member.cluster !== null && observes(app.member.cluster)}
+          <p class="hint" data-testid="guest-bin">{t.observers.bin}</p>
+        {:else}
+          <button
+            type="button"
+            class="button quiet"
+            data-testid="empty-bin"
+            onclick={() => {
+              emptying.clear();
+              isAsked = true;
+            }}>{t.window.bin.clear}</button
+          >
+        {/if}
       {/if}
     </div>
   </div>

@@ -28,7 +28,7 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
     'refused',
     ['refused', 'text-changed', 'already-a-member', 'too-large', 'invite-expired', 'invite-used', 'invite-revoked'],
   ],
-  ['refused', ['other-backup']],
+  ['refused', ['other-backup', 'bin-full']],
 ];
 
 /** The methods that change nothing, such as `notes.list` and `backup.inspect`. */

@@ -17,6 +17,7 @@ import { MendWatch } from './editing/mend-watch.ts';
 import { NoteListChanges } from './editing/note-list-changes.ts';
 import { Agenda } from './catalog/agenda.ts';
 import type { FormerNames } from './catalog/former-names.ts';
+import { GuestDeletions } from './catalog/guest-deletions.ts';
 import { MentionWatch } from './catalog/mention-watch.ts';
 import { NoteDoubts } from './catalog/note-doubts.ts';
 import { NoteList } from './catalog/note-list.ts';
@@ -181,6 +182,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     draftLinks,
     agenda,
     formerNames,
+    guestDeletions: new GuestDeletions({ ...shared, guests: admissions.guests }),
     withheld: new WithheldTexts({ ...shared, texts: options.found.texts, rejectedTexts }),
     images: new Images({ ...shared, attachments, documents, outbox, disk, divergence, noteListChanges }),
     presence: new Presence({ ...shared, documents }),

@@ -129,6 +129,8 @@ export class LogApplier implements Replica {
         if (by !== this.#parts.self) this.#parts.withheld.edited(event.note);
         return presence.edited(event.note);
       case 'note-deleted':
+        if (isNews) this.#parts.guestDeletions.deleted(event.note, by);
+        return noteListChanges.binChanged();
       case 'note-purged':
       case 'note-restored':
         return noteListChanges.binChanged();
@@ -207,7 +209,8 @@ export class LogApplier implements Replica {
   /** Replaces the notes, and updates everything that shows a part of them or waits for a change. */
   #install(snapshot: SnapshotMetadata): void {
     const { self, notes, snapshots, divergence, consensus, documents, admissions, network } = this.#parts;
-    this.#parts.images.release.during([...notes.texts(), ...notes.deletedNotes()], snapshot.index, () =>
+    const before = notes.texts();
+    this.#parts.images.release.during([...before, ...notes.deletedNotes()], snapshot.index, () =>
       notes.replaceWith(snapshots.takeReceived(snapshot)),
     );
     notes.configured(membersOf(snapshot.configuration), snapshot.configuration.observers);
@@ -218,6 +221,7 @@ export class LogApplier implements Replica {
     this.#parts.presence.snapshotInstalled();
     this.#parts.images.configured(snapshot.configuration);
     admissions.snapshotInstalled(snapshot);
+    this.#parts.guestDeletions.snapshotInstalled(before);
     this.#parts.invitations.changed();
     this.#parts.directory.completeIntroduction();
     this.#parts.noteListChanges.replaced();

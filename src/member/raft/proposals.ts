@@ -140,6 +140,12 @@ export function noEffectError(reason: NoEffectReason): ApiError {
   if (reason === 'note-changed') {
     return new ApiError('refused', 'Someone else changed the note at the same time, so it was not deleted.');
   }
+  if (reason === 'bin-full') {
+    return new ApiError(
+      'bin-full',
+      'The bin is full, so the note was not deleted. Ask a member with a vote to empty it.',
+    );
+  }
   if (reason === 'too-large') {
     return new ApiError('too-large', 'The note would be longer than a million characters. Nothing was changed.');
   }

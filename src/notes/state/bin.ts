@@ -47,6 +47,11 @@ export class Bin {
     return [...this.#notes.values()].reverse();
   }
 
+  /** True if `add` would keep all other notes. */
+  hasRoomFor(note: Note): boolean {
+    return this.size < limits.notes && this.#bytes + bytesOf(note.capture()) <= limits.binBytes;
+  }
+
   /**
    * Adds a deleted note. Above the limits, the notes that were deleted first leave. The new note stays in any case, so that
    * its deletion can be undone. Returns the notes that left.

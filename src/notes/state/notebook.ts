@@ -189,7 +189,7 @@ export class Notebook {
     return applied();
   }
 
-  delete(command: DeleteCommand, context: ApplyContext): Applied {
+  delete(command: DeleteCommand, context: ApplyContext, { mayOverflow }: { readonly mayOverflow: boolean }): Applied {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const { id } = note;
@@ -199,6 +199,7 @@ export class Notebook {
     const deletedBy = context.member;
     const changedBy = note.changedSince(command.base, deletedBy);
     if (changedBy !== null) return noEffect('note-changed', { type: 'note-returned', note: id, changedBy, deletedBy });
+    if (!mayOverflow && !this.#bin.hasRoomFor(note)) return noEffect('bin-full');
     this.#notes.delete(id);
     const left = this.#bin.add(note, context, validTime(command.atMs));
     return applied({ type: 'note-deleted', note: id }, ...this.#purged(left));
@@ -270,6 +271,16 @@ export class Notebook {
       const { id, title, text } = note;
       return { note: id, title, preview: previewOf(text), deletedBy: by, deletedAtMs: atMs, bytes };
     });
+  }
+
+  fitsInBin(id: NoteId): boolean {
+    const note = this.#notes.get(id);
+    return note === undefined || this.#bin.hasRoomFor(note);
+  }
+
+  writersOf(id: NoteId): readonly string[] {
+    const note = this.#find(id);
+    return note === undefined ? [] : [...note.past().editors, note.changedBy];
   }
 
   /** Returns true for a note that is in the bin or left it. */

@@ -1,8 +1,9 @@
+import type { LevelRules } from '../feature-levels.ts';
 import type { ApplyContext, Command } from '../types.ts';
 import { ownRegisterPrefix } from './registers.ts';
 
-/** An observer writes notes like every member, but has no say in who belongs to the cluster. */
-export function isOpenToObservers(command: Command, { member }: ApplyContext): boolean {
+/** An observer writes notes like every member, but has no say in who belongs to the cluster, and deletes nothing for ever. */
+export function isOpenToObservers(command: Command, { member }: ApplyContext, rules: LevelRules): boolean {
   switch (command.type) {
     case 'create-note':
     case 'rename-note':
@@ -14,8 +15,9 @@ export function isOpenToObservers(command: Command, { member }: ApplyContext): b
     case 'begin-revision':
     case 'delete-note':
     case 'restore-note':
-    case 'empty-bin':
       return true;
+    case 'empty-bin':
+      return !rules.guardsBin;
     case 'set-register':
     case 'compare-and-set-register':
       return !command.name.startsWith(ownRegisterPrefix);

@@ -99,7 +99,8 @@ export class NotesState {
   }
 
   apply(command: Command, context: ApplyContext): Applied {
-    if (this.#observers.includes(context.member) && !isOpenToObservers(command, context)) return noEffect('observer');
+    const isObserver = this.#observers.includes(context.member);
+    if (isObserver && !isOpenToObservers(command, context, this.rules)) return noEffect('observer');
     switch (command.type) {
       case 'create-note':
         return this.#notebook.create(command, context, this.rules);
@@ -118,7 +119,7 @@ export class NotesState {
       case 'begin-revision':
         return this.#notebook.beginRevision(command, context, this.rules);
       case 'delete-note':
-        return this.#notebook.delete(command, context);
+        return this.#notebook.delete(command, context, { mayOverflow: !(isObserver && this.rules.guardsBin) });
       case 'restore-note':
         return this.#notebook.restore(command, context);
       case 'empty-bin':
@@ -181,6 +182,16 @@ export class NotesState {
   /** Returns the notes in the bin, last deleted first. */
   deletedNotes(): DeletedNote[] {
     return this.#notebook.deletedNotes();
+  }
+
+  /** True if the deletion of this note would push no other note out of the bin. */
+  fitsInBin(id: NoteId): boolean {
+    return this.#notebook.fitsInBin(id);
+  }
+
+  /** Returns the members that have changed a note or were the last to do so, such as its creator. Also for a note in the bin. */
+  writersOf(id: NoteId): readonly string[] {
+    return this.#notebook.writersOf(id);
   }
 
   /** The number of notes outside the bin. */

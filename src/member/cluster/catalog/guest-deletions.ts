@@ -1,0 +1,48 @@
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { asMemberId, type MemberId } from '../../../raft/types.ts';
+import type { ClusterEvents } from '../../shared/cluster-events.ts';
+import type { Guests } from '../membership/joining/guests.ts';
+import type { MemberDirectory } from '../membership/peers/member-directory.ts';
+import type { TrustedPeers } from '../membership/peers/trusted-peers.ts';
+
+export interface GuestDeletionsOptions {
+  readonly self: MemberId;
+  readonly notes: Pick<NotesState, 'deletedDocument' | 'deletedNotes' | 'writersOf'>;
+  readonly guests: Pick<Guests, 'find'>;
+  readonly trusted: Pick<TrustedPeers, 'isNamed' | 'isFullMember'>;
+  readonly directory: Pick<MemberDirectory, 'nameOf'>;
+  readonly events: Pick<ClusterEvents, 'notice'>;
+}
+
+/** Tells the person when a guest has deleted their note, so that they can take it out of the bin. */
+export class GuestDeletions {
+  readonly #options: GuestDeletionsOptions;
+
+  constructor(options: GuestDeletionsOptions) {
+    this.#options = options;
+  }
+
+  /** The log has put a note into the bin. */
+  deleted(note: NoteId, by: MemberId): void {
+    const { self, notes, guests, directory, events } = this.#options;
+    if (by === self || guests.find(by) === undefined || !this.#isOwn(note, by)) return;
+    const title = notes.deletedDocument(note)?.title ?? '';
+    events.notice({ type: 'deleted-by-guest', note, title, deletedBy: directory.nameOf(by), deletedByMember: by });
+  }
+
+  /** A snapshot has replaced the notes `before`. A laptop that was away for long learns of deletions only in this way. */
+  snapshotInstalled(before: readonly { readonly note: NoteId }[]): void {
+    const existed = new Set(before.map(({ note }) => note));
+    for (const { note, deletedBy } of this.#options.notes.deletedNotes())
+      if (existed.has(note)) this.deleted(note, asMemberId(deletedBy));
+  }
+
+  /** A note belongs to all who have written in it. If they are gone, as after a restored backup, it belongs to those who can vote. */
+  #isOwn(note: NoteId, guest: MemberId): boolean {
+    const { self, notes, trusted } = this.#options;
+    const writers = notes.writersOf(note).filter((writer) => writer !== guest);
+    const isOrphan = writers.length > 0 && !writers.some((writer) => trusted.isNamed(asMemberId(writer)));
+    return isOrphan ? trusted.isFullMember(self) : writers.includes(self);
+  }
+}
