@@ -1,3 +1,4 @@
+import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { addressOf, idOf, Laptops, type MemberProcess } from '../member/support/harness.ts';
@@ -58,6 +59,43 @@ describe('a member without a window', () => {
       expect(await shell.output('cat', 'Later', '--committed')).toBe('after the loss');
       expect((await ana.now()).cluster?.members.map(({ member }) => member)).toContain(idOf(shelf));
     });
+  });
+
+  it('names the open invites when it removes a laptop, and lists and ends them', async () => {
+    const [shelf, bo] = (await laptops.cluster('Shelf', 'Bo')) as [MemberProcess, MemberProcess];
+    const shell = Shell.of(shelf);
+    const room = await shelf.call('createInvite', { room: true, ...patiently });
+    const single = await shelf.call('createInvite', patiently);
+    expect(await shell.run('remove', 'Bo')).toMatchObject(failure(77, '2 open invites'));
+    expect(await shell.output('invites')).toMatch(
+      new RegExp(`^${single.invite}\tone laptop\t.*\tShelf\n${room.invite}\ta room, 0 guests\t`),
+    );
+    expect((await shell.run('invites', '--end', 'unknown')).status).toBe(66);
+    expect(await shell.output('invites', '--end', single.invite)).toBe('Ended 1 invite.\n');
+    expect(await shell.output('remove', idOf(bo), '--yes', '--end-invites')).toContain('Ended 1 invite.');
+    expect((await shelf.now()).invites.map(({ state }) => state)).toEqual(['revoked', 'revoked']);
+  });
+
+  it('replaces only the backups of its own group, even if the groups have one name', async () => {
+    const [[ana], [bo]] = (await Promise.all([laptops.cluster('Ana'), laptops.cluster('Bo')])) as [
+      [MemberProcess],
+      [MemberProcess],
+    ];
+    const disk = await laptops.folder();
+    const saveBoth = (): Promise<string[]> =>
+      Promise.all([ana, bo].map(async (member) => (await Shell.of(member).output('backup', disk)).trim()));
+    await saveBoth();
+    const [ofAna = '', ofBo = ''] = await saveBoth();
+    expect(await ana.call('backup.inspect', { path: ofAna })).toMatchObject({ savedBy: 'Ana' });
+    expect(await ana.call('backup.inspect', { path: ofBo })).toMatchObject({ savedBy: 'Bo' });
+    expect(ofAna + ofBo).not.toContain('(3)');
+
+    expect(await Shell.of(bo).run('backup', ofAna, '--yes')).toMatchObject(failure(77, 'another group'));
+    await writeFile(ofAna, (await readFile(ofAna)).subarray(0, -1));
+    await expect(bo.call('backup.save', { path: ofAna })).rejects.toMatchObject({ code: 'other-backup' });
+    const wanted = { path: `${ofAna}.new` };
+    const atOnce = await Promise.allSettled([ana, bo].map((member) => member.call('backup.save', wanted)));
+    expect(atOnce.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
   });
 
   it('asks on a terminal before it leaves its group for a backup', { tags: 'linux' }, async () => {

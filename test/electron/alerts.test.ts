@@ -44,3 +44,11 @@ it('a mention notifies once, and never if it came while that was switched off', 
   for (const isWanted of [false, true]) alerts.mentioned({ ...mention, atMs: 2 }, isWanted);
   expect(titles).toEqual(['Bo mentioned you in “Minutes”']);
 });
+
+it('a mention waits while a projector is on', () => {
+  alerts.projectorChanged(true);
+  alerts.mentioned({ atMs: 1, by: 'Bo', title: 'Marks' }, true);
+  expect(titles).toEqual([]);
+  for (const isOn of [false, true, false]) alerts.projectorChanged(isOn);
+  expect(titles).toEqual(['Bo mentioned you in “Marks”']);
+});

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { failure } from '../storage/support/simulated-disk.ts';
 import { Office } from './support/office.ts';
 import type { Laptop } from './support/laptop.ts';
 
@@ -86,5 +87,88 @@ describe('the end of an invite', () => {
     for (const laptop of [ana, bo]) laptop.cutPower();
     await office.time.pass(13_000);
     for (const laptop of [chen, dee]) expect((await statusOf(laptop)).invites[0]?.state).toBe('expired');
+  });
+});
+
+describe('an open invite', () => {
+  async function remove(by: Laptop, removed: Laptop): Promise<void> {
+    await office.time.finish(by.call('remove', { members: [removed.member.self] }));
+    await office.time.pass(3_000);
+  }
+
+  it.each([false, true])('never admits a laptop that was removed meanwhile (for a room: %s)', async (room) => {
+    const [ana, bo, chen, dee] = await groupAndStranger();
+    const older = await invite(ana, room);
+    await remove(chen, bo);
+    await restart([ana, chen], 0);
+    expect(await join(bo, older.link)).toBe('invite-revoked');
+
+    const newer = await invite(ana, room);
+    await remove(ana, chen);
+    expect(await join(chen, newer.link)).toBe('invite-revoked');
+    expect(await join(bo, older.link)).toBe('invite-revoked');
+    expect(await join(bo, newer.link)).toBe('joined');
+    expect(await join(dee, older.link)).toBe('joined');
+  });
+
+  it('does not admit the removed guests of another invite', async () => {
+    const [ana, , , dee] = await groupAndStranger();
+    const [first, second] = [await invite(ana, true), await invite(ana, true)];
+    await join(dee, first.link);
+    await office.time.pass(3_000);
+    await office.time.finish(ana.call('removeGuests', { invite: first.invite }));
+    await office.time.pass(3_000);
+    expect(await join(dee, second.link)).toBe('invite-revoked');
+  });
+
+  it('admits a laptop that has left by itself', async () => {
+    const [ana, bo] = await groupAndStranger();
+    const { link } = await invite(ana);
+    await office.time.finish(bo.call('leave', {}));
+    expect(await join(bo, link)).toBe('joined');
+  });
+
+  it('does not admit a laptop that was barred after a recovery', async () => {
+    const [ana, bo] = await groupAndStranger();
+    const { link } = await invite(ana);
+    office.arrange();
+    await office.time.pass(10_000);
+    await office.time.finish(ana.call('recover', { clusterName: 'Office' }));
+    await office.time.pass(3_000);
+    await remove(ana, bo);
+    await office.time.finish(bo.call('leave', { force: true, timeoutMs: 500 }));
+    office.arrange('AB');
+    expect(await join(bo, link)).toBe('invite-revoked');
+  });
+
+  it('is not used up by a laptop whose disk is full', async () => {
+    const [ana, , , dee] = await groupAndStranger();
+    const { link } = await invite(ana);
+    dee.disk.spaceBytes = 1_000;
+    expect(await join(dee, link)).toBe('storage-failed');
+    expect((await statusOf(ana)).invites).toMatchObject([{ state: 'open' }]);
+    dee.disk.spaceBytes = Infinity;
+    expect(await join(dee, link)).toBe('joined');
+  });
+});
+
+describe('a laptop whose disk fails', () => {
+  const unchanged = { code: 'storage-failed', message: expect.stringContaining('Nothing was changed') };
+
+  it('stays in its group instead of leaving it halfway', async () => {
+    const [ana, bo] = await groupAndStranger();
+    bo.disk.spaceBytes = 1_000;
+    await expect(office.time.finish(bo.call('leave', {}))).rejects.toMatchObject(unchanged);
+    for (const laptop of [ana, bo]) expect((await statusOf(laptop)).cluster?.members).toHaveLength(3);
+  });
+
+  it('keeps its epoch and goes on if a recovery cannot be written', async () => {
+    const [ana] = await groupAndStranger();
+    office.arrange();
+    await office.time.pass(10_000);
+    ana.disk.failOn('rename', failure('EIO'));
+    await expect(office.time.finish(ana.call('recover', { clusterName: 'Office' }))).rejects.toMatchObject(unchanged);
+    expect(ana.halts).toEqual([]);
+    expect((await statusOf(ana)).cluster?.members).toHaveLength(3);
   });
 });

@@ -1,8 +1,9 @@
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { ClusterStatus } from '../../src/api/contract.ts';
-import { defaultSnapshotPolicy } from '../../src/member/disk/snapshots.ts';
+import { defaultSnapshotPolicy, type SnapshotPolicy } from '../../src/member/disk/snapshots.ts';
+import { emptyBootstrap } from '../../src/member/lifecycle/cluster-bootstrap.ts';
 import { ownRegisters } from '../../src/notes/state/registers.ts';
-import type { Command } from '../../src/notes/types.ts';
+import { limits, type Command } from '../../src/notes/types.ts';
 import { asEventId, asLogIndex, asTerm, lanTiming, type MessageBody, type VoteRule } from '../../src/raft/types.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { diskFrom, imageOf } from './support/disk-image.ts';
@@ -41,6 +42,10 @@ class Hall {
     this.#surroundings.firstDateMs += ms;
   }
 
+  useSnapshots(policy: SnapshotPolicy): void {
+    this.#surroundings.snapshots = policy;
+  }
+
   async until(what: string, holds: () => boolean): Promise<void> {
     const endMs = this.time.nowMs + 60_000;
     while (!holds()) {
@@ -64,8 +69,9 @@ const committedOn = (laptop: Laptop, note: string): string => partsOf(laptop).no
 const write = (laptop: Laptop, note: string, line: string) =>
   done(laptop.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: `${line}\n` }] }));
 
-async function lecture(guestCount: number, votes: VoteRule = 'keep') {
+async function lecture(guestCount: number, votes: VoteRule = 'keep', snapshots = defaultSnapshotPolicy) {
   hall = new Hall();
+  hall.useSnapshots(snapshots);
   const lecturer = await hall.add('Lecturer');
   await done(lecturer.call('create', { clusterName: 'Lecture', votes }));
   const { note } = await done(lecturer.call('notes.create', { title: 'Questions' }));
@@ -160,6 +166,7 @@ it('the lecturer refuses the same from a guest whose program does not check', as
     { type: 'create-invite', invite: 'ab'.repeat(16), publicKey: new Uint8Array(32), durationMs: 60_000 },
     { type: 'end-invite', invite, how: 'revoked' },
     { type: 'end-invite', invite, how: 'expired' },
+    { type: 'empty-bin', upTo: 1_000 },
     { type: 'claim-invite', invite, newcomer: changes[2].member },
     { type: 'set-register', name: ownRegisters.admissions, value: new Uint8Array(0) },
     { type: 'set-register', name: ownRegisters.refusal, value: new Uint8Array(0) },
@@ -238,4 +245,75 @@ it('a lecturer with an older copy of her disk continues in a new epoch, and no g
   await done(restored.call('notes.edit', { note, splices, committed: true }));
   expect(committedOn(restored, note)).toBe('Four\nThree\nTwo\nOne\nIn the copy\n');
   expect(partsOf(guest).consensus.status().lastIndex).toBe(before);
+});
+
+describe('a guest that deletes a note', () => {
+  const toldOf = ({ notices }: Laptop): string[] =>
+    notices.flatMap((notice) => (notice.type === 'deleted-by-guest' ? `${notice.deletedBy}: ${notice.title}` : []));
+
+  it('cannot empty the bin, and only the writers of the note are told', async () => {
+    const { lecturer, guests, note } = await lecture(3);
+    const [deleter, writer, reader] = guests as [Laptop, Laptop, Laptop];
+    for (const laptop of [lecturer, writer]) await write(laptop, note, laptop.name);
+    const untouched = (await done(lecturer.call('notes.create', { title: 'Only a title' }))).note;
+    const own = (await done(deleter.call('notes.create', { title: 'Scribble' }))).note;
+    await hall.time.pass(1_000);
+    for (const each of [note, untouched, own]) await done(deleter.call('notes.delete', { note: each }));
+    await expect(done(deleter.call('bin.empty', {}))).rejects.toThrow('guest without a vote');
+    await hall.time.pass(1_000);
+
+    expect([lecturer, writer, reader, deleter].map(toldOf)).toEqual([
+      ['Guest 0: Questions', 'Guest 0: Only a title'],
+      ['Guest 0: Questions'],
+      [],
+      [],
+    ]);
+    expect((await done(lecturer.call('bin.list', {}))).notes).toHaveLength(3);
+  });
+
+  it('is named to a writer that returns by a snapshot', async () => {
+    const { lecturer, guests, note } = await lecture(2, 'keep', {
+      ...defaultSnapshotPolicy,
+      everyEntries: 10,
+      trailingEntries: 1,
+    });
+    const [deleter, writer] = guests as [Laptop, Laptop];
+    await write(writer, note, 'Why?');
+    await hall.time.pass(1_000);
+    writer.crash();
+    await done(deleter.call('notes.delete', { note }));
+    for (let count = 0; count < 30; count++) await done(lecturer.call('notes.create', { title: 'Filler' }));
+    await hall.time.pass(30_000);
+    await done(writer.start());
+    await hall.until('the writer is told', () => toldOf(writer).length > 0);
+    expect(toldOf(writer)).toEqual(['Guest 0: Questions']);
+  });
+
+  it('pushes no other note out of a full bin', async () => {
+    const { binBytes } = limits;
+    onTestFinished(() => void Object.assign(limits, { binBytes }));
+    Object.assign(limits, { binBytes: 2_000 });
+    const { lecturer, guests, note } = await lecture(1);
+    const [guest] = guests as [Laptop];
+    const flood = (await done(guest.call('notes.create', { title: 'Flood' }))).note;
+    await write(guest, flood, 'x'.repeat(2_000));
+    await done(guest.call('notes.delete', { note }));
+    await hall.time.pass(1_000);
+
+    await expect(done(guest.call('notes.delete', { note: flood }))).rejects.toMatchObject({ code: 'bin-full' });
+    // The log decides if two guests delete at the same time.
+    await expect(done(partsOf(guest).documents.delete(flood, 5_000))).rejects.toMatchObject({ code: 'bin-full' });
+    expect((await done(guest.call('notes.list', {}))).notes).toMatchObject([{ note: flood }]);
+    expect((await done(lecturer.call('bin.list', {}))).notes).toMatchObject([{ note }]);
+  });
+});
+
+it('a guest whose disk is too full for a group of its own stays in the lecture', async () => {
+  const { lecturer, guests } = await lecture(1);
+  const [guest] = guests as [Laptop];
+  guest.disk.spaceBytes = 1_000;
+  const own = { clusterName: 'Own', name: undefined, bootstrap: emptyBootstrap() };
+  const replaced = guest.member.lifecycle.replace(own, { force: true, timeoutMs: 1_000 });
+  await expect(done(replaced)).rejects.toThrow('Nothing was changed');
+  for (const laptop of [lecturer, guest]) expect(statusOf(laptop).members).toHaveLength(2);
 });

@@ -70,6 +70,8 @@ const arrival = (z: Zod) =>
     z.strictObject({ type: z.enum(['join', 'invite']), link: z.string().max(20_000), laptopName: z.string().max(200) }),
   ]);
 
+const projections = ['off', 'screen', 'chosen'] as const;
+
 export interface ShellCall {
   readonly params?: (z: Zod) => z.ZodType;
   readonly result?: Typed<unknown>;
@@ -89,7 +91,7 @@ export const shellMethods = {
   /** Returns the last state that a page of this window has set. */
   projector: { result: typed<Projection>() },
   /** Notifications that name a note wait until the state is `off`. */
-  setProjector: { params: (z) => z.enum(['off', 'screen', 'chosen']) },
+  setProjector: { params: (z) => z.enum(projections) },
   /** Calls the member of any group, which validates `params`. Returns null if the member does not run. */
   callGroup: {
     params: (z) =>
@@ -263,7 +265,7 @@ export type Arrival = z.output<ReturnType<typeof arrival>>;
  * - `screen`: the page shows something that is made for a projector, such as the practice lab.
  * - `chosen`: the person has hidden the notes. This lasts through reloads and switches of the group, until the window closes.
  */
-export type Projection = ShellParams<'setProjector'>;
+export type Projection = (typeof projections)[number];
 export type ClosingAnswer = ShellParams<'closing'>;
 export type FileChoice = ShellParams<'chooseFile'>;
 export type PageExport = ShellParams<'savePage'>;

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { copyNotes, type CopySource } from '../../../../renderer/state/group/copy-notes.ts';
+import { copyNotes, moveNotes, type CopySource, type CopyTarget } from '../../../../renderer/state/group/copy-notes.ts';
 import { preparePrivateNotes } from '../../../../renderer/state/group/private-notes.ts';
 import { attachmentAddress, fileMarkdown } from '../../../../src/api/attachments/attachments.ts';
 import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../../../member/support/harness.ts';
@@ -65,4 +65,26 @@ it('a copy needs no majority, and none is made while an attachment is missing', 
   await target.end('SIGKILL');
   const restarted = await laptops.restart(target);
   expect(await restarted.call('notes.read', { note, local: true })).toMatchObject({ title: 'Plain', text: 'Words' });
+});
+
+it('a move deletes an original only if its copy is complete', async () => {
+  const [member, target] = await Promise.all([privateNotes(), privateNotes()]);
+  const note = await writeNote(member, 'Plan', 'Tents');
+  const source = { ...sourceOf(member), remove: (original: string) => member.call('notes.delete', { note: original }) };
+  /** The target, with something that happens before each text arrives. */
+  const after = (happening: () => Promise<unknown>): CopyTarget => ({
+    async call(method, params) {
+      if (method === 'notes.edit') await happening();
+      return await target.call(method, params);
+    },
+  });
+  const fail = (): Promise<never> => Promise.reject(new Error('The disk is full.'));
+  const write = (): Promise<unknown> => member.call('notes.append', { note, text: 'Pegs', committed: true });
+
+  await expect(moveNotes([note], source, after(fail))).rejects.toThrow('full');
+  expect((await moveNotes([note], source, after(write))).outcome).toBe('changed');
+  expect((await moveNotes([note], { ...source, remove: fail }, target)).outcome).toBe('undeleted');
+  expect(await notesOf(member)).toEqual([['Plan', expect.stringContaining('Pegs')]]);
+  expect((await moveNotes([note], source, target)).outcome).toBe('moved');
+  expect(await notesOf(member)).toEqual([]);
 });
