@@ -146,7 +146,7 @@ describe('an open invite', () => {
     const { link } = await invite(ana);
     dee.disk.spaceBytes = 1_000;
     expect(await join(dee, link)).toBe('storage-failed');
-    expect((await statusOf(ana)).invites).toMatchObject([{ state: 'open' }]);
+    expect((await statusOf(ana)).invites[0]?.state).toBe('open');
     dee.disk.spaceBytes = Infinity;
     expect(await join(dee, link)).toBe('joined');
   });

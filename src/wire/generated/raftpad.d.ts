@@ -703,6 +703,7 @@ export declare namespace raftpad {
     interface SignedAdmissions {
         admissions: raftpad.SignedAdmission[];
         guests: raftpad.SignedAdmissions.Guest[];
+        removals: string[];
     }
     namespace SignedAdmissions {
         interface Guest {

@@ -4617,13 +4617,20 @@ export var raftpad;
                             raftpad.SignedAdmissions.Guest.codec().encode(value, w);
                         }
                     }
+                    if (obj.removals != null && obj.removals.length > 0) {
+                        for (const value of obj.removals) {
+                            w.uint32(26);
+                            w.string(value);
+                        }
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
                 }, (reader, length, opts = {}) => {
                     const obj = {
                         admissions: [],
-                        guests: []
+                        guests: [],
+                        removals: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
@@ -4645,6 +4652,13 @@ export var raftpad;
                                 obj.guests.push(raftpad.SignedAdmissions.Guest.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.guests$
                                 }));
+                                break;
+                            }
+                            case 3: {
+                                if (opts.limits?.removals != null && obj.removals.length === opts.limits.removals) {
+                                    throw new MaxLengthError('Decode error - repeated field "removals" had too many elements');
+                                }
+                                obj.removals.push(reader.string());
                                 break;
                             }
                             default: {

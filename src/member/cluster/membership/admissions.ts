@@ -77,7 +77,7 @@ export class Admissions {
     this.#options = options;
     const { self } = options.network;
     this.#record = new AdmissionRecord(options.notes, options.consensus);
-    this.removals = new Removals(options.notes, options.consensus);
+    this.removals = new Removals({ ...options, record: this.#record });
     this.guests = new Guests({ ...options, self, record: this.#record, removals: this.removals });
     this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
     this.former = new FormerMembers({ ...options, guests: this.guests });

@@ -9,6 +9,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId, NoteSummary } from '../../../notes/types.ts';
 import { asLogIndex } from '../../../raft/types.ts';
 import { errorCode } from '../../../storage/errors.ts';
+import type { FileLayer } from '../../../storage/files/file-layer.ts';
 import type { FoundTextRecord } from '../../../storage/found-text-store.ts';
 import { salvageLog, type SalvagedLog } from '../../../storage/log/log-salvage.ts';
 import { salvageOutbox } from '../../../storage/edit-outbox.ts';
@@ -28,6 +29,7 @@ export interface PresentNotes {
 export interface FindOptions {
   readonly clusterName: string;
   readonly nowMs: number;
+  readonly files: FileLayer;
   /** Entries after this one are ignored. Absent: everything that can be read counts. */
   readonly appliedIndex?: number | undefined;
 }
@@ -43,12 +45,12 @@ export interface FindOptions {
 export async function findTexts(
   folder: string,
   present: PresentNotes | null,
-  { clusterName, nowMs, appliedIndex }: FindOptions,
+  { clusterName, nowMs, files, appliedIndex }: FindOptions,
 ): Promise<FoundTextRecord[]> {
-  const waiting = await orElse(salvageOutbox(join(folder, 'outbox')), new Map<string, Uint8Array>());
+  const waiting = await orElse(salvageOutbox(join(folder, 'outbox'), files), new Map<string, Uint8Array>());
   const kept = savedSessions(waiting);
   if (present === null && ![...kept.values()].some((edits) => unsentText(edits) !== null)) return [];
-  const log = await orElse(salvageLog(join(folder, 'log')), nothing);
+  const log = await orElse(salvageLog(join(folder, 'log'), files), nothing);
   const { notes } = await readNotes(join(folder, 'snapshots'), log, appliedIndex);
   const facts = present?.facts ?? null;
   const commonIndex = facts === null ? 0 : commonWith(facts, otherLog(notes, log));

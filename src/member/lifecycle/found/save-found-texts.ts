@@ -21,7 +21,8 @@ export async function saveFoundTexts(
   const notes = present === null ? null : { notes: present.parts.notes, facts: present.parts.recovery.facts() };
   let count = 0;
   const images = new Set<string>();
-  for (const text of await findTexts(keptIn, notes, { clusterName, nowMs: Date.now(), appliedIndex })) {
+  const options = { clusterName, nowMs: Date.now(), files: directory.files, appliedIndex };
+  for (const text of await findTexts(keptIn, notes, options)) {
     for (const name of attachmentsIn(text.text)) images.add(name);
     if (await foundTextStore.put(text)) count += 1;
     else console.error(`raftpad: too many texts exist only on this laptop. The others are in ${keptIn}.`);

@@ -9,12 +9,14 @@ import { raftpad } from '../../../../wire/generated/raftpad.js';
 import type { Consensus } from '../../../raft/consensus.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
 
-/** Both lists have the latest entry of each laptop, oldest first. */
+/** Each list has the latest entry of each laptop, oldest first. */
 export interface RecordedAdmissions {
   /** See signed-admissions.ts. */
   readonly signed: readonly SignedAdmission[];
   /** See guests.ts. */
   readonly guests: readonly Guest[];
+  /** See removals.ts. */
+  readonly removals: readonly string[];
 }
 
 export interface Guest {
@@ -31,10 +33,10 @@ export interface Guest {
 type RecordEdit = (before: RecordedAdmissions) => RecordedAdmissions;
 
 const name = ownRegisters.admissions;
-const empty: RecordedAdmissions = { signed: [], guests: [] };
+const empty: RecordedAdmissions = { signed: [], guests: [], removals: [] };
 const writeTimeoutMs = 15_000;
 
-/** The register in which the log records how each laptop was admitted. */
+/** The register in which the log records how each laptop was admitted, and which ones were removed. */
 export class AdmissionRecord {
   readonly #notes: Pick<NotesState, 'register'>;
   readonly #consensus: Pick<Consensus, 'run'>;
@@ -80,28 +82,30 @@ export class AdmissionRecord {
   }
 }
 
-function encode({ signed, guests }: RecordedAdmissions): Uint8Array {
+function encode({ signed, guests, removals }: RecordedAdmissions): Uint8Array {
   const wire = guests.map((guest) => ({
     ...guest,
     invite: Buffer.from(guest.invite, 'hex'),
     usedInvites: guest.usedInvites.map((invite) => Buffer.from(invite, 'hex')),
   }));
   // Two messages in a row are one message with the fields of both.
-  return Buffer.concat([encodeAdmissions(signed), raftpad.SignedAdmissions.encode({ admissions: [], guests: wire })]);
+  return Buffer.concat([
+    encodeAdmissions(signed),
+    raftpad.SignedAdmissions.encode({ admissions: [], guests: wire, removals: [...removals] }),
+  ]);
 }
 
 function decode(bytes: Uint8Array): RecordedAdmissions {
   try {
-    const guests = raftpad.SignedAdmissions.decode(bytes).guests.map(
-      ({ member, invite, hasJoined, isObserver, usedInvites }) => ({
-        member: memberId(member, 'guest.member'),
-        invite: Buffer.from(required(invite, 'guest.invite')).toString('hex'),
-        hasJoined: hasJoined === true,
-        usedInvites: usedInvites.map((used) => Buffer.from(used).toString('hex')),
-        ...(isObserver === true ? { isObserver } : {}),
-      }),
-    );
-    return { signed: decodeAdmissions(bytes), guests };
+    const wire = raftpad.SignedAdmissions.decode(bytes);
+    const guests = wire.guests.map(({ member, invite, hasJoined, isObserver, usedInvites }) => ({
+      member: memberId(member, 'guest.member'),
+      invite: Buffer.from(required(invite, 'guest.invite')).toString('hex'),
+      hasJoined: hasJoined === true,
+      usedInvites: usedInvites.map((used) => Buffer.from(used).toString('hex')),
+      ...(isObserver === true ? { isObserver } : {}),
+    }));
+    return { signed: decodeAdmissions(bytes), guests, removals: wire.removals };
   } catch {
     return empty; // any member can write to a register
   }

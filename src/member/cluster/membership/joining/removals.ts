@@ -1,33 +1,35 @@
 import { isOpen } from '../../../../notes/state/invite-table.ts';
-import { ownRegisterPrefix } from '../../../../notes/state/registers.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import type { MemberId } from '../../../../raft/types.ts';
 import { ApiError } from '../../../errors.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
+import type { AdmissionRecord } from './admission-record.ts';
 
-/** Not one of `ownRegisters`, whose list belongs to the released feature levels. */
-const name = `${ownRegisterPrefix}removals`;
-/** With the most invites, these fill a register. The oldest go first. */
-const mostLaptops = 1_000;
+export interface RemovalsOptions {
+  readonly notes: Pick<NotesState, 'invites'>;
+  readonly consensus: Pick<Consensus, 'read'>;
+  readonly record: AdmissionRecord;
+}
+
+/** The record must fit into a register. The oldest go first. */
+const mostLaptops = 200;
 
 /**
- * Remembers which invites were open when a person removed or barred a laptop. The register lists the IDs of invites and laptops, and an
+ * Remembers which invites were open when a person removed or barred a laptop. The record lists the IDs of invites and laptops, and an
  * invite admits no laptop that comes after it. A laptop that leaves by itself, or is repaired, is not listed.
  *
  * Example: after `invite 1, Bo, invite 2, Chen`, Bo can use the second invite, and Chen neither of them.
  */
 export class Removals {
-  readonly #notes: Pick<NotesState, 'register' | 'invites'>;
-  readonly #consensus: Pick<Consensus, 'run'>;
+  readonly #options: RemovalsOptions;
 
-  constructor(notes: Pick<NotesState, 'register' | 'invites'>, consensus: Pick<Consensus, 'run'>) {
-    this.#notes = notes;
-    this.#consensus = consensus;
+  constructor(options: RemovalsOptions) {
+    this.#options = options;
   }
 
   /** True if `laptop` was removed while `invite` was open. */
   excludes(invite: string, laptop: MemberId): boolean {
-    const listed = this.#read();
+    const listed = this.#options.record.read().removals;
     return listed.includes(invite) && listed.indexOf(invite) < listed.indexOf(laptop);
   }
 
@@ -47,28 +49,21 @@ export class Removals {
   }
 
   async #record(laptops: readonly MemberId[], timeoutMs: number): Promise<void> {
-    // Another member may write at the same time.
-    while (this.#openInvites().some((invite) => laptops.some((laptop) => !this.excludes(invite, laptop)))) {
-      const value = Buffer.from(withRemoved(this.#read(), this.#openInvites(), laptops).join('\n'));
-      const command = { type: 'compare-and-set-register', name, expected: this.#notes.register(name), value } as const;
-      const { outcome } = await this.#consensus.run(command, 'The removal', timeoutMs);
-      if (outcome.type === 'no-effect' && outcome.reason !== 'not-equal') {
-        const message = 'The open invites could not be closed to this laptop. Nothing was changed. End them first.';
-        throw new ApiError('refused', message);
-      }
-    }
+    const { consensus, record } = this.#options;
+    if (this.#openInvites().every((invite) => laptops.every((laptop) => this.excludes(invite, laptop)))) return;
+    // Without a majority, the call ends here, in the time of its caller.
+    await consensus.read(timeoutMs);
+    await record.change((before) => ({
+      ...before,
+      removals: withRemoved(before.removals, this.#openInvites(), laptops),
+    }));
   }
 
   #openInvites(): string[] {
-    return this.#notes
+    return this.#options.notes
       .invites()
       .filter(isOpen)
       .map(({ id }) => id);
-  }
-
-  #read(): string[] {
-    const bytes = this.#notes.register(name);
-    return bytes === null ? [] : Buffer.from(bytes).toString('utf8').split('\n');
   }
 }
 
@@ -77,7 +72,7 @@ function withRemoved(listed: readonly string[], open: readonly string[], removed
   const needed = listed.filter((id) => (isInviteId(id) ? open.includes(id) : !removed.includes(id)));
   const all = [...new Set([...needed, ...open, ...removed])];
   const forgotten = all.filter((id) => !isInviteId(id)).slice(0, -mostLaptops);
-  return all.slice(all.findIndex(isInviteId)).filter((id) => !forgotten.includes(id));
+  return all.slice(Math.max(0, all.findIndex(isInviteId))).filter((id) => !forgotten.includes(id));
 }
 
 const isInviteId = (id: string): boolean => /^[0-9a-f]{32}$/.test(id);

@@ -25,6 +25,7 @@ export function statementBytes(
 export function withAdmissions(record: RecordedAdmissions, signed: readonly SignedAdmission[]): RecordedAdmissions {
   const admitted = new Set(signed.map(({ member }) => member));
   return {
+    ...record,
     signed: [...record.signed.filter(({ member }) => !admitted.has(member)), ...signed].slice(-mostKept),
     guests: record.guests.map((guest) => (admitted.has(guest.member) ? { ...guest, hasJoined: true } : guest)),
   };

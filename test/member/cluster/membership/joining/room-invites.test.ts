@@ -86,8 +86,9 @@ function hostAt(featureLevel: number) {
     events: { updateStatus: () => undefined },
     recovery: { facts: () => null },
   } as unknown as JoinApprovalsOptions & { readonly notes: NotesState };
-  const removals = new Removals(notes, parts.consensus);
-  const guests = new Guests({ ...parts, removals, record: new AdmissionRecord(notes, parts.consensus) });
+  const record = new AdmissionRecord(notes, parts.consensus);
+  const removals = new Removals({ ...parts, record });
+  const guests = new Guests({ ...parts, removals, record });
   const approvals = new JoinApprovals({ ...parts, guests });
   const invitations = new Invitations({
     ...parts,

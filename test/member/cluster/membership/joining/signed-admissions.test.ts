@@ -27,7 +27,7 @@ async function laptop(): Promise<Laptop> {
 
 /** A log that only contains admissions. */
 class Log {
-  record: RecordedAdmissions = { signed: [], guests: [] };
+  record: RecordedAdmissions = { signed: [], guests: [], removals: [] };
 
   admit(approver: Laptop, member: Laptop, index: number, as = approver.id): Promise<void> {
     return this.sign(approver, { member: member.id, approver: as, index: asLogIndex(index) });
