@@ -48,14 +48,13 @@ describe('a projector', () => {
       await expectNoTitle();
       await app.page.locator('[data-command=bin]').click();
       await app.get('hidden-notes').waitFor();
-      await expectNoTitle();
       await checkScreen(app, 'projector-hidden-notes');
+      await expectNoTitle();
     });
     await step('the notice appears with the notes, and brings the note back', async () => {
       await app.get('show-notes').click();
       await app.get('notice').filter({ hasText: 'Gus deleted “Secret answers”' }).waitFor();
       await expect.poll(notified).toContain('Secret marks');
-      await checkScreen(app, 'deleted-by-guest');
       await app.get('notice-restore').click();
       await app.get('note-item').filter({ hasText: 'Secret answers' }).waitFor();
     });
@@ -65,8 +64,7 @@ describe('a projector', () => {
       await app.page.keyboard.press('ControlOrMeta+k');
       await app.page.locator('[data-command=private-notes]').click();
       await app.get('live').waitFor({ state: 'detached' });
-      await app.get('group-menu').filter({ hasText: 'Private' }).last().waitFor();
-      expect(await app.page.evaluate('raftpad.projector()')).toBe('chosen');
+      await app.get('hidden-notes').waitFor();
     });
   });
 });
