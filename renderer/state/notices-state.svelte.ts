@@ -26,6 +26,15 @@ export class NoticesState {
 
   constructor(connection: MemberConnection) {
     connection.on('notice', (notice) => this.add(notice));
+    connection.on('notes', (change) => {
+      if (change.type === 'changed') this.#dismissDeletionsOf(change.notes);
+    });
+  }
+
+  /** The guest may undo the deletion, and anyone may restore the note. */
+  #dismissDeletionsOf(present: readonly { readonly note: string }[]): void {
+    for (const { id, notice } of this.#merges)
+      if (notice.type === 'deleted-by-guest' && present.some(({ note }) => note === notice.note)) this.dismiss(id);
   }
 
   get shown(): readonly ShownNotice[] {

@@ -28,7 +28,7 @@ export const liveZhCN: typeof liveEn = {
   present: '隐藏笔记，用于投影',
   hidden: {
     title: '笔记已为投影隐藏',
-    text: '你所有小组的笔记标题都不会出现。有关笔记的消息会等到你再次显示笔记时才出现。',
+    text: '你所有小组的笔记标题都不会出现。有关笔记的消息会等你显示笔记后再出现。',
     toLaptops: '回到电脑页面',
     toPractice: '回到练习',
     show: '显示笔记',

@@ -10,17 +10,15 @@
   const { shares } = app;
   const t = $derived(i18n.messages);
   const ending = new Action();
+  const links = $derived(shares.links.filter(({ scope }) => scope.type === 'lab' || !app.projector.hidesNotes));
 </script>
 
-{#if shares.links.length === 0}
-  <p role="status">{t.sharing.none}</p>
+{#if links.length === 0}
+  <p role="status">{app.projector.hidesNotes ? t.live.textsHidden : t.sharing.none}</p>
 {:else}
   <ul>
-    {#each shares.links as link, index (link.visit)}
-      {@const subject =
-        app.projector.isOn && link.scope.type !== 'lab'
-          ? t.live.hiddenNote(index + 1)
-          : subjectOf(link.scope, app.notes)}
+    {#each links as link (link.visit)}
+      {@const subject = subjectOf(link.scope, app.notes)}
       <li data-testid="share-row">
         <div>
           <b class="one-line" dir="auto">{subject}</b>
@@ -49,7 +47,7 @@
 {/if}
 {#if ending.failure !== null}<p class="error" role="alert">{t.failures[ending.failure]}</p>{/if}
 <div class="actions">
-  {#if app.member.cluster !== null}
+  {#if app.member.cluster !== null && !app.projector.hidesNotes}
     <button
       type="button"
       class="button"
