@@ -1,18 +1,21 @@
 /** Lets the disk fail at each step of the operations that give up a cluster. */
 import '../../../src/network/transport/polyfills.ts';
-import { cp, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
 import { defaultSnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
+import { MirrorLedger } from '../../../src/member/files/mirror/mirror-ledger.ts';
 import { Member } from '../../../src/member/member.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
+import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
 import { memoryFolder } from '../../memory-folder.ts';
 import { failure } from '../../storage/support/simulated-disk.ts';
 
 const departure = { force: false, timeoutMs: 45_000 };
 let root: string;
 let backup: string;
+let backupOfDamaged: string;
 
 function start(folder: string): Promise<Member> {
   return Member.start({
@@ -45,6 +48,8 @@ beforeAll(async () => {
 
   const restored = await start('damaged');
   await restored.backups.restore(backup, { clusterName: undefined });
+  backupOfDamaged = join(root, 'restored.raftpad');
+  await restored.backups.save(backupOfDamaged, undefined, false);
   await restored.stop();
   const log = join(root, 'damaged', 'log');
   for (const name of await readdir(log)) if (name.endsWith('.log')) await writeFile(join(log, name), 'damaged');
@@ -167,5 +172,38 @@ it('an exit that could not move its files does not take those of the next cluste
   member = await start('twice');
   expect(titlesOf(member)).toEqual(['New']);
   expect(await hasSomewhere(member, ['Saved', 'Later'])).toBe(true);
+  await member.stop();
+});
+
+it('the readable part of damaged notes does not replace their complete backup', async () => {
+  await cp(join(root, 'damaged'), join(root, 'partial'), { recursive: true });
+  const member = await start('partial');
+  await expect(member.backups.save(backupOfDamaged, undefined, false)).rejects.toThrow('is complete');
+  await member.stop();
+});
+
+it('a mirror goes on if the next one cannot be recorded', async () => {
+  await cp(join(root, 'sound'), join(root, 'mirrored'), { recursive: true });
+  const member = await start('mirrored');
+  const [first, second] = [join(root, 'first'), join(root, 'second')];
+  for (const folder of [first, second]) await mkdir(folder);
+  await member.mirror.start(first, 'Untitled');
+  vi.spyOn(MirrorLedger.prototype, 'configure').mockRejectedValueOnce(failure('EIO'));
+  await expect(member.mirror.start(second, 'Untitled')).rejects.toThrow('Nothing else was changed');
+  expect(await member.mirror.check()).toMatchObject({ folder: first, isFailing: false });
+  await member.stop();
+});
+
+it('a found text is deleted only when its note has it, also after an interrupted attempt', async () => {
+  await cp(join(root, 'sound'), join(root, 'finder'), { recursive: true });
+  const id = 'f'.repeat(32);
+  const store = await FoundTextStore.open(join(root, 'finder', 'found'), nodeFiles);
+  await store.put({ id, note: id, title: 'Found', text: 'Only here', isWhole: true, clusterName: 'Camp', atMs: 1 });
+  const member = await start('finder');
+  const { documents, notes } = member.lifecycle.requireNotes().parts;
+  await documents.create(id, 'Found', departure.timeoutMs);
+  await documents.edit(id, [{ from: 0, to: 0, insert: '?' }], departure.timeoutMs);
+  await member.foundTexts.add(id, null, departure.timeoutMs);
+  expect(notes.note(id)?.text).toBe('Only here?');
   await member.stop();
 });

@@ -38,14 +38,16 @@ it('a removed guest cannot return with any invite for a room that it has used', 
     [MemberProcess],
     MemberProcess,
   ];
-  const invites = [await ana.call('createInvite', { room: true }), await ana.call('createInvite', { room: true })];
-  for (const { link } of invites) {
+  const links: string[] = [];
+  while (links.length < 2) {
+    const { link } = await ana.call('createInvite', { room: true });
+    links.push(link);
     await bo.call('joinByInvite', { link });
     await everyoneVotes([ana, bo]);
     await ana.call('remove', { members: [idOf(bo)], timeoutMs: 60_000 });
     await bo.until('it is removed', ({ phase }) => phase.type === 'removed');
   }
-  for (const { link } of invites)
+  for (const link of links)
     await expect(bo.call('joinByInvite', { link })).rejects.toMatchObject({ code: 'invite-used' });
 });
 
