@@ -41,7 +41,7 @@ const layers = {
     ['monitoring'],
     ['shared'],
   ],
-  'src/member/cluster': [['images'], ['catalog'], ['editing', 'divergence'], ['drafts'], ['membership']],
+  'src/member/cluster': [['images', 'sharing'], ['catalog'], ['editing', 'divergence'], ['drafts'], ['membership']],
   'src/member/visitors': [['serving'], ['rights'], ['links']],
   'src/member/files': [['import', 'export', 'mirror'], ['shared']],
   renderer: [['lab-page', 'visitor-page'], ['screens'], ['state'], ['editor', 'lab'], ['ui'], ['i18n'], ['client']],

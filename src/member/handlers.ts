@@ -12,6 +12,7 @@ import type { Member } from './member.ts';
 import { committedIndex, noEffectError } from './raft/proposals.ts';
 import type { Client, Handlers } from './server/rpc.ts';
 import { tagHandlers } from './tag-handlers.ts';
+import { namingSharedNotes } from './visitors/newly-shared.ts';
 import { visitHandlers } from './visitors/visit-handlers.ts';
 import { defaultTimeoutMs, type TimeLimit } from './shared/time-limits.ts';
 
@@ -22,6 +23,10 @@ const defaultInviteMs = 3_600_000;
 
 /** Implements the methods of `src/api/methods.ts`. */
 export function handlersFor(member: Member): Handlers {
+  return namingSharedNotes(plainHandlers(member), member.lifecycle);
+}
+
+function plainHandlers(member: Member): Handlers {
   const { lifecycle } = member;
   const soundParts = (): ClusterParts => lifecycle.requireNotes().parts;
   const invitations = (): ClusterParts['invitations'] => {
@@ -241,7 +246,7 @@ export function handlersFor(member: Member): Handlers {
     'notes.backlinks': async ({ note }) => ({ links: await soundParts().noteLinks.backlinks(note) }),
     'links.targets': ({ title }) => ({ targets: soundParts().noteLinks.targets(title) }),
     ...tagHandlers(soundParts, member.visits),
-    ...visitHandlers(member.visits),
+    ...visitHandlers(soundParts, member.visits),
     'notes.insertedSince': ({ note, version }) => soundParts().presence.insertedSince(note, version),
     'presence.show': ({ selection }, client) => {
       const { notes, presence } = soundParts();

@@ -119,7 +119,7 @@ export class Member {
     const starts = new StartCounters(record, privateKey);
     const metrics = new MemberMetrics();
     const parts = { clock, random, directory, record, network, events, starts, foundTextStore, metrics };
-    const member = new Member(options, parts, peers);
+    const member = new Member(options, parts, peers, ports);
     // The cluster applies its committed entries during the start, and can already halt then.
     const failures: ApiError[] = [];
     const stopListening = events.halted.listen((error) => failures.push(error));
@@ -138,7 +138,12 @@ export class Member {
     throw failure;
   }
 
-  private constructor(options: MemberOptions, parts: MemberParts, peers: PeerHandler) {
+  private constructor(
+    options: MemberOptions,
+    parts: MemberParts,
+    peers: PeerHandler,
+    { createVisitPort }: MemberPorts,
+  ) {
     const { clock, directory, record, network, events, foundTextStore } = parts;
     this.#parts = parts;
     this.#mdns = options.mdns;
@@ -161,7 +166,13 @@ export class Member {
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
     this.unplugging = new Unplugging(clock, network, events);
     this.traceWatches = new TraceWatches({ network, cluster: () => lifecycle.cluster });
-    this.visits = new Visits({ ...parts, lifecycle, listen: options.listen, status: () => this.status() });
+    this.visits = new Visits({
+      ...parts,
+      lifecycle,
+      createVisitPort,
+      listen: options.listen,
+      status: () => this.status(),
+    });
     lifecycle.current.left.listen(() => {
       events.noteListChanged.emit({ type: 'replaced' });
       events.binChanged.emit();

@@ -2,6 +2,8 @@ import { createNetwork } from '../network/libp2p-network.ts';
 import { systemClock, type LaptopClock } from '../system/clock.ts';
 import { systemRandomness, type Randomness } from '../system/randomness.ts';
 import { openMember } from './lifecycle/open-member.ts';
+import type { ReceptionOptions } from './visitors/serving/reception.ts';
+import type { VisitPort } from './visitors/serving/visit-server.ts';
 
 /** The world outside of a member. Tests in virtual time replace all of it, so that several members run in one process. */
 export interface MemberPorts {
@@ -10,6 +12,14 @@ export interface MemberPorts {
   /** The returned directory brings the ports of storage: files, compression and a clock. */
   readonly openMember: typeof openMember;
   readonly createNetwork: typeof createNetwork;
+  readonly createVisitPort: (options: ReceptionOptions) => Promise<VisitPort>;
 }
 
-export const systemPorts: MemberPorts = { clock: systemClock, random: systemRandomness, openMember, createNetwork };
+export const systemPorts: MemberPorts = {
+  clock: systemClock,
+  random: systemRandomness,
+  openMember,
+  createNetwork,
+  // Most members never share anything, and start without this code.
+  createVisitPort: async (options) => new (await import('./visitors/serving/visit-server.ts')).VisitServer(options),
+};

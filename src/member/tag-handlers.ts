@@ -13,12 +13,19 @@ export function tagHandlers(
     'tags.list': async () => ({ tags: await parts().noteIndex.tags() }),
     'tags.tree': ({ withinMs = Infinity }) => parts().noteIndex.tree(withinMs),
     'tags.notes': async ({ tag }) => ({ notes: await parts().noteIndex.tagged(tag) }),
-    'tags.add': ({ tag, notes }, client) => parts().tagEditor.edit({ type: 'add', tag }, notes, progressTo(client)),
+    'tags.add': async ({ tag, notes }, client) => {
+      const { tagEditor, sharing } = parts();
+      const result = await tagEditor.edit({ type: 'add', tag }, notes, progressTo(client));
+      // Some notes may have had the tag already, unfinished.
+      await sharing.ownEdits.shareNow(notes, tag);
+      return result;
+    },
     'tags.rename': async ({ tag, to, shareMore = false }, client) => {
       if (!shareMore && (await visits.previewRename(tag, to)).notes.length > 0) throw sharesMoreError();
       return parts().tagEditor.edit({ type: 'rename', tag, to }, null, progressTo(client));
     },
-    'tags.remove': ({ tag }, client) => parts().tagEditor.edit({ type: 'remove', tag }, null, progressTo(client)),
+    'tags.remove': ({ tag, notes = null }, client) =>
+      parts().tagEditor.edit({ type: 'remove', tag }, notes, progressTo(client)),
     'tags.undo': ({ change }, client) => parts().tagEditor.undo(change, progressTo(client)),
   };
 }
@@ -32,5 +39,5 @@ function progressTo(client: Client): (progress: TagProgress) => void {
 const sharesMoreError = (): ApiError =>
   new ApiError(
     'shares-more',
-    'A link for visitors shares the new tag, and would then share more notes. Nothing was changed. End the link, or confirm with `shareMore`.',
+    'A link for visitors, of this or another laptop, shares the new tag, and would then share more notes. Nothing was changed. End the link, or confirm with `shareMore`.',
   );

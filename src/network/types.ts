@@ -166,6 +166,7 @@ export type PeerFrame =
       readonly disk: DiskState;
       readonly takesDrafts?: true;
       readonly inviteAges?: readonly InviteAge[];
+      readonly sharing?: SharingNews;
     }
   /** The next bytes of a message about drafts. */
   | { readonly type: 'draft-part'; readonly data: Uint8Array; readonly isLast: boolean }
@@ -190,6 +191,50 @@ export interface VisitorPlace {
   readonly id: string;
   readonly name: string;
   readonly place: NotePlace;
+}
+
+/** The most items in one `SharingNews`. */
+export const sharingLimits = { links: 100, visitors: 100, watched: 1_000, cursors: 1_000, decisions: 2_000 } as const;
+
+/** News about links for visitors. `src/member/cluster/sharing/` explains them. */
+export interface SharingNews {
+  readonly report?: SharingReport;
+  readonly decisions: readonly SharingDecision[];
+  /** True if the news may be old, because it was sent, or passed on, at the start of a stream. */
+  readonly isCatchUp: boolean;
+}
+
+/** All that one member says about links. Other members pass it on. */
+export interface SharingReport {
+  readonly member: MemberId;
+  /** Grows with each change, except of the visitors. */
+  readonly version: number;
+  /** The links that the member serves. */
+  readonly links: readonly AnnouncedLink[];
+  /** The links, of any member, for which `cursors` is complete. */
+  readonly watched: readonly string[];
+  /** The notes in which the member's cursor stands at the tag of a link. */
+  readonly cursors: readonly { readonly visit: string; readonly note: string }[];
+}
+
+/** A link without its secret. */
+export interface AnnouncedLink {
+  readonly visit: string;
+  readonly scope:
+    | { readonly type: 'note'; readonly note: string }
+    | { readonly type: 'tag'; readonly tag: string }
+    | { readonly type: 'all' };
+  readonly access: 'read' | 'write';
+  /** A duration, because the clocks of laptops differ. */
+  readonly expiresInMs: number;
+  readonly visitors: readonly { readonly visitor: string; readonly name: string; readonly note: string | null }[];
+}
+
+export interface SharingDecision {
+  readonly visit: string;
+  readonly note: string;
+  readonly round: number;
+  readonly isShared: boolean;
 }
 
 /** An image, as a member describes it. The values are not verified. */

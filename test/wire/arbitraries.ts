@@ -9,7 +9,9 @@ import type { SnapshotAnswer } from '../../src/network/snapshot/snapshot-codec.t
 import type {
   JoinAnswer,
   KnownMember,
+  AnnouncedLink,
   PeerFrame,
+  SharingNews,
   SignedAdmission,
   SnapshotOffer,
   MembershipStatus,
@@ -215,6 +217,32 @@ const notePlace = fc.record(
   { requiredKeys: ['note', 'version', 'anchor', 'head'] },
 );
 
+const few = <Item>(item: fc.Arbitrary<Item>): fc.Arbitrary<Item[]> => fc.array(item, { maxLength: 3 });
+const announcedLink: fc.Arbitrary<AnnouncedLink> = fc.record({
+  visit: note,
+  scope: fc.oneof(
+    fc.record({ type: fc.constant('note'), note }),
+    fc.record({ type: fc.constant('tag'), tag: text(400) }),
+    fc.record({ type: fc.constant('all') }),
+  ),
+  access: fc.constantFrom('read', 'write'),
+  expiresInMs: wholeNumber,
+  visitors: few(fc.record({ visitor: text(32), name, note: fc.option(note) })),
+});
+const sharingNews: fc.Arbitrary<SharingNews> = fc.record(
+  {
+    report: fc.record({
+      member,
+      version: wholeNumber,
+      links: few(announcedLink),
+      watched: few(note),
+      cursors: few(fc.record({ visit: note, note })),
+    }),
+    decisions: few(fc.record({ visit: note, note, round: fc.nat(), isShared: fc.boolean() })),
+    isCatchUp: fc.boolean(),
+  },
+  { requiredKeys: ['decisions', 'isCatchUp'] },
+);
 export const peerFrame: fc.Arbitrary<PeerFrame> = fc.oneof(
   { weight: 5, arbitrary: fc.record({ type: fc.constant('raft'), message }) },
   fc.record({
@@ -246,6 +274,7 @@ export const peerFrame: fc.Arbitrary<PeerFrame> = fc.oneof(
       inviteAges: fc.array(fc.record({ invite: fc.stringMatching(/^[0-9a-f]{32}$/), ageMs: fc.nat() }), {
         minLength: 1,
       }),
+      sharing: sharingNews,
     },
     { requiredKeys: ['type', 'disk'] },
   ),

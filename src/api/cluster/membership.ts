@@ -1,5 +1,6 @@
 /** The methods that lead into and out of a cluster, also after a lost majority. */
 import { z } from 'zod';
+import type { NewlyShared } from '../shared/newly-shared.ts';
 import type { FoundTextLine, InvitationLine } from './member-status.ts';
 import { memberId, name, none, noteId, title, wait } from '../shared/parameters.ts';
 
@@ -121,6 +122,6 @@ export interface MembershipResults {
   cancelRejoin: Record<string, never>;
   'found.list': { texts: FoundTextLine[] };
   'found.read': { text: string };
-  'found.add': { note: string };
+  'found.add': { note: string } & NewlyShared;
   'found.discard': Record<string, never>;
 }

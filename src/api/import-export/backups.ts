@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NewlyShared } from '../shared/newly-shared.ts';
 import { copyId } from '../notes/copies.ts';
 import type { BackupLine } from '../cluster/member-status.ts';
 import { name, path, wait } from '../shared/parameters.ts';
@@ -49,7 +50,7 @@ export interface BackupResults {
   'backup.save': { path: string; bytes: number; notes: number; index: number; waiting: number; missingImages: number };
   'backup.inspect': BackupLine;
   'backup.restore': Record<string, never>;
-  'backup.import': { imported: number; skipped: number };
+  'backup.import': { imported: number; skipped: number } & NewlyShared;
   'backup.startAnew': { keptIn: string };
   'backup.restoreCopied': Record<string, never>;
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NewlyShared } from '../shared/newly-shared.ts';
 import { copyId } from '../notes/copies.ts';
 import { none, noteId, path, wait } from '../shared/parameters.ts';
 
@@ -63,7 +64,7 @@ export interface ImportPreview {
 }
 
 /** The result of importing a folder of Markdown files. */
-export interface ImportReport {
+export interface ImportReport extends NewlyShared {
   /** The titles of the new notes. */
   readonly imported: readonly string[];
   /** The number of files that already existed as notes. */

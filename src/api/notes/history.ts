@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NewlyShared } from '../shared/newly-shared.ts';
 import { noteId as note, offset, wait } from '../shared/parameters.ts';
 
 /** `VersionLine.index`. */
@@ -25,7 +26,7 @@ export interface HistoryResults {
   'history.list': { versions: VersionLine[] };
   'history.read': { text: string };
   /** `index`: the log entry of the edit. Null: the edit waits for a majority, or the text was the same already. */
-  'history.restore': { index: number | null };
+  'history.restore': { index: number | null } & NewlyShared;
   'history.authors': LineAuthors;
 }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NewlyShared } from '../shared/newly-shared.ts';
 import { linearizable, none, noteId, offset, title, wait } from '../shared/parameters.ts';
 
 /** Longer than the longest note, so that a note that is too long fails with `too-large` instead of `invalid-request`. */
@@ -86,7 +87,7 @@ export const noteMethods = {
 export interface NoteResults {
   'notes.list': { notes: NoteLine[] };
   /** `index`, here and below: the log entry of the change. Null: the change is on this disk and waits for a majority. */
-  'notes.create': { note: string; index: number | null };
+  'notes.create': { note: string; index: number | null } & NewlyShared;
   'notes.rename': { index: number | null };
   'notes.pin': { index: number | null };
   'notes.delete': { index: number | null };
@@ -95,8 +96,8 @@ export interface NoteResults {
   'links.targets': { targets: readonly { title: string; note: string }[] };
   /** `version` counts the committed changes. `textHash` changes with `text`, also without a majority. */
   'notes.read': { note: string; title: string; version: number; text: string; textHash: string };
-  'notes.edit': { index: number | null };
-  'notes.append': { index: number | null };
+  'notes.edit': { index: number | null } & NewlyShared;
+  'notes.append': { index: number | null } & NewlyShared;
   'notes.open': DocumentState;
   /**
    * `refused`: the member reverted a part of the updates. The note became too long, or a visitor changed a protected tag or added the
@@ -105,7 +106,7 @@ export interface NoteResults {
   'notes.push': { refused: 'too-large' | 'tags-protected' | 'not-for-visitors' | null };
   'notes.close': Record<string, never>;
   'bin.list': { notes: BinLine[] };
-  'bin.restore': { index: number | null };
+  'bin.restore': { index: number | null } & NewlyShared;
   'bin.empty': { index: number };
   /** The best hit comes first. Null: a new search of the same client has cancelled this one. */
   search: { hits: readonly SearchHit[] | null };

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NewlyShared } from '../shared/newly-shared.ts';
 import { none, noteId, tag, withinMs } from '../shared/parameters.ts';
 
 const notes = z.array(noteId).max(100_000);
@@ -16,12 +17,12 @@ export const tagMethods = {
   'tags.notes': z.object({ tag: tag.nullable() }).strict(),
   'tags.add': z.object({ tag, notes }).strict(),
   /**
-   * Renames a tag and its children in all notes. If `to` exists, the two are merged. Fails with `shares-more` if a link for visitors
+   * Renames a tag and its children in all notes. If `to` exists, the two are merged. Fails with `shares-more` if a link of any member
    * would then share more notes (`visits.previewRename`), unless `shareMore` is true.
    */
   'tags.rename': z.object({ tag, to: tag, shareMore: z.boolean().optional() }).strict(),
-  /** Removes a tag and its children from all notes. */
-  'tags.remove': z.object({ tag }).strict(),
+  /** Removes a tag and its children from all notes, or only from `notes`. */
+  'tags.remove': z.object({ tag, notes: notes.optional() }).strict(),
   /** Takes back one of the last ten changes of tags since this member started. Keeps what people have typed since. */
   'tags.undo': z.object({ change: z.string().max(64) }).strict(),
 } as const;
@@ -50,7 +51,7 @@ export interface TagBranch extends TagCount {
   readonly children: readonly TagBranch[];
 }
 
-export interface TagChange {
+export interface TagChange extends NewlyShared {
   /** The parameter for `tags.undo`. */
   readonly change: string;
   /** The number of changed notes. */

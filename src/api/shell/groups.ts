@@ -28,6 +28,8 @@ export const methodsAcrossGroups = [
   'notes.edit',
   'notes.delete',
   'files.add',
+  'visits.list',
+  'visits.preview',
   'removeGuests',
 ] as const satisfies readonly Method[];
 

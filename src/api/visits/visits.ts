@@ -1,15 +1,18 @@
 /** The host's side of a visit: links that let people read or write notes in a browser. `visitor.ts` has the other side. */
 import { z } from 'zod';
-import { none, noteId, tag } from '../shared/parameters.ts';
+import { none, noteId, path, tag, title } from '../shared/parameters.ts';
 
 /** A member serves visitors on the first free port from `first` down to `last`. The installers open these ports. */
 export const visitPorts = { first: 47_151, last: 47_132 } as const;
 
 export const visitDurationsMs = { hour: 3_600_000, day: 86_400_000, week: 604_800_000 } as const;
 
+/** A typed tag shares its note after it has stood for this long without a cursor in it or at its end. */
+export const tagQuietMs = 10_000;
+
 export const sharedScope = z.discriminatedUnion('type', [
   z.object({ type: z.literal('note'), note: noteId }).strict(),
-  /** All notes with the tag or with one of its children, also those that get it later. */
+  /** All notes with the tag or with one of its children, also those that get it later: see `tagQuietMs`. */
   z.object({ type: z.literal('tag'), tag }).strict(),
   z.object({ type: z.literal('all') }).strict(),
   /** The practice lab. Its link has no secret, gives no notes, and needs no cluster. */
@@ -17,6 +20,33 @@ export const sharedScope = z.discriminatedUnion('type', [
 ]);
 
 export const visitAccess = z.enum(['read', 'write']);
+
+const notes = z.array(noteId).max(100_000);
+
+/** The steps that can give notes to visitors. The parameters are those of the named calls. */
+const sharingStep = z.discriminatedUnion('type', [
+  /** `tags.add` */
+  z.object({ type: z.literal('add-tag'), tag, notes }).strict(),
+  /** `tags.rename` */
+  z.object({ type: z.literal('rename-tag'), tag, to: tag }).strict(),
+  /** `tags.undo` */
+  z.object({ type: z.literal('undo-tags'), change: z.string().max(64) }).strict(),
+  /** `history.restore` with `local` */
+  z.object({ type: z.literal('restore-version'), note: noteId, index: z.number().int().min(0) }).strict(),
+  /** `bin.restore` */
+  z.object({ type: z.literal('restore-notes'), notes }).strict(),
+  /** `notes.create` and `notes.edit` */
+  z
+    .object({
+      type: z.literal('new-notes'),
+      notes: z.array(z.object({ title, text: z.string().max(10_000_000) }).strict()).max(100_000),
+    })
+    .strict(),
+  /** `notes.import`. Also counts the notes that the import would skip. */
+  z.object({ type: z.literal('import'), path, folderTags: z.boolean().optional() }).strict(),
+  /** `backup.import`, likewise. */
+  z.object({ type: z.literal('import-backup'), path }).strict(),
+]);
 
 export const visitMethods = {
   /** Creates a link, and opens the port if it is the first one. Needs no majority. The link survives a restart. */
@@ -29,10 +59,14 @@ export const visitMethods = {
       duration: z.enum(['hour', 'day', 'week']).optional(),
     })
     .strict(),
-  /** Lists the links of this laptop. Other members do not know them. */
+  /** Lists the links of this laptop, and without their secrets those of the other members. */
   'visits.list': none,
   /** Disconnects the visitors of a link, and forgets its secret. The last link closes the port. Ignores an unknown link. */
   'visits.end': z.object({ visit: z.string().max(64) }).strict(),
+  /** Shares notes that have a shared tag and still wait, with the links of all members. Ignores other notes. */
+  'visits.shareNow': z.object({ notes }).strict(),
+  /** Returns the notes that the links of all members would share in addition after a step. Changes nothing. */
+  'visits.preview': z.object({ step: sharingStep }).strict(),
   /** Returns the notes that links would share in addition after `tags.rename` with the same parameters. */
   'visits.previewRename': z.object({ tag, to: tag }).strict(),
 } as const;
@@ -41,6 +75,8 @@ export interface VisitResults {
   'visits.create': VisitLine;
   'visits.list': VisitList;
   'visits.end': Record<string, never>;
+  'visits.shareNow': { shared: readonly string[] };
+  'visits.preview': SharingPreview;
   /** `visits`: the links that would share more. Both are empty if the renaming shares nothing more. */
   'visits.previewRename': { notes: readonly string[]; visits: readonly string[] };
 }
@@ -49,14 +85,43 @@ export type SharedScope = z.output<typeof sharedScope>;
 export type VisitAccess = z.output<typeof visitAccess>;
 export type VisitDuration = keyof typeof visitDurationsMs;
 
+export type SharingStep = z.output<typeof sharingStep>;
+
+export interface SharingPreview {
+  /** `note` null: the step would create the note. */
+  readonly notes: readonly { readonly note: string | null; readonly title: string }[];
+  /** The links that would share more. */
+  readonly visits: readonly string[];
+}
+
 export interface VisitList {
   /** Newest first. */
   readonly visits: readonly VisitLine[];
   /** Null: nothing listens, because there is no link, or because no port was free after a restart. */
   readonly port: number | null;
+  /** The links of the other members, also of those that are away. Absent if there is none. */
+  readonly elsewhere?: readonly GroupVisitLine[];
 }
 
-export interface VisitLine {
+export interface VisitContents {
+  /** The notes that the link shares now. */
+  readonly notes: 'all' | readonly string[];
+  /** The notes that have the tag, but are not shared until it is finished. Absent if there is none. */
+  readonly waiting?: readonly string[];
+}
+
+/** A link as the whole group knows it. A host of release 1aaf3fc tells only its tags: `access` and `expiresAtMs` are then null. */
+export interface GroupVisitLine extends VisitContents {
+  readonly visit: string;
+  readonly host: { readonly member: string; readonly name: string; readonly connected: boolean };
+  readonly scope: Exclude<SharedScope, { type: 'lab' }>;
+  readonly access: VisitAccess | null;
+  readonly expiresAtMs: number | null;
+  /** Empty while the host is not connected. */
+  readonly visitors: readonly Omit<VisitorLine, 'sinceMs'>[];
+}
+
+export interface VisitLine extends VisitContents {
   /** The ID of the link. It does not reveal the secret. */
   readonly visit: string;
   /** A tag is in lower case. */
@@ -66,8 +131,6 @@ export interface VisitLine {
   readonly expiresAtMs: number;
   /** The link with its secret, for each address of this laptop. The best comes first. Empty: there is no network or no port. */
   readonly urls: readonly string[];
-  /** The notes that the link shares now. */
-  readonly notes: 'all' | readonly string[];
   /** The people who are connected now, in the order of their arrival. The practice lab needs no connection, and has none. */
   readonly visitors: readonly VisitorLine[];
 }

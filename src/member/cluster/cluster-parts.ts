@@ -42,6 +42,7 @@ import { NoteIndex } from './catalog/note-index.ts';
 import { NoteLinks } from './catalog/note-links.ts';
 import { NoteSearch } from './catalog/note-search.ts';
 import { TagEditor } from './catalog/tag-editor.ts';
+import { Sharing, type SharingFile } from './sharing/sharing.ts';
 import { ClusterEvents } from '../shared/cluster-events.ts';
 import { Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
@@ -66,6 +67,7 @@ export interface ClusterOptions {
   readonly attachments: AttachmentStore;
   readonly found: FoundFolder;
   readonly agesFile: AgesFile;
+  readonly sharingFile: SharingFile;
   /** The present name of this laptop. */
   readonly ownName: () => string;
   readonly formerNames: FormerNames;
@@ -164,6 +166,8 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const noteIndex = new NoteIndex({ clock, notes, documents });
   const noteList = new NoteList({ ...shared, documents });
   const versions = new NoteVersions({ ...shared, documents, mends });
+  const presence = new Presence({ ...shared, documents });
+  const forSharing = { ...shared, documents, presence, disk, noteIndex, noteList, noteListChanges, versions };
   return {
     ...shared,
     starts,
@@ -185,7 +189,8 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     guestDeletions: new GuestDeletions({ ...shared, guests: admissions.guests }),
     withheld: new WithheldTexts({ ...shared, texts: options.found.texts, rejectedTexts }),
     images: new Images({ ...shared, attachments, documents, outbox, disk, divergence, noteListChanges }),
-    presence: new Presence({ ...shared, documents }),
+    presence,
+    sharing: new Sharing(forSharing, options.sharingFile),
     noteList,
     noteListChanges,
     mends,
@@ -242,6 +247,7 @@ export function connectParts(parts: ClusterParts): void {
     events.updateStatus();
   });
   parts.noteListChanges.reported.listen((change) => parts.mentionWatch.notesChanged(change));
+  parts.streams.changed.listen(() => parts.sharing.changed());
   documents.opened.listen((note) => parts.mends.watch(note));
   documents.noteChanged.listen((note) => parts.presence.draftChanged(note));
   parts.noteListChanges.reported.listen((change) => parts.memberEvents.noteListChanged.emit(change));
@@ -285,7 +291,7 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
   );
   for (const part of [invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams]) part.stop();
   for (const part of [parts.mends, parts.mentionWatch, documents, presence, images]) part.stop();
-  await snapshots.stop();
+  await Promise.all([parts.sharing.stop(), snapshots.stop()]);
   for (const part of [noteListChanges, search, logChanges]) part.stop();
   await parts.inviteAges.stop();
   await parts.attachments.close();

@@ -42,7 +42,10 @@ export class PeerProtocol {
     network.send(peer, { type: 'start-known', latest: starts.latestOf(peer), isPair: this.#isPairWith(peer) });
     admissions.peerConnected(peer);
     network.send(peer, conditionFrame(this.#parts));
+    // These frames must arrive before any text: see `SharingExchange`.
+    this.#parts.sharing.exchange.connected(peer);
     presence.connected(peer);
+    this.#parts.sharing.changed();
     this.#parts.images.holders.connected(peer);
     this.#parts.images.release.reconsider();
     consensus.input({ type: 'peer-connected', peer });
@@ -62,6 +65,7 @@ export class PeerProtocol {
     admissions.approvals.requests.forgetVia(peer);
     this.#parts.newcomers.disconnected(peer);
     presence.disconnected(peer);
+    this.#parts.sharing.changed();
     this.#parts.images.holders.disconnected(peer);
     consensus.input({ type: 'peer-disconnected', peer });
     checkLeader(this.#parts);
@@ -95,6 +99,7 @@ export class PeerProtocol {
         starts.heard(from, frame.start);
         return streams.changed.emit();
       case 'condition':
+        if (frame.sharing !== undefined) return this.#parts.sharing.exchange.received(from, frame.sharing);
         diskQuorum.received(from, frame.disk);
         // With a false age, an observer could end an invite.
         if (!trusted.isObserver(from)) this.#parts.inviteAges.heard(frame.inviteAges ?? []);

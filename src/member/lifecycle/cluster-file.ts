@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { z } from 'zod';
+import { sharedScope, visitAccess } from '../../api/visits/visits.ts';
 import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
@@ -27,6 +28,34 @@ export const inviteAgesFile = {
 
 /** See `FormerNames`. */
 export const formerNamesFile = { name: 'names.json', schema: z.object({ names: z.array(z.string()).readonly() }) };
+
+const [ofNote, ofTag, ofAll] = sharedScope.options;
+const keptLink = z.object({
+  visit: z.string(),
+  scope: z.union([ofNote, ofTag, ofAll]),
+  access: visitAccess,
+  expiresAtMs: z.number(),
+  visitors: z.array(z.object({ visitor: z.string(), name: z.string(), note: z.string().nullable() })),
+});
+const keptReport = z.object({
+  member: z.string().transform(asMemberId),
+  version: z.number().int().min(0),
+  links: z.array(keptLink),
+  watched: z.array(z.string()),
+  cursors: z.array(z.object({ visit: z.string(), note: z.string() })),
+});
+const decision = z.object({
+  visit: z.string(),
+  note: z.string(),
+  round: z.number().int().min(0),
+  isShared: z.boolean(),
+});
+
+/** See `SharingExchange`. */
+export const sharingFile = {
+  name: 'sharing.json',
+  schema: z.object({ reports: z.array(keptReport), decisions: z.array(decision) }),
+};
 
 /** A small JSON file with facts about one cluster that are not in its log. No text is lost with it. */
 export class ClusterFile<Contents extends object> {

@@ -15,8 +15,9 @@ import type { MemberMetrics } from '../monitoring/metrics/member-metrics.ts';
 import type { ClusterIdentity } from '../cluster/membership/peers/member-directory.ts';
 import type { SavedAges } from '../cluster/membership/joining/invite-ages.ts';
 import type { Newcomer } from '../cluster/membership/peers/newcomers.ts';
+import type { SavedSharing } from '../cluster/sharing/sharing-exchange.ts';
 import type { ReadOnlyNotes } from './repair/read-only-notes.ts';
-import { ClusterFile, formerNamesFile, inviteAgesFile, newcomersFile } from './cluster-file.ts';
+import { ClusterFile, formerNamesFile, inviteAgesFile, newcomersFile, sharingFile } from './cluster-file.ts';
 import { Emitter, Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
@@ -66,6 +67,7 @@ export class CurrentCluster {
   readonly #savedNewcomers: ClusterFile<{ readonly newcomers: readonly Newcomer[] }>;
   readonly #savedAges: ClusterFile<SavedAges>;
   readonly #savedNames: ClusterFile<SavedNames>;
+  readonly #savedSharing: ClusterFile<SavedSharing>;
   #cluster: Cluster | null = null;
   #memberThrottle: Throttle | null = null;
   #formatRaised: Promise<void> | null = null;
@@ -76,6 +78,7 @@ export class CurrentCluster {
     this.#savedNewcomers = new ClusterFile(parts.directory, newcomersFile);
     this.#savedAges = new ClusterFile(parts.directory, inviteAgesFile);
     this.#savedNames = new ClusterFile(parts.directory, formerNamesFile);
+    this.#savedSharing = new ClusterFile<SavedSharing>(parts.directory, sharingFile);
     parts.events.statusChanged.listen(() => this.#raiseFormat());
   }
 
@@ -105,6 +108,10 @@ export class CurrentCluster {
       agesFile: {
         saved: await this.#savedAges.read(identity.id),
         save: (ages: SavedAges) => this.#savedAges.save(identity.id, ages),
+      },
+      sharingFile: {
+        saved: await this.#savedSharing.read(identity.id),
+        save: (sharing: SavedSharing) => this.#savedSharing.save(identity.id, sharing),
       },
       ownName: () => record.file.name,
       formerNames: new FormerNames(await this.#savedNames.read(identity.id), (names) =>

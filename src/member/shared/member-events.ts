@@ -25,6 +25,8 @@ export class MemberEvents {
   readonly presenceChanged = new Emitter<void>();
   /** Only visitors need this: the window knows its own selection. */
   readonly ownCursorMoved = new Emitter<void>();
+  /** The links of the group have changed, or the decisions about these notes. */
+  readonly sharingChanged = new Emitter<readonly NoteId[]>();
   readonly visitsChanged = new Emitter<Events['visits']>();
   /** This member cannot continue. The process must end. */
   readonly halted = new Emitter<ApiError>();

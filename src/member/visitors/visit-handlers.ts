@@ -1,9 +1,11 @@
 import type { VisitResults } from '../../api/contract.ts';
+import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import type { Handlers } from '../server/rpc.ts';
+import { previewStep } from './links/sharing-preview.ts';
 import type { Visits } from './visits.ts';
 
 /** Implements the methods of `src/api/visits/visits.ts`. */
-export function visitHandlers(visits: Visits): Pick<Handlers, keyof VisitResults> {
+export function visitHandlers(parts: () => ClusterParts, visits: Visits): Pick<Handlers, keyof VisitResults> {
   return {
     'visits.create': ({ scope, access = 'read', duration = 'hour' }) => visits.create(scope, access, duration),
     'visits.list': () => visits.list(),
@@ -11,6 +13,9 @@ export function visitHandlers(visits: Visits): Pick<Handlers, keyof VisitResults
       await visits.end(visit);
       return {};
     },
+    'visits.shareNow': async ({ notes }) => ({ shared: await parts().sharing.ownEdits.shareNow(notes) }),
+    'visits.preview': ({ step }, client) =>
+      previewStep(parts(), 'path' in step ? { ...step, path: client.pathOf(step.path, 'read') } : step),
     'visits.previewRename': ({ tag, to }) => visits.previewRename(tag, to),
   };
 }

@@ -1,7 +1,9 @@
 import type {
+  GroupVisitLine,
   MemberStatus,
   SharedScope,
   VisitAccess,
+  VisitContents,
   VisitDuration,
   VisitLine,
   VisitList,
@@ -19,13 +21,17 @@ import { noEffectError } from '../raft/proposals.ts';
 import { Throttle } from '../shared/emitter.ts';
 import { fileError } from '../shared/file-errors.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
+import { groupLines } from './links/group-lines.ts';
 import { allInterfaces, linkUrl, reachableAddresses } from './links/link-addresses.ts';
 import { readLinks, writeLinks, type VisitLink } from './links/links-file.ts';
 import { SharedNotes } from './links/shared-notes.ts';
-import type { VisitServer } from './serving/visit-server.ts';
+import { previewStep } from './links/sharing-preview.ts';
+import type { ReceptionOptions } from './serving/reception.ts';
+import type { VisitPort } from './serving/visit-server.ts';
 
 export interface VisitsOptions extends Pick<MemberParts, 'clock' | 'random' | 'directory' | 'record' | 'events'> {
   readonly lifecycle: Pick<Lifecycle, 'requireNotes' | 'cluster' | 'current'>;
+  readonly createVisitPort: (options: ReceptionOptions) => Promise<VisitPort>;
   /** See `NetworkOptions`. Visitors use its host. */
   readonly listen: string | null;
   readonly status: () => MemberStatus;
@@ -36,7 +42,7 @@ const reportIntervalMs = 250;
 /** Timers stand still while the laptop sleeps, and no event announces a new address or a free port. */
 const checkIntervalMs = 5_000;
 
-/** The links of this laptop. Its port is open exactly as long as there is one. */
+/** The links of this laptop. Its port is open exactly as long as there is one. The list also has the links of the other members. */
 export class Visits {
   readonly #options: VisitsOptions;
   readonly #shared: SharedNotes;
@@ -47,11 +53,15 @@ export class Visits {
   /** An older list must not follow a newer one. */
   readonly #reports = new SerialQueue();
   readonly #reporting: Throttle;
-  #server: VisitServer | null = null;
+  #server: VisitPort | null = null;
   #savedPort: number | null = null;
   #addresses: readonly string[] = [];
-  #reported = '';
+  #reported = JSON.stringify({ visits: [], port: null } satisfies VisitList);
   #timer: Timer | undefined;
+  /** Reports again, because the links of other members expire without an event. */
+  #expiryTimer: Timer | undefined;
+  /** Before that, an announcement would end the links of the last start for the group. */
+  #hasResumed = false;
   #isStopped = false;
 
   constructor(options: VisitsOptions) {
@@ -59,12 +69,15 @@ export class Visits {
     this.#options = options;
     this.#shared = new SharedNotes(lifecycle, record);
     this.#reporting = new Throttle(clock, reportIntervalMs, () => void this.#report());
-    lifecycle.current.entered.listen(({ parts }) => parts.presence.announceSharedTags(this.#sharedTags()));
+    lifecycle.current.entered.listen(({ parts }) => this.#announce(parts));
+    lifecycle.current.left.listen(() => this.#reporting.ask());
+    events.sharingChanged.listen(() => this.#isStopped || this.#reporting.ask());
     events.statusChanged.listen(() => {
       if ([...this.#links.values()].some((link) => this.#isOver(link))) void this.#check();
     });
     events.noteListChanged.listen(() => {
-      if (this.#links.size > 0) this.#reporting.ask();
+      const hasLinks = this.#links.size + (lifecycle.cluster?.parts.sharing.links.all().length ?? 0) > 0;
+      if (hasLinks && !this.#isStopped) this.#reporting.ask();
     });
   }
 
@@ -76,9 +89,13 @@ export class Visits {
   /** Serves the links from before the start. */
   async resume(): Promise<void> {
     if (this.#options.listen === listenNowhere) return;
-    const { port, links } = await readLinks(this.#options.directory);
+    const { port, links: saved, hasDecisions = false } = await readLinks(this.#options.directory);
+    const links = await Promise.all(saved.map(async (link) => ({ ...link, keys: await linkKeys(link.secret) })));
     this.#savedPort = port;
-    for (const saved of links) this.#add({ ...saved, keys: await linkKeys(saved.secret) });
+    if (hasDecisions) for (const link of links) this.#links.set(link.keys.id, link);
+    this.#hasResumed = true;
+    this.#announce();
+    if (!hasDecisions && links.length > 0) await this.#adopt(links);
     if (links.length > 0) await this.#check();
   }
 
@@ -88,13 +105,14 @@ export class Visits {
     await this.#changes.idle();
     this.#closePort();
     this.#timer?.cancel();
+    this.#expiryTimer?.cancel();
     this.#reporting.stop();
   }
 
   /** Throws ApiError. */
   async create(wanted: SharedScope, access: VisitAccess, duration: VisitDuration): Promise<VisitLine> {
     const { clock, random } = this.#options;
-    const sharing = await this.#sharing(wanted);
+    const sharing = this.#sharing(wanted);
     const secret = random.bytes(secretBytes).toString('base64url');
     const createdAtMs = clock.dateMs();
     const times = { createdAtMs, expiresAtMs: createdAtMs + visitDurationsMs[duration] };
@@ -105,12 +123,12 @@ export class Visits {
       try {
         await this.#openPort();
         await this.#save([...this.#links.values(), link]);
-        this.#add(link);
+        await this.#add(link);
       } finally {
         await this.#settle();
       }
     });
-    return this.#line(link, await this.#notesOf(link));
+    return this.#line(link, await this.#groupLines());
   }
 
   /** Throws ApiError if the disk refuses. The link has then ended only until the next start. */
@@ -120,30 +138,28 @@ export class Visits {
   }
 
   async list(): Promise<VisitList> {
-    const links = [...this.#links.values()].reverse();
-    const withNotes = await Promise.all(links.map(async (link) => ({ link, notes: await this.#notesOf(link) })));
-    const remaining = withNotes.filter(({ link }) => this.#links.has(link.keys.id));
-    return { visits: remaining.map(({ link, notes }) => this.#line(link, notes)), port: this.port };
+    const ofGroup = await this.#groupLines();
+    const self = this.#options.lifecycle.cluster?.parts.self;
+    const elsewhere = ofGroup.filter(({ host }) => host.member !== self);
+    const visits = [...this.#links.values()].reverse().map((link) => this.#line(link, ofGroup));
+    return { visits, port: this.port, ...(elsewhere.length > 0 && { elsewhere }) };
   }
 
+  /** Needs no cluster while there is no link. */
   async previewRename(from: string, to: string): Promise<VisitResults['visits.previewRename']> {
-    const notes = new Set<string>();
-    const visits: string[] = [];
-    for (const [id, link] of [...this.#links]) {
-      const gained = await this.#shared.gainedByRenaming(link, from, to);
-      if (gained.length > 0) visits.push(id);
-      for (const note of gained) notes.add(note);
-    }
-    return { notes: [...notes], visits };
+    const { lifecycle } = this.#options;
+    if (lifecycle.cluster === null) return { notes: [], visits: [] };
+    const step = { type: 'rename-tag', tag: from, to } as const;
+    const { notes, visits } = await previewStep(lifecycle.requireNotes().parts, step);
+    return { notes: notes.flatMap(({ note }) => note ?? []), visits };
   }
 
   /** Checks what a person wants to share. */
-  async #sharing(scope: SharedScope): Promise<Pick<VisitLink, 'scope' | 'cluster'>> {
+  #sharing(scope: SharedScope): Pick<VisitLink, 'scope' | 'cluster'> {
     if (scope.type === 'lab') return { scope, cluster: null };
-    this.#options.lifecycle.requireNotes();
+    const { tagged } = this.#options.lifecycle.requireNotes().parts.sharing;
     const cluster = this.#options.record.file.cluster?.id ?? null;
-    if (scope.type === 'note' && (await this.#shared.among({ scope, cluster })).size === 0)
-      throw noEffectError('unknown-note');
+    if (scope.type === 'note' && tagged.textsOf([scope.note]).length === 0) throw noEffectError('unknown-note');
     if (scope.type !== 'tag') return { scope, cluster };
     const tag = tagKey(scope.tag);
     if (!isTagName(tag))
@@ -151,9 +167,38 @@ export class Visits {
     return { scope: { type: 'tag', tag }, cluster };
   }
 
-  #add(link: VisitLink): void {
-    this.#links.set(link.keys.id, link);
-    this.#options.lifecycle.cluster?.parts.presence.announceSharedTags(this.#sharedTags());
+  /** Shares the notes that have the tag of the link at once. */
+  async #add(link: VisitLink): Promise<void> {
+    const { keys, scope } = link;
+    const sharing = this.#options.lifecycle.cluster?.parts.sharing;
+    const tagged = scope.type === 'tag' ? (await sharing?.tagged.withTags([scope.tag]))?.get(scope.tag) : undefined;
+    this.#links.set(keys.id, link);
+    this.#announce();
+    sharing?.decisions.share({ visit: keys.id, waits: true }, tagged?.map(({ note }) => note) ?? []);
+    await sharing?.exchange.save();
+  }
+
+  /** Takes over the links of release 1aaf3fc, with the notes that they have shared. */
+  async #adopt(links: readonly VisitLink[]): Promise<void> {
+    for (const link of links) await this.#add(link);
+    await this.#save([...links]).catch((error: unknown) => console.error(`raftpad: ${messageOf(error)}`));
+  }
+
+  /** Tells the group about the links that share its notes. */
+  #announce(parts = this.#options.lifecycle.cluster?.parts): void {
+    if (parts === undefined || !this.#hasResumed) return;
+    const links = [...this.#links.values()].flatMap((link) => {
+      const { keys, scope, access, expiresAtMs } = link;
+      if (scope.type === 'lab' || this.#isOver(link)) return [];
+      const visitors = (this.#server?.visitorsOf(link) ?? []).map(({ visitor, name, note }) => ({
+        visitor,
+        name,
+        note,
+      }));
+      return { visit: keys.id, scope, access, expiresAtMs, visitors };
+    });
+    parts.sharing.links.report({ links });
+    parts.presence.announceSharedTags(links.flatMap(({ scope }) => (scope.type === 'tag' ? scope.tag : [])));
   }
 
   /** Visitors do not stay while the disk is busy. */
@@ -162,7 +207,7 @@ export class Visits {
       this.#links.delete(link.keys.id);
       this.#server?.disconnect(link);
     }
-    this.#options.lifecycle.cluster?.parts.presence.announceSharedTags(this.#sharedTags());
+    this.#announce();
     return this.#changes.run(() => this.#saveRemaining().finally(() => this.#settle()));
   }
 
@@ -194,11 +239,9 @@ export class Visits {
   async #openPort(): Promise<void> {
     if (this.#isStopped) throw new ApiError('refused', 'This member is stopping. Nothing was shared.');
     if (this.#server !== null) return;
-    const { listen, clock, events, status } = this.#options;
-    // Most members never share anything, and start without this code.
-    const { VisitServer } = await import('./serving/visit-server.ts');
+    const { listen, clock, events, status, createVisitPort } = this.#options;
     const links = (): VisitLink[] => [...this.#links.values()].filter((link) => !this.#isOver(link));
-    const server = new VisitServer({ clock, events, status, links, shared: this.#shared });
+    const server = await createVisitPort({ clock, events, status, links, shared: this.#shared });
     const [host = allInterfaces] = listen === null ? [] : parseListenAddress(listen).hosts;
     await server.listen(host, this.#savedPort);
     server.changed.listen(() => this.#reporting.ask());
@@ -212,7 +255,7 @@ export class Visits {
 
   async #save(links: VisitLink[]): Promise<void> {
     const port = this.port ?? this.#savedPort;
-    await writeLinks(this.#options.directory, { port, links }).catch((error: unknown) => {
+    await writeLinks(this.#options.directory, { port, links, hasDecisions: true }).catch((error: unknown) => {
       throw fileError(error, 'file-unwritable');
     });
     this.#savedPort = port;
@@ -230,31 +273,43 @@ export class Visits {
     this.#timer = clock.after(Math.max(0, Math.min(checkIntervalMs, ...leftMs)), () => void this.#check()).unref();
   }
 
-  #sharedTags(): string[] {
-    return [...this.#links.values()].flatMap(({ scope }) => (scope.type === 'tag' ? scope.tag : []));
-  }
-
-  async #notesOf(link: VisitLink): Promise<VisitLine['notes']> {
-    if (link.scope.type === 'all') return 'all';
+  async #groupLines(): Promise<GroupVisitLine[]> {
     try {
-      return [...(await this.#shared.among(link))].sort();
+      return await groupLines(this.#options.lifecycle.requireNotes().parts);
     } catch (error) {
-      if (error instanceof ApiError) return []; // the notes are being repaired, and nobody gets them
+      if (error instanceof ApiError) return []; // there is no group, or its notes are being repaired and nobody gets them
       throw error;
     }
   }
 
-  #line(link: VisitLink, notes: VisitLine['notes']): VisitLine {
+  #line(link: VisitLink, ofGroup: readonly GroupVisitLine[]): VisitLine {
     const { keys, scope, access, createdAtMs, expiresAtMs } = link;
     const { port } = this;
     const urls = port === null ? [] : this.#addresses.map((address) => linkUrl(link, address, port));
     const visitors = this.#server?.visitorsOf(link) ?? [];
-    return { visit: keys.id, scope, access, createdAtMs, expiresAtMs, urls, notes, visitors };
+    const none: VisitContents = { notes: scope.type === 'all' ? 'all' : [] };
+    const { notes, waiting } = ofGroup.find(({ visit }) => visit === keys.id) ?? none;
+    return {
+      visit: keys.id,
+      scope,
+      access,
+      createdAtMs,
+      expiresAtMs,
+      urls,
+      notes,
+      ...(waiting && { waiting }),
+      visitors,
+    };
   }
 
   #report(): Promise<void> {
     return this.#reports.run(async () => {
+      if (this.#isStopped) return;
+      this.#announce();
       const list = await this.list();
+      this.#expiryTimer?.cancel();
+      if (list.elsewhere !== undefined)
+        this.#expiryTimer = this.#options.clock.after(checkIntervalMs, () => this.#reporting.ask()).unref();
       const json = JSON.stringify(list);
       if (json !== this.#reported) this.#options.events.visitsChanged.emit(list);
       this.#reported = json;

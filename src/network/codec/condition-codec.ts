@@ -3,11 +3,12 @@ import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts'
 import { raftpad } from '../../wire/generated/raftpad.js';
 import type { InviteAge, PeerFrame } from '../types.ts';
 import { inverse } from './entry-codec.ts';
+import { sharingFromWire, sharingToWire, sharingWireLimits } from './sharing-codec.ts';
 
 type ConditionFrame = Extract<PeerFrame, { type: 'condition' }>;
 
 /** The log holds no more invites. */
-export const conditionLimits = { inviteAges: 200 };
+export const conditionLimits = { inviteAges: 200, sharing: sharingWireLimits };
 const inviteIdBytes = 16;
 
 const diskStates = {
@@ -17,20 +18,22 @@ const diskStates = {
 } as const;
 const diskStateNames = inverse(diskStates);
 
-export function conditionToWire({ disk, takesDrafts, inviteAges = [] }: ConditionFrame): raftpad.Condition {
+export function conditionToWire({ disk, takesDrafts, inviteAges = [], sharing }: ConditionFrame): raftpad.Condition {
   return {
     disk: diskStates[disk],
     ...(takesDrafts === true ? { takesDrafts } : {}),
     inviteAges: inviteAges.map(({ invite, ageMs }) => ({ invite: Buffer.from(invite, 'hex'), ageMs })),
+    ...(sharing && { sharing: sharingToWire(sharing) }),
   };
 }
 
-export function conditionFromWire({ disk, takesDrafts, inviteAges }: raftpad.Condition): ConditionFrame {
+export function conditionFromWire({ disk, takesDrafts, inviteAges, sharing }: raftpad.Condition): ConditionFrame {
   return {
     type: 'condition',
     disk: known(diskStateNames, disk, 'condition.disk'),
     ...(takesDrafts === true ? { takesDrafts } : {}),
     ...(inviteAges.length > 0 ? { inviteAges: inviteAges.map(ageFromWire) } : {}),
+    ...(sharing && { sharing: sharingFromWire(sharing) }),
   };
 }
 

@@ -772,6 +772,7 @@ export declare namespace raftpad {
         disk?: raftpad.DiskState;
         takesDrafts?: boolean;
         inviteAges: raftpad.Condition.InviteAge[];
+        sharing?: raftpad.Sharing;
     }
     namespace Condition {
         interface InviteAge {
@@ -786,6 +787,71 @@ export declare namespace raftpad {
         const codec: () => Codec<Condition>;
         function encode(obj: Partial<Condition>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Condition>): Condition;
+    }
+    interface Sharing {
+        report?: raftpad.SharingReport;
+        decisions: raftpad.SharingDecision[];
+        isCatchUp?: boolean;
+    }
+    namespace Sharing {
+        const codec: () => Codec<Sharing>;
+        function encode(obj: Partial<Sharing>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Sharing>): Sharing;
+    }
+    interface SharingReport {
+        member?: string;
+        version?: number;
+        links: raftpad.AnnouncedLink[];
+        watched: string[];
+        cursors: raftpad.SharingReport.Cursor[];
+    }
+    namespace SharingReport {
+        interface Cursor {
+            visit?: string;
+            note?: string;
+        }
+        namespace Cursor {
+            const codec: () => Codec<Cursor>;
+            function encode(obj: Partial<Cursor>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Cursor>): Cursor;
+        }
+        const codec: () => Codec<SharingReport>;
+        function encode(obj: Partial<SharingReport>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<SharingReport>): SharingReport;
+    }
+    interface AnnouncedLink {
+        visit?: string;
+        note?: string;
+        tag?: string;
+        mayWrite?: boolean;
+        expiresInMs?: number;
+        visitors: raftpad.AnnouncedLink.Visitor[];
+    }
+    namespace AnnouncedLink {
+        interface Visitor {
+            id?: string;
+            name?: string;
+            note?: string;
+        }
+        namespace Visitor {
+            const codec: () => Codec<Visitor>;
+            function encode(obj: Partial<Visitor>): Uint8Array;
+            function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<Visitor>): Visitor;
+        }
+        const codec: () => Codec<AnnouncedLink>;
+        function encode(obj: Partial<AnnouncedLink>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<AnnouncedLink>): AnnouncedLink;
+    }
+    interface SharingDecision {
+        visit?: string;
+        note?: string;
+        round?: number;
+        isShared?: boolean;
+    }
+    namespace SharingDecision {
+        const codec: () => Codec<SharingDecision>;
+        function encode(obj: Partial<SharingDecision>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<SharingDecision>): SharingDecision;
     }
     interface Removed {
         by?: string;

@@ -5010,6 +5010,10 @@ export var raftpad;
                             raftpad.Condition.InviteAge.codec().encode(value, w);
                         }
                     }
+                    if (obj.sharing != null) {
+                        w.uint32(34);
+                        raftpad.Sharing.codec().encode(obj.sharing, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -5038,6 +5042,12 @@ export var raftpad;
                                 }));
                                 break;
                             }
+                            case 4: {
+                                obj.sharing = raftpad.Sharing.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.sharing
+                                });
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
@@ -5058,6 +5068,461 @@ export var raftpad;
         }
         Condition.decode = decode;
     })(Condition = raftpad.Condition || (raftpad.Condition = {}));
+    let Sharing;
+    (function (Sharing) {
+        let _codec;
+        Sharing.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.report != null) {
+                        w.uint32(10);
+                        raftpad.SharingReport.codec().encode(obj.report, w);
+                    }
+                    if (obj.decisions != null && obj.decisions.length > 0) {
+                        for (const value of obj.decisions) {
+                            w.uint32(18);
+                            raftpad.SharingDecision.codec().encode(value, w);
+                        }
+                    }
+                    if (obj.isCatchUp != null) {
+                        w.uint32(24);
+                        w.bool(obj.isCatchUp);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        decisions: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.report = raftpad.SharingReport.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.report
+                                });
+                                break;
+                            }
+                            case 2: {
+                                if (opts.limits?.decisions != null && obj.decisions.length === opts.limits.decisions) {
+                                    throw new MaxLengthError('Decode error - repeated field "decisions" had too many elements');
+                                }
+                                obj.decisions.push(raftpad.SharingDecision.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.decisions$
+                                }));
+                                break;
+                            }
+                            case 3: {
+                                obj.isCatchUp = reader.bool();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, Sharing.codec());
+        }
+        Sharing.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, Sharing.codec(), opts);
+        }
+        Sharing.decode = decode;
+    })(Sharing = raftpad.Sharing || (raftpad.Sharing = {}));
+    let SharingReport;
+    (function (SharingReport) {
+        let Cursor;
+        (function (Cursor) {
+            let _codec;
+            Cursor.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.visit != null) {
+                            w.uint32(10);
+                            w.string(obj.visit);
+                        }
+                        if (obj.note != null) {
+                            w.uint32(18);
+                            w.string(obj.note);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.visit = reader.string();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.note = reader.string();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Cursor.codec());
+            }
+            Cursor.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Cursor.codec(), opts);
+            }
+            Cursor.decode = decode;
+        })(Cursor = SharingReport.Cursor || (SharingReport.Cursor = {}));
+        let _codec;
+        SharingReport.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.member != null) {
+                        w.uint32(10);
+                        w.string(obj.member);
+                    }
+                    if (obj.version != null) {
+                        w.uint32(16);
+                        w.uint64Number(obj.version);
+                    }
+                    if (obj.links != null && obj.links.length > 0) {
+                        for (const value of obj.links) {
+                            w.uint32(26);
+                            raftpad.AnnouncedLink.codec().encode(value, w);
+                        }
+                    }
+                    if (obj.watched != null && obj.watched.length > 0) {
+                        for (const value of obj.watched) {
+                            w.uint32(34);
+                            w.string(value);
+                        }
+                    }
+                    if (obj.cursors != null && obj.cursors.length > 0) {
+                        for (const value of obj.cursors) {
+                            w.uint32(42);
+                            raftpad.SharingReport.Cursor.codec().encode(value, w);
+                        }
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        links: [],
+                        watched: [],
+                        cursors: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.member = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.version = reader.uint64Number();
+                                break;
+                            }
+                            case 3: {
+                                if (opts.limits?.links != null && obj.links.length === opts.limits.links) {
+                                    throw new MaxLengthError('Decode error - repeated field "links" had too many elements');
+                                }
+                                obj.links.push(raftpad.AnnouncedLink.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.links$
+                                }));
+                                break;
+                            }
+                            case 4: {
+                                if (opts.limits?.watched != null && obj.watched.length === opts.limits.watched) {
+                                    throw new MaxLengthError('Decode error - repeated field "watched" had too many elements');
+                                }
+                                obj.watched.push(reader.string());
+                                break;
+                            }
+                            case 5: {
+                                if (opts.limits?.cursors != null && obj.cursors.length === opts.limits.cursors) {
+                                    throw new MaxLengthError('Decode error - repeated field "cursors" had too many elements');
+                                }
+                                obj.cursors.push(raftpad.SharingReport.Cursor.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.cursors$
+                                }));
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, SharingReport.codec());
+        }
+        SharingReport.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, SharingReport.codec(), opts);
+        }
+        SharingReport.decode = decode;
+    })(SharingReport = raftpad.SharingReport || (raftpad.SharingReport = {}));
+    let AnnouncedLink;
+    (function (AnnouncedLink) {
+        let Visitor;
+        (function (Visitor) {
+            let _codec;
+            Visitor.codec = () => {
+                if (_codec == null) {
+                    _codec = message((obj, w, opts = {}) => {
+                        if (opts.lengthDelimited !== false) {
+                            w.fork();
+                        }
+                        if (obj.id != null) {
+                            w.uint32(10);
+                            w.string(obj.id);
+                        }
+                        if (obj.name != null) {
+                            w.uint32(18);
+                            w.string(obj.name);
+                        }
+                        if (obj.note != null) {
+                            w.uint32(26);
+                            w.string(obj.note);
+                        }
+                        if (opts.lengthDelimited !== false) {
+                            w.ldelim();
+                        }
+                    }, (reader, length, opts = {}) => {
+                        const obj = {};
+                        const end = length == null ? reader.len : reader.pos + length;
+                        while (reader.pos < end) {
+                            const tag = reader.uint32();
+                            switch (tag >>> 3) {
+                                case 1: {
+                                    obj.id = reader.string();
+                                    break;
+                                }
+                                case 2: {
+                                    obj.name = reader.string();
+                                    break;
+                                }
+                                case 3: {
+                                    obj.note = reader.string();
+                                    break;
+                                }
+                                default: {
+                                    reader.skipType(tag & 7);
+                                    break;
+                                }
+                            }
+                        }
+                        return obj;
+                    });
+                }
+                return _codec;
+            };
+            function encode(obj) {
+                return encodeMessage(obj, Visitor.codec());
+            }
+            Visitor.encode = encode;
+            function decode(buf, opts) {
+                return decodeMessage(buf, Visitor.codec(), opts);
+            }
+            Visitor.decode = decode;
+        })(Visitor = AnnouncedLink.Visitor || (AnnouncedLink.Visitor = {}));
+        let _codec;
+        AnnouncedLink.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.visit != null) {
+                        w.uint32(10);
+                        w.string(obj.visit);
+                    }
+                    if (obj.note != null) {
+                        w.uint32(18);
+                        w.string(obj.note);
+                    }
+                    if (obj.tag != null) {
+                        w.uint32(26);
+                        w.string(obj.tag);
+                    }
+                    if (obj.mayWrite != null) {
+                        w.uint32(32);
+                        w.bool(obj.mayWrite);
+                    }
+                    if (obj.expiresInMs != null) {
+                        w.uint32(40);
+                        w.uint64Number(obj.expiresInMs);
+                    }
+                    if (obj.visitors != null && obj.visitors.length > 0) {
+                        for (const value of obj.visitors) {
+                            w.uint32(50);
+                            raftpad.AnnouncedLink.Visitor.codec().encode(value, w);
+                        }
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        visitors: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.visit = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 3: {
+                                obj.tag = reader.string();
+                                break;
+                            }
+                            case 4: {
+                                obj.mayWrite = reader.bool();
+                                break;
+                            }
+                            case 5: {
+                                obj.expiresInMs = reader.uint64Number();
+                                break;
+                            }
+                            case 6: {
+                                if (opts.limits?.visitors != null && obj.visitors.length === opts.limits.visitors) {
+                                    throw new MaxLengthError('Decode error - repeated field "visitors" had too many elements');
+                                }
+                                obj.visitors.push(raftpad.AnnouncedLink.Visitor.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.visitors$
+                                }));
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, AnnouncedLink.codec());
+        }
+        AnnouncedLink.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, AnnouncedLink.codec(), opts);
+        }
+        AnnouncedLink.decode = decode;
+    })(AnnouncedLink = raftpad.AnnouncedLink || (raftpad.AnnouncedLink = {}));
+    let SharingDecision;
+    (function (SharingDecision) {
+        let _codec;
+        SharingDecision.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.visit != null) {
+                        w.uint32(10);
+                        w.string(obj.visit);
+                    }
+                    if (obj.note != null) {
+                        w.uint32(18);
+                        w.string(obj.note);
+                    }
+                    if (obj.round != null) {
+                        w.uint32(24);
+                        w.uint32(obj.round);
+                    }
+                    if (obj.isShared != null) {
+                        w.uint32(32);
+                        w.bool(obj.isShared);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.visit = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 3: {
+                                obj.round = reader.uint32();
+                                break;
+                            }
+                            case 4: {
+                                obj.isShared = reader.bool();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, SharingDecision.codec());
+        }
+        SharingDecision.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, SharingDecision.codec(), opts);
+        }
+        SharingDecision.decode = decode;
+    })(SharingDecision = raftpad.SharingDecision || (raftpad.SharingDecision = {}));
     let Removed;
     (function (Removed) {
         let _codec;

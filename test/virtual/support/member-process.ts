@@ -16,6 +16,7 @@ import { synchronousCompression } from '../../storage/support/synchronous-compre
 import { Endpoint } from './endpoint.ts';
 import type { MemoryNetwork } from './memory-network.ts';
 import type { ProcessClock } from './process-clock.ts';
+import { MemoryVisitPort } from './visit-port.ts';
 
 export const dataPath = '/data';
 
@@ -111,6 +112,7 @@ function portsInMemory({ name, clock, random, disk, network }: ProcessOptions): 
       bytes: (count) => Buffer.from(Array.from({ length: count }, () => random.below(256))),
     },
     createNetwork: async (options) => new Endpoint(network, name, clock, options),
+    createVisitPort: async (options) => new MemoryVisitPort(options),
     openMember: async () => {
       // Some operations take time, so that a crash can come between two of them, or between one and its result.
       const files = disk.forThisProcess(() => (random.chance(0.3) ? delay(clock, 1) : Promise.resolve()));

@@ -74,6 +74,12 @@ export class TagEditor {
     });
   }
 
+  /** Returns the texts between which `undo` would change each note, without what people have typed since. */
+  previewUndo(change: string): { readonly note: NoteId; readonly before: Text; readonly after: Text }[] {
+    const edits = this.#undoable.get(change) ?? [];
+    return edits.map(({ note, base, changes }) => ({ note, before: base, after: changes?.apply(base) ?? base }));
+  }
+
   async #editAll<Item>(
     items: readonly Item[],
     plan: (item: Item) => PlannedEdit | Promise<PlannedEdit>,

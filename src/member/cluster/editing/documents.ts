@@ -1,7 +1,7 @@
-import type { ChangeSet } from '@codemirror/state';
+import { Text, type ChangeSet } from '@codemirror/state';
 import type { Change, DocumentState } from '../../../api/contract.ts';
 import type { LocalNotes } from '../../../notes/laptop/local-notes.ts';
-import type { LocalEditResult, LocalRefusal } from '../../../notes/session/document-change.ts';
+import type { DocumentChange, LocalEditResult, LocalRefusal } from '../../../notes/session/document-change.ts';
 import type { NoteSession } from '../../../notes/session/note-session.ts';
 import { isTitle } from '../../../notes/text/names.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
@@ -42,6 +42,17 @@ export type LocalNote = Pick<
   | 'localSelection'
 >;
 
+/** A change of a text by the person or a program at this laptop. */
+export interface OwnEdit {
+  readonly session: LocalNote;
+  /** `revision`: one step of a member, such as a change of tags, or the return of a version or a deleted note. */
+  readonly kind: 'typing' | 'script' | 'revision';
+  readonly before: Text;
+  readonly after: Text;
+  /** Empty for a note that returns from the bin. Its text `before` is empty too. */
+  readonly updates: DocumentChange['updates'];
+}
+
 export type DocumentsOptions = NotesDriverOptions & {
   /** Records of a damaged outbox. Some may be missing, so their text is shown to the person instead of sent. */
   readonly unsent: ReadonlyMap<string, Uint8Array>;
@@ -59,6 +70,8 @@ export class Documents {
   readonly noteChanged: Emitter<NoteId>;
   /** A client has opened the note, or is about to change it. */
   readonly opened = new Emitter<NoteId>();
+  /** Not emitted for the edits of visitors. */
+  readonly editedHere = new Emitter<OwnEdit>();
 
   readonly #options: DocumentsOptions;
   readonly #driver: NotesDriver;
@@ -193,7 +206,10 @@ export class Documents {
     this.#require();
     if (this.#options.notes.document(note) === null) this.#requireRoomForNote();
     const session = accepted(this.#local.includingBin(note));
+    const returns = !this.#local.exists(session);
     session.restore(this.#options.clock.dateMs());
+    if (returns)
+      this.editedHere.emit({ session, kind: 'revision', before: Text.empty, after: session.text, updates: [] });
     this.#options.noteList.binChanged();
     return this.#changed(session, limit);
   }
@@ -217,11 +233,10 @@ export class Documents {
     if (session === undefined) throw new ApiError('stale-document', 'This note is no longer open here. Open it again.');
     if (session.isDeleted) throw noEffectError('note-deleted');
     const atMs = this.#options.clock.dateMs();
-    const result =
+    const isTooLong =
       review === undefined
-        ? session.push(epoch, version, updates, atMs)
-        : session.pushReviewed(epoch, version, updates, review.kept, atMs);
-    const isTooLong = this.#edited(session, result);
+        ? this.#edit(session, 'typing', () => session.push(epoch, version, updates, atMs))
+        : this.#edit(session, null, () => session.pushReviewed(epoch, version, updates, review.kept, atMs));
     await this.#driver.writer.persist();
     return { refused: isTooLong ? 'too-large' : null };
   }
@@ -235,7 +250,7 @@ export class Documents {
   ): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
-    this.#edited(session, session.edit(splices, atMs));
+    this.#edit(session, 'script', () => session.edit(splices, atMs));
     const index = await this.#persisted(session, session.isWaiting ? commitLimit : null);
     if (index === null && commitLimit !== null && session.isWaiting) throw timeoutError('The edit', commitLimit);
     return index;
@@ -250,7 +265,7 @@ export class Documents {
   ): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
-    this.#edited(session, session.edit(splices, atMs, { beginsRevision: true }));
+    this.#edit(session, 'revision', () => session.edit(splices, atMs, { beginsRevision: true }));
     return this.#changed(session, limit);
   }
 
@@ -343,8 +358,13 @@ export class Documents {
     return this.#persisted(session, hasMajority ? limit : null);
   }
 
-  #edited(session: NoteSession, result: LocalEditResult): boolean {
+  /** Returns true if a part of the edit was undone, because the note got too long. `kind` null: the edit of a visitor. */
+  #edit(session: NoteSession, kind: OwnEdit['kind'] | null, apply: () => LocalEditResult): boolean {
+    const before = session.text;
+    const result = apply();
     if (result.type === 'refused') throw refusalError(result);
+    if (kind !== null)
+      this.editedHere.emit({ session, kind, before, after: session.text, updates: result.change.updates });
     this.#local.changed(session, result.change);
     return result.isTooLong;
   }

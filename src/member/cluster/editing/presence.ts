@@ -1,13 +1,15 @@
+import type { Text } from '@codemirror/state';
 import type { InsertedText, NoteSelection, PersonLine } from '../../../api/contract.ts';
 import type { Network } from '../../../network/network.ts';
 import type { NotePlace, PeerPresence, VisitorPlace } from '../../../network/types.ts';
 import { insertedRanges } from '../../../notes/text/inserted-ranges.ts';
 import { fitName } from '../../../notes/text/names.ts';
+import type { TextSelection } from '../../../notes/text/selections.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
-import { Throttle } from '../../shared/emitter.ts';
+import { Emitter, Throttle } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import { NotePlaces, type NotePlacesOptions } from './note-places.ts';
 
@@ -34,6 +36,19 @@ interface LocalPerson {
   selection: NoteSelection;
 }
 
+/** The cursor of this laptop's window. `place` null: not known until the window has opened the note again. */
+interface WindowCursor {
+  readonly note: string;
+  readonly place: { readonly text: Text; readonly selection: TextSelection } | null;
+}
+
+/** The cursor of another person in the local text of a note. `selection` null: the place is not known. */
+interface PersonCursor {
+  readonly member: MemberId;
+  readonly isVisitor: boolean;
+  readonly selection: TextSelection | null;
+}
+
 const sendIntervalMs = 100;
 /** Limits the work that the messages of a malicious member or visitor cause. */
 const receiveIntervalMs = 50;
@@ -48,6 +63,10 @@ export const crowd = { visitors: 8, pauseMsPerVisitor: 25 };
  * therefore follows the text that its owner types, and typing needs no messages.
  */
 export class Presence {
+  /** The window of this laptop shows another selection. */
+  readonly shown = new Emitter<void>();
+  /** See `tagsOfOthers`. */
+  readonly tagsChanged = new Emitter<void>();
   readonly #options: PresenceOptions;
   readonly #places: NotePlaces;
   /** By `keyOf`. */
@@ -101,6 +120,7 @@ export class Presence {
     if (selection === null && this.#shown?.client !== client) return; // another window shows a note
     const isOtherNote = this.#shown?.selection.note !== selection?.note;
     this.#shown = selection === null ? null : { client, selection };
+    this.shown.emit();
     this.#sending.ask();
     // The window has opened the note, and needs the selections in it.
     if (isOtherNote && selection !== null) this.#options.memberEvents.presenceChanged.emit();
@@ -115,15 +135,41 @@ export class Presence {
     this.#announcing.ask();
   }
 
-  /** Tells the other members which tags the links of this laptop share. */
+  /** Tells members of release 1aaf3fc, which know no `SharingNews`, which tags the links of this laptop share. */
   announceSharedTags(tags: readonly string[]): void {
     this.#ownTags = tags;
     this.#sending.ask();
   }
 
-  /** Returns the tags that links share: those of this laptop, and of each member that it has met since its start. */
-  sharedTags(): string[] {
-    return [...new Set([this.#ownTags, ...this.#tagsOfOthers.values()].flat())];
+  /** The tags that the links of each member share, if this laptop has met the member since its start. */
+  get tagsOfOthers(): ReadonlyMap<MemberId, readonly string[]> {
+    return this.#tagsOfOthers;
+  }
+
+  ownCursor(): WindowCursor | null {
+    if (this.#shown === null) return null;
+    const isKnown = this.#catchUp(this.#shown);
+    const { selection } = this.#shown;
+    const text = this.#options.documents.local(selection.note)?.text;
+    return { note: selection.note, place: isKnown && text !== undefined ? { text, selection } : null };
+  }
+
+  /** Returns the cursors of all people except the one at this laptop. The note need not be open. */
+  cursorsIn(note: string): PersonCursor[] {
+    const { self, documents, connected } = this.#options;
+    const session = documents.local(note);
+    // See `#send`.
+    const getsSelections = !connected.areMany || this.#sent.place?.note === note;
+    const remote = [...this.#others.values(), ...this.#received.values()].flatMap(({ member, visitor, place }) => {
+      if (place?.note !== note) return [];
+      const isKnown = getsSelections && !this.#places.isEarly(place);
+      const selection = session === null ? place : this.#places.inLocalText(session, member, place);
+      return { member, isVisitor: visitor !== undefined, selection: isKnown ? selection : null };
+    });
+    const visitors = [...this.#visitors.values()]
+      .filter(({ selection }) => selection.note === note)
+      .map((person) => ({ member: self, isVisitor: true, selection: this.#catchUp(person) ? person.selection : null }));
+    return [...remote, ...visitors];
   }
 
   /**
@@ -168,7 +214,9 @@ export class Presence {
 
   received(member: MemberId, { place, visitors = [], sharedTags = [] }: PeerPresence): void {
     const wasInOwnNote = this.#isInOwnNote(member);
+    const hasOtherTags = sharedTags.join() !== (this.#tagsOfOthers.get(member) ?? []).join();
     this.#tagsOfOthers.set(member, sharedTags);
+    if (hasOtherTags) this.tagsChanged.emit();
     // Everyone whom the frame does not name has left.
     for (const key of keysOf(this.#received, member)) this.#received.delete(key);
     for (const key of keysOf(this.#others, member)) this.#received.set(key, { member, place: null });

@@ -130,6 +130,11 @@ export class FolderNotes {
     });
   }
 
+  /** Like `textOf`, with the references as they are written. Stores nothing. */
+  async unconvertedTextOf(file: string): Promise<string | null> {
+    return (await this.#parse(file, await this.bytesOf(file)))?.text ?? null;
+  }
+
   /** Converts a text as if it stood in a file, after `textOf` for that file. Stores nothing, and makes no remarks. */
   async convertAgain(file: string, text: string): Promise<string> {
     const parsed = isNotionTable(file) ? { text } : await parseMarkdownFile(file, Buffer.from(text), this.#context);

@@ -29,6 +29,20 @@ export function previewFolder(path: string): Promise<ImportPreview> {
   return withFolder(path, undefined, (folder) => Promise.resolve(folder.preview()));
 }
 
+/** Yields the notes that `importFolder` would read. Throws like `withFolder`. */
+export async function* readFolder(path: string, folderTags: boolean): AsyncGenerator<{ title: string; text: string }> {
+  const source = await openedSource(path);
+  try {
+    const folder = await FolderNotes.read(source);
+    for (const { file, title, tag } of folder.notes()) {
+      const text = await folder.unconvertedTextOf(file);
+      if (text !== null) yield { title, text: folderTags ? withFolderTag(text, tag) : text };
+    }
+  } finally {
+    await source.close();
+  }
+}
+
 /** Adds a Markdown file, or those of a folder or a ZIP file with their attachments. Throws like `withFolder` and `addNotes`. */
 export function importFolder(cluster: Cluster, path: string, options: FolderImportOptions): Promise<ImportReport> {
   const { signal, folderTags = false } = options;
@@ -66,12 +80,16 @@ async function withFolder<T>(
   signal: AbortSignal | undefined,
   use: (folder: FolderNotes) => Promise<T>,
 ): Promise<T> {
-  const source = await openSource(path).catch((error: unknown) => {
-    throw fileError(error, 'file-unreadable');
-  });
+  const source = await openedSource(path);
   try {
     return await use(await FolderNotes.read(source, signal));
   } finally {
     await source.close();
   }
+}
+
+function openedSource(path: string): ReturnType<typeof openSource> {
+  return openSource(path).catch((error: unknown) => {
+    throw fileError(error, 'file-unreadable');
+  });
 }

@@ -24,6 +24,8 @@ const savedVisits = z.object({
   /** The port in the links that people have. */
   port: z.number().int().min(1).max(65_535).nullable(),
   links: z.array(savedLink),
+  /** Absent in a file of release 1aaf3fc, whose links share all notes with their tags. */
+  hasDecisions: z.literal(true).optional(),
 });
 
 export type SavedLink = z.output<typeof savedLink>;

@@ -11,7 +11,6 @@ import { ApiError } from '../../errors.ts';
 import type { Validated } from '../../server/rpc.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
-import type { SharedNotes } from '../links/shared-notes.ts';
 import { attachmentHashes, reviewEdit, type EditReview } from './edit-review.ts';
 
 /** A visitor, as far as an edit needs one. */
@@ -30,15 +29,10 @@ const reviewAttempts = 3;
 
 /** Reviews the edits of all visitors before the note takes them. No other laptop ever sees a refused part. */
 export class VisitorEdits {
-  readonly #shared: Pick<SharedNotes, 'readerOf'>;
   /** Each edit is reviewed on the text that the previous one has left, because two harmless edits can form a tag together. */
   readonly #queue = new SerialQueue();
   /** The hashes of the attachments that visitors have deleted from a note. They may paste these again, or undo. */
   readonly #cutAttachments = new WeakMap<LocalNote, ReadonlySet<string>>();
-
-  constructor(shared: Pick<SharedNotes, 'readerOf'>) {
-    this.#shared = shared;
-  }
 
   /** Like `Documents.push`. */
   async push(visitor: EditingVisitor, params: PushParams): Promise<PushAnswer> {
@@ -56,19 +50,19 @@ export class VisitorEdits {
     const { note, epoch, version, updates } = params;
     for (let attempt = 1; attempt <= reviewAttempts; attempt += 1) {
       await visitor.requireShared(note);
-      const { clock, documents, presence } = visitor.parts;
+      const { clock, documents, sharing } = visitor.parts;
       const session = visitor.openNotes.has(note) ? documents.local(note) : null;
       if (session === null) throw refusalError(refusedEdit('stale-document'));
       const changes = session.preview(epoch, version, updates);
       if (typeof changes === 'string') throw refusalError(refusedEdit(changes));
       const [before, reviewedVersion] = [session.text, session.position().version];
       const rules = {
-        tags: [templateTag, ...presence.sharedTags()],
+        tags: [templateTag, ...new Set(sharing.links.forTags().map(({ tag }) => tag))],
         attachments: this.#cutAttachments.get(session) ?? new Set<string>(),
       };
       const review = await runInSlices(
         clock,
-        reviewEdit(before, changes, rules, this.#shared.readerOf(session)),
+        reviewEdit(before, changes, rules, sharing.tagged.readerOf(session)),
         sliceMs,
         {
           until: () => visitor.hasEnded,

@@ -39,6 +39,7 @@ export class VisitorEvents {
       events.ownCursorMoved.listen(() => this.#pending.states.add('presence')),
       events.documentChanged.listen((event) => this.#documentChanged(event)),
       events.noteListChanged.listen((change) => this.#listChanged(change)),
+      events.sharingChanged.listen((notes) => this.#listChanged({ type: 'changed', notes })),
       events.imagesChanged.listen(({ images, deleted }) => this.#attachmentsChanged(images, deleted)),
       events.filesChanged.listen(({ files, deleted }) => this.#attachmentsChanged(files, deleted)),
     ];
@@ -133,7 +134,7 @@ export class VisitorEvents {
     if (states.size > 0) this.#onlyEditsUntilMs = clock.awakeMs() + everyone.crowdPauseMs;
     const people = states.has('presence') ? everyone.people(view.openNotes, view.id) : null;
     const shared = await view.shared([...new Set([...view.openNotes, ...(people ?? []).map(({ note }) => note)])]);
-    const lost = [...view.openNotes].filter((note) => !shared.has(note));
+    const lost = [...view.openNotes].filter((note) => !shared.has(note) || view.wasInterrupted(note));
     for (const note of lost) view.close(note);
     const events: Events['document'][] = [
       ...documents.filter(({ note }) => view.openNotes.has(note)).map((event) => this.#withOwnIds(event)),

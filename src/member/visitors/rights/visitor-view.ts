@@ -47,6 +47,7 @@ export class VisitorView implements Client {
   readonly listedAttachments = new Set<string>();
   /** The cluster may have been opened anew since a note was opened. */
   readonly #openedIn = new Map<NoteId, ClusterParts>();
+  readonly #openedRounds = new Map<NoteId, number>();
   #shownNote: NoteId | null = null;
   #hasEnded = false;
 
@@ -109,9 +110,15 @@ export class VisitorView implements Client {
     this.#release(note); // a client holds each note only once
     this.openNotes.add(note);
     this.#openedIn.set(note, parts);
+    this.#openedRounds.set(note, this.host.shared.roundOf(this.link, note));
     this.host.changed.emit();
     const own = state.received.filter(({ clientId }) => this.isOwn(clientId));
     return { ...state, received: own.map((entry) => this.withoutPrefix(entry)) };
+  }
+
+  /** True if the note was out of the link for a while since it was opened. The edits of that time are not for the visitor. */
+  wasInterrupted(note: NoteId): boolean {
+    return this.#openedRounds.get(note) !== this.host.shared.roundOf(this.link, note);
   }
 
   close(note: NoteId): void {
@@ -150,6 +157,7 @@ export class VisitorView implements Client {
   #release(note: NoteId): void {
     this.#openedIn.get(note)?.documents.close(note);
     this.#openedIn.delete(note);
+    this.#openedRounds.delete(note);
     this.openNotes.delete(note);
   }
 }

@@ -10,6 +10,11 @@ const maxSilenceMs = 30_000;
 /** The other side has this time to read why its connection ends. */
 const closingMs = 1_000;
 
+/** A connection, as the reception and a visitor use it. */
+export interface VisitorSocket extends Pick<GuardedSocket, 'send' | 'checkAlive'> {
+  readonly channel: Pick<Channel, 'isOpen' | 'ended' | 'secure' | 'listen' | 'close'>;
+}
+
 /** The channel of one connection, with the limits that hold before and after its handshake. */
 export class GuardedSocket {
   readonly channel: Channel;

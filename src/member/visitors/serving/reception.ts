@@ -1,12 +1,10 @@
 import { createHash } from 'node:crypto';
-import type { WebSocket } from 'ws';
 import { z } from 'zod';
 import type { MemberStatus, VisitorLine } from '../../../api/contract.ts';
 import { visitHeartbeatMs, visitLimits, type VisitorGreeting } from '../../../api/visits/visitor.ts';
 import { fitName } from '../../../notes/text/names.ts';
 import { wholePairsLength } from '../../../notes/text/unicode.ts';
 import type { LaptopClock, Timer } from '../../../system/clock.ts';
-import type { Channel } from '../../../visit/channel.ts';
 import { crowd } from '../../cluster/editing/presence.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
@@ -15,7 +13,7 @@ import type { VisitLink } from '../links/links-file.ts';
 import type { SharedNotes } from '../links/shared-notes.ts';
 import { VisitorEdits } from '../rights/visitor-edits.ts';
 import { VisitorStatus } from '../rights/visitor-status.ts';
-import { GuardedSocket } from './guarded-socket.ts';
+import type { VisitorSocket } from './guarded-socket.ts';
 import { Turns } from './turns.ts';
 import { Visitor, type VisitorHost } from './visitor.ts';
 
@@ -45,7 +43,7 @@ export class Reception {
   readonly #options: ReceptionOptions;
   readonly #host: VisitorHost;
   /** Also the connections that have not greeted yet. */
-  readonly #sockets = new Map<GuardedSocket, VisitLink>();
+  readonly #sockets = new Map<VisitorSocket, VisitLink>();
   readonly #visitors = new Map<string, Visitor>();
   #timer: Timer | undefined;
   #pingedAtMs = 0;
@@ -60,7 +58,7 @@ export class Reception {
       shared,
       changed: this.changed,
       status: new VisitorStatus(options.status),
-      edits: new VisitorEdits(shared),
+      edits: new VisitorEdits(),
       searches: new SerialQueue(),
       ownTurn: () => turns.next(),
     };
@@ -85,8 +83,7 @@ export class Reception {
   }
 
   /** Never rejects. An unknown link gets the same refusal as a wrong secret. */
-  async admit(webSocket: WebSocket, linkId: string): Promise<void> {
-    const socket = new GuardedSocket(webSocket, this.#options.clock);
+  async admit(socket: VisitorSocket, linkId: string): Promise<void> {
     const { channel } = socket;
     const link = this.#options.links().find(({ keys, scope }) => keys.id === linkId && scope.type !== 'lab');
     if (link === undefined) return channel.close('ended');
@@ -98,19 +95,19 @@ export class Reception {
       if (greeting.success) this.#welcome(socket, link, greeting.data);
       else channel.close('invalid');
     });
-    await this.#shakeHands(channel, link);
+    await this.#shakeHands(socket, link);
     await channel.ended;
     late.cancel();
     this.#sockets.delete(socket);
   }
 
-  async #shakeHands(channel: Channel, { keys }: VisitLink): Promise<void> {
+  async #shakeHands({ channel }: VisitorSocket, { keys }: VisitLink): Promise<void> {
     await this.#host.ownTurn();
     // A failure has closed the channel.
     if (channel.isOpen) await channel.secure(keys).catch(() => undefined);
   }
 
-  #welcome(socket: GuardedSocket, link: VisitLink, { name, device }: VisitorGreeting): void {
+  #welcome(socket: VisitorSocket, link: VisitLink, { name, device }: VisitorGreeting): void {
     const id = visitorId(link, device);
     const earlier = this.#visitors.get(id);
     if (earlier === undefined && this.#visitors.size >= visitLimits.visitors) return socket.channel.close('full');

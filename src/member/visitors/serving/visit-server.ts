@@ -10,6 +10,7 @@ import { ApiError, messageOf } from '../../errors.ts';
 import type { Emitter } from '../../shared/emitter.ts';
 import type { VisitLink } from '../links/links-file.ts';
 import { AddressLimits } from './address-limits.ts';
+import { GuardedSocket } from './guarded-socket.ts';
 import { PageFiles } from './page-files.ts';
 import { Reception, type ReceptionOptions } from './reception.ts';
 
@@ -24,10 +25,14 @@ const fixedHeaders = {
   'Cross-Origin-Resource-Policy': 'same-origin',
 };
 
+/** The port, as the links need it. */
+export type VisitPort = Pick<VisitServer, keyof VisitServer>;
+
 /** The port for browsers. It serves the pages to everyone, and passes WebSockets on to the `Reception`. */
 export class VisitServer {
   /** A visitor has come, gone, or opened another note. */
   readonly changed: Emitter<void>;
+  readonly #clock: ReceptionOptions['clock'];
   readonly #links: ReceptionOptions['links'];
   readonly #reception: Reception;
   readonly #pages = new PageFiles(__dirname);
@@ -48,6 +53,7 @@ export class VisitServer {
   });
 
   constructor(options: ReceptionOptions) {
+    this.#clock = options.clock;
     this.#links = options.links;
     this.#reception = new Reception(options);
     this.changed = this.#reception.changed;
@@ -147,7 +153,7 @@ export class VisitServer {
     if (!isAddress(host) || origin !== `http://${host}`) return refuse(403);
     if (!url.startsWith(channelPath)) return refuse(404);
     this.#webSockets.handleUpgrade(request, socket, head, (webSocket) => {
-      void this.#reception.admit(webSocket, url.slice(channelPath.length));
+      void this.#reception.admit(new GuardedSocket(webSocket, this.#clock), url.slice(channelPath.length));
     });
   }
 }

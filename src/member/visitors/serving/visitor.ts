@@ -8,7 +8,7 @@ import type { VisitLink } from '../links/links-file.ts';
 import { VisitorEvents } from '../rights/visitor-events.ts';
 import { visitorHandlers } from '../rights/visitor-rights.ts';
 import { VisitorView, type VisitorIdentity, type VisitorParts } from '../rights/visitor-view.ts';
-import type { GuardedSocket } from './guarded-socket.ts';
+import type { VisitorSocket } from './guarded-socket.ts';
 
 export interface VisitorHost extends VisitorParts {
   /** See `Turns`. */
@@ -26,7 +26,7 @@ const maxWaitingBytes = 2 * visitLimits.callBytes;
 export class Visitor {
   readonly link: VisitLink;
   readonly #host: VisitorHost;
-  readonly #socket: GuardedSocket;
+  readonly #socket: VisitorSocket;
   readonly #view: VisitorView;
   readonly #events: VisitorEvents;
   readonly #handlers: Partial<Handlers>;
@@ -41,7 +41,7 @@ export class Visitor {
   #isBatchQueued = false;
   #batchAtMs = -Infinity;
 
-  constructor(host: VisitorHost, socket: GuardedSocket, identity: VisitorIdentity) {
+  constructor(host: VisitorHost, socket: VisitorSocket, identity: VisitorIdentity) {
     this.link = identity.link;
     this.#host = host;
     this.#socket = socket;

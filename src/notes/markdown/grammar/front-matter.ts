@@ -11,7 +11,7 @@ export interface FrontMatter {
 }
 
 /** The editor looks for the end after each change. */
-const maxLength = 20_000;
+export const maxFrontMatterLength = 20_000;
 /** A rule has an empty line below it. */
 const block = /^(---[ \t]*\n(?![ \t]*\n)[^]*?\n)---[ \t]*(?=\n|$)/;
 const signature = new RegExp(signaturePattern);
@@ -20,7 +20,7 @@ const signature = new RegExp(signaturePattern);
 let last: { readonly source: string; readonly properties: YAMLMap | null } | null = null;
 
 export function frontMatterOf(text: string): FrontMatter | null {
-  const [source, yaml = ''] = block.exec(text.slice(0, maxLength)) ?? [];
+  const [source, yaml = ''] = block.exec(text.slice(0, maxFrontMatterLength)) ?? [];
   if (source === undefined) return null;
   if (last?.source !== source) last = { source, properties: mappingOf(yaml) };
   return last.properties === null ? null : { source, properties: last.properties };
@@ -37,7 +37,7 @@ function mappingOf(yaml: string): YAMLMap | null {
 /** Returns the node `FrontMatter`, or null. `parser` provides the node types, and finds the links. */
 export function frontMatterTree(parser: MarkdownParser, input: Input): Tree | null {
   const head = (length: number): string => input.read(0, Math.min(length, input.length));
-  const found = head(3) === '---' ? frontMatterOf(head(maxLength)) : null;
+  const found = head(3) === '---' ? frontMatterOf(head(maxFrontMatterLength)) : null;
   if (found === null) return null;
   const { source, properties } = found;
   const idOf = (name: string): number => parser.nodeSet.types.findIndex((type) => type.name === name);

@@ -1,0 +1,80 @@
+import type { SharingDecision } from '../../../network/types.ts';
+import { limits, type NoteId } from '../../../notes/types.ts';
+import { Emitter } from '../../shared/emitter.ts';
+import type { TagLink } from './group-links.ts';
+
+type LinkName = Pick<TagLink, 'visit' | 'waits'>;
+/** `live` and `catch-up`: another member has sent the decision, see `SharingNews.isCatchUp`. */
+type DecisionOrigin = 'here' | 'live' | 'catch-up';
+
+/** The wire has 32 bits for a round. */
+const lastRound = 2 ** 32 - 1;
+/** Deleted notes keep their decisions until the link ends. */
+const mostNotesOfLink = 4 * limits.notes;
+
+/**
+ * Says for each link of a tag which notes it may share. A note needs both: the tag, and the decision `isShared`.
+ *
+ * Each stay of the tag in a note is a round. A round begins closed, and any member can share it. The later round wins, and within a round
+ * `isShared` wins, so all laptops agree in whatever order they hear of the decisions.
+ *
+ *     Bo types #work                   round 1, closed
+ *     ten seconds pass                 round 1, shared
+ *     Bo deletes the tag on a train    round 2, closed
+ *     Bo begins to type #workshop      round 3, closed: the host has never seen the note without #work, and still closes it
+ */
+export class Decisions {
+  /** Emitted with the decisions that have changed something. */
+  readonly made = new Emitter<{ readonly decisions: readonly SharingDecision[]; readonly origin: DecisionOrigin }>();
+  readonly #byLink = new Map<string, Map<NoteId, SharingDecision>>();
+
+  constructor(saved: readonly SharingDecision[]) {
+    this.take(saved);
+  }
+
+  isShared(link: LinkName, note: NoteId): boolean {
+    return !link.waits || this.#byLink.get(link.visit)?.get(note)?.isShared === true;
+  }
+
+  roundOf({ visit }: Pick<LinkName, 'visit'>, note: NoteId): number {
+    return this.#byLink.get(visit)?.get(note)?.round ?? 0;
+  }
+
+  sharedBy({ visit }: LinkName): NoteId[] {
+    return [...(this.#byLink.get(visit)?.values() ?? [])].filter(({ isShared }) => isShared).map(({ note }) => note);
+  }
+
+  /** Shares the present round of each note. */
+  share(link: LinkName, notes: readonly NoteId[]): void {
+    const { visit } = link;
+    if (link.waits) this.take(notes.map((note) => ({ visit, note, round: this.roundOf(link, note), isShared: true })));
+  }
+
+  /** Ends a round. Has no effect if a later one has begun. */
+  close(link: LinkName, note: NoteId, round = this.roundOf(link, note)): void {
+    if (link.waits) this.take([{ visit: link.visit, note, round: Math.min(round + 1, lastRound), isShared: false }]);
+  }
+
+  take(heard: readonly SharingDecision[], origin: DecisionOrigin = 'here'): void {
+    const decisions: SharingDecision[] = [];
+    for (const decision of heard) {
+      const ofLink = this.#byLink.get(decision.visit) ?? new Map<NoteId, SharingDecision>();
+      this.#byLink.set(decision.visit, ofLink);
+      const known = ofLink.get(decision.note);
+      if (known === undefined ? ofLink.size >= mostNotesOfLink : rankOf(decision) <= rankOf(known)) continue;
+      ofLink.set(decision.note, decision);
+      decisions.push(decision);
+    }
+    if (decisions.length > 0) this.made.emit({ decisions, origin });
+  }
+
+  all(): SharingDecision[] {
+    return [...this.#byLink.values()].flatMap((ofLink) => [...ofLink.values()]);
+  }
+
+  keepOnly(isRunning: (visit: string) => boolean): void {
+    for (const visit of this.#byLink.keys()) if (!isRunning(visit)) this.#byLink.delete(visit);
+  }
+}
+
+const rankOf = ({ round, isShared }: SharingDecision): number => 2 * round + Number(isShared);

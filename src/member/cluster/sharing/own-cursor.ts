@@ -1,0 +1,57 @@
+import type { SharingReport } from '../../../network/types.ts';
+import { isAtTag } from '../../../notes/markdown/tags/tag-at-cursor.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import type { Documents } from '../editing/documents.ts';
+import type { Presence } from '../editing/presence.ts';
+import type { Decisions } from './decisions.ts';
+import type { GroupLinks, TagLink } from './group-links.ts';
+
+export interface OwnCursorOptions {
+  readonly self: MemberId;
+  readonly documents: Pick<Documents, 'local'>;
+  readonly presence: Pick<Presence, 'ownCursor'>;
+  readonly links: GroupLinks;
+  readonly decisions: Decisions;
+}
+
+/**
+ * Reports at which shared tags the cursor of this laptop stands. Unlike presence, a report is passed on and outlasts the connection.
+ * It therefore holds a note back while this laptop sleeps, also on a host that has never seen the cursor.
+ */
+export class OwnCursor {
+  readonly #options: OwnCursorOptions;
+
+  constructor(options: OwnCursorOptions) {
+    this.#options = options;
+  }
+
+  /** Call this after each change of a text, the cursor, the links or the decisions. */
+  update(): void {
+    const { self, links } = this.#options;
+    const watched = links.forTags().filter(({ waits }) => waits);
+    if (watched.length === 0 && links.reportOf(self).watched.length === 0) return;
+    const cursors: SharingReport['cursors'] = watched.flatMap((link) =>
+      this.#heldNotes(link).map((note) => ({ visit: link.visit, note })),
+    );
+    links.report({ watched: watched.map(({ visit }) => visit), cursors });
+  }
+
+  #heldNotes(link: TagLink): NoteId[] {
+    const { self, presence, links, decisions } = this.#options;
+    const cursor = presence.ownCursor();
+    const earlier = links.reportOf(self).cursors.flatMap(({ visit, note }) => (visit === link.visit ? note : []));
+    // The place of the cursor is unknown while the window opens its note again.
+    const isUnknown = (note: NoteId): boolean => cursor?.note === note && cursor.place === null;
+    const held = new Set(earlier.filter((note) => isUnknown(note) || this.#hostLacksEdits(link, note)));
+    if (cursor?.place != null && isAtTag(cursor.place.text, cursor.place.selection, link.tag)) held.add(cursor.note);
+    return [...held].filter((note) => !decisions.isShared(link, note));
+  }
+
+  /** The host may still see `#work` where this laptop has `#workshop`. */
+  #hostLacksEdits({ host }: TagLink, note: NoteId): boolean {
+    const { self, documents } = this.#options;
+    const session = documents.local(note);
+    return host !== self && session?.isWaiting === true && !session.holders.has(host);
+  }
+}

@@ -1,0 +1,125 @@
+import { ChangeSet, type Text } from '@codemirror/state';
+import { isAtTag } from '../../../notes/markdown/tags/tag-at-cursor.ts';
+import { isWithin } from '../../../notes/markdown/tags/tag-names.ts';
+import { writtenTags, type WrittenTag } from '../../../notes/markdown/tags/written-tags.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import { Emitter } from '../../shared/emitter.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import { sliceMs } from '../catalog/local-texts.ts';
+import type { OwnEdit } from '../editing/documents.ts';
+import type { Presence } from '../editing/presence.ts';
+import type { Decisions } from './decisions.ts';
+import type { GroupLinks, TagLink } from './group-links.ts';
+import type { TaggedNotes } from './tagged-notes.ts';
+
+export interface OwnEditsOptions {
+  readonly clock: LaptopClock;
+  readonly presence: Pick<Presence, 'ownCursor'>;
+  readonly links: GroupLinks;
+  readonly decisions: Decisions;
+  readonly tagged: TaggedNotes;
+}
+
+/**
+ * Decides what each edit on this laptop means for the links of the group. Only this laptop sees every step, and knows whether a tag
+ * was typed.
+ *
+ * | the edit                                             | the note                              |
+ * | ---------------------------------------------------- | ------------------------------------- |
+ * | is a call that gives the note a whole tag            | is shared at once                     |
+ * | gives or takes the tag in another way, or retypes it | closes, and waits for `WaitingNotes`  |
+ */
+export class OwnEdits {
+  /** A call on this laptop has shared the note. */
+  readonly shared = new Emitter<NoteId>();
+  readonly #options: OwnEditsOptions;
+
+  constructor(options: OwnEditsOptions) {
+    this.#options = options;
+  }
+
+  edited(edit: OwnEdit): void {
+    const { links, presence, tagged } = this.#options;
+    const tagLinks = links.forTags();
+    if (tagLinks.length === 0) return;
+    const cursor = edit.kind === 'typing' ? presence.ownCursor() : null;
+    const place = cursor?.note === edit.session.note ? cursor.place : null;
+    const atCursor = tagLinks.map(({ tag }) => tag).filter((tag) => place && isAtTag(place.text, place.selection, tag));
+    void tagged.reading.run(() => this.#judge(edit, tagLinks, atCursor));
+  }
+
+  /** Shares those of the notes that wait. `tag`: only with the links that share this tag. */
+  async shareNow(notes: readonly NoteId[], tag?: string): Promise<NoteId[]> {
+    const { links, decisions, tagged } = this.#options;
+    const tagLinks = links.forTags().filter((link) => tag === undefined || isWithin(tag, link.tag));
+    const found = await tagged.withTags(
+      tagLinks.map((link) => link.tag),
+      notes,
+    );
+    const shared = new Set<NoteId>();
+    for (const link of tagLinks) {
+      const waiting = (found.get(link.tag) ?? []).flatMap(({ note }) => (decisions.isShared(link, note) ? [] : note));
+      this.#share(link, waiting);
+      for (const note of waiting) shared.add(note);
+    }
+    return [...shared];
+  }
+
+  async #judge(edit: OwnEdit, links: readonly TagLink[], atCursor: readonly string[]): Promise<void> {
+    const { decisions, tagged } = this.#options;
+    const { session, before, after } = edit;
+    const { note } = session;
+    const tags = links.map(({ tag }) => tag);
+    const had = await tagged.tagsIn(session, before, tags);
+    const has = await tagged.tagsIn(session, after, tags);
+    for (const link of links) {
+      const [hadTag, hasTag] = [had.includes(link.tag), has.includes(link.tag)];
+      const wasShared = hadTag && decisions.isShared(link, note);
+      if (hasTag && !wasShared && (await this.#givesWhole(edit, link.tag, hadTag))) this.#share(link, [note]);
+      else if (hadTag !== hasTag) decisions.close(link, note);
+      else if (wasShared && atCursor.includes(link.tag) && (await this.#retypes(edit, link.tag)))
+        decisions.close(link, note);
+    }
+  }
+
+  /** A script that sends `#wor` and then `k` types like a person. */
+  async #givesWhole(edit: OwnEdit, tag: string, hadTag: boolean): Promise<boolean> {
+    if (edit.kind === 'typing') return false;
+    if (edit.kind === 'revision' && !hadTag) return true;
+    const written = (await runInSlices(this.#options.clock, writtenTags(edit.after.toString()), sliceMs, {})) ?? [];
+    const changes = changesOf(edit);
+    return written.some((each) => isWithin(each.name, tag) && isInserted(each, changes));
+  }
+
+  /** A window that has waited for its member sends many keys at once. They may delete `#work`, and end in the middle of `#workshop`. */
+  async #retypes(edit: OwnEdit, tag: string): Promise<boolean> {
+    const remaining = withoutDeleted(edit.before, changesOf(edit));
+    return (
+      remaining !== edit.before && (await this.#options.tagged.tagsIn(edit.session, remaining, [tag])).length === 0
+    );
+  }
+
+  #share(link: TagLink, notes: readonly NoteId[]): void {
+    this.#options.decisions.share(link, notes);
+    for (const note of notes) this.shared.emit(note);
+  }
+}
+
+function changesOf({ before, updates }: OwnEdit): ChangeSet {
+  return updates.reduce((sum, { changes }) => sum.compose(ChangeSet.fromJSON(changes)), ChangeSet.empty(before.length));
+}
+
+function isInserted({ range }: WrittenTag, changes: ChangeSet): boolean {
+  // A name without a range counts only in a text that is all new.
+  const { from, to } = range ?? { from: 0, to: changes.newLength };
+  let isCovered = false;
+  changes.iterChangedRanges((_fromA, _toA, fromB, toB) => (isCovered ||= fromB <= from && to <= toB));
+  return isCovered;
+}
+
+function withoutDeleted(text: Text, changes: ChangeSet): Text {
+  const deletions: { readonly from: number; readonly to: number }[] = [];
+  changes.iterChangedRanges((from, to) => to > from && deletions.push({ from, to }));
+  return deletions.length === 0 ? text : ChangeSet.of(deletions, text.length).apply(text);
+}

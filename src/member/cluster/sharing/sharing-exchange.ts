@@ -1,0 +1,129 @@
+import { tagQuietMs } from '../../../api/visits/visits.ts';
+import type { Network } from '../../../network/network.ts';
+import { sharingLimits, type PeerFrame, type SharingDecision, type SharingNews } from '../../../network/types.ts';
+import type { MemberId } from '../../../raft/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import type { Disk } from '../../disk/disk.ts';
+import { Throttle } from '../../shared/emitter.ts';
+import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
+import type { Decisions } from './decisions.ts';
+import { withoutVisitors, type GroupLinks, type KeptReport } from './group-links.ts';
+
+export interface SavedSharing {
+  readonly reports: readonly KeptReport[];
+  readonly decisions: readonly SharingDecision[];
+}
+
+export interface SharingExchangeOptions {
+  readonly clock: LaptopClock;
+  readonly self: MemberId;
+  readonly network: Pick<Network, 'send'>;
+  readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany'>;
+  readonly disk: Pick<Disk, 'status'>;
+  readonly links: GroupLinks;
+  readonly decisions: Decisions;
+  /** Never rejects. */
+  readonly save: (saved: SavedSharing) => Promise<void>;
+}
+
+const saveIntervalMs = 500;
+
+/**
+ * Sends reports and decisions to the other members, and persists them. They are not in the log, because they must work without a
+ * majority. Each laptop passes them on at once, and sends all of them first on a new stream. So they reach a host before the text
+ * that they are about, on whatever way that text comes.
+ */
+export class SharingExchange {
+  readonly #options: SharingExchangeOptions;
+  readonly #saving: Throttle;
+  #saved: Promise<void> = Promise.resolve();
+  #isUnsaved = false;
+  #isStopped = false;
+
+  constructor(options: SharingExchangeOptions) {
+    const { clock, self, links, decisions } = options;
+    this.#options = options;
+    this.#saving = new Throttle(clock, saveIntervalMs, () => void this.save());
+    links.reported.listen(({ report, isNewer }) => {
+      if (isNewer) this.#changed();
+      if (isNewer || report.member === self) this.#sendReport(report);
+    });
+    decisions.made.listen(({ decisions: made, origin }) => {
+      this.#changed();
+      for (const news of inFrames(made, origin === 'catch-up')) this.#broadcast(news, origin === 'here');
+    });
+  }
+
+  connected(peer: MemberId): void {
+    const { network, links, decisions } = this.#options;
+    const reports = links.reports().map((each) => ({ report: links.forSending(each), decisions: [], isCatchUp: true }));
+    for (const news of [...reports, ...inFrames(decisions.all(), true)]) network.send(peer, this.#frameOf(news));
+  }
+
+  received(from: MemberId, { report, decisions: heard, isCatchUp }: SharingNews): void {
+    const { links, decisions } = this.#options;
+    if (report !== undefined) links.take(report, from, isCatchUp);
+    const running = new Set([...new Set(heard.map(({ visit }) => visit))].filter((visit) => links.knows(visit)));
+    const known = heard.filter(({ visit }) => running.has(visit));
+    if (isCatchUp) decisions.take(this.#withLateSharing(known), 'catch-up');
+    else decisions.take(known, 'live');
+  }
+
+  /** Resolves when all changes so far are on the disk, or the disk has refused them. */
+  save(): Promise<void> {
+    const { links, decisions, save } = this.#options;
+    if (!this.#isUnsaved) return this.#saved;
+    this.#isUnsaved = false;
+    decisions.keepOnly((visit) => links.knows(visit));
+    this.#saved = save({ reports: links.reports().map(withoutVisitors), decisions: decisions.all() });
+    return this.#saved;
+  }
+
+  stop(): Promise<void> {
+    this.#isStopped = true;
+    this.#saving.stop();
+    return this.save();
+  }
+
+  /**
+   * A host that was out of touch has older texts than those that were shared meanwhile. They may have words that were deleted before
+   * the sharing. So the host begins these rounds closed, and shares them when the texts have had time to arrive.
+   */
+  #withLateSharing(heard: readonly SharingDecision[]): SharingDecision[] {
+    const { clock, self, links, decisions } = this.#options;
+    const own = new Set(links.reportOf(self).links.map(({ visit }) => visit));
+    const late = heard.filter(({ visit, isShared }) => own.has(visit) && isShared);
+    if (late.length > 0) clock.after(tagQuietMs, () => decisions.take(late)).unref();
+    return heard.map((decision) => (own.has(decision.visit) ? { ...decision, isShared: false } : decision));
+  }
+
+  #changed(): void {
+    this.#isUnsaved = true;
+    if (!this.#isStopped) this.#saving.ask();
+  }
+
+  #sendReport(report: KeptReport): void {
+    const { self, links } = this.#options;
+    this.#broadcast({ report: links.forSending(report), decisions: [], isCatchUp: false }, report.member === self);
+  }
+
+  /** Among many laptops, only hosts get the news of others passed on. */
+  #broadcast(news: SharingNews, isFirstHand: boolean): void {
+    const { connected, links } = this.#options;
+    const needsIt = (peer: MemberId): boolean =>
+      isFirstHand || !connected.areMany || links.reportOf(peer).links.length > 0;
+    if (!this.#isStopped) connected.broadcast(this.#frameOf(news), needsIt);
+  }
+
+  #frameOf(sharing: SharingNews): PeerFrame {
+    return { type: 'condition', disk: this.#options.disk.status().state, sharing };
+  }
+}
+
+function inFrames(decisions: readonly SharingDecision[], isCatchUp: boolean): SharingNews[] {
+  const size = sharingLimits.decisions;
+  return Array.from({ length: Math.ceil(decisions.length / size) }, (_, index) => ({
+    decisions: decisions.slice(index * size, (index + 1) * size),
+    isCatchUp,
+  }));
+}

@@ -1,0 +1,81 @@
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { MemberEvents } from '../../shared/member-events.ts';
+import type { Documents } from '../editing/documents.ts';
+import type { NoteListChanges } from '../editing/note-list-changes.ts';
+import type { Presence } from '../editing/presence.ts';
+import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
+import { Decisions } from './decisions.ts';
+import { GroupLinks, type GroupLinksOptions } from './group-links.ts';
+import { OwnCursor } from './own-cursor.ts';
+import { OwnEdits } from './own-edits.ts';
+import { SharingExchange, type SavedSharing, type SharingExchangeOptions } from './sharing-exchange.ts';
+import { TagWatch, type TagWatchOptions } from './tag-watch.ts';
+import { TaggedNotes, type TaggedNotesOptions } from './tagged-notes.ts';
+
+export interface SharingFile extends Pick<SharingExchangeOptions, 'save'> {
+  readonly saved: SavedSharing | null;
+}
+
+export interface SharingOptions
+  extends
+    Pick<GroupLinksOptions, 'clock' | 'self' | 'trusted'>,
+    Pick<SharingExchangeOptions, 'network' | 'disk'>,
+    Pick<TaggedNotesOptions, 'noteIndex'>,
+    Pick<TagWatchOptions, 'noteList' | 'versions'> {
+  readonly notes: NotesState;
+  readonly documents: Documents;
+  readonly presence: Presence;
+  readonly connected: ConnectedPeers;
+  readonly noteListChanges: Pick<NoteListChanges, 'reported'>;
+  readonly memberEvents: Pick<MemberEvents, 'sharingChanged'>;
+}
+
+/** All that the group knows about its links for visitors, and the rules by which a tag shares a note. See docs/visitors.md. */
+export class Sharing {
+  readonly links: GroupLinks;
+  readonly decisions: Decisions;
+  readonly tagged: TaggedNotes;
+  readonly ownEdits: OwnEdits;
+  readonly exchange: SharingExchange;
+  readonly #options: SharingOptions;
+  readonly #cursor: OwnCursor;
+  readonly #watch: TagWatch;
+
+  constructor(options: SharingOptions, { saved, save }: SharingFile) {
+    const { documents, presence, noteListChanges } = options;
+    this.#options = options;
+    this.links = new GroupLinks(options, saved?.reports ?? []);
+    this.decisions = new Decisions(saved?.decisions ?? []);
+    this.tagged = new TaggedNotes(options);
+    const parts = { ...options, links: this.links, decisions: this.decisions, tagged: this.tagged };
+    this.exchange = new SharingExchange({ ...parts, save });
+    this.ownEdits = new OwnEdits(parts);
+    this.#cursor = new OwnCursor(parts);
+    this.#watch = new TagWatch(parts);
+
+    documents.editedHere.listen((edit) => this.ownEdits.edited(edit));
+    documents.noteChanged.listen(() => this.#cursor.update());
+    presence.shown.listen(() => this.#cursor.update());
+    presence.tagsChanged.listen(() => this.changed());
+    noteListChanges.reported.listen(() => this.#judgeAgain());
+    this.links.reported.listen(() => this.changed());
+    this.decisions.made.listen(({ decisions }) => this.changed(decisions.map(({ note }) => note)));
+  }
+
+  /** Call this when a member has come or gone. `notes`: those that visitors may have gained or lost. */
+  changed(notes: readonly string[] = []): void {
+    this.#judgeAgain();
+    this.#options.memberEvents.sharingChanged.emit(notes);
+  }
+
+  /** Resolves when the file is written. */
+  stop(): Promise<void> {
+    this.#watch.stop();
+    return this.exchange.stop();
+  }
+
+  #judgeAgain(): void {
+    this.#cursor.update();
+    this.#watch.changed();
+  }
+}

@@ -1,0 +1,94 @@
+import type { Text } from '@codemirror/state';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { Timer } from '../../../system/clock.ts';
+import { Throttle } from '../../shared/emitter.ts';
+import type { TagLink } from './group-links.ts';
+import type { TaggedNotes } from './tagged-notes.ts';
+import { WaitingNotes, type WaitingNotesOptions } from './waiting-notes.ts';
+
+export interface TagWatchOptions extends WaitingNotesOptions {
+  readonly tagged: TaggedNotes;
+}
+
+interface WatchedLink {
+  /** The notes that had the tag at the last look, with the round in which that text appeared. */
+  tagged: ReadonlyMap<NoteId, { readonly text: Text; readonly round: number }>;
+  /** Null: the link belongs to another laptop. */
+  readonly waiting: WaitingNotes | null;
+}
+
+const lookIntervalMs = 250;
+const countIntervalMs = 1_000;
+
+/** Follows which notes have the shared tags. Closes a note that loses its tag by a merge, a deletion, or the edit of an older laptop. */
+export class TagWatch {
+  readonly #options: TagWatchOptions;
+  readonly #looking: Throttle;
+  #watched = new Map<string, WatchedLink>();
+  #timer: Timer | undefined;
+  #state: 'idle' | 'looking' | 'stopped' = 'idle';
+
+  constructor(options: TagWatchOptions) {
+    this.#options = options;
+    this.#looking = new Throttle(options.clock, lookIntervalMs, () => void this.#look());
+  }
+
+  /** Call this after each change of the notes, the links or the decisions. */
+  changed(): void {
+    const hasWork = this.#watched.size > 0 || this.#options.links.forTags().length > 0;
+    if (hasWork && this.#state !== 'stopped') this.#looking.ask();
+  }
+
+  stop(): void {
+    this.#state = 'stopped';
+    this.#looking.stop();
+    this.#timer?.cancel();
+  }
+
+  async #look(): Promise<void> {
+    if (this.#state !== 'idle') return this.changed();
+    this.#state = 'looking';
+    await this.#lookAtLinks();
+    this.#scheduleCount();
+  }
+
+  async #lookAtLinks(): Promise<void> {
+    const { self, links, tagged } = this.#options;
+    const tagLinks = links.forTags().filter(({ waits }) => waits);
+    const found = await tagged.withTags(tagLinks.map(({ tag }) => tag));
+    const before = this.#watched;
+    this.#watched = new Map();
+    for (const link of tagLinks) {
+      const watched = before.get(link.visit) ?? {
+        tagged: new Map(),
+        waiting: link.host === self ? new WaitingNotes(this.#options, link) : null,
+      };
+      this.#watched.set(link.visit, watched);
+      this.#closeLost(link, watched, found.get(link.tag) ?? []);
+      await watched.waiting?.look(found.get(link.tag) ?? []);
+    }
+  }
+
+  /** Ends only the round in which the tag was seen. A laptop that catches up must not close a note that has been shared again. */
+  #closeLost(link: TagLink, watched: WatchedLink, notes: readonly SearchableNote[]): void {
+    const { decisions } = this.#options;
+    const before = watched.tagged;
+    watched.tagged = new Map(
+      notes.map(({ note, text }) => {
+        const seen = before.get(note);
+        return [note, seen?.text === text ? seen : { text, round: decisions.roundOf(link, note) }];
+      }),
+    );
+    for (const [note, { round }] of before)
+      if (!watched.tagged.has(note) && decisions.isShared(link, note)) decisions.close(link, note, round);
+  }
+
+  #scheduleCount(): void {
+    if (this.#state === 'stopped') return;
+    this.#state = 'idle';
+    this.#timer?.cancel();
+    if ([...this.#watched.values()].some(({ waiting }) => waiting?.isCounting === true))
+      this.#timer = this.#options.clock.after(countIntervalMs, () => this.changed()).unref();
+  }
+}

@@ -1,0 +1,79 @@
+import type { Text } from '@codemirror/state';
+import { hasTag } from '../../../notes/markdown/tags/tag-names.ts';
+import { TagReader } from '../../../notes/markdown/tags/tag-reader.ts';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import { localTexts, sliceMs } from '../catalog/local-texts.ts';
+import type { NoteIndex } from '../catalog/note-index.ts';
+import type { Documents, LocalNote } from '../editing/documents.ts';
+
+export interface TaggedNotesOptions {
+  readonly clock: LaptopClock;
+  readonly notes: Pick<NotesState, 'texts' | 'document'>;
+  readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'isArriving' | 'hasClient'>;
+  readonly noteIndex: Pick<NoteIndex, 'withTags'>;
+}
+
+/** Finds the notes that have shared tags, whether they are shared yet or not. */
+export class TaggedNotes {
+  /**
+   * Contains all reading of tags, so an answer follows the judgement of each earlier edit. Forty visitors that read long notes side by
+   * side would also delay the heartbeats, and parse each text forty times.
+   */
+  readonly reading = new SerialQueue();
+  readonly #options: TaggedNotesOptions;
+  readonly #readers = new WeakMap<LocalNote, TagReader>();
+
+  constructor(options: TaggedNotesOptions) {
+    this.#options = options;
+  }
+
+  /** Leaves out notes that do not exist or are in the bin. `candidates` absent: all notes. */
+  textsOf(candidates?: readonly NoteId[]): SearchableNote[] {
+    const { notes, documents } = this.#options;
+    if (candidates === undefined) return localTexts(this.#options);
+    return candidates.flatMap((note) => {
+      const [local, committed] = [documents.local(note), notes.document(note)];
+      const exists = committed === null ? documents.isArriving(note) : local?.isDeleted !== true;
+      const text = (local ?? committed)?.text;
+      return exists && text !== undefined ? { note, title: '', text } : [];
+    });
+  }
+
+  /** Returns for each tag those of the `candidates` that have it. The texts are at least as new as the call. */
+  withTags(tags: readonly string[], candidates?: readonly NoteId[]): Promise<Map<string, SearchableNote[]>> {
+    if (tags.length === 0) return Promise.resolve(new Map<string, SearchableNote[]>());
+    return this.reading.run(() => this.#withTags([...new Set(tags)], this.textsOf(candidates)));
+  }
+
+  /** Returns the reader for a note in which people type. The index of all notes would parse it whole after each keystroke. */
+  readerOf(session: LocalNote): TagReader {
+    const reader = this.#readers.get(session) ?? new TagReader();
+    this.#readers.set(session, reader);
+    return reader;
+  }
+
+  /** Returns those of the `tags` that one text of this note has. Call it within `reading`. */
+  async tagsIn(session: LocalNote, text: Text, tags: readonly string[]): Promise<string[]> {
+    return (await runInSlices(this.#options.clock, this.readerOf(session).tagsAmong(text, tags), sliceMs, {})) ?? [];
+  }
+
+  async #withTags(tags: readonly string[], notes: readonly SearchableNote[]): Promise<Map<string, SearchableNote[]>> {
+    const { documents, noteIndex } = this.#options;
+    const found = new Map(tags.map((tag): [string, SearchableNote[]] => [tag, []]));
+    const closed: SearchableNote[] = [];
+    for (const each of notes) {
+      const session = documents.hasClient(each.note) ? documents.local(each.note) : null;
+      if (session === null) closed.push(each);
+      else for (const tag of await this.tagsIn(session, each.text, tags)) found.get(tag)?.push(each);
+    }
+    const withAny = await noteIndex.withTags((keys) => tags.some((tag) => hasTag(keys, tag)), closed);
+    for (const [tag, open] of found)
+      found.set(tag, open.concat(await noteIndex.withTags((keys) => hasTag(keys, tag), withAny)));
+    return found;
+  }
+}

@@ -1,0 +1,137 @@
+import type { Text } from '@codemirror/state';
+import { tagQuietMs } from '../../../api/visits/visits.ts';
+import { isAtTag } from '../../../notes/markdown/tags/tag-at-cursor.ts';
+import { isWithin } from '../../../notes/markdown/tags/tag-names.ts';
+import { writtenTags } from '../../../notes/markdown/tags/written-tags.ts';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { asMemberId, type MemberId } from '../../../raft/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import { ApiError } from '../../errors.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import { sliceMs } from '../catalog/local-texts.ts';
+import type { NoteList } from '../catalog/note-list.ts';
+import type { NoteVersions } from '../catalog/note-versions.ts';
+import type { Presence } from '../editing/presence.ts';
+import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
+import type { Decisions } from './decisions.ts';
+import { levelWithReports, type GroupLinks, type TagLink } from './group-links.ts';
+
+export interface WaitingNotesOptions {
+  readonly clock: LaptopClock;
+  readonly self: MemberId;
+  readonly notes: Pick<NotesState, 'featureLevel'>;
+  readonly noteList: Pick<NoteList, 'line'>;
+  readonly versions: Pick<NoteVersions, 'authors'>;
+  readonly presence: Pick<Presence, 'cursorsIn'>;
+  readonly connected: Pick<ConnectedPeers, 'has'>;
+  readonly links: GroupLinks;
+  readonly decisions: Decisions;
+}
+
+interface NoteWait {
+  readonly round: number;
+  /** The members that may have typed the tag. */
+  readonly writers: Set<MemberId>;
+  /** Null: a cursor is at the tag. */
+  quietSinceMs: number | null;
+}
+
+/** After a longer time between two looks, this laptop has slept or stalled, and has not seen the cursors. */
+const longestGapMs = 3_000;
+/** A note can have 300,000 tags. */
+const mostPlaces = 20;
+
+/** Shares the notes of one link of this laptop when their tag has stood for ten seconds without a cursor. */
+export class WaitingNotes {
+  readonly #options: WaitingNotesOptions;
+  readonly #link: TagLink;
+  #waits = new Map<NoteId, NoteWait>();
+  /** The shared notes that lack the tag, and since when. */
+  #untagged = new Map<NoteId, number>();
+  #lookedAtMs = -Infinity;
+
+  constructor(options: WaitingNotesOptions, link: TagLink) {
+    this.#options = options;
+    this.#link = link;
+  }
+
+  /** True while `look` must be called every second. */
+  get isCounting(): boolean {
+    return this.#waits.size + this.#untagged.size > 0;
+  }
+
+  /** @param tagged all notes that have the tag */
+  async look(tagged: readonly SearchableNote[]): Promise<void> {
+    const { clock, decisions } = this.#options;
+    const waiting = tagged.filter(({ note }) => !decisions.isShared(this.#link, note));
+    const hasGap = clock.uptimeMs() - this.#lookedAtMs > longestGapMs;
+    this.#lookedAtMs = clock.uptimeMs();
+    this.#closeUntagged(new Set(tagged.map(({ note }) => note)));
+    const waits = new Map<NoteId, NoteWait>();
+    for (const { note, text } of waiting) {
+      const wait = await this.#waitOf(note, text);
+      if (hasGap) wait.quietSinceMs = null;
+      wait.quietSinceMs = this.#isHeld(note, text, wait) ? null : (wait.quietSinceMs ?? clock.awakeMs());
+      waits.set(note, wait);
+    }
+    this.#waits = waits;
+    const finished = [...waits].filter(
+      ([, { quietSinceMs }]) => clock.awakeMs() - (quietSinceMs ?? Infinity) >= tagQuietMs,
+    );
+    decisions.take(finished.map(([note, { round }]) => ({ visit: this.#link.visit, note, round, isShared: true })));
+  }
+
+  /** A decision arrives before its text. If the tag never follows, the decision must not share a tag that someone types later. */
+  #closeUntagged(tagged: ReadonlySet<NoteId>): void {
+    const { clock, decisions } = this.#options;
+    const untagged = decisions.sharedBy(this.#link).filter((note) => !tagged.has(note));
+    this.#untagged = new Map(untagged.map((note) => [note, this.#untagged.get(note) ?? clock.awakeMs()]));
+    for (const [note, sinceMs] of this.#untagged)
+      if (clock.awakeMs() - sinceMs >= tagQuietMs) decisions.close(this.#link, note);
+  }
+
+  async #waitOf(note: NoteId, text: Text): Promise<NoteWait> {
+    const round = this.#options.decisions.roundOf(this.#link, note);
+    const known = this.#waits.get(note);
+    return known?.round === round ? known : { round, writers: await this.#writersOf(note, text), quietSinceMs: null };
+  }
+
+  /**
+   * Members that watch the link report their own cursors. The others run an earlier release, or were away when the link was made.
+   * Their cursors come from presence, which ends with the connection. So the note also waits while such a writer is away.
+   */
+  #isHeld(note: NoteId, text: Text, { writers }: NoteWait): boolean {
+    const { self, notes, presence, connected, links } = this.#options;
+    const watches = (member: MemberId): boolean => links.reportOf(member).watched.includes(this.#link.visit);
+    const unreported = presence
+      .cursorsIn(note)
+      .filter(({ member, isVisitor }) => isVisitor || !watches(member))
+      .filter(({ isVisitor, selection }) =>
+        selection === null ? !isVisitor : isAtTag(text, selection, this.#link.tag),
+      );
+    for (const { member, isVisitor } of unreported) if (!isVisitor) writers.add(member);
+    const isKnown = (member: MemberId): boolean =>
+      member === self || connected.has(member) || (watches(member) && notes.featureLevel >= levelWithReports);
+    return links.hasCursorAt(this.#link, note) || unreported.length > 0 || ![...writers].every(isKnown);
+  }
+
+  /** Returns the last authors of the note, and of each line with the tag. */
+  async #writersOf(note: NoteId, text: Text): Promise<Set<MemberId>> {
+    const { clock, noteList } = this.#options;
+    const written = (await runInSlices(clock, writtenTags(text.toString()), sliceMs, {})) ?? [];
+    const places = written.flatMap(({ name, range }) => (isWithin(name, this.#link.tag) ? (range?.from ?? 0) : []));
+    const ofLines = places.slice(0, mostPlaces).flatMap((place) => this.#authorsAt(note, place));
+    return new Set([noteList.line(note)?.changedByMember ?? [], ofLines].flat().map(asMemberId));
+  }
+
+  #authorsAt(note: NoteId, place: number): string[] {
+    try {
+      return this.#options.versions.authors(note, place, place).ranges.flatMap(({ by }) => by?.member ?? []);
+    } catch (error) {
+      if (error instanceof ApiError) return []; // the note has been deleted for ever meanwhile
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,27 @@
+import type { GroupVisitLine, VisitContents } from '../../../api/contract.ts';
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { asTagLink, type GroupLink } from '../../cluster/sharing/group-links.ts';
+import type { Sharing } from '../../cluster/sharing/sharing.ts';
+
+/** Describes the links of all members, also those of this laptop, without their secrets. */
+export async function groupLines({ self, sharing, directory, connected }: ClusterParts): Promise<GroupVisitLine[]> {
+  const links = sharing.links.all();
+  const tagged = await sharing.tagged.withTags(links.flatMap((link) => asTagLink(link)?.tag ?? []));
+  return links.map((link) => {
+    const { visit, host: member, scope, access, expiresAtMs, visitors } = link;
+    const host = { member, name: directory.nameOf(member), connected: member === self || connected.has(member) };
+    return { visit, host, scope, access, expiresAtMs, ...contentsOf(link, sharing, tagged), visitors };
+  });
+}
+
+function contentsOf(link: GroupLink, sharing: Sharing, tagged: ReadonlyMap<string, SearchableNote[]>): VisitContents {
+  const { scope } = link;
+  if (scope.type === 'note') return { notes: sharing.tagged.textsOf([scope.note]).map(({ note }) => note) };
+  const tagLink = asTagLink(link);
+  if (tagLink === null) return { notes: 'all' };
+  const withTag = (tagged.get(tagLink.tag) ?? []).map(({ note }) => note).sort();
+  const notes = withTag.filter((note) => sharing.decisions.isShared(tagLink, note));
+  const waiting = withTag.filter((note) => !sharing.decisions.isShared(tagLink, note));
+  return { notes, ...(waiting.length > 0 && { waiting }) };
+}

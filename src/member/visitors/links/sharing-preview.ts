@@ -1,0 +1,130 @@
+/** Tells before a step which notes it would give to the visitors of any member. */
+import type { Text } from '@codemirror/state';
+import type { GroupVisitLine, SharingPreview, SharingStep } from '../../../api/contract.ts';
+import { tagsAndLinksInSteps } from '../../../notes/markdown/note-contents.ts';
+import { hasTag, isWithin, renamedTag } from '../../../notes/markdown/tags/tag-names.ts';
+import { tagKey } from '../../../notes/text/tags-and-links.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { nextTurn } from '../../../system/clock.ts';
+import { sliceMs } from '../../cluster/catalog/local-texts.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { notesIn, openBackup } from '../../lifecycle/save-backup.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import { groupLines } from './group-lines.ts';
+
+/** A note as the step would leave it. */
+interface NoteAfterStep {
+  /** Null: the step creates the note. */
+  readonly note: NoteId | null;
+  readonly title: string;
+  /** The keys of the tags that the step gives to the note. */
+  readonly tags: readonly string[];
+  /** True for a note that is in no list now. */
+  readonly isAdded: boolean;
+}
+
+/** The `path` of a step is that of a file, not a ticket. */
+export async function previewStep(parts: ClusterParts, step: SharingStep): Promise<SharingPreview> {
+  if (parts.sharing.links.all().length === 0) return { notes: [], visits: [] };
+  const candidates = await notesAfter(parts, step);
+  const gains = (await groupLines(parts)).map((link) => ({ link, notes: gainedBy(link, candidates) }));
+  const gained = new Set(gains.flatMap(({ notes }) => notes));
+  return {
+    notes: candidates.filter((each) => gained.has(each)).map(({ note, title }) => ({ note, title })),
+    visits: gains.filter(({ notes }) => notes.length > 0).map(({ link }) => link.visit),
+  };
+}
+
+function gainedBy({ scope, notes }: GroupVisitLine, candidates: readonly NoteAfterStep[]): NoteAfterStep[] {
+  const shared = new Set<NoteId | null>(notes === 'all' ? [] : notes);
+  return candidates.filter(({ note, tags, isAdded }) => {
+    if (scope.type === 'tag') return hasTag(tags, scope.tag) && !shared.has(note);
+    return isAdded && (scope.type === 'all' || scope.note === note);
+  });
+}
+
+async function notesAfter(parts: ClusterParts, step: SharingStep): Promise<NoteAfterStep[]> {
+  switch (step.type) {
+    case 'add-tag':
+      return [...new Set(step.notes)].flatMap((note) => changed(parts, note, [tagKey(step.tag)]));
+    case 'rename-tag':
+      return afterRenaming(parts, step.tag, step.to);
+    case 'undo-tags':
+      return afterUndo(parts, step.change);
+    case 'restore-version':
+      return changed(parts, step.note, await tagsOf(parts, await parts.versions.read(step.note, step.index, true)));
+    case 'restore-notes':
+      return added(parts, fromBin(parts, step.notes));
+    case 'new-notes':
+      return added(parts, step.notes);
+    case 'import-backup':
+      return added(parts, fromBackup(step.path));
+    case 'import': {
+      const { readFolder } = await import('../../files/import/note-import.ts');
+      return added(parts, readFolder(step.path, step.folderTags ?? false));
+    }
+  }
+}
+
+/** Leaves out a note that does not exist. */
+function changed({ noteList }: ClusterParts, note: NoteId, tags: readonly string[]): NoteAfterStep[] {
+  const line = noteList.line(note);
+  return line === null ? [] : [{ note, title: line.title, tags, isAdded: false }];
+}
+
+interface AddedText {
+  readonly note?: NoteId;
+  readonly title: string;
+  readonly text: string;
+}
+
+async function added(
+  parts: ClusterParts,
+  texts: Iterable<AddedText> | AsyncIterable<AddedText>,
+): Promise<NoteAfterStep[]> {
+  const notes: NoteAfterStep[] = [];
+  for await (const { note = null, title, text } of texts)
+    notes.push({ note, title, tags: await tagsOf(parts, text), isAdded: true });
+  return notes;
+}
+
+/** Each note gets only those shared tags that one of its renamed tags would lie within. */
+async function afterRenaming(parts: ClusterParts, from: string, to: string): Promise<NoteAfterStep[]> {
+  const gained = new Map<NoteId, string[]>();
+  for (const { tag } of parts.sharing.links.forTags()) {
+    const becomesShared = (name: string): boolean => isWithin(name, from) && isWithin(renamedTag(name, from, to), tag);
+    for (const { note } of await parts.noteIndex.withTags((tags) => tags.some(becomesShared)))
+      gained.set(note, [...(gained.get(note) ?? []), tag]);
+  }
+  return [...gained].flatMap(([note, tags]) => changed(parts, note, tags));
+}
+
+async function afterUndo(parts: ClusterParts, change: string): Promise<NoteAfterStep[]> {
+  const notes: NoteAfterStep[] = [];
+  for (const { note, before, after } of parts.tagEditor.previewUndo(change)) {
+    const [had, has] = [await tagsOf(parts, before), await tagsOf(parts, after)];
+    const gained = has.filter((tag) => !had.includes(tag));
+    notes.push(...changed(parts, note, gained));
+  }
+  return notes;
+}
+
+function fromBin({ notes, documents, noteList }: ClusterParts, wanted: readonly NoteId[]): AddedText[] {
+  return wanted.flatMap((note) => {
+    // A deletion may still wait for a majority.
+    const title = documents.local(note)?.title ?? (notes.deletedDocument(note) ?? notes.document(note))?.title;
+    return title === undefined || noteList.line(note) !== null ? [] : { note, title, text: noteList.textOf(note) };
+  });
+}
+
+async function* fromBackup(path: string): AsyncGenerator<AddedText> {
+  const source = await notesIn((await openBackup(path)).file, () => undefined);
+  for (const { note, title } of source.notes()) yield { title, text: source.note(note)?.text ?? '' };
+}
+
+async function tagsOf({ clock }: ClusterParts, text: Text | string): Promise<readonly string[]> {
+  await nextTurn(clock); // heartbeats wait for one note at most
+  const contents = await runInSlices(clock, tagsAndLinksInSteps(text.toString()), sliceMs, {});
+  // A part of a string would keep the whole text in memory.
+  return structuredClone(contents?.tags ?? []);
+}

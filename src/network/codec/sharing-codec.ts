@@ -1,0 +1,85 @@
+/** Encodes and decodes the news about links for visitors. */
+import { DecodeError, required, text, wholeNumber } from '../../wire/checks.ts';
+import type { raftpad } from '../../wire/generated/raftpad.js';
+import {
+  sharingLimits,
+  type AnnouncedLink,
+  type SharingDecision,
+  type SharingNews,
+  type SharingReport,
+} from '../types.ts';
+import { memberId } from './entry-codec.ts';
+
+const { links, visitors, watched, cursors, decisions } = sharingLimits;
+export const sharingWireLimits = { report: { links, links$: { visitors }, watched, cursors }, decisions };
+/** In UTF-16 code units. */
+const lengths = { name: 80, tag: 400 } as const;
+
+export function sharingToWire({ report, decisions, isCatchUp }: SharingNews): raftpad.Sharing {
+  return { ...(report && { report: reportToWire(report) }), decisions: [...decisions], isCatchUp };
+}
+
+export function sharingFromWire({ report, decisions, isCatchUp = false }: raftpad.Sharing): SharingNews {
+  return { ...(report && { report: reportFromWire(report) }), decisions: decisions.map(decisionFromWire), isCatchUp };
+}
+
+function reportToWire({ member, version, links, watched, cursors }: SharingReport): raftpad.SharingReport {
+  return { member, version, links: links.map(linkToWire), watched: [...watched], cursors: [...cursors] };
+}
+
+function reportFromWire(wire: raftpad.SharingReport): SharingReport {
+  return {
+    member: memberId(wire.member, 'report.member'),
+    version: wholeNumber(wire.version, 'report.version'),
+    links: wire.links.map(linkFromWire),
+    watched: wire.watched.map((visit) => id(visit, 'report.watched')),
+    cursors: wire.cursors.map(({ visit, note }) => ({
+      visit: id(visit, 'cursor.visit'),
+      note: id(note, 'cursor.note'),
+    })),
+  };
+}
+
+function linkToWire({ visit, scope, access, expiresInMs, visitors }: AnnouncedLink): raftpad.AnnouncedLink {
+  return {
+    visit,
+    ...(scope.type === 'note' && { note: scope.note }),
+    ...(scope.type === 'tag' && { tag: scope.tag }),
+    mayWrite: access === 'write',
+    expiresInMs,
+    visitors: visitors.map(({ visitor, name, note }) => ({ id: visitor, name, ...(note !== null && { note }) })),
+  };
+}
+
+function linkFromWire(wire: raftpad.AnnouncedLink): AnnouncedLink {
+  return {
+    visit: id(wire.visit, 'link.visit'),
+    scope: scopeFromWire(wire),
+    access: required(wire.mayWrite, 'link.mayWrite') ? 'write' : 'read',
+    expiresInMs: wholeNumber(wire.expiresInMs, 'link.expiresInMs'),
+    visitors: wire.visitors.map((visitor) => ({
+      visitor: text(visitor.id, 32, 'visitor.id'),
+      name: text(visitor.name, lengths.name, 'visitor.name'),
+      note: visitor.note === undefined ? null : id(visitor.note, 'visitor.note'),
+    })),
+  };
+}
+
+function scopeFromWire({ note, tag }: raftpad.AnnouncedLink): AnnouncedLink['scope'] {
+  if (note !== undefined) return { type: 'note', note: id(note, 'link.note') };
+  return tag === undefined ? { type: 'all' } : { type: 'tag', tag: text(tag, lengths.tag, 'link.tag') };
+}
+
+function decisionFromWire({ visit, note, round, isShared }: raftpad.SharingDecision): SharingDecision {
+  return {
+    visit: id(visit, 'decision.visit'),
+    note: id(note, 'decision.note'),
+    round: wholeNumber(round, 'decision.round'),
+    isShared: required(isShared, 'decision.isShared'),
+  };
+}
+
+function id(value: string | undefined, field: string): string {
+  if (value === undefined || !/^[0-9a-f]{32}$/.test(value)) throw new DecodeError(`${field} is not an ID`);
+  return value;
+}

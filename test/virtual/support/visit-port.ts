@@ -1,0 +1,78 @@
+import type { Member } from '../../../src/member/member.ts';
+import type { MemberEvents } from '../../../src/member/shared/member-events.ts';
+import type { VisitorSocket } from '../../../src/member/visitors/serving/guarded-socket.ts';
+import { Reception, type ReceptionOptions } from '../../../src/member/visitors/serving/reception.ts';
+import type { VisitPort } from '../../../src/member/visitors/serving/visit-server.ts';
+import type { LaptopClock } from '../../../src/system/clock.ts';
+import type { ChannelEnd, ChannelMessage } from '../../../src/visit/channel.ts';
+
+const ports = new WeakMap<MemberEvents, MemoryVisitPort>();
+
+/** The port for visitors without HTTP and encryption. Everything behind them is real. */
+export class MemoryVisitPort implements VisitPort {
+  readonly address = '127.0.0.1';
+  readonly port = 47_151;
+  readonly changed: VisitPort['changed'];
+  readonly #reception: Reception;
+  readonly #clock: LaptopClock;
+
+  static of(member: Member): MemoryVisitPort {
+    return ports.get(member.events)!;
+  }
+
+  constructor(options: ReceptionOptions) {
+    this.#reception = new Reception(options);
+    this.#clock = options.clock;
+    this.changed = this.#reception.changed;
+    ports.set(options.events, this);
+  }
+
+  /** `receive` gets each message of the host as the text that would be encrypted. */
+  connect(visit: string, receive: (json: string) => void): PlainSocket {
+    const socket = new PlainSocket(this.#clock, receive);
+    void this.#reception.admit(socket, visit);
+    return socket;
+  }
+
+  readonly listen = async (): Promise<void> => this.#reception.open();
+  readonly close = (): void => this.#reception.close();
+  readonly disconnect: VisitPort['disconnect'] = (link) => this.#reception.disconnect(link);
+  readonly visitorsOf: VisitPort['visitorsOf'] = (link) => this.#reception.visitorsOf(link);
+}
+
+export class PlainSocket implements VisitorSocket {
+  /** Null: the connection is open. */
+  end: ChannelEnd | null = null;
+  readonly channel: VisitorSocket['channel'];
+  readonly #clock: LaptopClock;
+  readonly #receive: (json: string) => void;
+  #take: (message: ChannelMessage) => void = () => undefined;
+
+  constructor(clock: LaptopClock, receive: (json: string) => void) {
+    this.#clock = clock;
+    this.#receive = receive;
+    let reportEnd: (end: ChannelEnd) => void;
+    const isOpen = (): boolean => this.end === null;
+    this.channel = {
+      get isOpen() {
+        return isOpen();
+      },
+      ended: new Promise((resolve) => (reportEnd = resolve)),
+      secure: () => Promise.resolve(),
+      listen: (take) => void (this.#take = take),
+      close: (reason = 'lost') => reportEnd((this.end ??= reason)),
+    };
+  }
+
+  /** Waits while the host sleeps. */
+  sendToHost(message: unknown): void {
+    const bytes = JSON.stringify(message).length;
+    this.#clock.afterTurn(() => this.end === null && this.#take({ bytes, read: () => message }));
+  }
+
+  send(message: unknown): void {
+    if (this.end === null) this.#receive(JSON.stringify(message));
+  }
+
+  readonly checkAlive = (): void => undefined;
+}

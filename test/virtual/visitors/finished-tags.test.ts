@@ -1,0 +1,154 @@
+import { describe, expect, it } from 'vitest';
+import { sharedWork } from './scene.ts';
+
+const both = ['Offer', 'Salaries'];
+
+describe('a typed tag', () => {
+  it.each(['ana', 'bo'] as const)(
+    'shares nothing on the way to a longer one, also after a pause of %s',
+    async (name) => {
+      const scene = await sharedWork();
+      const { time, salaries, mia } = scene;
+      const typist = await scene.type(scene[name], salaries, '#work');
+      await time.pass(15_000);
+      await time.finish(typist.type('-'));
+      await time.pass(15_000);
+      await time.finish(typist.type('life '));
+      await time.pass(15_000);
+      expect([mia.titles, mia.hasSeen('71,000'), mia.hasSeen(salaries)]).toEqual([['Offer'], false, false]);
+    },
+  );
+
+  it('shares its note ten seconds after the last cursor has left, and waits on every laptop until then', async () => {
+    const { time, bo, chen, offer, salaries, mia, type, call } = await sharedWork();
+    await type(bo, salaries, '#work ');
+    const second = await type(chen, salaries, '');
+    await time.finish(second.moveTo(second.window.text.length - 3));
+    await time.pass(15_000);
+    expect((await call(bo, 'visits.list', {})).elsewhere).toMatchObject([{ notes: [offer], waiting: [salaries] }]);
+    await time.finish(second.moveTo(0));
+    await time.pass(9_800);
+    expect(mia.titles).toEqual(['Offer']);
+    await time.pass(2_000);
+    expect(mia.titles).toEqual(both);
+    expect((await call(chen, 'visits.list', {})).elsewhere![0]).not.toHaveProperty('waiting');
+  });
+
+  it('waits for a writer who fell asleep in it, across a restart of the host, until the writer is back', async () => {
+    const { time, ana, bo, salaries, mia, type, restart } = await sharedWork();
+    const typist = await type(bo, salaries, '#work');
+    bo.closeLid();
+    await time.pass(20_000);
+    await restart(ana);
+    await time.pass(20_000);
+    expect([mia.titles, mia.hasSeen('71,000')]).toEqual([['Offer'], false]);
+    bo.openLid();
+    await time.finish(typist.type(' '));
+    await time.pass(15_000);
+    expect(mia.titles).toEqual(both);
+  });
+
+  it('waits for a writer whom the host has never seen, until any member shares the note', async () => {
+    const { time, ana, bo, chen, salaries, mia, type, call } = await sharedWork();
+    ana.closeLid();
+    await time.pass(6_000);
+    await type(bo, salaries, '#work');
+    bo.closeLid();
+    ana.openLid();
+    await time.pass(25_000);
+    expect((await call(ana, 'visits.list', {})).visits).toMatchObject([{ waiting: [salaries] }]);
+    expect(await call(chen, 'visits.shareNow', { notes: [salaries] })).toEqual({ shared: [salaries] });
+    await time.pass(500);
+    expect(mia.titles).toEqual(both);
+  });
+
+  it('waits for a writer who was away when the link was made', async () => {
+    const { office, time, ana, bo, salaries, type, call } = await sharedWork();
+    office.arrange('A', 'BC');
+    await time.pass(7_000);
+    await call(ana, 'visits.create', { scope: { type: 'tag', tag: 'plan' } });
+    await type(bo, salaries, '#plan');
+    await time.pass(1_000);
+    bo.closeLid();
+    office.arrange('ABC');
+    await time.pass(25_000);
+    expect((await call(ana, 'visits.list', {})).visits[0]).toMatchObject({ notes: [], waiting: [salaries] });
+  });
+
+  it('does not wait for a writer who finished it before leaving', async () => {
+    const { time, bo, salaries, mia, type } = await sharedWork();
+    await type(bo, salaries, '#work and');
+    bo.closeLid();
+    await time.pass(12_000);
+    expect(mia.titles).toEqual(both);
+  });
+
+  it('waits again if the note lost it in between, although the host has not seen that', async () => {
+    const { office, time, bo, offer, mia, type } = await sharedWork();
+    office.arrange('AC', 'B');
+    const typist = await type(bo, offer, '');
+    await time.finish(typist.backspace('#work'.length));
+    await time.finish(typist.type('discount #work'));
+    office.arrange('ABC');
+    await time.pass(25_000);
+    expect([mia.titles, mia.hasSeen('discount')]).toEqual([[], false]);
+  });
+
+  it('waits again if one step of the window deletes it and ends in it', async () => {
+    const { time, bo, offer, mia, type } = await sharedWork();
+    const typist = await type(bo, offer, '');
+    await time.finish(typist.replace(/#work/, 'discount #work'));
+    await time.pass(15_000);
+    expect([mia.titles, mia.hasSeen('discount')]).toEqual([[], false]);
+  });
+});
+
+describe('a call', () => {
+  it('that gives a whole tag shares at once, also on another laptop, and names the note', async () => {
+    const { office, time, bo, salaries, mia, call } = await sharedWork();
+    const plan = await office.createNote('', 'Plan');
+    expect(await call(bo, 'tags.add', { tag: 'work/pay', notes: [salaries] })).toMatchObject({ shared: [salaries] });
+    expect(await call(bo, 'notes.append', { note: plan, text: '#Work' })).toMatchObject({ shared: [plan] });
+    expect(await call(bo, 'notes.append', { note: plan, text: '#work' })).not.toHaveProperty('shared');
+    await time.pass(1_000);
+    expect(mia.titles).toEqual(['Offer', 'Plan', 'Salaries']);
+  });
+
+  it('that gives a part of a tag types like a person, however fast', async () => {
+    const { time, ana, offer, mia, call } = await sharedWork();
+    await call(ana, 'notes.edit', { note: offer, splices: [{ from: 7, to: 12, insert: 'discount #wor' }] });
+    const last = await call(ana, 'notes.edit', { note: offer, splices: [{ from: 20, to: 20, insert: 'k' }] });
+    await time.pass(9_000);
+    expect([last.shared, mia.titles, mia.hasSeen('discount')]).toEqual([undefined, [], false]);
+  });
+
+  it('does not finish a typed tag by changing something else, but by adding that tag', async () => {
+    const { time, bo, chen, salaries, mia, type, call } = await sharedWork();
+    await type(bo, salaries, '#pay #work');
+    await call(chen, 'tags.rename', { tag: 'pay', to: 'money' });
+    await call(chen, 'notes.edit', { note: salaries, splices: [{ from: 0, to: 0, insert: '#new ' }] });
+    await call(chen, 'bin.restore', { note: salaries }).catch(() => undefined);
+    await time.pass(15_000);
+    expect(mia.titles).toEqual(['Offer']);
+    expect(await call(chen, 'tags.add', { tag: 'work', notes: [salaries] })).toMatchObject({ shared: [salaries] });
+  });
+
+  it('shares no word that was deleted before, although the host was asleep meanwhile', async () => {
+    const { time, ana, bo, offer, mia, call } = await sharedWork();
+    ana.closeLid();
+    await time.pass(6_000);
+    await call(bo, 'notes.edit', { note: offer, splices: [{ from: 7, to: 12, insert: 'discount' }], committed: true });
+    await call(bo, 'notes.edit', { note: offer, splices: [{ from: 7, to: 15, insert: '#work' }], committed: true });
+    ana.openLid();
+    await time.pass(15_000);
+    expect([mia.titles, mia.hasSeen('discount')]).toEqual([['Offer'], false]);
+  });
+
+  it('shares no word that stood in the note for a moment, while it had no tag', async () => {
+    const { time, ana, offer, mia, call } = await sharedWork();
+    await call(ana, 'notes.edit', { note: offer, splices: [{ from: 7, to: 12, insert: 'discount' }] });
+    await call(ana, 'notes.edit', { note: offer, splices: [{ from: 7, to: 15, insert: '#work' }] });
+    await time.pass(1_000);
+    expect([mia.titles, mia.hasSeen('discount')]).toEqual([['Offer'], false]);
+  });
+});

@@ -1,0 +1,116 @@
+import { describe, expect, it } from 'vitest';
+import type { SharingStep } from '../../../src/api/contract.ts';
+import { dataPath } from '../support/member-process.ts';
+import { readWhole } from '../../../src/storage/files/file-layer.ts';
+import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
+import { sharedWork } from './scene.ts';
+
+describe('a colleague', () => {
+  it('sees the link with its host and visitors, and without its secret', async () => {
+    const { ana, bo, offer, visit, call } = await sharedWork();
+    const [own] = (await call(ana, 'visits.list', {})).visits;
+    const list = await call(bo, 'visits.list', {});
+    expect(list).toMatchObject({
+      visits: [],
+      elsewhere: [
+        {
+          visit,
+          host: { name: 'Ana', connected: true },
+          scope: { tag: 'work' },
+          access: 'read',
+          notes: [offer],
+          visitors: [{ name: 'Mia', note: offer }],
+        },
+      ],
+    });
+    expect(list.elsewhere![0]!.expiresAtMs! - own!.expiresAtMs).toBeLessThan(100);
+    expect(JSON.stringify(list)).not.toContain(new URL(own!.urls[0]!).hash.slice(1));
+  });
+
+  it('remembers the link while its host is away, also after a restart, until it expires', async () => {
+    const { office, time, ana, bo, chen, offer, call, restart } = await sharedWork();
+    office.arrange();
+    await time.pass(7_000);
+    await restart(bo);
+    const away = { host: { name: 'Ana', connected: false }, notes: [offer], visitors: [] };
+    expect((await call(bo, 'visits.list', {})).elsewhere).toMatchObject([away]);
+    bo.dateErrorMs = 3_600_000;
+    await restart(bo);
+    expect(await call(bo, 'visits.list', {})).toEqual({ visits: [], port: null });
+    expect([ana, chen].map(({ halts }) => halts)).toEqual([[], []]);
+  });
+
+  it('learns from a third laptop that a link was made or ended', async () => {
+    const { office, time, ana, bo, salaries, visit, call } = await sharedWork();
+    office.arrange('AC', 'B');
+    await time.pass(7_000);
+    await call(ana, 'visits.end', { visit });
+    await call(ana, 'visits.create', { scope: { type: 'note', note: salaries } });
+    await time.pass(500);
+    office.arrange('A', 'BC');
+    await time.pass(2_000);
+    expect((await call(bo, 'visits.list', {})).elsewhere).toMatchObject([{ notes: [salaries] }]);
+  });
+
+  it('must agree before a renaming shares more notes', async () => {
+    const { time, bo, salaries, visit, mia, call } = await sharedWork();
+    await call(bo, 'tags.add', { tag: 'staff', notes: [salaries] });
+    const merge = { tag: 'staff', to: 'work' };
+    expect(await call(bo, 'visits.previewRename', merge)).toEqual({ notes: [salaries], visits: [visit] });
+    await expect(call(bo, 'tags.rename', merge)).rejects.toMatchObject({ code: 'shares-more' });
+    await time.pass(12_000);
+    expect(mia.titles).toEqual(['Offer']);
+    expect(await call(bo, 'tags.rename', { ...merge, shareMore: true })).toMatchObject({ shared: [salaries] });
+    await time.pass(1_000);
+    expect(mia.titles).toEqual(['Offer', 'Salaries']);
+  });
+
+  it('is told before each other step which notes it would share, and afterwards which it has', async () => {
+    const { time, bo, offer, salaries, call } = await sharedWork();
+    const titles = async (step: SharingStep): Promise<string[]> =>
+      (await call(bo, 'visits.preview', { step })).notes.map(({ title }) => title);
+    expect(await titles({ type: 'add-tag', tag: 'Work/pay', notes: [offer, salaries] })).toEqual(['Salaries']);
+    expect(await titles({ type: 'add-tag', tag: 'workshop', notes: [salaries] })).toEqual([]);
+    const notes = Object.entries({ Tagged: 'a #work', Code: '`#work`' }).map(([title, text]) => ({ title, text }));
+    expect(await titles({ type: 'new-notes', notes })).toEqual(['Tagged']);
+
+    const { change } = await call(bo, 'tags.remove', { tag: 'work', notes: [offer] });
+    expect(await titles({ type: 'undo-tags', change })).toEqual(['Offer']);
+    expect(await call(bo, 'tags.undo', { change })).toMatchObject({ shared: [offer] });
+
+    await call(bo, 'notes.delete', { note: offer });
+    expect(await titles({ type: 'restore-notes', notes: [offer, salaries] })).toEqual(['Offer']);
+    expect(await call(bo, 'bin.restore', { note: offer })).toMatchObject({ shared: [offer] });
+
+    await call(bo, 'tags.remove', { tag: 'work' });
+    await time.pass(500);
+    const { index } = (await call(bo, 'history.list', { note: offer })).versions[1]!;
+    expect(await titles({ type: 'restore-version', note: offer, index })).toEqual(['Offer']);
+    expect(await call(bo, 'history.restore', { note: offer, index })).toMatchObject({ shared: [offer] });
+  });
+
+  it('is told that a link for all notes gets each new one', async () => {
+    const { time, ana, bo, call } = await sharedWork();
+    const { visit } = await call(ana, 'visits.create', { scope: { type: 'all' } });
+    await time.pass(100);
+    const step = { type: 'new-notes', notes: [{ title: 'Plan', text: '' }] } satisfies SharingStep;
+    expect(await call(bo, 'visits.preview', { step })).toEqual({
+      notes: [{ note: null, title: 'Plan' }],
+      visits: [visit],
+    });
+    const { note, shared } = await call(bo, 'notes.create', { title: 'Plan' });
+    expect(shared).toEqual([note]);
+  });
+});
+
+it('a link of release 1aaf3fc keeps its notes after the update', async () => {
+  const { time, ana, mia, restart } = await sharedWork();
+  const files = ana.disk.forThisProcess(() => Promise.resolve());
+  const path = `${dataPath}/visits.json`;
+  const { port, links } = JSON.parse(Buffer.from(await readWhole(path, files)).toString());
+  await writeFileDurably(path, Buffer.from(JSON.stringify({ port, links })), files);
+  await files.removeTree(`${dataPath}/sharing.json`);
+  await restart(ana);
+  await time.pass(500);
+  expect(mia.titles).toEqual(['Offer']);
+});
