@@ -204,10 +204,10 @@
       <TemplateDialog />
     {/await}
   {/if}
-  {#if app.tags.sharingRename !== null}
-    {@const rename = app.tags.sharingRename}
-    {#await import('./screens/frame/organizing/ShareMoreDialog.svelte') then { default: ShareMoreDialog }}
-      <ShareMoreDialog {rename} />
+  {#if app.shares.question !== null}
+    {@const question = app.shares.question}
+    {#await import('./screens/sharing/ShareMoreDialog.svelte') then { default: ShareMoreDialog }}
+      {#key question}<ShareMoreDialog {question} />{/key}
     {/await}
   {/if}
   {#if app.shares.page !== null}

@@ -1,5 +1,6 @@
 import { privateFolder } from '../../src/api/shell/groups.ts';
 import type { Shell } from '../../src/api/shell/shell.ts';
+import { isWithin } from '../../src/notes/markdown/tags/tag-names.ts';
 import type { EditorView } from '@codemirror/view';
 import { createContext, untrack } from 'svelte';
 import { readingPlaceOf, returnToPlace, savePlace } from '../editor/reading-place.ts';
@@ -81,7 +82,7 @@ export class AppState {
   readonly sidebar = new SidebarState();
   readonly shares = new SharesState(this.connection);
   readonly toast = new ToastState();
-  readonly tags = new TagsState(this.connection, this.listFilter, this.toast);
+  readonly tags = new TagsState(this.connection, this.listFilter, this.toast, this.shares);
   readonly trail = new NoteTrail((note) => this.notes.find(note) !== null);
   help = $state<HelpPage | null>(null);
   isChoosingTemplate = $state(false);
@@ -262,10 +263,16 @@ export class AppState {
 
   /** Creates a note without a title, and opens it. A note that begins under a tag gets the tag. */
   async newNote(): Promise<void> {
+    const { tag } = this.listFilter;
+    const note = { title: i18n.messages.notes.untitled, text: textUnderTag(tag) };
+    // A link for all notes has said that it gets each new one.
+    const mayShare =
+      tag !== null && this.shares.all.some(({ scope }) => scope.type === 'tag' && isWithin(tag, scope.tag));
+    if (mayShare && !(await this.shares.allows({ type: 'new-notes', notes: [note] }))) return;
     this.show('notes');
     if (this.listFilter.active?.scope.type === 'search') this.listFilter.set(null);
     this.markPlace();
-    await this.notes.createFresh(i18n.messages.notes.untitled, textUnderTag(this.listFilter.tag));
+    await this.notes.createFresh(note.title, note.text);
     await this.listFilter.active?.query.load();
   }
 
@@ -273,21 +280,27 @@ export class AppState {
   async deleteNotes(notes: readonly string[]): Promise<void> {
     const t = i18n.messages;
     const title = this.notes.find(notes[0] ?? '')?.title || t.notes.untitled;
+    const isUnfinished = notes.some((note) => this.shares.linksAwaiting(note).length > 0);
     // The last note comes back first, so that they keep their order.
     const deleted = await changeEach([...notes].reverse(), (note) => this.notes.delete(note));
-    const restoreAll = (): Promise<unknown> =>
-      changeEach(deleted, (note) => this.connection.call('bin.restore', { note }));
     const [only] = notes.length === 1 ? notes : [];
+    const undo = async (): Promise<void> => {
+      // Visitors had the other notes a moment ago.
+      if (isUnfinished && !(await this.shares.allows({ type: 'restore-notes', notes: [...deleted] }))) return;
+      await changeEach(deleted, (note) => this.connection.call('bin.restore', { note }));
+      if (only !== undefined) this.openNote(only);
+    };
     const isNameless = only === undefined || this.projector.isOn;
     this.toast.show(isNameless ? t.list.deleted(deleted.length) : t.window.deleted(title), {
       label: t.window.undo,
-      run: () => void (only === undefined ? this.toasting(restoreAll) : this.restoreNote(only)),
+      run: () => void this.toasting(undo),
     });
   }
 
   /** Brings a note back from the bin, and opens it. */
   async restoreNote(note: string): Promise<void> {
     await this.toasting(async () => {
+      if (!(await this.shares.allows({ type: 'restore-notes', notes: [note] }))) return;
       await this.connection.call('bin.restore', { note });
       this.openNote(note);
     });

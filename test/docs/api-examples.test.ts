@@ -173,6 +173,8 @@ async function useTagsAndBin(examples: ExampleRunner, ana: MemberProcess, trip: 
 async function useVisits(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
   const { visit } = await examples.run(ana, 'visits.create');
   await examples.run(ana, 'visits.list');
+  await examples.run(ana, 'visits.shareNow', { notes: ['0'.repeat(32)] });
+  await examples.run(ana, 'visits.preview');
   await examples.run(ana, 'visits.previewRename');
   await examples.run(ana, 'visits.end', { visit });
 }

@@ -1,5 +1,5 @@
 import type { VisitAccess } from '../../../src/api/contract.ts';
-import { count, list } from './grammar.ts';
+import { count, list, verb } from './grammar.ts';
 
 const notes = (value: number): string => count(value, 'note', 'notes');
 const visitors = (value: number): string => count(value, 'visitor', 'visitors');
@@ -25,11 +25,14 @@ export const sharingEn = {
   refused: 'Nothing was shared. This laptop has too many links, or no free port. End a link, and try again.',
 
   rights(access: VisitAccess, isOneNote: boolean): string {
-    const subject = isOneNote ? 'this note, including its comments' : 'these notes, including their comments';
+    const subject = isOneNote
+      ? 'this note, including its comments and %%remarks%%'
+      : 'these notes, including their comments and %%remarks%%';
     return `Anyone with this code can ${access === 'write' ? 'read and change' : 'read'} ${subject}. So can someone who tampers with this network. For secrets, use the app.`;
   },
   history: 'What visitors write appears under your name in the history.',
-  laterTagged: (tag: string): string => `Every note that gets #${tag}, or a tag below it, is shared too.`,
+  laterTagged: (tag: string): string =>
+    `Every note that gets #${tag}, or a tag below it, is shared too. A typed tag counts when it is finished.`,
   laterNotes: 'Every new note of this group is shared too.',
   labRights: 'Each student practises in their own browser. The lab shows nothing of your notes or laptops.',
   privateNotes: 'Private notes never leave this laptop. To share one, copy it to a group first.',
@@ -64,14 +67,38 @@ export const sharingEn = {
   running: (links: number, here: number): string =>
     `${count(links, 'link', 'links')} for browsers${here === 0 ? '' : ` · ${visitors(here)}`}`,
   shared: 'Shared',
-  sharedWith: (here: number): string =>
-    `Shared with browsers. ${here === 0 ? 'No visitor is' : count(here, 'visitor is', 'visitors are')} here.`,
+  sharedBy: (hosts: readonly string[]): string => `Shared by ${list(hosts)}`,
+  sharedWith: 'Shared with browsers',
+  hostedHere: 'Link on this laptop',
+  hostedBy: (host: string): string => `Link on ${host}’s laptop`,
+  hostAway: (host: string): string => `Link on ${host}’s laptop, which is away. It may still have visitors`,
+  readers: (names: readonly string[]): string =>
+    names.length === 0 ? 'No visitor is here' : `${verb(names, 'is', 'are')} here`,
+  onlyHostEnds: 'Only the laptop that made a link can show its code or end it.',
+  awaitsUpdate: (names: readonly string[]): string =>
+    `Some protections wait until Raftpad is updated on ${list(names)}. An older Raftpad neither marks the notes that others share nor asks before it shares more, and its own links get a note while its tag is still being typed. Until then, a guest can also empty the bin with an older Raftpad, and an old invite can admit a removed laptop.`,
+
+  waiting: {
+    title: 'Visitors will get this note',
+    hint: 'It waits until no cursor has been in the tag for ten seconds, on any laptop.',
+    shareNow: 'Share now',
+    remove: 'Remove the tag',
+  },
 
   more: {
     title: (added: number): string => `Share ${count(added, 'more note', 'more notes')} with visitors?`,
-    text: (tag: string, to: string, titles: readonly string[]): string =>
-      `If #${tag} becomes #${to}, a link for browsers also shares ${list(titles.map((title) => `“${title}”`))}.`,
-    action: 'Rename and share',
+    text: (titles: readonly string[]): string =>
+      `People outside the group would get ${list(titles.map((title) => `“${title}”`))}. Undo cannot take back what they have read.`,
+    actions: {
+      'add-tag': 'Add and share',
+      'rename-tag': 'Rename and share',
+      'undo-tags': 'Undo and share',
+      'restore-version': 'Restore and share',
+      'restore-notes': 'Restore and share',
+      'new-notes': 'Go on and share',
+      import: 'Import and share',
+      'import-backup': 'Import and share',
+    },
   },
 
   diagnosis: {

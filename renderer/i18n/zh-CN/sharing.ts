@@ -1,5 +1,5 @@
 import type { sharingEn } from '../en/sharing.ts';
-import { fullList, number } from './grammar.ts';
+import { fullList, list, number } from './grammar.ts';
 
 export const sharingZhCN: typeof sharingEn = {
   subjects: { all: '全部笔记', lab: '练习页', deleted: '已删除的笔记' },
@@ -22,9 +22,9 @@ export const sharingZhCN: typeof sharingEn = {
   refused: '没有分享任何内容。这台电脑的链接太多，或者没有空闲的端口。请结束一个链接后再试。',
 
   rights: (access, isOneNote) =>
-    `任何拿到此二维码的人都能${access === 'write' ? '阅读和修改' : '阅读'}${isOneNote ? '这篇' : '这些'}笔记，包括其中的评论。篡改此网络的人也能做到。机密内容请使用应用。`,
+    `任何拿到此二维码的人都能${access === 'write' ? '阅读和修改' : '阅读'}${isOneNote ? '这篇' : '这些'}笔记，包括其中的评论和 %%注释%%。篡改此网络的人也能做到。机密内容请使用应用。`,
   history: '网页访客写的内容在历史中记在你的名下。',
-  laterTagged: (tag) => `今后加上 #${tag} 或其下级标签的笔记也都会被分享。`,
+  laterTagged: (tag) => `今后加上 #${tag} 或其下级标签的笔记也都会被分享。手动输入的标签要输完才算。`,
   laterNotes: '这个小组今后的新笔记也都会被分享。',
   labRights: '每个学生在自己的浏览器中练习。练习页不会显示你的笔记或电脑。',
   privateNotes: '私人笔记不会离开这台电脑。如需分享，请先把它复制到一个小组。',
@@ -56,15 +56,39 @@ export const sharingZhCN: typeof sharingEn = {
   showNamed: (subject) => `显示二维码：${subject}`,
   running: (links, here) => `${number(links)} 个浏览器链接${here === 0 ? '' : ` · ${number(here)} 位网页访客`}`,
   shared: '已分享',
-  sharedWith: (here) => `已分享到浏览器。${here === 0 ? '目前没有网页访客' : `${number(here)} 位网页访客在线`}。`,
+  sharedBy: (hosts) => `${list(hosts)}已分享`,
+  sharedWith: '已分享到浏览器',
+  hostedHere: '这台电脑上的链接',
+  hostedBy: (host) => `${host}电脑上的链接`,
+  hostAway: (host) => `${host}电脑上的链接。那台电脑不在线，但可能仍有网页访客`,
+  readers: (names) => (names.length === 0 ? '目前没有网页访客' : `${list(names)}在线`),
+  onlyHostEnds: '只有生成链接的电脑才能显示它的二维码或结束它。',
+  awaitsUpdate: (names) =>
+    `有些保护措施要等${list(names)}更新 Raftpad 后才会生效。旧版 Raftpad 不会标出别人分享的笔记，分享更多笔记前也不会询问；它自己的链接在标签还没输完时就会分享笔记。在此之前，访客还能用旧版 Raftpad 清空回收站，旧的邀请也能让已移出的电脑重新加入。`,
+
+  waiting: {
+    title: '网页访客将看到这篇笔记',
+    hint: '所有电脑上的光标都离开标签十秒后，才会分享。',
+    shareNow: '立即分享',
+    remove: '移除标签',
+  },
 
   more: {
     title: (added) => `再向网页访客分享 ${number(added)} 篇笔记？`,
-    text(tag, to, titles) {
+    text(titles) {
       const named = fullList(titles.slice(0, 4).map((title) => `“${title}”`));
-      return `把 #${tag} 改为 #${to} 后，浏览器链接还会分享${named}${titles.length > 4 ? '等笔记' : ''}。`;
+      return `小组以外的人将看到${named}${titles.length > 4 ? '等笔记' : ''}。他们读过的内容无法撤回。`;
     },
-    action: '重命名并分享',
+    actions: {
+      'add-tag': '添加并分享',
+      'rename-tag': '重命名并分享',
+      'undo-tags': '撤销并分享',
+      'restore-version': '恢复并分享',
+      'restore-notes': '恢复并分享',
+      'new-notes': '继续并分享',
+      import: '导入并分享',
+      'import-backup': '导入并分享',
+    },
   },
 
   diagnosis: {

@@ -129,6 +129,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
     run: onNote(async (note, app) => {
       app.markPlace();
       const copy = await duplicateNote(app, note);
+      if (copy === null) return;
       await app.listFilter.active?.query.load();
       app.editTitle(copy);
     }),

@@ -41,6 +41,7 @@
   import { pendingRanges, showPending } from '../../state/sync/pending-ranges.ts';
   import SavedState from './SavedState.svelte';
   import SharedMark from './SharedMark.svelte';
+  import WaitingShare from './WaitingShare.svelte';
   import TableItems from './TableItems.svelte';
 
   let { note: selected }: { note: string } = $props();
@@ -224,13 +225,14 @@
   /** If the note has left the bin, the text in this window becomes a new note. */
   async function restore(): Promise<void> {
     const text = view?.state.doc.toString() ?? '';
+    if (!(await app.shares.allows({ type: 'restore-notes', notes: [note] }))) return;
     try {
       await app.connection.call('bin.restore', { note });
       session?.restored();
       view?.focus();
     } catch (error) {
       if (failureCode(error) !== 'unknown-note') throw error;
-      await app.notes.create(title, text);
+      if (await app.shares.allows({ type: 'new-notes', notes: [{ title, text }] })) await app.notes.create(title, text);
     }
   }
 </script>
@@ -302,6 +304,7 @@
     </div>
   </div>
 
+  <WaitingShare {note} ondone={() => view?.focus()} />
   <Following />
   {#if authorsSwitch.isOn && view !== null && session !== null && phase.type !== 'deleted'}
     <LineAuthors {note} {view} {session} />

@@ -1,8 +1,8 @@
-<!-- Says above a note that browsers can open it, and leads to the link. -->
+<!-- Says above a note that browsers can open it, names the hosts among the other laptops, and leads to the link. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { visitorCount } from '../../state/notes/shares-state.svelte.ts';
+  import { isOwnLink, sharedLabel, visitorCount } from '../../state/notes/shares-state.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
 
   let { note }: { note: string } = $props();
@@ -10,17 +10,19 @@
   const t = $derived(i18n.messages.sharing);
   const links = $derived(shares.linksOf(note));
   const visitors = $derived(visitorCount(links));
+  const hosts = $derived([...new Set(links.flatMap((link) => (isOwnLink(link) ? [] : link.host.name)))]);
+  const words = $derived(hosts.length === 0 ? t.shared : t.sharedBy(hosts));
 </script>
 
 {#if links.length > 0}
   <button
     type="button"
     class="button soft"
-    aria-label={t.sharedWith(visitors)}
-    title={t.sharedWith(visitors)}
+    aria-label="{words}. {sharedLabel(links)}"
+    title={sharedLabel(links)}
     data-testid="shared-mark"
     onclick={() => shares.show(links)}
-    ><Icon name="phone" size={16} /><span>{t.shared}{visitors > 0 ? ' ·' : ''}</span
+    ><Icon name="phone" size={16} /><span class="one-line">{words}{visitors > 0 ? ' ·' : ''}</span
     >{#if visitors > 0}{visitors}{/if}</button
   >
 {/if}
@@ -31,6 +33,9 @@
     min-height: 32px;
     margin-inline: 4px;
     padding-inline: 6px 9px;
+  }
+  span {
+    max-width: 180px;
   }
   @media (max-width: 899px) {
     button {

@@ -1,16 +1,18 @@
-<!-- All links of this laptop in the shown group. -->
+<!-- All links in the shown group. Only its host can show or end a link. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
+  import { audienceOf, isOwnLink } from '../../state/notes/shares-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
+  import OutdatedLaptops from './OutdatedLaptops.svelte';
   import { subjectOf, termsOf } from './share-words.ts';
 
   const app = useApp();
   const { shares } = app;
   const t = $derived(i18n.messages);
   const ending = new Action();
-  const links = $derived(shares.links.filter(({ scope }) => scope.type === 'lab' || !app.projector.hidesNotes));
+  const links = $derived(shares.all.filter(({ scope }) => scope.type === 'lab' || !app.projector.hidesNotes));
 </script>
 
 {#if links.length === 0}
@@ -23,28 +25,30 @@
         <div>
           <b class="one-line" dir="auto">{subject}</b>
           <span class="hint">{termsOf(link)}</span>
-          {#if link.visitors.length > 0}
-            <span class="hint">{t.sharing.visitors(link.visitors.length)}</span>
-          {/if}
+          {#if link.scope.type !== 'lab'}<span class="hint">{audienceOf(link)}</span>{/if}
         </div>
-        <button
-          type="button"
-          class="button"
-          aria-label={t.sharing.showNamed(subject)}
-          data-testid="show-share"
-          onclick={() => shares.show([link])}>{t.sharing.show}</button
-        >
-        <button
-          type="button"
-          class="button danger"
-          aria-label={t.sharing.endNamed(subject)}
-          data-testid="end-share"
-          onclick={() => void ending.run(() => shares.end(link))}>{t.sharing.end}</button
-        >
+        {#if isOwnLink(link)}
+          <button
+            type="button"
+            class="button"
+            aria-label={t.sharing.showNamed(subject)}
+            data-testid="show-share"
+            onclick={() => shares.show([link])}>{t.sharing.show}</button
+          >
+          <button
+            type="button"
+            class="button danger"
+            aria-label={t.sharing.endNamed(subject)}
+            data-testid="end-share"
+            onclick={() => void ending.run(() => shares.end(link))}>{t.sharing.end}</button
+          >
+        {/if}
       </li>
     {/each}
   </ul>
+  {#if !links.every(isOwnLink)}<p class="hint">{t.sharing.onlyHostEnds}</p>{/if}
 {/if}
+<OutdatedLaptops />
 {#if ending.failure !== null}<p class="error" role="alert">{t.failures[ending.failure]}</p>{/if}
 <div class="actions">
   {#if app.member.cluster !== null && !app.projector.hidesNotes}

@@ -1,6 +1,14 @@
-import type { Params, SharedScope, VisitLine, VisitList } from '../../../src/api/contract.ts';
+import type {
+  GroupVisitLine,
+  Params,
+  SharedScope,
+  SharingStep,
+  VisitLine,
+  VisitList,
+} from '../../../src/api/contract.ts';
 import { tagKey } from '../../../src/notes/text/tags-and-links.ts';
-import type { MemberConnection } from '../../client/rpc.ts';
+import type { Member, MemberConnection } from '../../client/rpc.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
 
 /** The page of the dialog: the choices for a new link, the code of one link, or all links. */
 export type SharePage =
@@ -8,15 +16,29 @@ export type SharePage =
   | { readonly type: 'link'; readonly scope: SharedScope; readonly visit: string }
   | { readonly type: 'overview' };
 
-/** The links with which this laptop shares notes with browsers. */
+/** A link of this laptop or of another one. */
+export type AnyLink = VisitLine | GroupVisitLine;
+
+/** A step that waits for the person's consent, because these links would then share more notes. */
+export interface SharingQuestion {
+  readonly step: SharingStep['type'];
+  readonly titles: readonly string[];
+  readonly links: readonly AnyLink[];
+  answer(agrees: boolean): void;
+}
+
+type Consent = 'not-needed' | 'given' | 'refused';
+
+/** The links with which the laptops of the group share notes with browsers. */
 export class SharesState {
   /** Null: the dialog is closed. */
   page = $state.raw<SharePage | null>(null);
+  question = $state.raw<SharingQuestion | null>(null);
   readonly #connection: MemberConnection;
   #list = $state.raw<VisitList>({ visits: [], port: null });
   /** Each row of the list asks for its note. */
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- lookup tables that never change
-  readonly #noteSets = $derived(this.links.map(({ notes }) => (notes === 'all' ? notes : new Set(notes))));
+  readonly #noteSets = $derived(this.all.map(({ notes }) => (notes === 'all' ? notes : new Set(notes))));
 
   constructor(connection: MemberConnection) {
     this.#connection = connection;
@@ -25,9 +47,14 @@ export class SharesState {
     connection.onConnected(() => void this.#load().catch(() => undefined));
   }
 
-  /** Newest first. */
+  /** The links of this laptop, newest first. */
   get links(): readonly VisitLine[] {
     return this.#list.visits;
+  }
+
+  /** The links of this laptop come first. */
+  get all(): readonly AnyLink[] {
+    return allLinks(this.#list);
   }
 
   get port(): number | null {
@@ -38,11 +65,44 @@ export class SharesState {
     this.#list = await this.#connection.call('visits.list', {});
   }
 
-  linksOf(note: string): readonly VisitLine[] {
-    return this.links.filter((_, index) => {
+  linksOf(note: string): readonly AnyLink[] {
+    return this.all.filter((_, index) => {
       const notes = this.#noteSets[index];
       return notes === 'all' || notes?.has(note);
     });
+  }
+
+  /** Returns the links that get the note when its tag is finished. */
+  linksAwaiting(note: string): readonly AnyLink[] {
+    return this.all.filter(({ waiting }) => waiting?.includes(note));
+  }
+
+  /** Asks the person if the step would share more notes. `member`: that of the group in which the step happens. */
+  async consentTo(
+    step: SharingStep,
+    member: Member<'visits.preview' | 'visits.list'> = this.#connection,
+  ): Promise<Consent> {
+    const { notes, visits } = await member.call('visits.preview', { step });
+    if (notes.length === 0) return 'not-needed';
+    const links = allLinks(await member.call('visits.list', {})).filter(({ visit }) => visits.includes(visit));
+    this.question?.answer(false);
+    return new Promise((resolve) => {
+      const question: SharingQuestion = {
+        step: step.type,
+        titles: notes.map(({ title }) => title),
+        links,
+        answer: (agrees) => {
+          if (this.question === question) this.question = null;
+          resolve(agrees ? 'given' : 'refused');
+        },
+      };
+      this.question = question;
+    });
+  }
+
+  /** Like `consentTo`. Returns false if the step must not happen. */
+  async allows(...parameters: Parameters<SharesState['consentTo']>): Promise<boolean> {
+    return (await this.consentTo(...parameters)) !== 'refused';
   }
 
   /** Shows the link that shares exactly this, or else offers a new one. */
@@ -53,8 +113,8 @@ export class SharesState {
   }
 
   /** Shows the code of a single link. A person chooses among several, because their rights may differ. */
-  show(links: readonly VisitLine[]): void {
-    const [only] = links.length === 1 ? links : [];
+  show(links: readonly AnyLink[]): void {
+    const [only] = links.length === 1 ? links.filter(isOwnLink) : [];
     this.page = only === undefined ? { type: 'overview' } : { type: 'link', scope: only.scope, visit: only.visit };
   }
 
@@ -70,7 +130,27 @@ export class SharesState {
   }
 }
 
-export const visitorCount = (links: readonly VisitLine[]): number =>
+export const isOwnLink = (link: AnyLink): link is VisitLine => !('host' in link);
+
+const allLinks = ({ visits, elsewhere = [] }: VisitList): AnyLink[] => [...visits, ...elsewhere];
+
+/** Returns, for example, `Link on Ana’s laptop · Mia is here`. */
+export function audienceOf(link: AnyLink): string {
+  const t = i18n.messages.sharing;
+  const readers = t.readers(link.visitors.map(({ name }) => name));
+  if (isOwnLink(link)) return `${t.hostedHere} · ${readers}`;
+  const { name, connected } = link.host;
+  if (!connected) return t.hostAway(name);
+  // An older Raftpad does not tell who visits it.
+  return link.access === null ? t.hostedBy(name) : `${t.hostedBy(name)} · ${readers}`;
+}
+
+/** Returns the label of the mark of a shared note. */
+export function sharedLabel(links: readonly AnyLink[]): string {
+  return [i18n.messages.sharing.sharedWith, ...new Set(links.map(audienceOf))].join('\n');
+}
+
+export const visitorCount = (links: readonly AnyLink[]): number =>
   links.reduce((sum, { visitors }) => sum + visitors.length, 0);
 
 function keyOf(scope: SharedScope): string {

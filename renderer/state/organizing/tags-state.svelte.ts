@@ -1,5 +1,5 @@
 import { SvelteSet } from 'svelte/reactivity';
-import type { Results, TagBranch, TagChange, TagProgress } from '../../../src/api/contract.ts';
+import type { Results, SharingStep, TagBranch, TagChange, TagProgress } from '../../../src/api/contract.ts';
 import type { TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
 import { isWithin, renamedTag } from '../../../src/notes/markdown/tags/tag-names.ts';
 import { withParentTags, tagKey } from '../../../src/notes/text/tags-and-links.ts';
@@ -10,19 +10,13 @@ import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 import type { ListFilter } from '../notes/list-filter.svelte.ts';
 import { NoteQuery } from '../notes/note-query.svelte.ts';
+import type { SharesState } from '../notes/shares-state.svelte.ts';
 import { lastTree, rememberTree } from './last-tree.ts';
 import { allBranches } from './tag-rows.ts';
 
 /** A dialog that asks for the name of a tag. */
 export type TagQuestion =
   { readonly type: 'add'; readonly notes: readonly string[] } | { readonly type: 'rename'; readonly branch: TagBranch };
-
-/** A renaming that waits for the person's consent, because links for browsers would then share these notes too. */
-export interface SharingRename {
-  readonly tag: string;
-  readonly to: string;
-  readonly notes: readonly string[];
-}
 
 interface UndoableChange {
   readonly change: string;
@@ -35,12 +29,12 @@ const firstTreeMs = 600;
 /** The tree of tags, and the changes of tags in many notes. */
 export class TagsState {
   question = $state.raw<TagQuestion | null>(null);
-  sharingRename = $state.raw<SharingRename | null>(null);
   /** The keys of the last renamed tag, until the tree shows the new one. */
   renamed = $state.raw<{ readonly from: string; readonly to: string } | null>(null);
   readonly #connection: MemberConnection;
   readonly #filter: ListFilter;
   readonly #toast: ToastState;
+  readonly #shares: Pick<SharesState, 'consentTo'>;
   readonly #unfolded = new SvelteSet<string>();
   #isFolded = $state(false);
   #tree = $state.raw<NoteQuery<Results['tags.tree']> | null>(null);
@@ -48,10 +42,16 @@ export class TagsState {
   #progress = $state.raw<TagProgress | null>(null);
   #last = $state.raw<UndoableChange | null>(null);
 
-  constructor(connection: MemberConnection, filter: ListFilter, toast: ToastState) {
+  constructor(
+    connection: MemberConnection,
+    filter: ListFilter,
+    toast: ToastState,
+    shares: Pick<SharesState, 'consentTo'>,
+  ) {
     this.#connection = connection;
     this.#filter = filter;
     this.#toast = toast;
+    this.#shares = shares;
     connection.on('retagging', (progress) => (this.#progress = progress));
   }
 
@@ -112,21 +112,16 @@ export class TagsState {
   }
 
   async add(tag: string, notes: readonly string[]): Promise<void> {
+    if ((await this.#consentTo({ type: 'add-tag', tag, notes: [...notes] })) === 'refused') return;
     const running = this.#connection.call('tags.add', { tag, notes: [...notes] });
     await this.#finish(running, { type: 'add', tag }, (count) => i18n.messages.tags.added(tag, count));
   }
 
-  async rename(tag: string, to: string, shareMore = false): Promise<void> {
-    // The member checks this again, so a failed preview shares nothing.
-    const preview = shareMore
-      ? null
-      : await this.#connection.call('visits.previewRename', { tag, to }).catch(() => null);
-    if (preview !== null && preview.notes.length > 0) {
-      this.sharingRename = { tag, to, notes: preview.notes };
-      return;
-    }
+  async rename(tag: string, to: string): Promise<void> {
+    const consent = await this.#consentTo({ type: 'rename-tag', tag, to });
+    if (consent === 'refused') return;
     this.renamed = { from: tagKey(tag), to: tagKey(to) };
-    const running = this.#connection.call('tags.rename', { tag, to, shareMore });
+    const running = this.#connection.call('tags.rename', { tag, to, shareMore: consent === 'given' });
     await this.#finish(running, { type: 'rename', tag, to }, (count) => i18n.messages.tags.renamed(to, count));
   }
 
@@ -135,17 +130,35 @@ export class TagsState {
     await this.#finish(running, { type: 'remove', tag }, (count) => i18n.messages.tags.removed(tag, count));
   }
 
+  async removeFrom(tag: string, note: string): Promise<void> {
+    const running = this.#connection.call('tags.remove', { tag, notes: [note] });
+    await this.#finish(running, null, (count) => i18n.messages.tags.removed(tag, count));
+  }
+
   async undo(): Promise<void> {
     if (this.#last === null) return;
     const { change, shown } = this.#last;
     this.#last = null;
+    if ((await this.#consentTo({ type: 'undo-tags', change })) === 'refused') {
+      this.#last ??= { change, shown };
+      return;
+    }
     const result = await this.#awaitChange(this.#connection.call('tags.undo', { change }));
     if (result === null) return;
     if (this.#filter.tag === shown.after) this.#showInstead(shown.before);
     this.#toast.show(outcomeOf(result, i18n.messages.tags.undone));
   }
 
-  async #finish(running: Promise<TagChange>, edit: TagEdit, sentence: (notes: number) => string): Promise<void> {
+  /** Shows a failure as a short message, and then refuses. */
+  #consentTo(step: SharingStep): ReturnType<SharesState['consentTo']> {
+    return this.#shares.consentTo(step).catch((error: unknown) => {
+      this.#toast.show(i18n.messages.failures[failureCode(error)]);
+      return 'refused';
+    });
+  }
+
+  /** `edit` null: the list keeps its tag. */
+  async #finish(running: Promise<TagChange>, edit: TagEdit | null, sentence: (notes: number) => string): Promise<void> {
     const result = await this.#awaitChange(running);
     if (result === null) return;
     const shown = { before: this.#filter.tag, after: shownAfter(this.#filter.tag, edit) };
@@ -178,8 +191,8 @@ export class TagsState {
 }
 
 /** The list follows a renamed tag, and shows all notes instead of a removed one. */
-function shownAfter(shown: string | null, edit: TagEdit): string | null {
-  if (shown === null || edit.type === 'add' || !isWithin(shown, edit.tag)) return shown;
+function shownAfter(shown: string | null, edit: TagEdit | null): string | null {
+  if (shown === null || edit === null || edit.type === 'add' || !isWithin(shown, edit.tag)) return shown;
   return edit.type === 'rename' ? renamedTag(shown, edit.tag, edit.to) : null;
 }
 

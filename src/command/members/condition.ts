@@ -117,6 +117,7 @@ export function warningsOf({ cluster, foundTexts }: MemberStatus): string[] {
   if (outdated.length > 0)
     warnings.push(
       `Newer features wait until Raftpad is updated on ${outdated.join(', ')}, or “raftpad remove” is used.`,
+      'Until then, older laptops share notes with browsers unasked, guests can empty the bin with them, and old invites admit removed laptops.',
     );
   if (foundTexts > 0)
     warnings.push(`This member keeps ${counted(foundTexts, 'text')} that no note has. See “raftpad call found.list”.`);

@@ -12,6 +12,7 @@ import { CommandFailure } from '../shared/failure.ts';
 import { subcommand, yesOption } from '../shared/subcommand.ts';
 import { counted, localTime, oneLine, type Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
+import { remarkShared } from './newly-shared.ts';
 
 const backupEnding = '.raftpad';
 /** Follows the title of an imported note if another note has it. */
@@ -31,6 +32,7 @@ export const importNotes = subcommand({
     if (isFile && source.toLowerCase().endsWith(backupEnding)) {
       const result = await callWithFile(member, terminal, 'backup.import', { path: source, mark });
       terminal.result(result, [importSummary(result.imported, result.skipped)]);
+      await remarkShared(member, terminal, result.shared);
       return 'done';
     }
     const report = await importFolder(member, terminal, source, options['folder-tags']);
@@ -39,6 +41,7 @@ export const importNotes = subcommand({
       ...report.remarks.map(remarkLine),
       ...(report.omittedRemarks > 0 ? [`  and ${report.omittedRemarks} more`] : []),
     ]);
+    await remarkShared(member, terminal, report.shared);
     if (report.cancelled !== true) return 'done';
     terminal.remark('The import was stopped. The same command continues it.');
     return 'failed';

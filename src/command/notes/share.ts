@@ -1,12 +1,13 @@
 /** `raftpad share`: links with which people read or write notes in a browser. */
 import { renderUnicodeCompact } from 'uqr';
-import type { SharedScope, VisitDuration, VisitLine } from '../../api/contract.ts';
+import type { GroupVisitLine, SharedScope, VisitDuration, VisitLine } from '../../api/contract.ts';
 import { findMember, memberOptions, requireGroup, warnOfProblems } from '../members/find-member.ts';
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand, type Invocation } from '../shared/subcommand.ts';
 import { counted, localTime, oneLine, type Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
+import { titlesOf } from './newly-shared.ts';
 
 const durations: readonly VisitDuration[] = ['hour', 'day', 'week'];
 
@@ -16,7 +17,10 @@ const shareOptions = {
   lab: { help: 'share the practice lab, which shows no notes' },
   write: { help: 'let visitors change the notes (default: they only read)' },
   for: { value: 'TIME', help: 'end the link after an hour, a day or a week: hour, day or week (default: hour)' },
-  list: { help: 'print the ID, rights, end, number of visitors, subject and address of each link' },
+  list: {
+    help: 'print the ID, rights, end, number of visitors, subject and address of each link, and name those of other laptops',
+  },
+  now: { value: 'NOTE', help: 'share a note whose typed tag still waits' },
   end: { value: 'ID', help: 'end this link and disconnect its visitors. “all” ends every link' },
   ...memberOptions,
 } as const;
@@ -40,17 +44,18 @@ export const share = subcommand({
     requireOneTask(invocation);
     if (options.list) await listLinks((await findMember(options)).member, terminal);
     else if (options.end !== undefined) await endLinks((await findMember(options)).member, options.end, terminal);
+    else if (options.now !== undefined) await shareNow((await findMember(options)).member, options.now, terminal);
     else await createLink(invocation);
     return 'done';
   },
 });
 
 function requireOneTask({ operands: [note], options }: ShareInvocation): void {
-  const { tag, all, lab, list, end, write } = options;
-  const tasks = [note !== undefined, tag !== undefined, all, lab, list, end !== undefined];
+  const { tag, all, lab, list, now, end, write } = options;
+  const tasks = [note !== undefined, tag !== undefined, all, lab, list, now !== undefined, end !== undefined];
   if (tasks.filter(Boolean).length !== 1)
-    throw new CommandFailure('usage', 'Name one of NOTE, --tag TAG, --all, --lab, --list and --end ID.');
-  if ((list || end !== undefined) && (write || options.for !== undefined))
+    throw new CommandFailure('usage', 'Name one of NOTE, --tag TAG, --all, --lab, --list, --now NOTE and --end ID.');
+  if ((list || now !== undefined || end !== undefined) && (write || options.for !== undefined))
     throw new CommandFailure('usage', '--write and --for belong to a new link.');
   if (lab && write) throw new CommandFailure('usage', 'The practice lab has no notes, so it takes no --write.');
 }
@@ -85,14 +90,17 @@ async function scopeOf(member: RunningMember, { operands: [note], options }: Sha
 
 function rightsOf({ scope, access, notes }: VisitLine, hostName: string): string[] {
   if (scope.type === 'lab') return ['Each student practises in their own browser. The lab shows no notes.'];
-  const subject = scope.type === 'note' ? 'this note, including its comments' : 'these notes, including their comments';
+  const subject =
+    scope.type === 'note'
+      ? 'this note, including its comments and %%remarks%%'
+      : 'these notes, including their comments and %%remarks%%';
   const sentences = [
     `Anyone with this link can ${access === 'write' ? 'read and change' : 'read'} ${subject}.`,
     'So can someone who tampers with this network. For secrets, use the app.',
   ];
   if (scope.type === 'tag')
     sentences.push(
-      `#${scope.tag} has ${counted(notes.length, 'note')} now. Every note that gets it, or a tag below it, is shared too.`,
+      `#${scope.tag} has ${counted(notes.length, 'note')} now. Every note that gets it, or a tag below it, is shared too. A typed tag counts when it is finished.`,
     );
   if (scope.type === 'all') sentences.push('Every new note is shared too.');
   if (access === 'write') sentences.push(`What visitors write appears under the name ${hostName} in the history.`);
@@ -105,6 +113,31 @@ async function listLinks(member: RunningMember, terminal: Terminal): Promise<voi
     [visit, access, localTime(expiresAtMs), visitors.length, await subjectOf(member, scope), urls[0] ?? '-'].join('\t'),
   );
   terminal.result(list, await Promise.all(rows));
+  if (terminal.isJson) return;
+  // Scripts pass each row to --end, which works only for the links of this laptop.
+  for (const link of list.elsewhere ?? []) terminal.remark(await sentenceAbout(member, link));
+  const waiting = [...list.visits, ...(list.elsewhere ?? [])].flatMap((link) => link.waiting ?? []);
+  if (waiting.length === 0) return;
+  const titles = (await titlesOf(member, waiting)).join(', ');
+  terminal.remark(`Not shared until the tag is finished: ${titles}. “raftpad share --now NOTE” does not wait.`);
+}
+
+/** Returns, for example, `Ana shares #work to read, until 2026-03-14 10:00. Visitors: Mia.` */
+async function sentenceAbout(member: RunningMember, link: GroupVisitLine): Promise<string> {
+  const { host, scope, access, expiresAtMs, visitors } = link;
+  const shares = `${host.name} shares ${await subjectOf(member, scope)}`;
+  if (access === null || expiresAtMs === null) return `${shares}, with an older Raftpad.`;
+  const readers = host.connected
+    ? `Visitors: ${visitors.map(({ name }) => name).join(', ') || 'none'}.`
+    : 'That laptop is away.';
+  return `${shares} to ${access}, until ${localTime(expiresAtMs)}. ${readers}`;
+}
+
+async function shareNow(member: RunningMember, wanted: string, terminal: Terminal): Promise<void> {
+  const result = await member.call('visits.shareNow', { notes: [await findNote(member, wanted)] });
+  terminal.result(result, [
+    result.shared.length > 0 ? 'The note is shared.' : 'No link waits for this note. Nothing was changed.',
+  ]);
 }
 
 async function subjectOf(member: RunningMember, scope: SharedScope): Promise<string> {
@@ -115,7 +148,10 @@ async function subjectOf(member: RunningMember, scope: SharedScope): Promise<str
 }
 
 async function endLinks(member: RunningMember, wanted: string, terminal: Terminal): Promise<void> {
-  const { visits } = await member.call('visits.list', {});
+  const { visits, elsewhere = [] } = await member.call('visits.list', {});
+  const host = elsewhere.find(({ visit }) => visit === wanted)?.host;
+  if (host !== undefined)
+    throw new CommandFailure('refused', `Only ${host.name} can end this link. Nothing was changed.`);
   const ended = visits.map(({ visit }) => visit).filter((visit) => wanted === 'all' || visit === wanted);
   if (ended.length === 0 && wanted !== 'all')
     throw new CommandFailure('notFound', `No link has the ID “${wanted}”. “raftpad share --list” prints all links.`);

@@ -7,6 +7,7 @@ import { isSameName } from '../shared/names.ts';
 import { subcommand } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
+import { remarkShared } from './newly-shared.ts';
 
 const committedOption = {
   committed: { help: 'wait until a majority has the text, or for 10 s without progress' },
@@ -24,11 +25,15 @@ export const create = subcommand({
       throw new CommandFailure('refused', 'A note has at most a million characters. Nothing was created.');
     const { notes } = await member.call('notes.list', {});
     const { committed } = options;
-    const { note, index } = await member.call('notes.create', { title });
-    if (text !== '') await member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: text }], committed });
-    else if (committed && index === null)
+    const created = await member.call('notes.create', { title });
+    const { note } = created;
+    const splices = [{ from: 0, to: 0, insert: text }];
+    const written = text === '' ? created : await member.call('notes.edit', { note, splices, committed });
+    const shared = written.shared ?? created.shared;
+    await remarkShared(member, terminal, shared);
+    if (text === '' && committed && created.index === null)
       throw new CommandFailure('unconfirmed', 'The note is saved here, and waits for a majority.', { note });
-    terminal.result({ note, title }, [note]);
+    terminal.result({ note, title, shared }, [note]);
     if (notes.some((other) => isSameName(other.title, title)))
       terminal.remark('Another note has this title too, so name the new one by its ID.');
     warnOfProblems(status, terminal);
@@ -48,9 +53,14 @@ export const append = subcommand({
     const note = await findNote(member, wanted);
     warnOfProblems(status, terminal);
     let index: number | null = null;
-    for await (const text of linesToAppend(words, options.file, terminal))
-      ({ index } = await member.call('notes.append', { note, text, committed: options.committed }));
-    terminal.result({ note, index }, []);
+    let shared: readonly string[] | undefined;
+    for await (const text of linesToAppend(words, options.file, terminal)) {
+      const result = await member.call('notes.append', { note, text, committed: options.committed });
+      await remarkShared(member, terminal, result.shared);
+      index = result.index;
+      shared ??= result.shared;
+    }
+    terminal.result({ note, index, shared }, []);
     return 'done';
   },
 });

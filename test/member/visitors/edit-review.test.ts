@@ -7,6 +7,7 @@ import { tagsAndLinksOf } from '../../../src/notes/markdown/note-contents.ts';
 import { isWithin } from '../../../src/notes/markdown/tags/tag-names.ts';
 import { TagReader } from '../../../src/notes/markdown/tags/tag-reader.ts';
 import { keepsPairs } from '../../../src/notes/text/unicode.ts';
+import { limits } from '../../../src/notes/types.ts';
 
 const guarded = ['template', 'work'];
 const hash = 'ab'.repeat(32);
@@ -75,6 +76,10 @@ describe('an edit of a visitor', () => {
     expect(refused).toBe('not-for-visitors');
     expect(text).toMatch(/^See !\[\]\(attachments.* here$/);
     expect(attachmentsIn(text)).toEqual([]);
+  });
+
+  it('does not make a note too long', () => {
+    expect(edited(`a‹${'b'.repeat(limits.noteLength)}›`).refused).toBe('too-large');
   });
 
   it('never changes the guarded tags, and never cuts an emoji', () => {

@@ -21,12 +21,13 @@
   const importing = new Action();
 
   async function importNotes(): Promise<void> {
-    const isDone = await importing.run(async () => {
+    await importing.run(async () => {
+      if (!(await app.shares.allows({ type: 'import-backup', path: file.ticket }))) return;
       const params = { path: file.ticket, mark: t.mark };
       const { imported, skipped } = await app.connection.call('backup.import', params);
       ondone(skipped === 0 ? t.imported(imported) : `${t.imported(imported)} ${t.skipped(skipped)}`);
+      onclose();
     });
-    if (isDone) onclose();
   }
 </script>
 

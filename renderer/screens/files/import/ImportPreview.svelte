@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import type { ChosenFile } from '../../../../src/api/shell/shell.ts';
+  import { Action } from '../../../ui/action.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
@@ -23,6 +24,7 @@
   const query = new Query(() => app.connection.call('notes.previewImport', { path: source.ticket }));
   const preview = $derived(query.answer);
   const hasNotes = $derived((preview?.titles.length ?? 0) > 0);
+  const checking = new Action();
   const shownTags = 3;
   let folderTags = $state(true);
   let confirmButton = $state<HTMLButtonElement | null>(null);
@@ -39,6 +41,10 @@
 
   function examplesOf(tags: readonly string[]): string {
     return [...tags.slice(0, shownTags).map((tag) => `#${tag}`), ...(tags.length > shownTags ? ['…'] : [])].join(' ');
+  }
+
+  async function confirm(): Promise<void> {
+    if (await app.shares.allows({ type: 'import', path: source.ticket, folderTags })) onconfirm(folderTags);
   }
 
   onMount(async () => {
@@ -66,6 +72,7 @@
         </label>
       {/if}
     {/if}
+    {#if checking.failure !== null}<p class="error" role="alert">{t.failures[checking.failure]}</p>{/if}
   </div>
   <div class="actions">
     <button type="button" class="button" onclick={closeDialog}>{t.app.cancel}</button>
@@ -75,7 +82,8 @@
         class="button primary"
         data-testid="confirm-button"
         bind:this={confirmButton}
-        onclick={() => onconfirm(folderTags)}>{t.backup.importAction}</button
+        aria-busy={checking.busy}
+        onclick={() => void checking.run(confirm)}>{t.backup.importAction}</button
       >
     {/if}
   </div>

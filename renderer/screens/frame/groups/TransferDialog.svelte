@@ -67,8 +67,25 @@
       throw new MemberError('storage-failed', 'the last changes are not saved');
   }
 
+  /** The other group may share a tag of these notes with browsers. */
+  async function allowsVisitors(wanted: NoteTransfer, folder: GroupFolder): Promise<boolean> {
+    if (folder === privateFolder) return true;
+    await requireSaved(wanted.notes);
+    const read = await Promise.all(
+      wanted.notes.map((note) => app.connection.call('notes.read', { note, local: true })),
+    );
+    const notes = read.map(({ title, text }) => ({ title, text }));
+    return app.shares.allows({ type: 'new-notes', notes }, groups.memberOf(folder));
+  }
+
   async function confirm(): Promise<void> {
-    if (target === undefined || (await work.run(() => groups.holdSwitchFor(carryOut(transfer, target))))) close();
+    if (target === undefined) return close();
+    const [wanted, folder] = [transfer, target];
+    await work.run(async () => {
+      if (!(await allowsVisitors(wanted, folder))) return;
+      await groups.holdSwitchFor(carryOut(wanted, folder));
+      close();
+    });
   }
 </script>
 

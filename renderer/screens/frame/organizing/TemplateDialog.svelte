@@ -49,6 +49,7 @@
   async function create(template: string): Promise<void> {
     const values = { title: title.trim() || t.notes.untitled, now: new Date(), language: i18n.language };
     const text = textFromTemplate(await textOf(template), values, app.listFilter.tag);
+    if (!(await app.shares.allows({ type: 'new-notes', notes: [{ title: values.title, text }] }))) return;
     app.markPlace();
     const note = await app.notes.create(values.title, text);
     await app.listFilter.active?.query.load();

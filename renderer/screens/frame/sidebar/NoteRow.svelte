@@ -5,7 +5,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { seenComments } from '../../../state/notes/seen-comments.svelte.ts';
-  import { visitorCount } from '../../../state/notes/shares-state.svelte.ts';
+  import { sharedLabel, visitorCount } from '../../../state/notes/shares-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { previewBelowTitle } from '../../notes/plain-preview.ts';
   import PeopleDots from '../../notes/presence/PeopleDots.svelte';
@@ -24,6 +24,7 @@
   const t = $derived(i18n.messages);
   const people = $derived(app.presence.peopleIn(line.note));
   const links = $derived(app.shares.linksOf(line.note));
+  const waits = $derived(app.shares.linksAwaiting(line.note).length > 0);
   const isOpen = $derived(line.note === app.notes.selected && app.screen === 'notes');
 </script>
 
@@ -34,7 +35,7 @@
   data-testid="note-item"
   data-note={line.note}
   class:has-menu={hasMenu}
-  class:is-shared={links.length > 0}
+  class:is-shared={links.length > 0 || waits}
   {...attributes}
 >
   <strong dir="auto"
@@ -68,12 +69,16 @@
   {/if}
   {#if links.length > 0}
     {@const visitors = visitorCount(links)}
-    <small
-      role="img"
-      aria-label={t.sharing.sharedWith(visitors)}
-      title={t.sharing.sharedWith(visitors)}
-      data-testid="shared-note"
+    <small role="img" aria-label={sharedLabel(links)} title={sharedLabel(links)} data-testid="shared-note"
       >{#if visitors > 0}{visitors}{/if}<Icon name="phone" size={15} /></small
+    >
+  {:else if waits}
+    <small
+      class="waits"
+      role="img"
+      aria-label={t.sharing.waiting.title}
+      title={t.sharing.waiting.title}
+      data-testid="waiting-note">…<Icon name="phone" size={15} /></small
     >
   {/if}
 </button>
@@ -155,5 +160,8 @@
     color: var(--accent);
     font-size: 12px;
     font-weight: 600;
+  }
+  small.waits {
+    color: var(--warn);
   }
 </style>

@@ -1,4 +1,4 @@
-<!-- Stays in sight for as long as a link for browsers exists, and leads to all of them. -->
+<!-- Stays in sight for as long as any laptop has a link for browsers, and leads to all of them. -->
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -8,7 +8,7 @@
   const { shares } = useApp();
 </script>
 
-{#if shares.links.length > 0}
+{#if shares.all.length > 0}
   <button
     type="button"
     class="button quiet"
@@ -16,7 +16,7 @@
     onclick={() => (shares.page = { type: 'overview' })}
   >
     <Icon name="phone" />
-    <span class="one-line">{i18n.messages.sharing.running(shares.links.length, visitorCount(shares.links))}</span>
+    <span class="one-line">{i18n.messages.sharing.running(shares.all.length, visitorCount(shares.all))}</span>
   </button>
 {/if}
 

@@ -56,6 +56,7 @@
 {/if}
 {#if outdated.length > 0}
   <p data-testid="awaits-update">{t.history.awaitsUpdate(i18n.list(outdated), cluster.featureLevel.current)}</p>
+  <p data-testid="protections-wait">{t.sharing.awaitsUpdate(outdated)}</p>
 {/if}
 
 <style>

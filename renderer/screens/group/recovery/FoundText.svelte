@@ -33,7 +33,11 @@
   function add(): void {
     const author = text.removed === undefined ? laptop : i18n.list(text.removed);
     const noteTitle = words.foundNoteTitle(title, author, i18n.time(text.atMs)).slice(0, longestTitle);
-    void adding.run(() => app.connection.call('found.add', { id: text.id, title: noteTitle }));
+    void adding.run(async () => {
+      const notes = [{ title: noteTitle, text: (await app.connection.call('found.read', { id: text.id })).text }];
+      if (await app.shares.allows({ type: 'new-notes', notes }))
+        await app.connection.call('found.add', { id: text.id, title: noteTitle });
+    });
   }
 
   async function discard(): Promise<void> {

@@ -48,7 +48,9 @@
 
   async function restore(): Promise<void> {
     if (shown === null) return;
-    await restoreVersion(app, note, shown.line.index);
+    const { index } = shown.line;
+    if (!(await app.shares.allows({ type: 'restore-version', note, index }))) return;
+    await restoreVersion(app, note, index);
     history.select(null);
   }
 

@@ -1,0 +1,75 @@
+<!-- Says who will get a note whose shared tag is not finished yet. Floats below the text, so that the text does not move. -->
+<script lang="ts">
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { Steady } from '../../ui/steady.svelte.ts';
+  import Audience from '../shared/Audience.svelte';
+
+  let { note, ondone }: { note: string; ondone: () => void } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages.sharing.waiting);
+  const links = $derived(app.shares.linksAwaiting(note));
+  const tags = $derived([...new Set(links.flatMap(({ scope }) => (scope.type === 'tag' ? scope.tag : [])))]);
+  // On the way to `#workshop`, a note has `#work` for one key.
+  const waits = new Steady(() => links.length > 0, 600);
+
+  function shareNow(): void {
+    void app.toasting(() => app.connection.call('visits.shareNow', { notes: [note] }));
+    ondone();
+  }
+
+  function removeTags(): void {
+    for (const tag of tags) void app.tags.removeFrom(tag, note);
+    ondone();
+  }
+</script>
+
+<div class="place" role="status">
+  {#if waits.holds && links.length > 0}
+    <div class="card" data-testid="waiting-share">
+      <div class="words">
+        <b>{t.title}</b>
+        <Audience {links} />
+        <p class="hint">{t.hint}</p>
+      </div>
+      <div class="buttons">
+        <button type="button" class="button" data-testid="remove-shared-tag" onclick={removeTags}>{t.remove}</button>
+        <button type="button" class="button soft" data-testid="share-now" onclick={shareNow}>{t.shareNow}</button>
+      </div>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .place {
+    position: absolute;
+    z-index: 2;
+    bottom: 12px;
+    left: 50%;
+    width: min(720px, 100% - 32px);
+    translate: -50%;
+  }
+  .card {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px 16px;
+    padding: 8px 14px;
+    border-radius: 14px;
+    background: var(--raised);
+    box-shadow: var(--float);
+    color: var(--ink-2);
+  }
+  .words {
+    flex: 1 1 300px;
+    min-width: 0;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .buttons {
+    display: flex;
+    gap: 8px;
+  }
+</style>

@@ -1,0 +1,18 @@
+<!-- Names the protections that wait for an older laptop of the group. -->
+<script lang="ts">
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+
+  const { member } = useApp();
+  const names = $derived(member.cluster?.featureLevel.heldBackBy.map(({ name }) => name) ?? []);
+</script>
+
+{#if names.length > 0}
+  <p data-testid="protections-wait">{i18n.messages.sharing.awaitsUpdate(names)}</p>
+{/if}
+
+<style>
+  p {
+    color: var(--warn);
+  }
+</style>

@@ -1,0 +1,33 @@
+<!-- Asks before a step shares more notes with browsers. Undo cannot take back what visitors have read. -->
+<script lang="ts">
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import type { SharingQuestion } from '../../state/notes/shares-state.svelte.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Audience from '../shared/Audience.svelte';
+
+  let { question }: { question: SharingQuestion } = $props();
+  const t = $derived(i18n.messages);
+  const titles = $derived(question.titles.map((title) => title || t.notes.untitled));
+</script>
+
+<ConfirmDialog
+  title={t.sharing.more.title(titles.length)}
+  confirmLabel={t.sharing.more.actions[question.step]}
+  action={new Action()}
+  onconfirm={() => question.answer(true)}
+  onclose={() => question.answer(false)}
+>
+  <div data-testid="share-more">
+    <p>{t.sharing.more.text(titles)}</p>
+    <Audience links={question.links} />
+  </div>
+</ConfirmDialog>
+
+<style>
+  div {
+    display: grid;
+    gap: 10px;
+    overflow-wrap: anywhere;
+  }
+</style>

@@ -1,0 +1,110 @@
+import { describe, expect, it } from 'vitest';
+import type { SharedScope } from '../../../src/api/contract.ts';
+import { visitDurationsMs } from '../../../src/api/visits/visits.ts';
+import { visitLimits } from '../../../src/api/visits/visitor.ts';
+import { MemoryVisitPort } from '../support/visit-port.ts';
+import { Reader } from './reader.ts';
+import { sharedWork } from './scene.ts';
+
+describe('a link', () => {
+  it('that expired during a sleep gives nothing in the moment before its timer', async () => {
+    const { office, time, ana, offer, visit, mia, call } = await sharedWork();
+    for (const laptop of office.laptops) laptop.closeLid();
+    await time.pass(visitDurationsMs.hour);
+    mia.received.length = 0;
+    void mia.call('notes.open', { note: offer }).catch(() => undefined);
+    ana.openLid();
+    const late = MemoryVisitPort.of(ana.member).connect(visit, () => undefined);
+    expect(late.end).toBe('ended');
+    await time.pass(6_000);
+    expect([mia.hasSeen('Tents'), mia.socket.end]).toEqual([false, 'ended']);
+    expect(await call(ana, 'visits.list', {})).toEqual({ visits: [], port: null });
+  });
+
+  it('disconnects its visitors when it is ended, and no others', async () => {
+    const { time, ana, visit, mia, call } = await sharedWork();
+    const noor = new Reader(ana, (await call(ana, 'visits.create', { scope: { type: 'all' } })).visit, 'Noor');
+    await time.finish(noor.connect());
+    await call(ana, 'visits.end', { visit });
+    expect([mia.socket.end, noor.socket.end]).toEqual(['ended', null]);
+  });
+
+  it('stays ended after a restart, although the disk took no new file', async () => {
+    const { time, ana, visit, call } = await sharedWork();
+    await call(ana, 'visits.create', { scope: { type: 'all' } });
+    await time.pass(1_000);
+    ana.disk.failOn('rename', Object.assign(new Error('no space'), { code: 'ENOSPC' }));
+    await call(ana, 'visits.end', { visit });
+    ana.crash();
+    await time.finish(ana.start());
+    expect((await call(ana, 'visits.list', {})).visits.map((link) => link.visit)).not.toContain(visit);
+  });
+
+  it('does not end for the group while its host starts again', async () => {
+    const { time, ana, bo, mia, restart } = await sharedWork();
+    const { links } = bo.member.lifecycle.requireNotes().parts.sharing;
+    const before = links.reportOf(ana.member.self).version;
+    await restart(ana);
+    await time.pass(2_000);
+    expect([mia.titles, links.reportOf(ana.member.self).version]).toEqual([['Offer'], before]);
+  });
+
+  it('needs a note or a tag, room among the links, and a running member', async () => {
+    const { time, ana, call } = await sharedWork();
+    const create = (scope: SharedScope) => call(ana, 'visits.create', { scope });
+    await expect(create({ type: 'note', note: '0'.repeat(32) })).rejects.toMatchObject({ code: 'unknown-note' });
+    await expect(create({ type: 'tag', tag: 'a b' })).rejects.toMatchObject({ code: 'invalid-request' });
+    for (let count = 1; count < 20; count++) await create({ type: 'lab' });
+    await expect(create({ type: 'lab' })).rejects.toMatchObject({ code: 'refused' });
+    await call(ana, 'visits.end', { visit: (await call(ana, 'visits.list', {})).visits[0]!.visit });
+    await time.finish(ana.member.visits.stop());
+    await expect(create({ type: 'lab' })).rejects.toMatchObject({ code: 'refused' });
+  });
+});
+
+describe('a connection', () => {
+  it('needs a link for notes, and a short and valid greeting in time', async () => {
+    const { time, ana, visit, call } = await sharedWork();
+    const lab = await call(ana, 'visits.create', { scope: { type: 'lab' } });
+    const connect = (id: string) => MemoryVisitPort.of(ana.member).connect(id, () => undefined);
+    const sockets = ['0'.repeat(32), lab.visit, visit, visit, visit].map(connect);
+    sockets[2]!.sendToHost({ name: 'Noor', device: 'guessed' });
+    sockets[3]!.sendToHost({ name: 'Noor', device: 'a'.repeat(32), filler: 'a'.repeat(10_000) });
+    await time.pass(16_000);
+    expect(sockets.map(({ end }) => end)).toEqual(['ended', 'ended', 'invalid', 'invalid', 'too-slow']);
+  });
+
+  it('replaces that of the same device, and finds no room among forty', async () => {
+    const { time, ana, visit, mia, call } = await sharedWork();
+    const first = mia.socket;
+    await time.finish(mia.connect());
+    const sockets = Array.from({ length: visitLimits.visitors }, (_, index) => {
+      const socket = MemoryVisitPort.of(ana.member).connect(visit, () => undefined);
+      socket.sendToHost({ name: 'a\nb', device: index.toString(16).padStart(32, '0') });
+      return socket;
+    });
+    await time.pass(100);
+    expect([first.end, sockets.at(-2)!.end, sockets.at(-1)!.end]).toEqual(['replaced', null, 'full']);
+    expect((await call(ana, 'visits.list', {})).visits[0]!.visitors.at(-1)!.name).toBe('a b');
+  });
+
+  it('answers calls at a limited pace, and ends with a flood of them', async () => {
+    const { time, mia } = await sharedWork();
+    const flood = (calls: number) => Promise.all(Array.from({ length: calls }, () => mia.call('status', {})));
+    const beganAtMs = time.nowMs;
+    await time.finish(flood(80));
+    expect(time.nowMs - beganAtMs).toBeGreaterThan(1_500);
+    void flood(2 * visitLimits.waitingCalls);
+    await time.pass(100);
+    expect(mia.socket.end).toBe('too-fast');
+  });
+
+  it('gets no details of a failure, and ends with a call of too many values', async () => {
+    const { time, salaries, mia } = await sharedWork();
+    await time.finish(mia.call('notes.open', { note: salaries }).catch(() => undefined));
+    expect(mia.received.at(-1)).toContain('"The call failed: unknown-note."');
+    mia.socket.sendToHost(Array.from({ length: visitLimits.callValues + 1 }, () => 0));
+    await time.pass(1_000);
+    expect(mia.socket.end).toBe('too-large');
+  });
+});

@@ -1,0 +1,238 @@
+/** Most guards back each other up, so each test here stages the moment in which only one of them stands in the way. */
+import { describe, expect, it, vi } from 'vitest';
+import type { Method, Params, SharedScope, VisitAccess } from '../../../src/api/contract.ts';
+import { visitLimits } from '../../../src/api/visits/visitor.ts';
+import { answer } from '../../../src/member/server/rpc.ts';
+import { Emitter } from '../../../src/member/shared/emitter.ts';
+import { SerialQueue } from '../../../src/member/shared/serial-queue.ts';
+import type { VisitLink } from '../../../src/member/visitors/links/links-file.ts';
+import { SharedNotes } from '../../../src/member/visitors/links/shared-notes.ts';
+import { VisitorEdits } from '../../../src/member/visitors/rights/visitor-edits.ts';
+import { VisitorEvents } from '../../../src/member/visitors/rights/visitor-events.ts';
+import { visitorHandlers } from '../../../src/member/visitors/rights/visitor-rights.ts';
+import { VisitorStatus } from '../../../src/member/visitors/rights/visitor-status.ts';
+import { VisitorView } from '../../../src/member/visitors/rights/visitor-view.ts';
+import type { MemberFile } from '../../../src/storage/types.ts';
+import type { LinkKeys } from '../../../src/visit/link-keys.ts';
+import { png } from '../../member/support/images.ts';
+import { insertion } from '../../member/visitors/support.ts';
+import { sharedWork } from './scene.ts';
+
+/** One more visitor of Ana, without a connection. The test takes each batch, and can act before each check of a note. */
+async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: string) => SharedScope) {
+  const scene = await sharedWork();
+  const { time, ana, visit, offer } = scene;
+  const { member } = ana;
+  const { parts } = member.lifecycle.requireNotes();
+  const record = { file: { cluster: { id: 'office' } } as MemberFile };
+  const shared = new SharedNotes(member.lifecycle, record);
+  const scope = scopeOf?.(offer) ?? { type: 'tag', tag: 'work' };
+  const times = { createdAtMs: 0, expiresAtMs: Infinity };
+  const link: VisitLink = { secret: '', cluster: 'office', scope, access, ...times, keys: { id: visit } as LinkKeys };
+  const status = new VisitorStatus(() => member.status());
+  const own = { status, edits: new VisitorEdits(), searches: new SerialQueue(), changed: new Emitter<void>() };
+  const view = new VisitorView(
+    { clock: parts.clock, events: member.events, shared, ...own },
+    { link, id: 'ab', name: 'Noor' },
+  );
+  const events = new VisitorEvents(view);
+  const handlers = visitorHandlers(view, events);
+  const ask = async <M extends Method>(method: M, params: Params<M>): Promise<string> =>
+    JSON.stringify(
+      await time.finish(Promise.resolve(answer(handlers, view, { jsonrpc: '2.0', id: 1, method, params }))),
+    );
+  await ask('subscribe', { topics: ['notes', 'document', 'presence', 'images', 'log'] });
+  return {
+    ...scene,
+    parts,
+    record,
+    view,
+    events,
+    ask,
+    open: async (note: string) => JSON.parse(await ask('notes.open', { note })).result,
+    batch: async (): Promise<string> => JSON.stringify(await time.finish(events.take())),
+    rewrite(note: string, insert: string): void {
+      void parts.documents.edit(note, [{ from: 0, to: parts.documents.use(note).text.length, insert }], null);
+    },
+    /** Runs `step` before the check with this number, counted from now. */
+    beforeCheck(number: number, step: () => void): void {
+      const among = shared.among.bind(shared);
+      let count = 0;
+      shared.among = async (...question) => {
+        if (++count === number) step();
+        return among(...question);
+      };
+    },
+  };
+}
+
+describe('a note that is not shared', () => {
+  it('is not even opened on the host', async () => {
+    const { parts, salaries, ask } = await stagedVisit();
+    const open = vi.spyOn(parts.documents, 'open');
+    expect(await ask('notes.open', { note: salaries })).toContain('unknown-note');
+    expect(open).not.toHaveBeenCalled();
+  });
+
+  it('is outside a link for another note, and outside the lab', async () => {
+    const ofNote = await stagedVisit('read', (note) => ({ type: 'note', note }));
+    expect(await ofNote.ask('notes.open', { note: ofNote.salaries })).toContain('unknown-note');
+    expect(await ofNote.ask('notes.list', {})).not.toContain('Salaries');
+    expect(await ofNote.ask('search', { text: 'Tents' })).toContain('not-for-visitors');
+    expect(await ofNote.ask('presence.show', { selection: null })).toContain('not-for-visitors');
+    const ofLab = await stagedVisit('read', () => ({ type: 'lab' }));
+    expect(await ofLab.ask('notes.list', {})).not.toContain('Offer');
+  });
+
+  it('causes no event, not even with its ID', async () => {
+    const { time, ana, bo, salaries, events, batch, type, call } = await stagedVisit();
+    await batch();
+    ana.member.events.documentChanged.emit({ type: 'deleted', note: salaries });
+    expect(events.isDue).toBe(false);
+    await type(bo, salaries, 'a');
+    await time.pass(500);
+    expect(await batch()).not.toContain(salaries);
+    await call(bo, 'notes.delete', { note: salaries });
+    await time.pass(500);
+    expect(await batch()).not.toContain(salaries);
+  });
+
+  it('keeps its pictures to itself', async () => {
+    const { time, ana, salaries, ask, batch, call } = await stagedVisit();
+    const { name, markdown, content } = png();
+    await call(ana, 'images.add', { content: new Uint8Array(content) });
+    await call(ana, 'notes.append', { note: salaries, text: markdown });
+    await time.pass(1_000);
+    expect(await batch()).not.toContain(name);
+    expect(await ask('images.list', {})).not.toContain(name);
+    expect(await ask('files.read', { name })).toContain('file-unreadable');
+  });
+});
+
+describe('a note that loses its tag', () => {
+  it('during the first check of an opening is not sent', async () => {
+    const { parts, offer, view, ask, rewrite } = await stagedVisit();
+    const requireShared = view.requireShared.bind(view);
+    vi.spyOn(view, 'requireShared').mockImplementationOnce(async (note) => {
+      await requireShared(note);
+      rewrite(offer, 'discount');
+    });
+    expect(await ask('notes.open', { note: offer })).toContain('unknown-note');
+    expect([view.openNotes.size, parts.documents.use(offer).text.toString()]).toEqual([0, 'discount']);
+  });
+
+  it.each(['notes.list', 'search'] as const)('while %s runs is left out', async (method) => {
+    const { offer, ask, rewrite, beforeCheck } = await stagedVisit();
+    beforeCheck(2, () => rewrite(offer, 'Tents'));
+    expect(await ask(method, method === 'search' ? { text: 'Tents' } : {})).not.toContain(offer);
+  });
+
+  it('by the edit of an older laptop is closed without that edit, and takes no more edits', async () => {
+    const { parts, offer, ask, open, batch, rewrite } = await stagedVisit();
+    const state = await open(offer);
+    vi.spyOn(parts.sharing.decisions, 'close').mockImplementation(() => undefined);
+    rewrite(offer, 'discount');
+    expect(await ask('notes.push', insertion(state, 0, 'a'))).toContain('unknown-note');
+    const events = await batch();
+    expect([events.includes('deleted'), events.includes('discount')]).toEqual([true, false]);
+  });
+});
+
+describe('a note that is shared a moment after it was read', () => {
+  it.each(['notes.list', 'search'] as const)('is not in the answer of %s with its earlier words', async (method) => {
+    const { salaries, ask, rewrite, beforeCheck } = await stagedVisit();
+    beforeCheck(2, () => rewrite(salaries, '#work'));
+    expect(await ask(method, method === 'search' ? { text: 'earns' } : {})).not.toContain('71,000');
+  });
+
+  it('is not in an event with its earlier words', async () => {
+    const { ana, salaries, batch, rewrite, beforeCheck } = await stagedVisit();
+    ana.member.events.noteListChanged.emit({ type: 'changed', notes: [salaries] });
+    beforeCheck(3, () => rewrite(salaries, '#work'));
+    expect(await batch()).not.toContain('71,000');
+  });
+});
+
+describe('a visit', () => {
+  it('gets no notes of a cluster that the laptop has entered later', async () => {
+    const { record, ask } = await stagedVisit();
+    record.file = { cluster: { id: 'another' } } as MemberFile;
+    expect(await ask('notes.list', {})).toContain('not-a-member');
+  });
+
+  it('opens nothing after its end', async () => {
+    const { offer, view, ask } = await stagedVisit();
+    view.end();
+    expect(await ask('notes.open', { note: offer })).toContain('not-for-visitors');
+  });
+
+  it('has no files of the laptop, and only the topics of visitors that it has asked for', async () => {
+    const { ana, view, batch } = await stagedVisit();
+    expect(() => view.pathOf()).toThrow('no access');
+    expect(view.topics.has('log')).toBe(false);
+    ana.member.events.statusChanged.emit();
+    expect(await batch()).not.toContain('"status"');
+  });
+
+  it('sees neither the group, nor addresses, nor the editors of others', async () => {
+    const { time, bo, offer, ask, open, type } = await stagedVisit();
+    await type(bo, offer, ' a');
+    await time.pass(100);
+    expect((await open(offer)).received).toEqual([]);
+    expect(await ask('status', {})).not.toMatch(/Office|127\.0\.0\.1|\/data/);
+  });
+
+  it('has a limited number of notes open, and its cursor only in these', async () => {
+    const { office, ana, offer, ask, call } = await stagedVisit();
+    const selection = { note: offer, epoch: '', version: 0, anchor: 0, head: 0 };
+    expect(await ask('presence.show', { selection })).toContain('unknown-note');
+    for (let count = 0; count < visitLimits.openNotes; count++) {
+      const { note } = await call(ana, 'notes.create', { title: '' });
+      await call(ana, 'notes.append', { note, text: '#work' });
+      await ask('notes.open', { note });
+    }
+    await office.time.pass(100);
+    expect(await ask('notes.open', { note: offer })).toContain('not-for-visitors');
+  });
+});
+
+describe('an edit of a visitor', () => {
+  it('needs the note open, and has a limited number of updates', async () => {
+    const { ana, offer, ask, open, call } = await stagedVisit();
+    const push = insertion(await call(ana, 'notes.open', { note: offer }), 0, 'a');
+    expect(await ask('notes.push', push)).toContain('stale-document');
+    await open(offer);
+    const updates = Array.from({ length: visitLimits.updates + 1 }, () => push.updates[0]!);
+    expect(await ask('notes.push', { ...push, updates })).toContain('too-large');
+  });
+
+  it('cannot pass for that of another editor', async () => {
+    const { parts, offer, ask, open } = await stagedVisit();
+    await ask('notes.push', insertion(await open(offer), 0, 'a'));
+    expect(parts.documents.open(offer).received.map(({ clientId }) => clientId)).not.toContain('editor');
+  });
+
+  it('adds neither a template nor the tag of a colleague who is away', async () => {
+    const { office, time, ana, bo, offer, ask, open, call } = await stagedVisit();
+    await call(bo, 'visits.create', { scope: { type: 'tag', tag: 'of-bo' } });
+    await time.pass(100);
+    office.arrange('AC');
+    for (const tag of ['#template ', '#of-bo '])
+      expect(await ask('notes.push', insertion(await open(offer), 0, tag))).toContain('tags-protected');
+    expect((await call(ana, 'notes.read', { note: offer, local: true })).text).toMatch(/^of-bo template /);
+  });
+
+  it('is reviewed again if a member has typed during the review', async () => {
+    const { parts, offer, ask, open, rewrite } = await stagedVisit();
+    rewrite(offer, 'empla #work');
+    const state = await open(offer);
+    const session = parts.documents.use(offer);
+    const preview = session.preview.bind(session);
+    vi.spyOn(session, 'preview').mockImplementationOnce((...update) => {
+      queueMicrotask(() => void parts.documents.edit(offer, [{ from: 5, to: 5, insert: 'te' }], null));
+      return preview(...update);
+    });
+    await ask('notes.push', insertion(state, 0, '#t'));
+    expect(session.text.toString()).toBe('template #work');
+  });
+});
