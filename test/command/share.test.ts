@@ -1,15 +1,18 @@
+import { join } from 'node:path';
 import jsQR from 'jsqr';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { writeFolder } from '../member/support/folders.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { writeNote } from '../member/support/notes.ts';
 import { Shell } from './support/shell.ts';
 
 const laptops = new Laptops();
 let shelf: MemberProcess;
+let desk: MemberProcess;
 let shell: Shell;
 
 beforeAll(async () => {
-  [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
+  [shelf, desk] = (await laptops.cluster('Shelf', 'Desk')) as [MemberProcess, MemberProcess];
   shell = Shell.of(shelf);
   await writeNote(shelf, 'Shopping', 'Milk #home/food');
 });
@@ -38,6 +41,32 @@ describe('raftpad share', () => {
     expect(stdout).toBe(`${link!.urls[0]}\n`);
     expect(scan(stderr)).toBe(link!.urls[0]);
     expect(stderr).toMatch(/can read and change this note[^]*tampers with this network[^]*under the name Shelf/);
+  });
+
+  it('names the links of other laptops, the notes that wait, and those that a command has shared', async () => {
+    const { visit } = await desk.call('visits.create', { scope: { type: 'tag', tag: 'work' } });
+    await expect.poll(() => shelf.call('visits.list', {})).toHaveProperty('elsewhere');
+    expect((await shell.run('new', 'Offer', '#work')).stderr).toContain('Visitors in a browser now get “Offer”.');
+
+    const note = await writeNote(shelf, 'Plan', '#wor');
+    await shelf.call('notes.edit', { note, splices: [{ from: 4, to: 4, insert: 'k' }] });
+    const { epoch, version } = await shelf.call('notes.open', { note });
+    await shelf.call('presence.show', { selection: { note, epoch, version, anchor: 5, head: 5 } });
+    expect(await shell.run('share', '--list')).toMatchObject({
+      stdout: '',
+      stderr: expect.stringMatching(/^Desk shares #work to read, until [^]*is finished: “Plan”/),
+    });
+    expect((await shell.run('share', '--now', 'Plan')).stdout).toBe('The note is shared.\n');
+    expect((await shell.run('share', '--end', visit)).stderr).toContain('Only Desk can end this link.');
+
+    const path = await writeFolder(await laptops.folder(), { 'Work/Tents.md': 'Two', 'Diary.md': 'Rain' });
+    const { notes } = await shelf.call('visits.preview', { step: { type: 'import', path, folderTags: true } });
+    expect(notes).toEqual([{ note: null, title: 'Tents' }]);
+    expect((await shell.run('import', path, '--folder-tags')).stderr).toContain('now get “Tents”.');
+    const backup = await shelf.call('backup.save', { path: join(path, 'all.raftpad') });
+    const again = await shelf.call('visits.preview', { step: { type: 'import-backup', path: backup.path } });
+    expect(again.notes.map(({ title }) => title).sort()).toEqual(['Offer', 'Plan', 'Tents']);
+    await desk.call('visits.end', { visit });
   });
 
   it.each([

@@ -2,6 +2,10 @@ import jsQR from 'jsqr';
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../member/support/harness.ts';
+import { writeFolder } from '../member/support/folders.ts';
+import { writeNote } from '../member/support/notes.ts';
+import { VisitorClient } from '../member/support/visitor-client.ts';
+import { share } from '../member/visitors/support.ts';
 import { step, story } from '../story.ts';
 import { captureScreen, checkScreen } from './support/appearance.ts';
 import type { DesktopApp } from './support/desktop.ts';
@@ -105,5 +109,70 @@ describe('a host who shares with browsers', () => {
       await marked().toEqual([]);
       expect(await member.call('visits.list', {})).toEqual({ visits: [], port: null });
     });
+  });
+});
+
+describe('a colleague of the host', () => {
+  const desktop = setUpDesktop();
+
+  it('sees what is shared, and shares nothing by accident', story, async () => {
+    const ana = await desktop.members.start({ name: 'Ana' });
+    await ana.call('create', { clusterName: 'Camp' });
+    const notes = { Offer: '#work', Salaries: 'Bo earns 71,000. #staff', Plan: 'Tents', Bid: '#template #work' };
+    for (const [title, text] of Object.entries(notes)) await writeNote(ana, title, text);
+    const app = await desktop.start('Bo', '--no-mdns');
+    await app.join(ana, 'Bo');
+    const mia = await VisitorClient.enter((await share(ana, { type: 'tag', tag: 'work' }, 'read')).url);
+    const titles = async () => (await mia.call('notes.list', {})).notes.map(({ title }) => title).sort();
+    const decline = async (title: string): Promise<void> => {
+      const question = app.get('confirm-dialog').filter({ has: app.get('share-more') });
+      await question.getByText(`“${title}`).waitFor();
+      await question.getByTestId('cancel-button').click();
+      await question.waitFor({ state: 'detached' });
+    };
+
+    await step('the mark and the list name the host and the reader', async () => {
+      await app.openNote('Offer');
+      await app.get('shared-mark').getByText('Shared by Ana').click();
+      await app.get('share-row').getByText('Link on Ana’s laptop · Mia is here').waitFor();
+      expect(await app.get('share-row').getByRole('button').count()).toBe(0);
+      await captureScreen(app, 'share-list-colleague');
+      await app.page.keyboard.press('Escape');
+    });
+
+    await step('a typed tag waits, and says who will get the note', async () => {
+      await app.openNote('Salaries');
+      await app.type(' #work');
+      await app.get('waiting-share').getByText('Mia is here').waitFor();
+      await checkScreen(app, 'share-waiting');
+      await app.page.keyboard.type('shop ');
+      await app.get('waiting-share').waitFor({ state: 'detached' });
+      await app.openNote('Plan');
+      await app.type(' #work');
+      await app.get('waiting-note').waitFor();
+      await app.get('share-now').click();
+      await expect.poll(titles).toEqual(['Bid', 'Offer', 'Plan']);
+    });
+
+    await step('a merge, a template and an import ask first', async () => {
+      await app.page.locator('[data-tag="staff"]').press('F2');
+      await app.get('tag-name').fill('work');
+      await app.page.keyboard.press('Enter');
+      await app.get('share-more').getByText('Mia is here').waitFor();
+      await captureScreen(app, 'share-more-colleague');
+      await decline('Salaries');
+
+      for (const testId of ['list-menu', 'from-template']) await app.get(testId).click();
+      await app.get('title-from-template').press('Enter');
+      await decline('Bid');
+      await app.get('cancel-button').click();
+
+      await app.chooseInDialogs(await writeFolder(desktop.file('vault'), { 'Work/Costs.md': 'High' }));
+      for (const testId of ['nav-settings', 'import-folder', 'confirm-button']) await app.get(testId).click();
+      await decline('Costs');
+      expect(await titles()).toEqual(['Bid', 'Offer', 'Plan']);
+      expect(JSON.stringify(mia.messages)).not.toMatch(/Salaries|71,000/);
+    });
+    mia.close();
   });
 });

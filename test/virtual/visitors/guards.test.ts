@@ -1,6 +1,7 @@
 /** Most guards back each other up, so each test here stages the moment in which only one of them stands in the way. */
 import { describe, expect, it, vi } from 'vitest';
-import type { Method, Params, SharedScope, VisitAccess } from '../../../src/api/contract.ts';
+import type { Method, Params, Results, SharedScope, VisitAccess } from '../../../src/api/contract.ts';
+import type { ImageLine } from '../../../src/api/attachments/images.ts';
 import { visitLimits } from '../../../src/api/visits/visitor.ts';
 import { answer } from '../../../src/member/server/rpc.ts';
 import { Emitter } from '../../../src/member/shared/emitter.ts';
@@ -98,11 +99,13 @@ describe('a note that is not shared', () => {
   });
 
   it('keeps its pictures to itself', async () => {
-    const { time, ana, salaries, ask, batch, call } = await stagedVisit();
-    const { name, markdown, content } = png();
-    await call(ana, 'images.add', { content: new Uint8Array(content) });
-    await call(ana, 'notes.append', { note: salaries, text: markdown });
-    await time.pass(1_000);
+    const { ana, parts, salaries, ask, batch, rewrite } = await stagedVisit();
+    const { name, markdown } = png();
+    const images = [{ name } as ImageLine];
+    vi.spyOn(parts.images, 'lines').mockResolvedValue({ images, files: [] });
+    vi.spyOn(parts.images, 'readPiece').mockResolvedValue({ content: '' } as Results['files.read']);
+    rewrite(salaries, markdown);
+    ana.member.events.imagesChanged.emit({ images, deleted: [] });
     expect(await batch()).not.toContain(name);
     expect(await ask('images.list', {})).not.toContain(name);
     expect(await ask('files.read', { name })).toContain('file-unreadable');

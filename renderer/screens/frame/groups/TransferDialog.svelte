@@ -78,14 +78,15 @@
     return app.shares.allows({ type: 'new-notes', notes }, groups.memberOf(folder));
   }
 
+  async function askAndCarryOut(wanted: NoteTransfer, folder: GroupFolder): Promise<void> {
+    if (!(await allowsVisitors(wanted, folder))) return;
+    await carryOut(wanted, folder);
+    close();
+  }
+
   async function confirm(): Promise<void> {
-    if (target === undefined) return close();
-    const [wanted, folder] = [transfer, target];
-    await work.run(async () => {
-      if (!(await allowsVisitors(wanted, folder))) return;
-      await groups.holdSwitchFor(carryOut(wanted, folder));
-      close();
-    });
+    if (target === undefined) close();
+    else await work.run(() => groups.holdSwitchFor(askAndCarryOut(transfer, target)));
   }
 </script>
 
