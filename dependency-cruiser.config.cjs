@@ -12,7 +12,7 @@ const layers = {
     ['text'],
     ['encoding'],
   ],
-  'src/notes/merging': [['positions'], ['doubts'], ['lines'], ['passages'], ['places'], ['words']],
+  'src/notes/merging': [['positions'], ['doubts', 'structure'], ['lines'], ['passages'], ['places'], ['words']],
   'src/storage': [['snapshot', 'log', 'identity'], ['files']],
   'src/network': [
     ['diagnosis', 'peers'],

@@ -25,6 +25,8 @@ export interface LevelRules {
   readonly guardsEditsAfterBreak: boolean;
   /** A note stores the places where a merge has guessed (text/doubts.ts), and `settle-doubt` exists. */
   readonly storesDoubts: boolean;
+  /** A draft with only mechanical edits prevents no deletion, and leaves its note in the bin. */
+  readonly knowsMechanicalEdits: boolean;
   /** An imported note remembers that its time is older than its place in the log (`NoteSummary.dated`). */
   readonly keepsDates: boolean;
   /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
@@ -48,6 +50,7 @@ const level1: LevelRules = {
   guardsEditsAfterBreak: false,
   storesDoubts: false,
   keepsDates: false,
+  knowsMechanicalEdits: false,
   separatesDeletions: false,
   guardsBin: false,
   noteRevisionBytes: 256 * 1024,
@@ -65,6 +68,7 @@ const level2: LevelRules = {
   guardsEditsAfterBreak: false,
   storesDoubts: false,
   keepsDates: true,
+  knowsMechanicalEdits: false,
   separatesDeletions: true,
   guardsBin: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
@@ -84,6 +88,7 @@ const level4: LevelRules = {
   guardsEditsAfterBreak: true,
   storesDoubts: true,
   guardsBin: true,
+  knowsMechanicalEdits: true,
 };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */

@@ -1,21 +1,48 @@
-import { sameEdit } from '../stamps/lines.ts';
+import { differOnlyInTags, taggedLines, type TaggedLine } from '../markdown/tags/tagged-lines.ts';
+import { isLogWriter } from '../stamps/clock.ts';
+import { isMechanical, sameEdit, type LineId, type Stamped } from '../stamps/lines.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import type { EditorId } from '../types.ts';
 
+const noLine: TaggedLine = { text: '', tags: [] };
+
 /**
  * Returns the people who changed the title or the text between two versions. Null stands for a person whose name the later version
- * does not keep. An update of links keeps the edit of its line, so it names nobody.
+ * does not keep. An update of links keeps the edit of its line, so it names nobody. Neither does a renamed or removed tag.
  */
 export function changedBy(before: StampedNote, after: StampedNote): (EditorId | null)[] {
   const old = new Map(linesOf(before).map((line) => [line.id, line]));
+  const [oldTags, tags] = [taggedById(before), taggedById(after)];
+  const keepsWords = (id: LineId): boolean => differOnlyInTags(oldTags.get(id) ?? noLine, tags.get(id) ?? noLine);
   const editors = new Set<EditorId | null>();
   if (after.title.text !== before.title.text) editors.add(after.title.edit?.editor ?? null);
   for (const { id, text, edit } of linesOf(after)) {
     const line = old.get(id);
-    if (line === undefined || (line.text !== text && !sameEdit(line.edit, edit))) editors.add(edit?.editor ?? null);
+    const isChanged = line === undefined || (line.text !== text && !sameEdit(line.edit, edit));
+    if (isChanged && !(isMechanical(edit) && keepsWords(id))) editors.add(edit?.editor ?? null);
     old.delete(id);
   }
-  const deleters = new Map(after.earlier.map(({ id, replacedBy }) => [id, replacedBy?.editor ?? null]));
-  for (const id of old.keys()) editors.add(deleters.get(id) ?? null);
+  const deleters = new Map(after.earlier.map(({ id, replacedBy }) => [id, replacedBy]));
+  for (const id of old.keys()) {
+    const edit = deleters.get(id) ?? null;
+    // The removal of a tag takes its line along, and the log does not say who has deleted a line.
+    if (!((edit === null || isMechanical(edit)) && keepsWords(id))) editors.add(edit?.editor ?? null);
+  }
   return [...editors];
+}
+
+/** Returns true if all that the log lacks of a draft is renamed or removed tags. */
+export function hasOnlyMechanicalEdits({ title, runs, earlier }: StampedNote): boolean {
+  const isUncommitted = ({ stamp }: Stamped): boolean => stamp.step > 0 && !isLogWriter((stamp.logged ?? stamp).writer);
+  const edits = [
+    ...[title, ...runs.slice()].filter(isUncommitted).map(({ edit }) => edit),
+    ...earlier.filter(isUncommitted).map(({ edit }) => edit),
+    ...earlier.flatMap(({ replacedBy }) => replacedBy ?? []),
+  ];
+  return edits.length > 0 && edits.every(isMechanical);
+}
+
+function taggedById(note: StampedNote): Map<LineId, TaggedLine | undefined> {
+  const lines = taggedLines(note.text.toJSON());
+  return new Map(linesOf(note).map(({ id }, i) => [id, lines[i]]));
 }

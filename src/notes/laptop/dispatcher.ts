@@ -2,6 +2,7 @@ import type { DraftMessage } from '../drafts/messages.ts';
 import type { Standing } from '../drafts/neighbours.ts';
 import { rulesOf } from '../feature-levels.ts';
 import { fitByPosition } from '../merging/positions/fit.ts';
+import type { LocalEditResult } from '../session/document-change.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import { stalledMs } from '../session/waiting-commands.ts';
@@ -9,6 +10,7 @@ import { findingsAbout } from '../stamps/findings.ts';
 import type { Applied } from '../state/applied.ts';
 import { isFromBreak } from '../state/rebase-edit.ts';
 import { disturbs, takesLineOf, type Disturbance } from '../text/disturbance.ts';
+import type { Splice } from '../text/splices.ts';
 import type { ApplyContext, Command, EditorId, NoteId, Outcome } from '../types.ts';
 import { CommittedChanges } from './committed-changes.ts';
 import { DraftExchange } from './draft-exchange.ts';
@@ -79,6 +81,11 @@ export class Dispatcher {
   changed(open: NoteInUse): void {
     this.checkSleep();
     this.#advanceAll([open]);
+  }
+
+  editMechanically(open: NoteInUse, splices: readonly Splice[], atMs: number): LocalEditResult {
+    this.checkSleep();
+    return this.#drafts.editMechanically(open, splices, atMs);
   }
 
   // The log

@@ -1,17 +1,21 @@
 import { changedBy } from '../drafts/changed-by.ts';
+import { deletionTest } from '../drafts/deleted-lines.ts';
 import { OwnWriter } from '../drafts/own-writer.ts';
 import { rescuedVersion } from '../drafts/rescued-version.ts';
 import { rulesOf } from '../feature-levels.ts';
+import type { LocalEditResult } from '../session/document-change.ts';
 import { isText } from '../session/listed-commands.ts';
 import { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import { SessionDraft } from '../session/session-draft.ts';
 import { mergeFinely, type FineMerge } from '../merging/merge-finely.ts';
+import type { Signer } from '../merging/passages/settle-passage.ts';
 import { positionMerger } from '../merging/positions/merge-by-position.ts';
 import { covers, hasSeen, isLogWriter, type Clock, type Stamp } from '../stamps/clock.ts';
 import { mergeVersions, type LineMerger } from '../stamps/merge.ts';
 import { newNote, type StampedNote } from '../stamps/stamped-note.ts';
 import { restamp } from '../stamps/steps.ts';
+import type { Splice } from '../text/splices.ts';
 import { limits, type NoEffectReason, type NoteId } from '../types.ts';
 import { MergeNotices } from './merge-notices.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
@@ -92,6 +96,16 @@ export class DraftKeeper {
     this.#changedSteps(open);
   }
 
+  /** Makes a rename or removal of a tag a step of its own, because an edit for the log or a stand-in cannot be marked as mechanical. */
+  editMechanically(open: NoteInUse, splices: readonly Splice[], atMs: number): LocalEditResult {
+    const each = this.begin(open);
+    if (each !== null) this.takeWaiting(each);
+    open.session.shareDraft();
+    const result = open.session.edit(splices, atMs, { beginsRevision: true });
+    each?.draft.takeMechanical(this.writer);
+    return result;
+  }
+
   /** Continues with a version that covers the draft. Returns false if waiting edits became steps instead. */
   adopt({ open, draft }: OpenDraft, version: StampedNote): boolean {
     const before = draft.version;
@@ -116,10 +130,8 @@ export class DraftKeeper {
     const { host, notes } = this.#parts;
     const byPosition = this.#positionMerger(note, theirs, own);
     if (byPosition !== null) return { note: mergeVersions(theirs, own, nextStamp, byPosition), findings: [] };
-    const merged = mergeFinely(theirs, own, nextStamp, ({ editor, atMs }) => ({
-      name: host.nameOf(editor) ?? '?',
-      time: host.localTime(atMs),
-    }));
+    const sign: Signer = ({ editor, atMs }) => ({ name: host.nameOf(editor) ?? '?', time: host.localTime(atMs) });
+    const merged = mergeFinely(theirs, own, nextStamp, sign, deletionTest(notes, note));
     // Earlier releases cannot read a draft with doubts.
     const hasUnreadableDoubts = merged.note.doubts.length > 0 && !rulesOf(notes.featureLevel).storesDoubts;
     return hasUnreadableDoubts ? { ...merged, note: { ...merged.note, doubts: [] } } : merged;

@@ -1,8 +1,9 @@
 import type { DraftMessage } from '../drafts/messages.ts';
-import type { DocumentChange } from '../session/document-change.ts';
+import { refusedEdit, type DocumentChange, type LocalEditResult } from '../session/document-change.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import type { Applied } from '../state/applied.ts';
+import type { Splice } from '../text/splices.ts';
 import type { ApplyContext, Command, EditorId, NoteId } from '../types.ts';
 import { Dispatcher } from './dispatcher.ts';
 import type { LocalWrite } from './host.ts';
@@ -82,6 +83,14 @@ export class LocalNotes {
     open.clients -= 1;
     if (open.clients === 0) this.#inUse.leaveIfDeleted(open);
     this.#inUse.dropIdle();
+  }
+
+  /** Like `NoteSession.edit`, for a rename or removal of a tag. */
+  editMechanically(session: NoteSession, splices: readonly Splice[], atMs: number): LocalEditResult {
+    const open = this.#inUse.open.get(session.note);
+    return open?.session === session
+      ? this.#dispatcher.editMechanically(open, splices, atMs)
+      : refusedEdit('stale-document');
   }
 
   /** The session has accepted a command. `change`: its effect on the text. */

@@ -3,6 +3,7 @@
  * docs/merge-rules.md lists the rules. Each folder uses only those below it:
  *
  *     doubts/     the doubted places that stay marked in the note
+ *     structure/  rules about the whole note: tags, footnotes, properties and code
  *     lines/      rules about whole lines: moves, columns, equal and new lines
  *     passages/   the texts that both sides changed, and their second versions
  *     places/     each line with its text on both sides, and its base
@@ -20,6 +21,7 @@ import { alignColumns } from './lines/columns.ts';
 import { followDistantJoins } from './lines/distant-joins.ts';
 import { doubtDisplacedLines } from './lines/doubts.ts';
 import { takeBackEarlyMerges } from './lines/early-merges.ts';
+import { amountTest } from './lines/equal-lines.ts';
 import { pairMoves } from './lines/moves.ts';
 import { arrangeGaps, followMoves } from './lines/new-lines.ts';
 import { keepRejoinedLines } from './lines/rejoined-lines.ts';
@@ -28,7 +30,11 @@ import type { Passage } from './passages/passages.ts';
 import { withoutRepeatedQuotes } from './passages/quotes.ts';
 import { settlePassages, type Signer } from './passages/settle-passage.ts';
 import { align } from './places/align.ts';
-import { parentsOnSides, type AlignedLines, type LinePlace } from './places/places.ts';
+import { parentsOnSides, type AlignedLines, type DeletionTest, type LinePlace } from './places/places.ts';
+import { doubtCommentsInCode, doubtNeighboursInCode } from './structure/code.ts';
+import { doubtRepeatedDefinitions, renumberFootnotes } from './structure/footnotes.ts';
+import { checkProperties, putPropertiesFirst } from './structure/properties.ts';
+import { applyTagChanges, setAsideTagEdits } from './structure/tags.ts';
 import { Effort } from './words/effort.ts';
 import { sides } from './words/sides.ts';
 
@@ -41,13 +47,19 @@ export interface FineMerge {
 export const mostLines = 50_000;
 
 /** Like `mergeVersions`, but merges by word and by cell, and follows moved, split and joined lines. */
-export function mergeFinely(theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp, sign: Signer): FineMerge {
+export function mergeFinely(
+  theirs: StampedNote,
+  own: StampedNote,
+  nextStamp: () => Stamp,
+  sign: Signer,
+  wasDeleted: DeletionTest = () => false,
+): FineMerge {
   if (Math.max(theirs.text.lines, own.text.lines) > mostLines)
     return { note: mergeVersions(theirs, own, nextStamp), findings: [] };
   let alignment: AlignedLines | undefined;
   let passages: readonly Passage[] = [];
   const note = mergeVersions(theirs, own, nextStamp, (a, b, stamp) => {
-    alignment = align(comesFirst(a.clock, b.clock) ? [a, b] : [b, a], stamp);
+    alignment = align(comesFirst(a.clock, b.clock) ? [a, b] : [b, a], stamp, wasDeleted);
     passages = applyRules(alignment, sign);
     return resultOf(alignment);
   });
@@ -66,16 +78,25 @@ export function mergeFinely(theirs: StampedNote, own: StampedNote, nextStamp: ()
 function applyRules(alignment: AlignedLines, sign: Signer): Passage[] {
   const effort = new Effort();
   takeBackEarlyMerges(alignment, effort);
+  const tagChanges = setAsideTagEdits(alignment);
+  renumberFootnotes(alignment);
   const moved = pairMoves(alignment, effort);
   const parents = parentsOnSides(alignment);
   alignColumns(alignment);
   const passages = settlePassages(alignment, sign, effort);
   keepRejoinedLines(alignment, passages, effort);
-  keepRestoredTextOnce(alignment, parents, effort);
+  putPropertiesFirst(alignment);
+  const areTwoAmounts = amountTest(alignment, parents, effort);
+  keepRestoredTextOnce(alignment, parents, areTwoAmounts, effort);
   followDistantJoins(alignment, sign, effort);
-  arrangeGaps(alignment);
+  doubtNeighboursInCode(alignment, parents);
+  arrangeGaps(alignment, areTwoAmounts);
   followMoves(alignment, moved, parents);
   doubtDisplacedLines(alignment, parents);
+  checkProperties(alignment);
+  doubtRepeatedDefinitions(alignment);
+  doubtCommentsInCode(alignment);
+  applyTagChanges(alignment, tagChanges);
   return passages;
 }
 

@@ -12,6 +12,7 @@ import { changesFromSplices, type Splice } from '../text/splices.ts';
 import type { VersionAuthor } from '../text/second-version.ts';
 import { diffText } from '../text/text-diff.ts';
 import type { Disturbance } from '../text/disturbance.ts';
+import { hasOnlyMechanicalEdits } from '../drafts/changed-by.ts';
 import type { VersionId } from '../drafts/messages.ts';
 import type { OwnWriter } from '../drafts/own-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
@@ -128,7 +129,8 @@ export class NoteSession {
 
   /** True if this laptop has an uncommitted change that should outlast a deletion by someone else. */
   get hasOwnChanges(): boolean {
-    return this.changedAtMs !== null && this.waitingCount > 0 && !this.isDeleted;
+    const isOnlyMechanical = this.draft !== null && !this.hasWaitingText && hasOnlyMechanicalEdits(this.draft.version);
+    return this.changedAtMs !== null && this.waitingCount > 0 && !this.isDeleted && !isOnlyMechanical;
   }
 
   /** True if a change of the text or the title waits for the log or a stand-in. */

@@ -6,7 +6,7 @@ import { versionId } from '../drafts/version-id.ts';
 import { acrossLines } from '../stamps/across-lines.ts';
 import { hasSeen, isWriter, type Stamp, type Writer } from '../stamps/clock.ts';
 import { changeBetween } from '../stamps/difference.ts';
-import type { EditName } from '../stamps/lines.ts';
+import { mechanicalSequence, type EditName } from '../stamps/lines.ts';
 import { newNote, type StampedNote } from '../stamps/stamped-note.ts';
 import { applyStep, repeatEdit, retitle } from '../stamps/steps.ts';
 import { changesToJson, parseChanges } from '../text/change-json.ts';
@@ -190,6 +190,19 @@ export class SessionDraft {
     const { note, editor } = this.#waiting;
     this.take(this.#waiting.takeText(), writer, false);
     // A restored outbox must not use its numbers again.
+    this.#waiting = new WaitingCommands(note, editor, 0, writer.newSequences());
+  }
+
+  /** Like `takeWaiting`, for a rename or removal of a tag. Nothing else may wait. */
+  takeMechanical(writer: OwnWriter): void {
+    const { note, editor } = this.#waiting;
+    for (const command of this.#waiting.takeText().commands) {
+      if (command.type !== 'edit-note') continue;
+      const { atMs } = command;
+      this.#step(command, { editor, sequence: mechanicalSequence, atMs }, writer.nextStamp(), atMs);
+      this.changedHere();
+      this.#lastChange = { editor, atMs };
+    }
     this.#waiting = new WaitingCommands(note, editor, 0, writer.newSequences());
   }
 

@@ -75,6 +75,11 @@ export function sameStamp(a: Stamp, b: Stamp): boolean {
   return a.step === b.step && a.writer === b.writer;
 }
 
+/** The same for two stamps if `sameStamp` is true. */
+export function stampKey({ writer, step }: Stamp): string {
+  return `${writer} ${step}`;
+}
+
 /** Returns the next step of a writer, if the version with this clock contains all earlier steps of that writer. */
 export function nextStamp(clock: Clock, writer: Writer): Stamp {
   return { writer, step: (clock.get(writer) ?? 0) + 1 };

@@ -9,7 +9,7 @@ import { limits } from '../types.ts';
 import { hasSeen } from './clock.ts';
 import { splicesOfLines } from './difference.ts';
 import type { EarlierLine } from './earlier-lines.ts';
-import { sameEdit } from './lines.ts';
+import { isMechanical, sameEdit } from './lines.ts';
 import type { EditName, LineId, StampedLine } from './lines.ts';
 import { equalKeys, sharedEnds } from './pair-lines.ts';
 import { linesOf } from './stamped-note.ts';
@@ -208,6 +208,10 @@ function withinLimits(versions: readonly DraftVersion[]): DraftVersion[] {
 
 function firstAndLast(edits: readonly EditName[]): EditName[] {
   const firsts = new Map<string, EditName>();
-  for (const edit of edits) if (!firsts.has(edit.editor)) firsts.set(edit.editor, edit);
+  for (const edit of edits) {
+    const first = firsts.get(edit.editor);
+    // The log must see that an author has done more than renaming a tag.
+    if (first === undefined || (isMechanical(first) && !isMechanical(edit))) firsts.set(edit.editor, edit);
+  }
   return [...[...firsts.values()].slice(0, versionLimits.edits - 1), ...edits.slice(-1)];
 }

@@ -1,7 +1,7 @@
 /** A draft keeps earlier texts of its changed and deleted lines: as the base of a merge by word, and to name who deleted them. */
 import { limits } from '../types.ts';
 import type { Stamp } from './clock.ts';
-import type { EditName, LineId, StampedLine } from './lines.ts';
+import { isMechanical, type EditName, type LineId, type StampedLine } from './lines.ts';
 import { sharedEnds } from './pair-lines.ts';
 
 export interface EarlierLine extends StampedLine {
@@ -20,6 +20,7 @@ const fewWords = 20;
 /** Returns false for the text between two keystrokes. Another writer that has this text keeps it with its own change. */
 export function isWorthKeeping(line: StampedLine, { stamp, edit, text }: StampedLine): boolean {
   if (line.stamp.writer !== stamp.writer || edit === null || line.edit?.editor !== edit.editor) return true;
+  if (isMechanical(edit) || isMechanical(line.edit)) return true;
   const { start, end } = sharedEnds(line.text, text);
   return Math.abs(edit.atMs - line.edit.atMs) >= pauseMs || line.text.length - start - end >= fewWords;
 }

@@ -14,6 +14,13 @@ export interface EditName {
   readonly atMs: number;
 }
 
+/** Only an edit that renames or removes a tag has this sequence number. Such a *mechanical* edit is not a person's writing. */
+export const mechanicalSequence = 0;
+
+export function isMechanical(edit: EditName | null): boolean {
+  return edit?.sequence === mechanicalSequence;
+}
+
 /** The last change of a line or title. */
 export interface Stamped {
   readonly stamp: Stamp;

@@ -17,8 +17,8 @@ import type { Command, NoEffectReason } from '../types.ts';
 
 export type LinksCommand = Extract<Command, { type: 'update-links' }>;
 
-/** Tells an update from a merge in the history of a note. Both have the sequence 0, but a merge never continues. */
-export const linkUpdateMark = { sequence: 0, continues: true } as const;
+/** Tells an update, or a merge of renamed tags, from other merges in the history of a note. All have the sequence 0, but those never continue. */
+export const mechanicalMark = { sequence: 0, continues: true } as const;
 
 export function isByPerson({ sequence, continues, isEmpty }: EditOrigin): boolean {
   return sequence > 0 || (!continues && !isEmpty);

@@ -12,7 +12,7 @@ import { changeBetween, changeBetweenTexts } from '../stamps/difference.ts';
 import { unseenDoubts } from '../stamps/draft-doubts.ts';
 import type { DraftVersion } from '../stamps/draft-versions.ts';
 import { LineRuns } from '../stamps/line-runs.ts';
-import { sameEdit } from '../stamps/lines.ts';
+import { isMechanical, sameEdit } from '../stamps/lines.ts';
 import type { EditName, Stamped } from '../stamps/lines.ts';
 import { keepBoth, mergedVersion } from '../stamps/merge.ts';
 import { fromLines, linesOf } from '../stamps/stamped-note.ts';
@@ -45,6 +45,8 @@ export interface AcceptedMerge {
   readonly usedUp: readonly EditName[];
   /** The new doubts, with their places in the merged text. */
   readonly doubts: readonly Doubt[];
+  /** False if the draft has only renamed or removed tags. Only from feature level 4 on does that count. */
+  readonly isWriting: boolean;
   /** The last author. Null if the merge changes neither title nor text. */
   readonly lastChange: (ApplyContext & { readonly atMs: number }) | null;
 }
@@ -116,7 +118,9 @@ export function judgeDraft(
   const doubts = locateDoubts(unseenDoubts(delta.doubts, committed.clock), merged.text)
     .filter(({ from }) => from !== null)
     .map((doubt) => storedDoubt(doubt, note.changedBy));
-  return { merged, changes, versions, usedUp, doubts, lastChange };
+  const named = delta.versions.flatMap((each) => each.edits);
+  const isWriting = isNew || isRenamed || named.length === 0 || !named.every(isMechanical);
+  return { merged, changes, versions, usedUp, doubts, isWriting, lastChange };
 }
 
 /** A line that the log has deleted leaves no name behind. The last author of the note then stands for that side. */

@@ -14,7 +14,7 @@ import type { EditName } from '../stamps/lines.ts';
 import { newNote, stampWhole } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyStep, retitle } from '../stamps/steps.ts';
-import { isByPerson, linkChanges, linkStep, linkUpdateMark } from './link-update.ts';
+import { isByPerson, linkChanges, linkStep, mechanicalMark } from './link-update.ts';
 import type { LinksCommand } from './link-update.ts';
 import type { EditorProgress, NoteCapture } from './note-capture.ts';
 import { hashOfNote } from './note-hash.ts';
@@ -281,7 +281,7 @@ export class Note {
 
   /** Takes over the result of a merge, as one edit of `bringer`. Requires room for this editor. */
   merge(
-    { merged, changes, versions, usedUp, doubts, lastChange }: AcceptedMerge,
+    { merged, changes, versions, usedUp, doubts, isWriting, lastChange }: AcceptedMerge,
     { member: bringer, index }: ApplyContext,
     rules: LevelRules,
   ): AcceptedEdit {
@@ -290,7 +290,8 @@ export class Note {
       if (progress.number === this.#editors.size) this.#progress(editor, progress);
       return progress.number;
     };
-    this.#history.push({ author: numberOf(bringer), sequence: 0, changes, continues: false });
+    const mark = isWriting || !rules.knowsMechanicalEdits ? { sequence: 0, continues: false } : mechanicalMark;
+    this.#history.push({ author: numberOf(bringer), changes, ...mark });
     for (const { authors, ...version } of versions) {
       const numbered = new Map(authors.map(({ editor, startMs }) => [numberOf(editor), startMs]));
       this.#revisions = this.#revisions.withVersion({ ...version, authors: numbered }, rules);
@@ -301,7 +302,7 @@ export class Note {
     this.#retitle(merged.title.text, index);
     if (lastChange !== null) this.#touch(lastChange, lastChange.atMs);
     this.#changed();
-    return { version: this.version, editor: bringer, sequence: 0, changes: changesToJson(changes), continues: false };
+    return { version: this.version, editor: bringer, changes: changesToJson(changes), ...mark };
   }
 
   /** Keeps the time and the author of the last change, and adds no revision. */
@@ -318,8 +319,8 @@ export class Note {
     this.#doubts = followDoubts(this.#doubts, changes, step.text);
     const progress = this.#progressOf(editor);
     this.#progress(editor, progress);
-    this.#history.push({ author: progress.number, changes, ...linkUpdateMark });
-    const edit = { version: this.version, editor, changes: changesToJson(changes), ...linkUpdateMark };
+    this.#history.push({ author: progress.number, changes, ...mechanicalMark });
+    const edit = { version: this.version, editor, changes: changesToJson(changes), ...mechanicalMark };
     return { type: 'edited', edit };
   }
 

@@ -154,7 +154,8 @@ export class Notebook {
     if (isNew) this.#notes.set(id, note);
     this.#countEdited(note, revisions);
     const events: NotesEvent[] = isNew ? [{ type: 'note-created', note: id }] : [];
-    if (merge.lastChange !== null) events.push(...this.#comeBack(note, merge.lastChange));
+    const isWriting = merge.isWriting || !rules.knowsMechanicalEdits;
+    if (merge.lastChange !== null && isWriting) events.push(...this.#comeBack(note, merge.lastChange));
     if (note.title !== title) events.push({ type: 'note-renamed', note: id });
     return {
       outcome: { type: 'edited', version: edit.version },

@@ -37,14 +37,15 @@ export function edited(note: StampedNote, editor: string, changes: readonly Chan
   );
 }
 
-/** Also checks that the lines do not depend on the order of the versions or on who merges. */
-export function merge(a: StampedNote, b: StampedNote, merger = 'merger'): FineMerge {
+/** Also checks that the lines do not depend on the order of the versions or on who merges. `lost`: the lines that the note once had. */
+export function merge(a: StampedNote, b: StampedNote, merger = 'merger', lost = ''): FineMerge {
   const by = (writer: string, theirs: StampedNote, own: StampedNote): FineMerge =>
     mergeFinely(
       theirs,
       own,
       () => ({ writer, step: Math.max(...[a, b].map(({ clock }) => nextStamp(clock, writer).step)) }),
       ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' }),
+      (line) => lost.split('\n').includes(line),
     );
   const contentOf = ({ note, findings }: FineMerge): string =>
     [

@@ -95,7 +95,7 @@ examples('deleted and moved lines', [
   ['a moved task gets its tick', tasks, payFirst, ['[{ >x}] Pay'], '- [x] Pay the farm\n- [ ] Buy milk\n- [ ] Book the bus\n'],
   ['a task that the draft moved gets its tick', tasks, ['[{ >x}] Pay'], payFirst, '- [x] Pay the farm\n- [ ] Buy milk\n- [ ] Book the bus\n'],
   ['a moved and ticked task gets new words', tasks, [...payFirst, '[{ >x}] Pay'], ['farm{> today}'], '- [x] Pay the farm today\n- [ ] Buy milk\n- [ ] Book the bus\n', true],
-  ['a moved and reworded task gets new words', tasks, [...payFirst, '{Pay>Call}'], ['farm{> today}'], '- [ ] Call the farm today\n- [ ] Buy milk\n- [ ] Book the bus\n', true],
+  ['a moved and reworded task is another task', tasks, [...payFirst, '{Pay>Call}'], ['farm{> today}'], '- [ ] Call the farm\n- [ ] Buy milk\n- [ ] Book the bus\n- [ ] Pay the farm today\n', true],
   ['a moved and reworded task does not get the tick', tasks, [...payFirst, '{Pay>Call}'], ['[{ >x}] Pay'], '- [ ] Call the farm\n- [ ] Buy milk\n- [ ] Book the bus\n- [x] Pay the farm\n', true],
   ['a cut that leaves an empty line', 'Top\nPay the farm', ['{Pay the farm>}', '{>Pay the farm\n}Top'], ['farm{> today}'], 'Pay the farm today\nTop\n'],
   ['a deletion does not follow a move', tasks, payFirst, ['{- [ ] Pay the farm\n>}'], '- [ ] Pay the farm\n- [ ] Buy milk\n- [ ] Book the bus\n', true],
@@ -127,7 +127,7 @@ examples('split and joined paragraphs', [
 examples('new lines at one place', [
   ['equal lines count once', 'List', ['t{>\nmilk}'], ['t{>\nmilk}'], 'List\nmilk', true],
   ['an equal item counts once', '- tea', ['a{>\n- milk}'], ['a{>\n- eggs\n- milk\n\nEnd}'], '- tea\n- eggs\n- milk\n\nEnd', true],
-  ['an equal heading counts once', 'Top', ['p{>\n\n## Notes\n- one}'], ['p{>\n\n## Notes\n\ntwo}'], 'Top\n\n## Notes\n- one\n\ntwo', true],
+  ['an equal section counts once', 'Top', ['p{>\n\n## Notes\n- tea}'], ['p{>\n\n## Notes\n- tea\n\n## End}'], 'Top\n\n## Notes\n- tea\n\n## End', true],
   ['an item stays in front of a new section', '# Food\n- tea', ['tea{>\n\n# Gear\n- milk}'], ['tea{>\n- milk}'], '# Food\n- tea\n- milk\n\n# Gear\n- milk'],
   ['blocks of code stay whole', 'Top', ['p{>\n```\na\n```}'], ['p{>\n```\nb\n```\n# End}'], 'Top\n```\na\n```\n```\nb\n```\n# End'],
 ]);

@@ -153,9 +153,12 @@ function randomEdit(random: Random, note: StampedNote, word: () => string): Chan
 
 /**
  * Rare cases: rival or old bases, an empty result, a line that two merges quote, a column that leaves the head but not a row, and
- * earlier merges that must not be taken back: on both sides at once, or of a joined line.
+ * earlier merges that must not be taken back: on both sides at once, or of a joined line. The last six have merges that only look
+ * like those of another room.
  */
-const rareSeeds = [2754292258, 2477904421, 3736281919, 2067286622, 205225363, 839810829, 496, 1018];
+const rareSeeds = [
+  2754292258, 2477904421, 3736281919, 2067286622, 205225363, 839810829, 496, 1018, 28, 611, 2565, 7888, 8765, 11993,
+];
 
 it('random edits of three laptops lose no word and glue none, whoever merges', () => {
   let current = 0;

@@ -1,10 +1,5 @@
-import { stories, type Action } from './typing.ts';
+import { inAnyOrder, paste, stories } from './typing.ts';
 
-const paste = (change: string): Action => ({ paste: change });
-const inAnyOrder = (before: string, a: string, b: string, after = ''): string[] => [
-  before + a + b + after,
-  before + b + a + after,
-];
 const head = '| what | who |\n| --- | --- |\n';
 
 // prettier-ignore
@@ -32,25 +27,29 @@ stories('punctuation that both add at one place', [
   ['is a choice if it differs', 'Bring tea', ['tea{>?}'], ['tea{> and cups.}'], 'Bring tea and cups. ‖ Bring tea?', 'two-versions'],
 ]);
 
-const food = '## Food\n- tea\n- bread\n\n';
-const minutes = '## Decisions\n\nWe keep the hall.\n\n- Ines drives\n- Omar cooks';
+const meier = '- Send the invoice to Meier';
+const okafor = '- Send the invoice to Okafor';
+const invoices = `${meier}\n- Order paper`;
+const [dropMeier, discount] = [`{${meier}\n>}`, 'Meier{> with 20 % off}'];
+const withDiscount = `${meier} with 20 % off`;
+const section = (name: string): string => `## ${name}\n- Send the invoice`;
 
 // prettier-ignore
-stories('equal new lines', [
-  ['become one with a notice', '- tea', ['a{>\n- milk}'], ['a{>\n- milk}'], '- tea\n- milk', 'doubt'],
-  ['become one with a notice in an empty item', '- ', ['- {>milk}'], ['- {>milk}'], '- milk', 'doubt'],
-  ['both stay if they are typed amounts', '| bread | 4 |', ['4 |{>\n| bus | 3 |}'], ['4 |{>\n| bus | 3 |}'], '| bread | 4 |\n| bus | 3 |\n| bus | 3 |', 'doubt'],
-  ['both stay under different headings', '# Mon\n# Tue', [paste('Mon{>\n- feed}')], [paste('Tue{>\n- feed}')], '# Mon\n- feed\n# Tue\n- feed', 'silent'],
-]);
-
-// prettier-ignore
-stories('a text that two people bring back is there once', [
-  ['a row', '| bread | 4 |', [paste('4 |{>\n| bus | 3 |}')], [paste('4 |{>\n| bus | 3 |}')], '| bread | 4 |\n| bus | 3 |', 'doubt'],
-  ['a paragraph, on both sides of an empty line', 'One.\n\nThree.', [paste('One.{>\n\nTwo.}')], [paste('{>Two.\n\n}Three')], 'One.\n\nTwo.\n\nThree.', 'doubt'],
-  ['an overwritten note', 'x', [paste(`{x>${minutes}}`)], ['{x>}', paste(`{>${minutes}}`)], minutes, 'doubt'],
-  ['a section in which one types on', '## End', [paste(`{>${food}}##`)], [paste(`{>${food}}##`), 'tea{> and milk}'], `${food.replace('tea', 'tea and milk')}## End`, 'doubt'],
-  ['a section to which each adds an item', '## End', [paste(`{>${food}}##`), 'tea{>\n- jam}'], [paste(`{>${food}}##`), 'bread{>\n- rice}'], '## Food\n- tea\n- jam\n- bread\n- rice\n\n## End', 'doubt'],
-  ['a section, at different places', '## A\n## B', [paste(`{>${food}}## A`)], [paste(`{>${food}}## B`)], [`${food}## A\n## B`, `## A\n${food}## B`], 'doubt'],
+stories('a change does not move to a line that is merely similar', [
+  ['typed further down', invoices, [dropMeier, `paper{>\n${okafor}}`], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'doubt'],
+  ['pasted further down', invoices, [dropMeier, paste(`paper{>\n${okafor}}`)], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'doubt'],
+  ['typed in its place', invoices, [dropMeier, `{>${okafor}\n}- Order`], [discount], inAnyOrder('', `${withDiscount}\n`, `${okafor}\n`, '- Order paper'), 'doubt'],
+  ['with all its words', invoices, [dropMeier, `paper{>\n${meier} junior}`], [discount], `${withDiscount}\n- Order paper\n${meier} junior`, 'doubt'],
+  ['in an empty item below', `${meier}\n- `, [dropMeier, `- {>${okafor.slice(2)}}`], [discount], `${withDiscount}\n${okafor}`, 'doubt'],
+  ['in an empty item far away', `${invoices}\n- `, [dropMeier, `r\n- {>${okafor.slice(2)}}`], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'doubt'],
+  ['over the next item', invoices, [dropMeier, `{Order paper>${okafor.slice(2)}}`], [discount], `${withDiscount}\n${okafor}`, 'doubt'],
+  ['below the emptied item', meier, [`{${meier.slice(2)}>}`, `- {>\n${okafor}}`], [discount], `${withDiscount}\n${okafor}`, 'silent'],
+  ['a Chinese item', '- 把发票寄给王丽\n- 买纸', ['{- 把发票寄给王丽\n>}', '纸{>\n- 把发票寄给李明}'], ['丽{>，打八折}'], '- 把发票寄给王丽，打八折\n- 买纸\n- 把发票寄给李明', 'doubt'],
+  ['a row', '| Meier | 12 | |\n| Li | 3 | |', ['{| Meier | 12 | |\n>}', paste('3 | |{>\n| Meier junior | 12 | |}')], ['12 | {>paid }'], '| Meier | 12 | paid |\n| Li | 3 | |\n| Meier junior | 12 | |', 'doubt'],
+  ['a new step', invoices, [dropMeier, `paper{>\n${okafor}}`], ['Meier{>\n  - 20 % off}'], `  - 20 % off\n- Order paper\n${okafor}`, 'doubt'],
+  ['an equal line of another section', `${section('Meier')}\n## End`, [`{${section('Meier')}\n>}`, paste(`End{>\n${section('Okafor')}}`)], ['invoice{> twice}'], `- Send the invoice twice\n## End\n${section('Okafor')}`, 'doubt'],
+  ['but to a moved line with a further sentence', invoices, [dropMeier, paste(`paper{>\n${meier}}`), 'Meier{>. Ask Eva}'], ['the {>new }'], '- Order paper\n- Send the new invoice to Meier. Ask Eva', 'silent'],
+  ['but to a moved row with a further value', '| Meier | 12 | |\n| Li | 3 | |', ['{| Meier | 12 | |\n>}', paste('3 | |{>\n| Meier | 12 | paid |}')], ['{12>15}'], '| Li | 3 | |\n| Meier | 15 | paid |', 'silent'],
 ]);
 
 const week = '# Mon\n- [ ] Feed the goats\n# Thu\n- [ ] Shop';

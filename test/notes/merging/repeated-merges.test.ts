@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { clockAfter, nextStamp } from '../../../src/notes/stamps/clock.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../../src/notes/stamps/steps.ts';
 import { keepVersion, versionsAt } from '../../../src/notes/text/second-version.ts';
@@ -129,6 +129,66 @@ describe.each(writers)('versions stand side by side, with edits in %s', (writer)
       `Top\n${pair(last!)}\nEnd`,
       `Top\n${first}\n${pair(last!)}\nEnd`,
     ]);
+  });
+});
+
+describe('a merge that another room has made too is no new change', () => {
+  const base = committed('Top\nWe meet at nine. The tent is red.\n- [ ] Pay\n- tea\nEnd');
+  const inLog = (note: StampedNote): StampedNote => ({
+    ...note,
+    clock: clockAfter(note.clock, nextStamp(note.clock, log)),
+    earlier: [],
+  });
+  const everything = (note: StampedNote): string => note.text.toString().slice('Top\n'.length, -'\nEnd'.length);
+  const replaceAll = (note: StampedNote, insert: string): StampedNote => {
+    const changes = ChangeSet.of({ from: 4, to: 4 + everything(note).length, insert }, note.text.length);
+    return applyStep(note, changes, nextStamp(note.clock, 'Ana'), editBy('Ana'));
+  };
+  // prettier-ignore
+  const changes: [name: string, a: Action[], b: Action[]][] = [
+    ['merged words', ['{nine>ten}'], ['{red>blue}']],
+    ['two versions', ['{nine>ten}'], ['{nine>eight}']],
+    ['a split and a word', ['nine.{ >\n}'], ['{red>blue}']],
+    ['two entries', ['{Pay>Call the bank}'], ['[{ >x}]']],
+    ['a move and a tick', ['{- [ ] Pay\n>}', { paste: 'tea{>\n- [ ] Pay}' }], ['[{ >x}]']],
+    ['an equal item', ['tea{>\n- milk}'], ['tea{>\n- milk}']],
+  ];
+  const settlements: [name: string, settle: (note: StampedNote) => StampedNote][] = [
+    ['untouched', (note) => note],
+    ['deleted', (note) => replaceAll(note, '')],
+    ['rewritten', (note) => replaceAll(note, 'We meet at noon.')],
+  ];
+  it.each(changes)('%s', (_name, a, b) => {
+    const [ana, bo] = [typed(base, 'Ana', a), typed(base, 'Bo', b)];
+    const [first, second] = [merge(ana, bo, 'Room1').note, merge(ana, bo, 'Room2').note];
+    const withOtherChange = typed(second, 'Dee', ['{Top>Plan}']);
+    for (const [name, settle] of settlements) {
+      const settled = settle(first);
+      for (const [here, there] of [
+        [settled, second],
+        [inLog(settled), second],
+        [settled, inLog(second)],
+        [inLog(settled), withOtherChange],
+      ] as const) {
+        const { note, findings } = merge(here, there);
+        expect(note.text.toString().replace('Plan', 'Top'), name).toBe(settled.text.toString());
+        expect(findings, name).toEqual([]);
+      }
+    }
+  });
+
+  it.each(['first', 'second', 'both'] as const)('three versions, of which a person keeps the %s', (choice) => {
+    const [ana, bo, chen] = ['ten', 'eight', 'noon'].map((time) => typed(base, time, [`{nine>${time}}`]));
+    const inRoom = (room: string): StampedNote => merge(merge(ana!, bo!, room).note, chen!, room).note;
+    const settled = choose(inRoom('Room1'), 3, choice);
+    for (const here of [settled, inLog(settled)]) expect(shown(merged(here, inRoom('Room2')))).toBe(shown(settled));
+  });
+
+  it('but a change of its result is one', () => {
+    const [ana, bo] = [typed(base, 'Ana', ['{nine>ten}']), typed(base, 'Bo', ['{red>blue}'])];
+    const deleted = inLog(replaceAll(merge(ana, bo, 'Room1').note, ''));
+    const changed = typed(merge(ana, bo, 'Room2').note, 'Dee', ['{tent>boat}']);
+    expect(shown(merged(deleted, changed))).toContain('We meet at ten. The boat is blue.');
   });
 });
 

@@ -8,8 +8,14 @@ import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { isVersionHeading } from '../../../src/notes/text/second-version.ts';
 import { changesOf, committed, log, merge, type Change } from './apart.ts';
 
-/** A change is typed: a word is removed with Backspace, and more as a selection. With `paste`, it is one edit. */
-export type Action = Change | { readonly paste: Change };
+/** A change is typed: a word is removed with Backspace, and more as a selection. With `paste`, it is one edit. `insert` is for a text with braces. */
+export type Action = Change | { readonly paste: Change; readonly insert?: string };
+
+export const paste = (change: Change): Action => ({ paste: change });
+
+export function inAnyOrder(before: string, a: string, b: string, after = ''): string[] {
+  return [before + a + b + after, before + b + a + after];
+}
 
 let sequence = 0;
 
@@ -30,7 +36,7 @@ export function keystrokes(
   for (const action of actions) {
     changesOf(note, typeof action === 'string' ? action : action.paste).iterChanges(
       (from, to, _from, _to, inserted) => {
-        if (typeof action !== 'string') return press(from, to, inserted.toString());
+        if (typeof action !== 'string') return press(from, to, action.insert ?? inserted.toString());
         if (/\s/.test(note.text.sliceString(from, to))) press(from, to, '');
         else for (let end = to; end > from; end -= 1) press(end - 1, end, '');
         for (const [i, letter] of inserted.toString().split('').entries()) press(from + i, from + i, letter);
@@ -72,8 +78,8 @@ export type Story = readonly [
   notice: Notice,
 ];
 
-/** Plays each story with both people in each role, and with the first person's edits in the log and in a draft. */
-export function stories(topic: string, list: readonly Story[]): void {
+/** Plays each story with both people in each role, and with the first person's edits in the log and in a draft. `lost`: see `merge`. */
+export function stories(topic: string, list: readonly Story[], lost = ''): void {
   describe(topic, () => {
     for (const [name, base, a, b, results, notice] of list)
       it(name, () => {
@@ -82,7 +88,8 @@ export function stories(topic: string, list: readonly Story[]): void {
           [b, a],
         ] as const)
           for (const writer of [log, 'Ana', 'Zoe']) {
-            const merged = merge(typed(committed(base), 'Ana', first, writer), typed(committed(base), 'Bo', second));
+            const [ana, bo] = [typed(committed(base), 'Ana', first, writer), typed(committed(base), 'Bo', second)];
+            const merged = merge(ana, bo, 'merger', lost);
             const text = shown(merged.note);
             const expected = [results].flat();
             expect([text, noticeOf(merged)]).toEqual([expected.includes(text) ? text : expected[0], notice]);

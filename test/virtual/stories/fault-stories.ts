@@ -1,5 +1,8 @@
 import type { Story } from './story.ts';
 
+const formOf = (name: string): string => `\n## Visit\nPlace: office\nName: ${name}\nPaid: no\n`;
+const emptyForm = formOf('');
+
 /** Each of these stories once showed a fault of Raftpad. */
 export const faultStories: readonly Story[] = [
   {
@@ -120,5 +123,48 @@ export const faultStories: readonly Story[] = [
       '- Day 1: sample 101 goes to Porto by noon\n- Day 2: sample 102 goes to Porto by noon\n- Day 3: sample 103 goes to Porto by noon (ask Eva)\n- Day 4: sample 104 goes to Porto by noon\n- Day 5: sample 105 goes to Porto by noon\n',
     ],
     keep: ['(ask Eva)', '103 goes to Porto'],
+  },
+  {
+    name: 'a remark, and a similar line about someone else',
+    base: '- Send the invoice to Meier\n- Order paper\n',
+    a: [{ after: 'Meier', type: ' with 20 % off' }],
+    b: [
+      { after: '', remove: '- Send the invoice to Meier\n' },
+      { after: 'paper', type: '\n- Send the invoice to Okafor' },
+    ],
+    // The new line could also be the old one, moved and corrected.
+    right: [],
+    keep: ['Meier with 20 % off', 'to Okafor\n'],
+    never: ['Okafor with'],
+  },
+  {
+    name: 'both paste a form and fill it in',
+    base: '# Visits\n',
+    a: [
+      { after: 'Visits\n', paste: emptyForm },
+      { after: 'Name: ', type: 'Meier' },
+    ],
+    b: [
+      { after: 'Visits\n', paste: emptyForm },
+      { after: 'Name: ', type: 'Okafor' },
+    ],
+    right: [`# Visits\n${formOf('Meier')}${formOf('Okafor')}`, `# Visits\n${formOf('Okafor')}${formOf('Meier')}`],
+    keep: [formOf('Meier'), formOf('Okafor')],
+  },
+  {
+    name: 'a hard-wrapped paragraph is deleted and changed',
+    base: 'Trip\n\nWe meet at the old north gate on\nFriday at nine, and leave by bus.\n\nEnd\n',
+    a: [{ after: '', remove: 'We meet at the old north gate on\nFriday at nine, and leave by bus.\n\n' }],
+    b: [{ after: 'Friday at ', remove: 'nine', type: 'ten' }],
+    right: [],
+    keep: ['We meet at the old north gate on', 'Friday at ten, and leave by bus.'],
+  },
+  {
+    name: 'both add the first footnote',
+    base: 'Cats purr.\n\nDogs bark.\n',
+    a: [{ after: 'purr.', type: '[^1]\n[^1]: Cat book' }],
+    b: [{ after: 'bark.', type: '[^1]\n[^1]: Dog book' }],
+    right: ['Cats purr.[^1]\n[^1]: Cat book\n\nDogs bark.[^2]\n[^2]: Dog book\n'],
+    keep: ['Cat book', 'Dog book'],
   },
 ];

@@ -18,7 +18,7 @@ export interface TagEditorOptions {
   readonly clock: LaptopClock;
   readonly random: Randomness;
   readonly notes: Pick<NotesState, 'document' | 'summary'>;
-  readonly documents: Pick<Documents, 'local' | 'use' | 'revise'>;
+  readonly documents: Pick<Documents, 'local' | 'use' | 'revise' | 'retag'>;
   readonly noteIndex: Pick<NoteIndex, 'tagged'>;
 }
 
@@ -28,6 +28,8 @@ interface PlannedEdit {
   readonly base: Text;
   /** Null: the note cannot take the change. */
   readonly changes: ChangeSet | null;
+  /** False for a tag that a person gives to chosen notes. */
+  readonly isMechanical: boolean;
 }
 
 type EditOutcome =
@@ -43,7 +45,7 @@ const notesPerWrite = 8;
 const commitWaitMs = 500;
 const undoableChanges = 10;
 
-/** Adds, renames and removes a tag in many notes. The edits are ordinary ones, so they merge with typing and with drafts. */
+/** Adds, renames and removes a tag in many notes. The edits merge with typing and with drafts. */
 export class TagEditor {
   readonly #options: TagEditorOptions;
   readonly #queue = new SerialQueue();
@@ -105,11 +107,12 @@ export class TagEditor {
   async #plan(note: NoteId, edit: TagEdit): Promise<PlannedEdit> {
     const { clock, documents, notes } = this.#options;
     const base = (documents.local(note) ?? notes.document(note))?.text ?? Text.empty;
-    return { note, base, changes: await runInSlices(clock, tagChanges(base, edit), sliceMs, {}) };
+    const changes = await runInSlices(clock, tagChanges(base, edit), sliceMs, {});
+    return { note, base, changes, isMechanical: edit.type !== 'add' };
   }
 
   /** Reads and changes the note in one turn, so that no keystroke comes between. */
-  async #apply({ note, base, changes }: PlannedEdit): Promise<EditOutcome> {
+  async #apply({ note, base, changes, isMechanical }: PlannedEdit): Promise<EditOutcome> {
     const { documents } = this.#options;
     try {
       const before = documents.use(note).text;
@@ -117,8 +120,11 @@ export class TagEditor {
       const splices = changes === null ? [] : lateSplices(changes, base, before);
       if (splices.length === 0) return { type: 'skipped', note };
       const applied = ChangeSet.of(splices, before.length);
-      await documents.revise(note, splices, commitWaitMs, this.#importedDate(note));
-      return { type: 'edited', undo: { note, base: applied.apply(before), changes: applied.invert(before) } };
+      await documents[isMechanical ? 'retag' : 'revise'](note, splices, commitWaitMs, this.#importedDate(note));
+      return {
+        type: 'edited',
+        undo: { note, base: applied.apply(before), changes: applied.invert(before), isMechanical },
+      };
     } catch (error) {
       // A note that is deleted, full or not up to date must not hold up the others.
       const codes = ['unknown-note', 'too-large', 'no-majority', 'too-many-waiting', 'refused'];

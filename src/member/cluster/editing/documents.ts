@@ -269,6 +269,19 @@ export class Documents {
     return this.#changed(session, limit);
   }
 
+  /** Like `revise`, for a rename or removal of a tag, which revives no line and no note. */
+  retag(
+    note: NoteId,
+    splices: readonly Splice[],
+    limit: TimeLimit,
+    atMs = this.#options.clock.dateMs(),
+  ): Promise<number | null> {
+    this.#require();
+    const session = this.#take(note);
+    this.#edit(session, 'revision', () => this.#local.editMechanically(session, splices, atMs));
+    return this.#changed(session, limit);
+  }
+
   /** Like `local`, and begins to use the note if necessary. Throws ApiError. */
   use(note: NoteId): LocalNote {
     return this.#take(note);

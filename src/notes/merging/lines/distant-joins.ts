@@ -1,5 +1,5 @@
 /**
- * A side can move a line and then join it to another line, or write on in it. Then it is neither a plain move nor a join of
+ * A side can move a line and then join it to another line. Then it is neither a plain move nor a join of
  * neighbours. Its words must still not stand twice, so these rules look for the old text within other lines. A line that they
  * change gets a notice.
  */
@@ -37,7 +37,7 @@ export function followDistantJoins(alignment: AlignedLines, sign: Signer, effort
     for (const place of candidates[side]) {
       if (place.base === null || place.lines[otherSide(side)] !== null) continue;
       const holder = find(place.base, otherSide(side));
-      if (holder !== undefined) carryChange(place, holder, context);
+      if (holder !== undefined && isJoinedTo(holder, place.base, otherSide(side))) carryChange(place, holder, context);
     }
   }
   for (const { text } of deletedByBoth) {
@@ -59,6 +59,12 @@ function holderOf(old: string, candidates: readonly LinePlace[], side: Side, eff
     return place.base !== null && shared > fewestWords && 3 * shared >= 2 * words.size;
   });
   return more.length === 0 ? holder : undefined;
+}
+
+/** Returns true if an old line has kept its own words, and has got the whole text. Any other holder may be merely similar. */
+function isJoinedTo(holder: LinePlace, old: string, side: Side): boolean {
+  const base = holder.base ?? '';
+  return saysSomething(base) && !isReplaced(base, textOn(holder, side)) && resultText(holder).includes(bodyOf(old));
 }
 
 /**
@@ -83,8 +89,7 @@ function carryChange(place: LinePlace, holder: LinePlace, context: Context): voi
     holder.result = [{ ...target, text: marker.join('') + merged.versions[0], stamp }];
     holder.finding ??= 'doubt';
   } else {
-    const isLiteral = target.text.includes(bodyOf(base));
-    const text = isLiteral ? target.text.replace(bodyOf(base), () => bodyOf(changed.text)) : changed.text;
+    const text = target.text.replace(bodyOf(base), () => bodyOf(changed.text));
     addVersion(holder, { ...changed, text }, context);
   }
   // The notice goes to the authors of both lines.

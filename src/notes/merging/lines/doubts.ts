@@ -12,14 +12,19 @@ export function doubtDisplacedLines({ places }: AlignedLines, parents: Both<Pare
   const kept = places.filter(({ result }) => result.length > 0);
   const parentsNow = parentsIn(kept, resultText);
   const doubtedParents = new Set<LinePlace | undefined>();
-  for (const place of kept) {
+  const doubted = new Set<LinePlace | undefined>();
+  for (const [i, place] of kept.entries()) {
     const { owner } = place;
     if (owner === null || !place.lines.includes(null) || !saysSomething(resultText(place))) continue;
     const parent = parentsNow.get(place);
     const wasDeleted = place.base !== null;
+    // A deleted line of tags stays deleted, whatever the other side has added to it.
+    if (/^(?:\s*#[^\s#]+)+\s*$/.test(place.base ?? '')) continue;
     if (!wasDeleted && isSameParent(parents[owner].get(place), parent, owner)) continue;
-    // One finding is enough for the lines below one parent.
-    if (!doubtedParents.has(parent)) place.finding ??= 'doubt';
+    // One finding is enough for neighbouring lines, and for the new lines below one parent.
+    const isCovered = wasDeleted ? doubted.has(kept[i - 1]) : doubtedParents.has(parent);
+    if (!isCovered) place.finding ??= 'doubt';
+    doubted.add(place);
     doubtedParents.add(parent);
   }
 }

@@ -6,7 +6,7 @@
  *     - egg         - egg         - egg          - eggplant        - eggplant
  *                                                                  - egg
  */
-import { isLogWriter, sameStamp, type Stamp } from '../../stamps/clock.ts';
+import { isLogWriter, sameStamp, stampKey } from '../../stamps/clock.ts';
 import type { EarlierLine } from '../../stamps/earlier-lines.ts';
 import type { LineId, StampedLine } from '../../stamps/lines.ts';
 import { isVersionHeading } from '../../text/second-version.ts';
@@ -40,12 +40,12 @@ export function takeBackEarlyMerges(alignment: AlignedLines, effort: Effort): vo
   for (const side of sides) {
     const order = alignment.orders[side];
     const isDropped = ({ id, replacedBy }: EarlierLine): boolean => replacedBy === null && !byId.get(id)?.lines[side];
-    const droppedByMerge = groupBy(alignment.notes[side].earlier.filter(isDropped), ({ until }) => keyOf(until));
+    const droppedByMerge = groupBy(alignment.notes[side].earlier.filter(isDropped), ({ until }) => stampKey(until));
     for (const [i, place] of order.entries()) {
       const [line, other] = [place.lines[side], otherSide(side)];
       const hasOtherMovedOn = place.lines[other] === null || place.isChanged[other];
       if (line === null || !place.isChanged[side] || !hasOtherMovedOn || takenBack.has(place)) continue;
-      const dropped = droppedByMerge.get(keyOf(line.stamp)) ?? [];
+      const dropped = droppedByMerge.get(stampKey(line.stamp)) ?? [];
       if (!effort.spend(dropped.length)) return;
       const inputs = inputsOf(line, side, alignment.histories);
       if (inputs === null) bringBackEqualLine(place, side, dropped, alignment);
@@ -54,10 +54,6 @@ export function takeBackEarlyMerges(alignment: AlignedLines, effort: Effort): vo
       if (place.lines[side] !== line) takenBack.add(place);
     }
   }
-}
-
-function keyOf({ writer, step }: Stamp): string {
-  return `${writer} ${step}`;
 }
 
 /** Returns null unless `line` is the result of merging an unseen text of `side` with a text that the other side has had. */

@@ -10,15 +10,18 @@
 import { sameEdit } from '../../stamps/lines.ts';
 import type { LineHistories } from '../places/line-histories.ts';
 import { isPasted } from '../places/origins.ts';
-import { haveSameParent, parentsOnSides, textOn, vacate } from '../places/places.ts';
-import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
+import { haveSameParent, newLine, parentsOnSides, textOn, vacate } from '../places/places.ts';
+import type { AlignedLines, DeletedLine, LinePlace, Parents } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
 import { isReplaced } from '../words/likeness.ts';
-import { isRow, saysSomething, splitMarker } from '../words/line-syntax.ts';
+import { saysSomething, splitMarker } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { findAgain, type FoundLine } from './find-again.ts';
+import { findAgain } from './find-again.ts';
 
 interface Move {
+  /** The place of the line in the old order. */
+  readonly old: LinePlace;
+  /** The place at which the side that did not move the line has it. */
   readonly from: LinePlace;
   readonly to: LinePlace;
   readonly mover: Side;
@@ -43,7 +46,7 @@ export function pairMoves(alignment: AlignedLines, effort: Effort): Set<LinePlac
   const ofBothSides = deletedByBoth.flatMap((old) => {
     const both = forBoth((side) => destinations[side].get(old));
     doubtPastedLines(old.text, both);
-    return moveOfBothSides(old.text, both, parents) ?? [];
+    return moveOfBothSides(old, both, parents) ?? [];
   });
   return applyMoves([...ofOneSide, ...ofBothSides], alignment);
 }
@@ -60,28 +63,33 @@ function hasLeft(place: LinePlace, side: Side): boolean {
 /** Returns null if the new line is rather another line with the same words. Then both lines stay. */
 function moveOfOneSide(
   from: LinePlace,
-  destination: FoundLine | undefined,
+  to: LinePlace | undefined,
   mover: Side,
   parents: Both<Parents>,
   histories: LineHistories,
 ): Move | null {
-  if (destination === undefined) return null;
-  const { place: to, hasAllWords } = destination;
+  if (to === undefined) return null;
   const [base, changed] = [from.base ?? '', textOn(from, otherSide(mover))];
-  const move = { from, to, mover, base, isDoubtful: false };
+  const move = { old: from, from, to, mover, base, isDoubtful: false };
   if (!from.isChanged[otherSide(mover)]) return move;
   // The other side's `- beer` in the place of `- milk` must not take a `- milk` that was written anew.
   if (isReplaced(base, changed)) return null;
   const hasSameParent = haveSameParent(mover === 0 ? [to, from] : [from, to], parents);
   const changesTick = boxOf(changed) !== boxOf(base);
-  // A new task that is typed in front of an old one can take over its line. Only the whole old text counts as moved then.
-  if (saysSomething(textOn(from, mover))) return hasAllWords && hasSameParent ? { ...move, isDoubtful: true } : null;
-  // The tick of `Call Omar about the van` does not belong to `Call Tilda about the van`, nor a value to a similar row.
-  if (!hasAllWords && (changesTick || isRow(base))) return null;
+  // A new task that is typed in front of an old one can take over its line.
+  if (saysSomething(textOn(from, mover))) return hasSameParent ? { ...move, isDoubtful: true } : null;
+  // `Paid: no` in a new section about Okafor is not the line of the deleted section about Meier.
+  if (!hasSameParent && hasReplacedParent(from, to, mover, parents)) return null;
   // Monday's tick does not belong to the same task that was typed again for Thursday.
   const isTyped = isTypedAgain(to, mover, base) && !wasCarried(from, to, mover, histories);
   if (isTyped && (changesTick || !hasSameParent)) return null;
-  return { ...move, isDoubtful: !hasAllWords || (changesTick && !hasSameParent) };
+  return { ...move, isDoubtful: changesTick && !hasSameParent };
+}
+
+/** Returns true if the mover has deleted the old parent of a line, and has written its new parent. */
+function hasReplacedParent(from: LinePlace, to: LinePlace, mover: Side, parents: Both<Parents>): boolean {
+  const [before, after] = [parents[otherSide(mover)].get(from), parents[mover].get(to)];
+  return before?.lines[mover] === null && after !== undefined && newLine(after, mover) !== null;
 }
 
 /**
@@ -89,21 +97,21 @@ function moveOfOneSide(
  * its own.
  */
 function moveOfBothSides(
-  base: string,
-  [first, second]: Both<FoundLine | undefined>,
+  { place: old, text: base }: DeletedLine,
+  [first, second]: Both<LinePlace | undefined>,
   parents: Both<Parents>,
 ): Move | null {
-  if (first?.hasAllWords !== true || second?.hasAllWords !== true) return null;
-  const hasSameParent = haveSameParent([first.place, second.place], parents);
-  const isTyped = isTypedAgain(first.place, 0, base) || isTypedAgain(second.place, 1, base);
+  if (first === undefined || second === undefined) return null;
+  const hasSameParent = haveSameParent([first, second], parents);
+  const isTyped = isTypedAgain(first, 0, base) || isTypedAgain(second, 1, base);
   if (isTyped && !hasSameParent) return null;
-  return { from: second.place, to: first.place, mover: 0, base, isDoubtful: isTyped || !hasSameParent };
+  return { old, from: second, to: first, mover: 0, base, isDoubtful: isTyped || !hasSameParent };
 }
 
 /** Both sides deleted a line, and one pasted it elsewhere. It stays, but it may be a moved line that the other side wanted gone. */
-function doubtPastedLines(base: string, destinations: Both<FoundLine | undefined>): void {
+function doubtPastedLines(base: string, destinations: Both<LinePlace | undefined>): void {
   for (const side of sides) {
-    const place = destinations[side]?.place;
+    const place = destinations[side];
     if (place === undefined || destinations[otherSide(side)] !== undefined) continue;
     if (textOn(place, side) === base && !isTypedAgain(place, side, base)) place.finding = 'doubt';
   }
@@ -124,7 +132,7 @@ function wasCarried(from: LinePlace, to: LinePlace, side: Side, histories: LineH
 }
 
 /** Carries the line of the side that did not move it to the new place, also in the order of that side. */
-function applyMoves(moves: readonly Move[], { orders, stamp }: AlignedLines): Set<LinePlace> {
+function applyMoves(moves: readonly Move[], { orders, oldOrder, stamp }: AlignedLines): Set<LinePlace> {
   const newPlaces = forBoth(() => new Map<LinePlace, LinePlace>());
   for (const { from, to, mover, base, isDoubtful } of moves) {
     const side = otherSide(mover);
@@ -145,5 +153,7 @@ function applyMoves(moves: readonly Move[], { orders, stamp }: AlignedLines): Se
   }
   for (const side of sides)
     for (const [i, place] of orders[side].entries()) orders[side][i] = newPlaces[side].get(place) ?? place;
+  const destinations = new Map(moves.map(({ old, to }) => [old, to]));
+  for (const [i, place] of oldOrder.entries()) oldOrder[i] = destinations.get(place) ?? place;
   return new Set(newPlaces.flatMap((each) => [...each.values()]));
 }

@@ -3,24 +3,27 @@ import type { Stamp } from '../../stamps/clock.ts';
 import { isVersionHeading } from '../../text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';
 import { newLine, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
-import { isBlank, isFence, isHeading, isListItem, parentsOf, saysSomething } from '../words/line-syntax.ts';
+import { isBlank, isHeading, parentsOf, saysSomething } from '../words/line-syntax.ts';
 import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { keepOnce, mayBeTwoAmounts } from './equal-lines.ts';
+import { areFilledDifferently, blockEnds, continuesList, isTelling } from './blocks.ts';
+import { keepOnce, type AmountTest } from './equal-lines.ts';
 
 /** The lines that one side has in a gap. */
 type Run = LinePlace[];
+/** Returns true if a line of each side count as one. */
+type TwinTest = (a: LinePlace, b: LinePlace) => boolean;
 
 /** Orders the lines that both sides added in one gap, and handles equal ones. */
-export function arrangeGaps(alignment: AlignedLines): void {
+export function arrangeGaps(alignment: AlignedLines, areTwoAmounts: AmountTest): void {
   const parts: LinePlace[][] = [];
-  let gap: LinePlace[] = [];
+  let [gap, isBelowBlank]: [LinePlace[], boolean] = [[], false];
   for (const place of alignment.places) {
     if (place.owner === null) {
-      parts.push(arrange(gap, alignment.stamp), [place]);
-      gap = [];
+      parts.push(arrange(gap, isBelowBlank, alignment.stamp, areTwoAmounts), [place]);
+      [gap, isBelowBlank] = [[], isBlank(resultText(place))];
     } else if (place.result.length > 0 || place.appended.length > 0) gap.push(place);
   }
-  alignment.places = [...parts, arrange(gap, alignment.stamp)].flat();
+  alignment.places = [...parts, arrange(gap, isBelowBlank, alignment.stamp, areTwoAmounts)].flat();
 }
 
 /**
@@ -74,22 +77,27 @@ function leadersOn(
  *              # Gear    - milk    - milk
  *                                  # Gear
  */
-function arrange(gap: LinePlace[], stamp: Stamp): LinePlace[] {
+function arrange(gap: LinePlace[], isBelowBlank: boolean, stamp: Stamp, areTwoAmounts: AmountTest): LinePlace[] {
   const runs = [...groupBy(gap, ({ owner }) => owner).values()].sort((a, b) => b.length - a.length);
   const [longer, shorter] = runs;
   if (longer === undefined || shorter === undefined) return gap;
   // Each `take…` removes its lines from the runs.
   const quotes = runs.flatMap(takeQuotes);
-  const start = takeEqualStart(longer, shorter, stamp);
+  const areForms = areFilledDifferently(longer.map(resultText), shorter.map(resultText));
+  const areOneLine = (a: LinePlace, b: LinePlace): boolean =>
+    !areForms && isOneNewLine(a) && isOneNewLine(b) && resultText(a) === resultText(b) && !areTwoAmounts(a, b);
+  const start = takeEqualStart(longer, shorter, areOneLine, stamp);
   const items = [takeItems(longer), takeItems(shorter)] as const;
-  keepEqualItemsOnce(items, stamp);
+  keepEqualItemsOnce(items, areOneLine, stamp);
   doubtEqualLines([...items[0], ...longer], [...items[1], ...shorter]);
-  const remaining = runs.sort((a, b) => rankOf(a) - rankOf(b));
+  const remaining = runs.sort((a, b) => rankOf(a, isBelowBlank) - rankOf(b, isBelowBlank));
   return [quotes, start, ...items, ...remaining].flat();
 }
 
-function rankOf(run: Run): number {
+function rankOf(run: Run, isBelowBlank: boolean): number {
   const texts = run.map(resultText);
+  // Further empty lines stay with the one above.
+  if (isBelowBlank && texts.every(isBlank)) return -1;
   return 2 * Number(texts.some(isHeading)) + Number(texts.slice(0, 1).some(isBlank));
 }
 
@@ -105,8 +113,8 @@ function takeQuotes(run: Run): LinePlace[] {
 }
 
 /** Removes the equal new lines from the start of both runs, and returns them once. One notice is enough for them. */
-function takeEqualStart(first: Run, second: Run, stamp: Stamp): LinePlace[] {
-  const count = equalStartLength(first, second);
+function takeEqualStart(first: Run, second: Run, areOneLine: TwinTest, stamp: Stamp): LinePlace[] {
+  const count = equalStartLength(first, second, areOneLine);
   const [kept, twins] = [first.splice(0, count), second.splice(0, count)];
   const firstWithWords = kept.find((place) => saysSomething(resultText(place)));
   for (const [i, place] of kept.entries()) {
@@ -116,42 +124,38 @@ function takeEqualStart(first: Run, second: Run, stamp: Stamp): LinePlace[] {
   return kept;
 }
 
-/** The equal start ends neither within a block of code nor with an empty line, unless it is a whole run. */
-function equalStartLength(first: Run, second: Run): number {
-  const isSame = (place: LinePlace, twin: LinePlace | undefined): boolean =>
-    twin !== undefined &&
-    isOneNewLine(place) &&
-    isOneNewLine(twin) &&
-    resultText(place) === resultText(twin) &&
-    !mayBeTwoAmounts(place, twin);
-  let count = second.findIndex((place, i) => !isSame(place, first[i]));
+/** The equal start consists of whole blocks, and does not end with an empty line, unless it is a whole run. */
+function equalStartLength(first: Run, second: Run, areOneLine: TwinTest): number {
+  let count = second.findIndex((place, i) => !first.slice(i, i + 1).some((twin) => areOneLine(place, twin)));
   if (count < 0) return second.length;
-  const texts = second.slice(0, count).map(resultText);
-  const fences = texts.flatMap((text, i) => (isFence(text) ? [i] : []));
-  if (fences.length % 2 === 1) count = fences.at(-1) ?? 0;
-  while (count > 0 && isBlank(texts[count - 1] ?? '')) count -= 1;
+  const texts = second.map(resultText);
+  const ends = [blockEnds(first.map(resultText)), blockEnds(texts)];
+  while (count > 0 && !ends.every((each) => each.has(count))) count -= 1;
   return count;
 }
 
 /** Removes the list items or rows from the start of a run, and returns them. */
 function takeItems(run: Run): LinePlace[] {
-  const continuesList = (text: string): boolean => !isBlank(text) && (isListItem(text) || /^[|\s]/.test(text));
   const end = run.findIndex((place) => !continuesList(resultText(place)));
   return run.splice(0, end < 0 ? run.length : end);
 }
 
-function keepEqualItemsOnce([first, second]: Both<Run>, stamp: Stamp): void {
+function keepEqualItemsOnce([first, second]: Both<Run>, areOneLine: TwinTest, stamp: Stamp): void {
   const twins = groupBy(plainItems(second), resultText);
   for (const place of plainItems(first)) {
     const twin = twins.get(resultText(place))?.pop();
-    if (twin !== undefined && !mayBeTwoAmounts(place, twin)) keepOnce(place, twin, twin.owner ?? 0, stamp);
+    if (twin !== undefined && areOneLine(place, twin)) keepOnce(place, twin, twin.owner ?? 0, stamp);
   }
 }
 
-/** Tells the authors about the first line that stays twice under the same parent. */
+/** Tells the authors about the first line that stays twice: a long one, or one under the same parent. */
 function doubtEqualLines(first: Run, second: Run): void {
-  const texts = new Set(plainItems(second).map(resultText));
-  const repeated = plainItems(first).find((place) => texts.has(resultText(place)));
+  const telling = (run: Run): Run => [
+    ...plainItems(run).filter((place) => !isHeading(resultText(place))),
+    ...run.filter((place) => isTelling(resultText(place))),
+  ];
+  const texts = new Set(telling(second).map(resultText));
+  const repeated = telling(first).find((place) => texts.has(resultText(place)));
   if (repeated !== undefined) repeated.finding ??= 'doubt';
 }
 

@@ -1,7 +1,7 @@
 /**
- * Two people bring back the same deleted text, by undo, from the history or by pasting. They get it once, with a notice. A committed
- * note does not remember the deletion, so the sign is a *block*: the lines that one edit wrote. Two blocks are one text if they
- * have mostly equal lines under the same parent.
+ * Two people bring back the same deleted text, by undo, from the history or by pasting. They get it once, with a notice. The sign is a
+ * *block*: the lines that one edit wrote. Two blocks are one text if they have mostly equal lines under the same parent, and if the note
+ * has lost these lines. Other blocks are one text only if they do not differ, because two people may have filled in the same form.
  *
  *     side 0 pastes    side 1 pastes, and types on    result
  *     ## Food          ## Food                        ## Food
@@ -16,19 +16,22 @@ import { isPasted } from '../places/origins.ts';
 import { haveSameParent, newLine, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
-import { isBlank, isFence, isListItem, isRow, saysSomething } from '../words/line-syntax.ts';
-import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
+import { isBlank, isFence, saysSomething } from '../words/line-syntax.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
-import { keepOnce } from './equal-lines.ts';
-
-/** A shorter single line, such as `Agreed.`, can be right at two places. */
-const tellingWords = 8;
+import { areFilledDifferently, isEntry, isTelling } from './blocks.ts';
+import { keepOnce, type AmountTest } from './equal-lines.ts';
 
 /** With the lines that were changed or added within it later. */
 type Block = readonly LinePlace[];
 type Twins = Both<LinePlace>;
 
-export function keepRestoredTextOnce(alignment: AlignedLines, parents: Both<Parents>, effort: Effort): void {
+export function keepRestoredTextOnce(
+  alignment: AlignedLines,
+  parents: Both<Parents>,
+  areTwoAmounts: AmountTest,
+  effort: Effort,
+): void {
   const blocks = forBoth((side) => blocksOf(alignment.orders[side], side));
   const linesOfSecond = blocks[1].flatMap((block) => block.map((place) => ({ block, text: textOn(place, 1) })));
   const byText = groupBy(linesOfSecond, ({ text }) => text);
@@ -42,6 +45,7 @@ export function keepRestoredTextOnce(alignment: AlignedLines, parents: Both<Pare
       if (used.has(other) || !effort.spend(block.length + other.length)) continue;
       const twins = twinsIn([block, other], parents);
       if (!isOneText([block, other], twins, regions) || !effort.spend(alignment.places.length)) continue;
+      if (!isBroughtBack(twins, alignment) && !isOneNewText([block, other], twins, areTwoAmounts, alignment)) continue;
       unite([block, other], twins, alignment);
       used.add(other);
       break;
@@ -120,8 +124,42 @@ function isOneText(blocks: Both<Block>, twins: readonly Twins[], regions: Readon
   if (twins.length === 1 && larger > 1) return false;
   if (3 * twins.length < 2 * smaller) return false;
   const text = textOn(first[0], 0);
-  const isTelling = twins.length > 1 || isListItem(text) || isRow(text) || WordBag.of(text).size >= tellingWords;
-  return isTelling || regions.get(first[0]) === regions.get(first[1]);
+  return twins.length > 1 || isEntry(text) || isTelling(text) || regions.get(first[0]) === regions.get(first[1]);
+}
+
+function isBroughtBack(twins: readonly Twins[], { wasDeleted }: AlignedLines): boolean {
+  const equal = twins.filter(([a, b]) => textOn(a, 0) === textOn(b, 1));
+  return equal.length > 0 && equal.every(([a]) => wasDeleted(textOn(a, 0)));
+}
+
+/** One block must say nothing that the other lacks, and have no empty field that the other fills. Two lists of amounts both stay. */
+function isOneNewText(
+  blocks: Both<Block>,
+  twins: readonly Twins[],
+  areTwoAmounts: AmountTest,
+  { orders }: AlignedLines,
+): boolean {
+  const isContained = (side: Side): boolean => {
+    const paired = new Set(twins.map((each) => each[side]));
+    const below = newLinesBelow(blocks[side], side, orders[side]);
+    const end = below.findIndex((place) => isBlank(textOn(place, side)));
+    const lines = [...blocks[side], ...(end < 0 ? below : below.slice(0, end))];
+    return (
+      lines.every((place) => paired.has(place) || !saysSomething(textOn(place, side))) &&
+      twins.every((each) => sideThatTypedOn(each) !== side || textOn(each[0], 0) === textOn(each[1], 1))
+    );
+  };
+  const texts = forBoth((side) => blocks[side].map((place) => textOn(place, side)));
+  const isRunningText = twins.length > 1 && texts[0].some((text) => isTelling(text) && !isEntry(text));
+  const hasAmounts = !isRunningText && twins.some(([a, b]) => a !== b && areTwoAmounts(a, b));
+  return sides.some(isContained) && !areFilledDifferently(texts[0], texts[1]) && !hasAmounts;
+}
+
+function newLinesBelow(block: Block, side: Side, order: readonly LinePlace[]): LinePlace[] {
+  const last = block.at(-1);
+  const below = last === undefined ? [] : order.slice(order.indexOf(last) + 1);
+  const end = below.findIndex((place) => newLine(place, side) === null);
+  return end < 0 ? below : below.slice(0, end);
 }
 
 /** Numbers the regions between the lines with words that both sides have. */
@@ -171,12 +209,7 @@ function followersOf(
   keptTwins: ReadonlyMap<LinePlace, LinePlace>,
   order: readonly LinePlace[],
 ): Map<LinePlace | null, LinePlace[]> {
-  const lines = [...block];
-  const last = block.at(-1);
-  for (const place of last === undefined ? [] : order.slice(order.indexOf(last) + 1)) {
-    if (newLine(place, side) === null) break;
-    lines.push(place);
-  }
+  const lines = [...block, ...newLinesBelow(block, side, order)];
   let leader: LinePlace | null = null;
   const followers = lines.flatMap((place) => {
     leader = keptTwins.get(place) ?? leader;

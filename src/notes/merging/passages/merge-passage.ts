@@ -7,8 +7,10 @@ import { hasAllChanges, withTypedBeginnings } from '../words/later-base.ts';
 import { saysSomething } from '../words/line-syntax.ts';
 import { mergeLine } from '../words/merge-line.ts';
 import { agreed, unmerged, type MergedText } from '../words/merged-text.ts';
+import { hasNumber } from '../words/names-and-numbers.ts';
 import { forBoth, otherSide, sides, type Both } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
+import { mergeWrapped } from '../words/wrapping.ts';
 import { withComments } from './comments.ts';
 import type { Passage } from './passages.ts';
 import { guardEntries } from './replaced-entries.ts';
@@ -18,7 +20,12 @@ export function mergePassage(passage: Passage, isTableHead: boolean, effort: Eff
   // Two laptops in different time zones give one second version different headings.
   if (texts.every(isVersionHeading)) return agreed(texts[0] < texts[1] ? texts[0] : texts[1]);
   const bare = forBoth((side) => withoutCriticMarks(texts[side]));
-  const merged = mergeFromBase(passage, bare, isTableHead, effort) ?? unmerged(bare);
+  const base = passage.base === null ? null : withoutCriticMarks(passage.base);
+  const mergeTexts = (old: string, both: Both<string>): MergedText =>
+    mergeFromBase(passage, old, both, isTableHead, effort) ?? unmerged(both);
+  let merged = unmerged(bare);
+  if (base !== null)
+    merged = passage.areParagraphs === true ? mergeWrapped(base, bare, mergeTexts, effort) : mergeTexts(base, bare);
   return texts.some(mayHaveCriticMarks) ? withComments(merged, passage.base, texts, effort) : merged;
 }
 
@@ -27,10 +34,15 @@ export function textOf(lines: readonly StampedLine[]): string {
 }
 
 /** Returns null if the passage has no base that can be trusted. */
-function mergeFromBase(passage: Passage, texts: Both<string>, isTableHead: boolean, effort: Effort): MergedText | null {
-  if (passage.base === null) return null;
+function mergeFromBase(
+  passage: Passage,
+  old: string,
+  texts: Both<string>,
+  isTableHead: boolean,
+  effort: Effort,
+): MergedText | null {
   const { host, places } = passage;
-  const base = latestBase(withoutCriticMarks(passage.base), passage, texts, effort);
+  const base = latestBase(old, passage, texts, effort);
   const merged = mergeLine(base, texts, effort);
   const { linkUpdate } = host;
   if (linkUpdate !== null && places.every((place) => place === host || !place.isChanged[linkUpdate]))
@@ -39,7 +51,8 @@ function mergeFromBase(passage: Passage, texts: Both<string>, isTableHead: boole
   if (merged.needsReading && places.some(({ baseDoubts }) => baseDoubts.isOutdated)) return null;
   if (!rivalsAgree(passage, texts, merged, effort)) return null;
   if (places.length > 1 && losesCommonWord(texts, merged)) return null;
-  if (isSameEntryOfTwoPeople(base, passage, texts)) return { ...merged, needsReading: true };
+  if (isSameEntryOfTwoPeople(base, passage, texts))
+    return { ...merged, needsReading: true, ...(hasNumber(texts[0]) && { areTwoEntries: true }) };
   return isTableHead ? merged : guardEntries(base, texts, merged);
 }
 
@@ -71,7 +84,7 @@ function losesCommonWord(texts: Both<string>, { versions }: MergedText): boolean
   return [...first].some((word) => second.has(word) && !kept.has(word));
 }
 
-/** Two people who write `- bus ticket` into one empty item may mean two tickets. */
+/** Two people who write `- bus ticket` into one empty item may mean two tickets. With a number, they mostly do. */
 function isSameEntryOfTwoPeople(base: string, { lines }: Passage, texts: Both<string>): boolean {
   const isOneEdit = sameEdit(lines[0][0]?.edit ?? null, lines[1][0]?.edit ?? null);
   return texts[0] === texts[1] && !saysSomething(base) && saysSomething(texts[0]) && !isOneEdit;

@@ -8,11 +8,12 @@
  *                              We eat soup.                               We eat rice.
  */
 import type { StampedLine } from '../../stamps/lines.ts';
-import { newLine, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { isTouchedBy, newLine, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
 import { isBlank } from '../words/line-syntax.ts';
 import { forBoth, sides, type Both, type Side } from '../words/sides.ts';
 import { wordsOf } from '../words/tokens.ts';
+import { Paragraphs, type ParagraphSpan } from './paragraphs.ts';
 import { mostLinesInPassage, WordFlows } from './word-flows.ts';
 
 export interface Passage {
@@ -20,30 +21,42 @@ export interface Passage {
   readonly host: LinePlace;
   readonly places: readonly LinePlace[];
   readonly base: string | null;
+  /** Only a paragraph can be without lines on one side. */
   readonly lines: Both<readonly StampedLine[]>;
+  /** The lines are whole paragraphs, whose line breaks count as spaces. */
+  readonly areParagraphs?: true;
 }
 
 /** `quoted`: the lines of second versions. They repeat the words of a line, so they are never part of a split or join. */
 export function changedPassages(alignment: AlignedLines, quoted: ReadonlySet<LinePlace>, effort: Effort): Passage[] {
   const flows = new WordFlows(alignment, quoted, effort);
+  const paragraphs = new Paragraphs(alignment, flows, quoted, effort);
   const taken = new Set<LinePlace>();
   const passages: Passage[] = [];
-  for (const start of flows.places) {
-    if (taken.has(start) || !isTouchedByBoth(start)) continue;
-    const linked = flows.linkedWith(start);
-    const wide = linked.length > 1 ? passageOfLines(linked, flows) : null;
-    const isFree = wide?.places.every((place) => !taken.has(place) && !quoted.has(place)) === true;
-    const passage = isFree ? wide : passageOfLine(start);
-    if (passage === null) continue;
+  const take = (passage: Passage | null): boolean => {
+    if (passage === null || passage.places.some((place) => taken.has(place))) return false;
     for (const place of passage.places) taken.add(place);
     passages.push(passage);
+    return true;
+  };
+  for (const old of paragraphs.contested()) take(passageOfParagraphs(paragraphs.around(old), flows));
+  for (const start of flows.places) {
+    if (taken.has(start) || !sides.every((side) => isTouchedBy(start, side))) continue;
+    const linked = flows.linkedWith(start);
+    const wide = linked.length > 1 ? passageOfLines(linked, flows) : null;
+    if (wide?.places.some((place) => quoted.has(place)) === false && take(wide)) continue;
+    take(passageOfLine(start) ?? passageOfParagraphs(paragraphs.withReplacement(start), flows));
   }
   return passages;
 }
 
-/** Returns true if each side has changed or deleted the line. */
-function isTouchedByBoth({ lines, isChanged, base }: LinePlace): boolean {
-  return sides.every((side) => (lines[side] === null ? base !== null : isChanged[side]));
+function passageOfParagraphs(span: ParagraphSpan | null, flows: WordFlows): Passage | null {
+  if (span === null) return null;
+  const { places, base } = span;
+  const inOrder = forBoth((side) => flows.sorted(places, side));
+  const lines = forBoth((side) => inOrder[side].flatMap((place) => place.lines[side] ?? []));
+  const host = inOrder[0].find((place) => !place.lines.includes(null)) ?? inOrder[0][0] ?? inOrder[1][0];
+  return host === undefined ? null : { host, places, base, lines, areParagraphs: true };
 }
 
 function passageOfLine(host: LinePlace): Passage | null {

@@ -8,7 +8,7 @@
  *     | Ana | 12 |          | Eva | 12 |            | Ana | 15 |          two versions of the whole row
  */
 import { isReplaced } from '../words/likeness.ts';
-import { cellsOf, isListItem, isRow, isTicked, saysSomething, splitMarker } from '../words/line-syntax.ts';
+import { cellsOf, isListItem, isProse, isRow, isTicked, saysSomething, splitMarker } from '../words/line-syntax.ts';
 import { unmerged, type MergedText } from '../words/merged-text.ts';
 import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { wordsOf } from '../words/tokens.ts';
@@ -32,7 +32,9 @@ function riskInLine(base: string, texts: Both<string>, side: Side): Risk {
   const changesState = isDone(other) !== isDone(base) && isDone(other) !== isDone(own);
   if (changesState) return isReplaced(base, own) && !isReplaced(base, other) ? 'two-entries' : 'doubt';
   // A person who deletes a line and types another one writes a new line. The same holds if the deletion and the typing arrive as one edit.
-  if (isWrittenAnew(base, own) && !isReplaced(base, other) && !hasSameWords(own, other)) return 'two-entries';
+  // But whole sentences are a paragraph, which the person has rewritten.
+  if (isWrittenAnew(base, own) && !isReplaced(base, other) && !hasSameWords(own, other))
+    return isProse(base) ? 'two-versions' : 'two-entries';
   const changesBody = splitMarker(other).body !== splitMarker(base).body;
   return isListItem(base) && changesBody && !hasSameWords(own, other) && isReplaced(base, own) ? 'doubt' : null;
 }

@@ -8,6 +8,7 @@ import type { Effort } from '../words/effort.ts';
 import { isRuler } from '../words/line-syntax.ts';
 import { isAgreed } from '../words/merged-text.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { unwrapped } from '../words/wrapping.ts';
 import { mergePassage, textOf } from './merge-passage.ts';
 import { changedPassages, type Passage } from './passages.ts';
 import { quotesIn, unquoted, type Quote } from './quotes.ts';
@@ -45,8 +46,11 @@ export function settlePassages(alignment: AlignedLines, sign: Signer, effort: Ef
   const context = { stamp, sign, effort, tableHeads: tableHeadsIn(orders[0]), quotesAt, isQuoted };
   const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1]]), effort);
   for (const passage of passages) {
-    updateUnseenQuotes(passage, context);
-    settle(passage, context);
+    const deleter = sides.find((side) => passage.lines[side].length === 0);
+    if (deleter === undefined) {
+      updateUnseenQuotes(passage, context);
+      settle(passage, context);
+    } else quoteDeletedParagraph(passage, otherSide(deleter), orders[otherSide(deleter)], context);
   }
   return passages;
 }
@@ -82,15 +86,39 @@ function settle(passage: Passage, context: Context): void {
   if (isChoice) {
     const enclosing = versionAround(passage, otherTexts, context);
     const others = context.isQuoted(host, otherSide(first)) ? otherTexts.map(unquoted) : otherTexts;
-    if (enclosing === null) result = withQuotes(result, others, quote);
+    if (enclosing === null) result = withQuotes(result, others, quote, passage.areParagraphs === true);
     else enclosing.quote.all.at(-1)?.appended.push(...quote(enclosing.texts, enclosing.quote.first.length));
-  } else if (!isAgreed(merged)) result.push(...otherTexts.map(added));
+  } else if (merged.areTwoEntries === true) result.push(...otherTexts.map(added));
 
   for (const place of passage.places) if (place !== host) vacate(place);
   [host.lines[first], host.lines[otherSide(first)]] = [kept, other];
   host.result = result;
   if (isChoice) host.finding = 'two-versions';
   else if (merged.needsReading) host.finding = 'doubt';
+}
+
+/** The first version is an empty line, and the second one is the whole paragraph as `side` has it. New line breaks alone keep nothing. */
+function quoteDeletedParagraph(
+  { host, places, base, lines }: Passage,
+  side: Side,
+  order: readonly LinePlace[],
+  { stamp, sign }: Context,
+): void {
+  const changed = lastChanged(lines[side]);
+  const start = order.indexOf(host);
+  for (const place of places) vacate(place);
+  if (changed === undefined || unwrapped(textOf(lines[side])) === unwrapped(base ?? '')) return;
+  const { edit } = changed;
+  const version = textOf(lines[side]).split('\n');
+  const texts = edit === null ? version : ['', ...quoteVersion(version, sign(edit), 1)];
+  host.lines[side] = changed;
+  host.result = texts.map((text, i) => ({ id: firstAddedId(changed) + i, text, stamp, edit }));
+  host.finding = 'two-versions';
+  // A person who chooses the paragraph needs the empty lines around it.
+  for (const place of [order[start - 1], order[start + version.length]]) {
+    const line = place?.lines[side];
+    if (place?.result.length === 0 && line?.text === '') place.result = [{ ...line, stamp }];
+  }
 }
 
 /**
@@ -119,19 +147,22 @@ function keptIds(
   return ids;
 }
 
-/** Quotes only the lines that differ, each below its counterpart. The other lines of a split paragraph stand once. */
+/** Quotes only the lines that differ, each below its counterpart. The other lines of a split paragraph stand once. Wrapped paragraphs stay whole. */
 function withQuotes(
   lines: readonly StampedLine[],
   others: readonly string[],
   quote: (version: readonly string[], firstLines: number) => StampedLine[],
+  areParagraphs: boolean,
 ): StampedLine[] {
-  if (lines.length === others.length)
+  if (lines.length === others.length && !areParagraphs)
     return lines.flatMap((line, i) => (line.text === others[i] ? [line] : [line, ...quote(others.slice(i, i + 1), 1)]));
   // At least one line of each version stays between the equal ends.
   const most = Math.min(lines.length, others.length) - 1;
   let [start, end] = [0, 0];
   while (start < most && lines[start]?.text === others[start]) start += 1;
   while (start + end < most && lines.at(-1 - end)?.text === others.at(-1 - end)) end += 1;
+  while (areParagraphs && start > 0 && others[start - 1] !== '') start -= 1;
+  while (areParagraphs && end > 0 && others.at(-end) !== '') end -= 1;
   const below = lines.length - end;
   return [
     ...lines.slice(0, below),

@@ -2,13 +2,13 @@
  * Finds splits and joins. Two lines are *linked* if, on one side, one of them lost words that the other gained, and no unchanged
  * line with words stands between them. In a split, a new line gains the words. In a join, a deleted line loses them.
  */
-import type { EarlierLine } from '../../stamps/earlier-lines.ts';
 import { groupBy } from '../places/group-by.ts';
-import { noDoubts, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { isTouchedBy, textOn, type AlignedLines, type DeletedLine, type LinePlace } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
-import { isBlank, isRow } from '../words/line-syntax.ts';
+import { isReplaced } from '../words/likeness.ts';
+import { isBlank, isRow, saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { WordBag } from '../words/word-bag.ts';
+import { sentencesOf, WordBag } from '../words/word-bag.ts';
 
 export const mostLinesInPassage = 100;
 /** Fewer words are often equal by chance, unless they are most of a line. */
@@ -60,16 +60,19 @@ export class WordFlows {
     return span.filter(({ lines }) => lines[side] !== null);
   }
 
+  /** Returns the places around one that a side has touched, up to the next lines with words that it has left unchanged. */
+  near(place: LinePlace, side: Side): LinePlace[] {
+    return [...new Set([this.places, ...this.#orders].flatMap((order) => this.#neighboursIn(order, place, side)))];
+  }
+
   #partnersOf(place: LinePlace, side: Side): LinePlace[] {
     if (!this.#canFlow(place, side)) return [];
-    const near = [this.places, ...this.#orders].flatMap((order) => this.#neighboursIn(order, place, side));
-    return [...new Set(near)].filter(
+    return this.near(place, side).filter(
       (other) =>
         this.#canFlow(other, side) && (this.#gaveWords(place, other, side) || this.#gaveWords(other, place, side)),
     );
   }
 
-  /** Returns the places above and below, up to the next line with words that the side has left unchanged. */
   #neighboursIn(order: readonly LinePlace[], place: LinePlace, side: Side): LinePlace[] {
     const start = this.#indexIn(order, place);
     if (start === undefined) return [];
@@ -86,11 +89,8 @@ export class WordFlows {
 
   /** Rows are merged by cell, and never split or joined. */
   #canFlow(place: LinePlace, side: Side): boolean {
-    const { lines, isChanged, base } = place;
-    const isTouched = lines[side] === null ? base !== null : isChanged[side];
-    return (
-      isTouched && !isRow(lines[side]?.text ?? base ?? '') && !this.#quoted.has(place) && this.#effort.remaining > 0
-    );
+    const text = place.lines[side]?.text ?? place.base ?? '';
+    return isTouchedBy(place, side) && !isRow(text) && !this.#quoted.has(place) && this.#effort.remaining > 0;
   }
 
   #gaveWords(from: LinePlace, to: LinePlace, side: Side): boolean {
@@ -101,16 +101,30 @@ export class WordFlows {
     const shared = lost.shared(gained);
     if (isDeleted && from.lines[otherSide(side)] === null) return this.#wasJoined(from, to, side);
     const isMostOf = (size: number): boolean => 3 * shared >= 2 * size;
-    if (isDeleted && isNew)
-      return shared >= 2 && isMostOf(gained.size) && gained.size < lost.size && this.#isPart(from, to, side);
-    if ((isDeleted && isMostOf(lost.size)) || (isNew && isMostOf(gained.size))) return true;
-    return shared >= tellingWords && isMostOf(smaller);
+    const isWholeLine = (isDeleted && isMostOf(lost.size)) || (isNew && isMostOf(gained.size));
+    const isTelling = isWholeLine
+      ? shared >= (isDeleted && isNew ? 2 : 1)
+      : shared >= tellingWords && isMostOf(smaller);
+    if (!isTelling) return false;
+    return this.#isGivenUp(from, side) && isWrittenOver(to, side) ? this.#isLiteral(from, to, side) : true;
   }
 
-  /** Returns true if a new line is a literal part of a deleted one: a side has pasted the parts over the whole paragraph. */
-  #isPart(deleted: LinePlace, part: LinePlace, side: Side): boolean {
-    const wordsIn = (text: string): string => WordBag.of(text).words.join(' ');
-    return wordsIn(deleted.base ?? '').includes(wordsIn(textOn(part, side)));
+  /** Returns true if a side has deleted or emptied a line, or has put other words in the place of nearly all. */
+  #isGivenUp(place: LinePlace, side: Side): boolean {
+    const { lost, gained } = this.#flowOf(place, side);
+    const losesNearlyAll = 4 * lost.size > 3 * WordBag.of(place.base ?? '').size;
+    return !saysSomething(textOn(place, side)) || (losesNearlyAll && gained.size > 0);
+  }
+
+  /**
+   * A line in the place of a deleted one may be about something else, however similar it is. But a literal part of the deleted line comes
+   * from a split, and an old line that has got its whole sentences comes from a join.
+   */
+  #isLiteral(from: LinePlace, to: LinePlace, side: Side): boolean {
+    const [old, text] = [sentencesOf(from.base ?? ''), sentencesOf(textOn(to, side))];
+    const [whole, part] = [old.join(''), text.join('')];
+    if (part.length < whole.length && whole.includes(part)) return true;
+    return to.base !== null && old.every((sentence) => text.includes(sentence));
   }
 
   /**
@@ -140,28 +154,19 @@ export class WordFlows {
   }
 }
 
+/** Returns true if a line is new or was empty, or if other words have taken the place of its own. */
+function isWrittenOver(place: LinePlace, side: Side): boolean {
+  const base = place.base ?? '';
+  return !saysSomething(base) || isReplaced(base, textOn(place, side));
+}
+
 /** Puts each line that both sides deleted below the line that was above it. */
-function withDeletedLines(places: readonly LinePlace[], deleted: readonly EarlierLine[]): LinePlace[] {
+function withDeletedLines(places: readonly LinePlace[], deleted: readonly DeletedLine[]): LinePlace[] {
   const below = groupBy(deleted, ({ above }) => above);
   const deletedBelow = (id: LinePlace['id'] | null): LinePlace[] => {
     const lines = [...(below.get(id) ?? [])];
     for (const line of lines) for (const next of below.get(line.id) ?? []) lines.push(next);
-    return lines.map(placeOfDeleted);
+    return lines.map(({ place }) => place);
   };
   return [...deletedBelow(null), ...places.flatMap((place) => [place, ...deletedBelow(place.id)])];
-}
-
-function placeOfDeleted({ id, text }: EarlierLine): LinePlace {
-  return {
-    id,
-    owner: null,
-    lines: [null, null],
-    isChanged: [false, false],
-    base: text,
-    baseDoubts: noDoubts,
-    linkUpdate: null,
-    result: [],
-    appended: [],
-    finding: null,
-  };
 }

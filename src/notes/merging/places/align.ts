@@ -1,5 +1,6 @@
 /** Makes the places of a merge. The stamps say which side has changed or deleted each line, and the earlier texts give its base. */
 import { isLogWriter, type Stamp } from '../../stamps/clock.ts';
+import { orderOf } from '../../stamps/draft-versions.ts';
 import type { EarlierLine } from '../../stamps/earlier-lines.ts';
 import { sameEdit, type LineId, type StampedLine } from '../../stamps/lines.ts';
 import { alignLines, type AlignedLine } from '../../stamps/merge.ts';
@@ -7,26 +8,71 @@ import { linesOf, type StampedNote } from '../../stamps/stamped-note.ts';
 import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import { LineHistories } from './line-histories.ts';
 import { isPasted } from './origins.ts';
-import { noDoubts, type AlignedLines, type LinePlace } from './places.ts';
+import { noDoubts, type AlignedLines, type DeletionTest, type LinePlace } from './places.ts';
+import { repeatedMerges } from './repeated-merges.ts';
 
 type Lines = LinePlace['lines'];
 type Base = Pick<LinePlace, 'base' | 'baseDoubts' | 'linkUpdate'>;
 
-export function align(notes: Both<StampedNote>, stamp: Stamp): AlignedLines {
+/** `wasDeleted` knows the past of the committed note. */
+export function align(notes: Both<StampedNote>, stamp: Stamp, wasDeleted: DeletionTest): AlignedLines {
   const linesById = forBoth((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
   const histories = new LineHistories(notes);
+  const repeated = repeatedMerges(notes, linesById, histories);
   const places = new Map<LineId, LinePlace>();
   for (const aligned of alignLines(notes[0], notes[1], stamp)) {
     const { id } = aligned.type === 'conflict' ? aligned.own : aligned.line;
-    places.set(id, placeOf(id, aligned, [linesById[0].get(id) ?? null, linesById[1].get(id) ?? null], histories));
+    const lines: Lines = [linesById[0].get(id) ?? null, linesById[1].get(id) ?? null];
+    const hasNoNews = forBoth((side) => repeated[side].has(id));
+    places.set(id, placeOf(id, withoutRepeatedMerge(aligned, lines, hasNoNews), lines, histories));
   }
   const orders = forBoth((side) => [...linesById[side].keys()].flatMap((id) => places.get(id) ?? []));
-  const deletedByBoth = histories
-    .ids()
-    .filter((id) => !places.has(id) && !wasDroppedByMerge(id, histories))
+  const gone = histories.ids().filter((id) => !places.has(id));
+  const deletedByBoth = gone
+    .filter((id) => !wasDroppedByMerge(id, histories))
     .flatMap((id) => histories.baseOf(id) ?? [])
-    .filter((base) => histories.commonStepAfter(base) === undefined);
-  return { notes, histories, stamp, places: [...places.values()], orders, deletedByBoth };
+    .filter((base) => histories.commonStepAfter(base) === undefined)
+    .map((base) => ({ ...base, place: placeOfDeleted(base) }));
+  const deletedPlaces = new Map(deletedByBoth.map(({ id, place }) => [id, place]));
+  // Side 1 has seen less of the log, so it is a draft, and knows where its deleted lines were.
+  const oldOrder = orderOf([], notes[1].earlier, [...linesById[1].values()])
+    .flatMap((id) => places.get(id) ?? deletedPlaces.get(id) ?? [])
+    .filter(({ base }) => base !== null);
+  const deletedInDrafts = new Set(gone.map((id) => histories.baseOf(id)?.text));
+  return {
+    notes,
+    histories,
+    stamp,
+    places: [...places.values()],
+    orders,
+    oldOrder,
+    deletedByBoth,
+    wasDeleted: (text) => deletedInDrafts.has(text) || wasDeleted(text),
+  };
+}
+
+/** A line that brings no news counts as one that the other side has seen. */
+function withoutRepeatedMerge(aligned: AlignedLine, lines: Lines, hasNoNews: Both<boolean>): AlignedLine {
+  if (hasNoNews[0] === hasNoNews[1]) return aligned;
+  if (aligned.type === 'unseen') return { ...aligned, type: 'deleted' };
+  const line = lines[hasNoNews[0] ? 1 : 0];
+  if (aligned.type !== 'conflict' || line === null) return aligned;
+  return { type: 'common', line, side: hasNoNews[0] ? 'own' : 'theirs' };
+}
+
+function placeOfDeleted({ id, text }: EarlierLine): LinePlace {
+  return {
+    id,
+    owner: null,
+    lines: [null, null],
+    isChanged: [false, false],
+    base: text,
+    baseDoubts: noDoubts,
+    linkUpdate: null,
+    result: [],
+    appended: [],
+    finding: null,
+  };
 }
 
 /** A merge that drops a line has taken in a deletion or join, of which the other side may know as well. */

@@ -12,8 +12,8 @@ import type { EarlierLine } from '../../stamps/earlier-lines.ts';
 import type { MergeFinding } from '../../stamps/findings.ts';
 import type { LineId, StampedLine } from '../../stamps/lines.ts';
 import type { StampedNote } from '../../stamps/stamped-note.ts';
-import { parentsOf } from '../words/line-syntax.ts';
-import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
+import { isFence, isListItem, parentsOf } from '../words/line-syntax.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 import type { LineHistories } from './line-histories.ts';
 
 export interface LinePlace {
@@ -35,6 +35,8 @@ export interface LinePlace {
   readonly appended: StampedLine[];
   /** The reason to tell the authors about this line. A `doubt` asks them to read it again. */
   finding: MergeFinding['kind'] | null;
+  /** The result may not work as a footnote, a property, a tag or code, however harmless its words look. */
+  breaksStructure?: true;
 }
 
 /** Reasons why the sides may have parted at another text than the base. */
@@ -60,8 +62,23 @@ export interface AlignedLines {
   places: LinePlace[];
   /** The places of each side's lines, in the order of that side. */
   readonly orders: Both<LinePlace[]>;
-  /** The lines that each side deleted without knowing that the other side did. They have no place. */
-  readonly deletedByBoth: readonly EarlierLine[];
+  /** The places that have a base, in the order of the note before the sides parted. */
+  readonly oldOrder: LinePlace[];
+  readonly deletedByBoth: readonly DeletedLine[];
+  readonly wasDeleted: DeletionTest;
+}
+
+/** A line that each side deleted without knowing that the other side did. Its place is only in the old order. */
+export interface DeletedLine extends EarlierLine {
+  readonly place: LinePlace;
+}
+
+/** Returns true if the note had a line with this text, and lost it. Two people who paste that text bring it back. */
+export type DeletionTest = (text: string) => boolean;
+
+/** Returns true if a side has changed, added or deleted the line. */
+export function isTouchedBy({ lines, isChanged, base }: LinePlace, side: Side): boolean {
+  return lines[side] === null ? base !== null : isChanged[side];
 }
 
 /** Returns the line of `side` if the other side never had it. */
@@ -76,6 +93,21 @@ export function textOn({ lines }: LinePlace, side: Side): string {
 /** Returns the first line of the result. */
 export function resultText({ result }: LinePlace): string {
   return result[0]?.text ?? '';
+}
+
+/** Returns each line of the result so far, with its place. */
+export function resultLines(places: readonly LinePlace[]): ResultLine[] {
+  return places.flatMap((place) => [...place.result, ...place.appended].map((line) => ({ line, place })));
+}
+
+export interface ResultLine {
+  readonly line: StampedLine;
+  readonly place: LinePlace;
+}
+
+export function doubtStructure(place: LinePlace): void {
+  place.finding ??= 'doubt';
+  place.breaksStructure = true;
 }
 
 /** Takes a place out of the merge, because another place has its content. */
@@ -101,4 +133,14 @@ export function parentsOnSides({ orders }: AlignedLines): Both<Parents> {
 export function haveSameParent(places: Both<LinePlace>, parents: Both<Parents>): boolean {
   const [first, second] = forBoth((side) => parents[side].get(places[side]));
   return first === second || (first !== undefined && second !== undefined && textOn(first, 0) === textOn(second, 1));
+}
+
+/** Returns true if a side has the line between two fences, or indented as code. */
+export function isInCode(place: LinePlace, parents: Both<Parents>): boolean {
+  return sides.some((side) => {
+    const [text, parent] = [textOn(place, side), parents[side].get(place)];
+    const parentText = parent === undefined ? '' : textOn(parent, side);
+    if (isFence(parentText)) return !isFence(text);
+    return /^(?: {4}|\t)/.test(text) && !isListItem(text) && !isListItem(parentText);
+  });
 }

@@ -39,8 +39,22 @@ export function isListItem(line: string): boolean {
   return /^[^#]/.test(splitMarker(line).marker[1]);
 }
 
+/** Returns true for a line without a marker that ends like a sentence. */
+export function isProse(line: string): boolean {
+  return splitMarker(line).marker[1] === '' && endsWithStop(line);
+}
+
+export function endsWithStop(line: string): boolean {
+  return /[.!?。！？][*_)"”’）」]{0,4}$/.test(line.trimEnd().slice(-5));
+}
+
 export function isFence(line: string): boolean {
   return /^(?:```[^`]*$|`{4}|~~~|\$\$\s*$)/.test(splitMarker(line).body);
+}
+
+/** Returns the label that a line defines, in lower case: `[^1]` for a footnote, or `[map]` for a link with its address. */
+export function definedLabel(line: string): string | undefined {
+  return /^ {0,3}(\[\^[^\s[\]]{1,100}\](?=:)|\[[^[\]]{1,100}\](?=: *\S*[/:#]))/.exec(line)?.[1]?.toLowerCase();
 }
 
 /** A row of a table. `start` and `end` contain the outer bars, and the cells contain their spaces. */

@@ -7,12 +7,17 @@
  *     3月14日        4月14日         3月20日        4月20日
  */
 import { isRespelling } from './likeness.ts';
+import { definedLabel, isProse } from './line-syntax.ts';
 import { hasWords, isUnspaced } from './tokens.ts';
+import { WordBag } from './word-bag.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
 
 const number =
   /^(?:\d.*|[〇零一二两三四五六七八九十百千万亿]+|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|(?:thir|four|fif|six|seven|eigh|nine)teen|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundred|thousand|million)$/i;
 const numberSeparator = /^[\s–:：年月点时]$/;
+/** Digits in an HTML tag, a footnote or an address are no amount. */
+const references = /<[^<>]{1,500}>|\[\^[^\s[\]]{1,100}\]|\]\([^()]{1,1000}\)|https?:\/\/\S+/g;
+const chineseUnit = /^[元块个张份杯瓶斤次人]$/;
 const mostTokensBetween = 5;
 const longestChineseName = 3;
 
@@ -28,6 +33,15 @@ export function changesInOneName(base: readonly string[], changes: readonly Side
     const isOne = isOneNumber(parts, between) || isOneName(parts, between) || isOneChineseName(parts, between);
     return isOne ? [left, right] : [];
   });
+}
+
+/** Returns true for `bus 3`, `two coffees` and `打车三十元`. The number of an item does not count, nor does a word in a sentence. */
+export function hasNumber(line: string): boolean {
+  const words = definedLabel(line) === undefined ? WordBag.of(line.replace(references, ' ')).words : [];
+  // `三明治` is a sandwich.
+  const isSpelledOut = (word: string, i: number): boolean =>
+    isNumber(word) && word !== 'one' && (!isUnspaced(word) || chineseUnit.test(words[i + 1] ?? ''));
+  return words.some((word, i) => /\p{N}/u.test(word) || (isSpelledOut(word, i) && !isProse(line)));
 }
 
 interface ChangedPart {

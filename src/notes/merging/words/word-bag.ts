@@ -1,6 +1,6 @@
 import { withoutCriticMarks } from '../../text/critic-marks.ts';
 import { splitMarker } from './line-syntax.ts';
-import { wordsOf } from './tokens.ts';
+import { endsSentence, hasWords, tokensOf, wordsOf } from './tokens.ts';
 
 /** The words of a line, without their order, their case, comments and the line's marker. */
 export class WordBag {
@@ -15,11 +15,7 @@ export class WordBag {
   }
 
   static of(line: string): WordBag {
-    return new WordBag(wordsOf(splitMarker(withoutCriticMarks(line)).body.toLowerCase()));
-  }
-
-  distinct(): string[] {
-    return [...this.#counts.keys()];
+    return new WordBag(wordsOf(bodyOf(line)));
   }
 
   /** Returns the number of words that both bags have. */
@@ -34,4 +30,15 @@ export class WordBag {
     const left = (word: string, count: number): number => Math.max(0, count - (other.#counts.get(word) ?? 0));
     return new WordBag([...this.#counts].flatMap(([word, count]) => Array<string>(left(word, count)).fill(word)));
   }
+}
+
+/** Returns the words of each sentence or cell of a line, like a `WordBag`, but in their order. */
+export function sentencesOf(line: string): string[] {
+  const tokens = tokensOf(bodyOf(line)).filter((token) => hasWords(token) || endsSentence(token));
+  const sentences = tokens.map((token) => (endsSentence(token) ? '\n' : `${token} `)).join('');
+  return sentences.split('\n').filter((sentence) => sentence !== '');
+}
+
+function bodyOf(line: string): string {
+  return splitMarker(withoutCriticMarks(line)).body.toLowerCase();
 }

@@ -1,0 +1,51 @@
+/** The tags of a note line by line, for merges. Only the whole note tells if a `#word` or a property is a tag. */
+import { Text } from '@codemirror/state';
+import { splicesOf } from '../../text/allowed-part.ts';
+import { tagChanges, type TagEdit } from './tag-edits.ts';
+import { writtenTags } from './written-tags.ts';
+
+export interface TaggedLine {
+  readonly text: string;
+  readonly tags: readonly string[];
+}
+
+export function taggedLines(texts: readonly string[]): TaggedLine[] {
+  const lines = texts.map((text) => ({ text, tags: [] as string[] }));
+  const note = Text.of(texts.length === 0 ? [''] : texts);
+  for (const { name, range } of finished(writtenTags(note.toString())))
+    lines[note.lineAt(range?.from ?? 0).number - 1]?.tags.push(name);
+  return lines;
+}
+
+/** Returns true if two lines have the same words besides their tags. A tag in a sentence can lose its `#`, and stay as a word. */
+export function differOnlyInTags(before: TaggedLine, after: TaggedLine): boolean {
+  const wordsIn = (text: string): string[] => text.match(/\p{sc=Han}|(?:(?!\p{sc=Han})[\p{L}\p{N}])+/gu) ?? [];
+  const ofTags = new Set(wordsIn([...before.tags, ...after.tags].join(' ')));
+  const rest = ({ text }: TaggedLine): string =>
+    wordsIn(text)
+      .filter((word) => !ofTags.has(word))
+      .join(' ');
+  return rest(before) === rest(after);
+}
+
+/** Returns each line after an edit, or null if nothing is left of it. A note that cannot take the edit stays as it is. */
+export function linesAfter(texts: readonly string[], edit: TagEdit): (string | null)[] {
+  const note = Text.of(texts.length === 0 ? [''] : texts);
+  const changes = finished(tagChanges(note, edit));
+  const lines: (string | null)[] = [...texts];
+  for (const { from, to, insert } of changes === null ? [] : splicesOf(changes).reverse()) {
+    for (let number = note.lineAt(from).number; number <= note.lineAt(to).number; number += 1) {
+      const [line, text] = [note.line(number), lines[number - 1] ?? ''];
+      const rest = text.slice(0, Math.max(0, from - line.from)) + insert + text.slice(to - line.from);
+      lines[number - 1] = rest === '' && line.length > 0 ? null : rest;
+    }
+  }
+  return lines;
+}
+
+function finished<Result>(steps: Generator<void, Result>): Result {
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+  }
+}

@@ -1,0 +1,58 @@
+/** Reads the new lines of one side as *blocks*: a section, a paragraph, a table, a block of code, or an item with its children. */
+import { cellsOf, isBlank, isHeading, isListItem, isRow, parentsOf, splitMarker } from '../words/line-syntax.ts';
+import { WordBag } from '../words/word-bag.ts';
+
+/** A shorter line, such as `Agreed.`, can be right at two places. */
+const tellingWords = 8;
+
+export function isTelling(line: string): boolean {
+  return WordBag.of(line).size >= tellingWords;
+}
+
+export function isEntry(line: string): boolean {
+  return isListItem(line) || isRow(line);
+}
+
+export function continuesList(line: string): boolean {
+  return !isBlank(line) && (isListItem(line) || /^[|\s]/.test(line));
+}
+
+/** Returns the numbers of lines after which a block ends. For `- tea`, `  - green`, `- milk`, these are 2 and 3. */
+export function blockEnds(lines: readonly string[]): Set<number> {
+  const parents = parentsOf(lines);
+  const ends = new Set<number>();
+  let [end, sectionLevel] = [0, Infinity];
+  for (const [i, line] of lines.entries()) {
+    if (isBlank(line)) continue;
+    const above = lines[i - 1] ?? '';
+    let beginsBlock = parents[i] === -1 && (isBlank(above) || (continuesList(above) && continuesList(line)));
+    if (parents[i] === -1 && isHeading(line)) {
+      const level = splitMarker(line).marker[1].trim().length;
+      beginsBlock = level <= sectionLevel;
+      sectionLevel = Math.min(level, sectionLevel);
+    }
+    if (beginsBlock) ends.add(end);
+    end = i + 1;
+  }
+  return ends.add(end);
+}
+
+/**
+ * Returns true if two texts look like one form with different answers: both have a field, but not the same line for it.
+ *
+ *     Name: Meier         Name:
+ *     | Name | Meier |    | Name | Okafor |
+ *     - [x] Paid          - [ ] Paid
+ */
+export function areFilledDifferently(first: readonly string[], second: readonly string[]): boolean {
+  const onlyIn = (lines: readonly string[], others: ReadonlySet<string>): string[] =>
+    lines.filter((line) => !others.has(line)).flatMap((line) => fieldOf(line) ?? []);
+  const fields = new Set(onlyIn(first, new Set(second)));
+  return onlyIn(second, new Set(first)).some((field) => fields.has(field));
+}
+
+function fieldOf(line: string): string | undefined {
+  if (isRow(line)) return cellsOf(line).find((cell) => /\p{L}/u.test(cell));
+  const { marker, body } = splitMarker(line);
+  return /^(.{1,40}?)(?:：|:(?!\/|\d))/.exec(body)?.[1] ?? (marker[2] === '' ? undefined : body);
+}

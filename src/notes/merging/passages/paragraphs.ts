@@ -1,0 +1,179 @@
+/**
+ * A hard-wrapped paragraph is one text. Merged line by line, a changed line would stay as a fragment of a paragraph that the other side
+ * has rewritten or deleted:
+ *
+ *     base                  side 0           side 1                result
+ *     We meet at the old    Stay at home.    We meet at the old    Stay at home.
+ *     gate at nine.                          gate at ten.          > We meet at the old
+ *                                                                  > gate at ten.
+ */
+import { newLine, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
+import type { Effort } from '../words/effort.ts';
+import { isReplaced } from '../words/likeness.ts';
+import { isFence, isProse, parentsOf, saysSomething } from '../words/line-syntax.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { wordsOf } from '../words/tokens.ts';
+import { continuesParagraph, isHardWrapped, isParagraphLine } from '../words/wrapping.ts';
+import { mostLinesInPassage, type WordFlows } from './word-flows.ts';
+
+type Paragraph = readonly LinePlace[];
+
+/** Whole paragraphs of the base and of both sides, with the lines between them. */
+export interface ParagraphSpan {
+  readonly places: readonly LinePlace[];
+  /** Null: a side has written another paragraph in the place of the old one, however similar it is. */
+  readonly base: string | null;
+}
+
+export class Paragraphs {
+  readonly #old: ParagraphIndex;
+  readonly #ofSides: Both<ParagraphIndex>;
+  readonly #flows: WordFlows;
+  readonly #quoted: ReadonlySet<LinePlace>;
+  readonly #effort: Effort;
+
+  constructor({ oldOrder, orders }: AlignedLines, flows: WordFlows, quoted: ReadonlySet<LinePlace>, effort: Effort) {
+    this.#old = new ParagraphIndex(oldOrder, ({ base }) => base);
+    this.#ofSides = forBoth((side) => new ParagraphIndex(orders[side], ({ lines }) => lines[side]?.text ?? null));
+    this.#flows = flows;
+    this.#quoted = quoted;
+    this.#effort = effort;
+  }
+
+  /** Returns the old hard-wrapped paragraphs that cannot be merged line by line. */
+  contested(): Paragraph[] {
+    return this.#old.paragraphs.filter(
+      (old) =>
+        old.length > 1 &&
+        old.some((_, i) => this.#isContested(old, i)) &&
+        isHardWrapped(old.map(({ base }) => base ?? '')),
+    );
+  }
+
+  /** Returns an old paragraph with all that the sides have made of it. */
+  around(old: Paragraph): ParagraphSpan | null {
+    const places = new Set([...old, ...sides.flatMap((side) => this.#replacementOf(old, side))]);
+    for (let size = 0; size < places.size;) {
+      size = places.size;
+      for (const index of [this.#old, ...this.#ofSides]) for (const place of index.span(places)) places.add(place);
+      if (places.size > mostLinesInPassage || !this.#effort.spend(places.size)) return null;
+    }
+    const oldLines = this.#old.span(places);
+    const isAccountedFor = (place: LinePlace): boolean => place.base === null || oldLines.includes(place);
+    if (![...places].every((place) => isAccountedFor(place) && !this.#quoted.has(place))) return null;
+    const base = oldLines.map((place) => place.base).join('\n');
+    const isWrittenAnew = (side: Side): boolean => {
+      const words = this.#ofSides[side].span(places).flatMap((place) => wordsOf(textOn(place, side)));
+      const keepsNoLine = oldLines.every(({ lines }) => lines[side] === null);
+      return keepsNoLine && words.length > 0 && words.join(' ') !== wordsOf(base).join(' ');
+    };
+    return { places: [...places], base: sides.some(isWrittenAnew) ? null : base };
+  }
+
+  /** Like `around`, for a paragraph of one line that one side has changed. Null unless the other side has written another one in its place. */
+  withReplacement(place: LinePlace): ParagraphSpan | null {
+    const old = this.#old.paragraphOf(place);
+    const [deleter, ...more] = sides.filter((side) => place.lines[side] === null);
+    if (deleter === undefined || more.length > 0 || old.length !== 1 || !isProse(place.base ?? '')) return null;
+    return this.#replacementOf(old, deleter).length === 0 ? null : this.around(old);
+  }
+
+  /** Small changes within their lines need no paragraph. */
+  #isContested(old: Paragraph, index: number): boolean {
+    const [place, neighbours] = [old[index], [old[index - 1], old[index + 1]].filter((each) => each !== undefined)];
+    if (place === undefined) return false;
+    return sides.some((side) => {
+      const other = otherSide(side);
+      if (!differs(place, side)) return false;
+      const isLost = place.lines[side] === null || isReplaced(place.base ?? '', textOn(place, side));
+      const hasNewNeighbour = (each: Side): boolean =>
+        this.#ofSides[each].neighboursOf(place).some((neighbour) => newLine(neighbour, each) !== null);
+      if (differs(place, other))
+        return isLost || hasNewNeighbour(side) || neighbours.some((neighbour) => differs(neighbour, side));
+      const isChangedByOther = (neighbour: LinePlace): boolean =>
+        neighbour.lines[other] !== null && differs(neighbour, other);
+      return isLost && (hasNewNeighbour(other) || neighbours.some(isChangedByOther));
+    });
+  }
+
+  /** Returns the new paragraphs nearby that have got words of the old one, or else the only one that stands in its place. */
+  #replacementOf(old: Paragraph, side: Side): LinePlace[] {
+    const touched = old.filter((place) => differs(place, side));
+    if (touched.length === 0) return [];
+    const near = [
+      ...new Set([touched[0], touched.at(-1)].flatMap((place) => (place ? this.#flows.near(place, side) : []))),
+    ];
+    const paragraphs = new Set(near.map((place) => this.#ofSides[side].paragraphOf(place)));
+    const fresh = [...paragraphs].filter((each) => each.length > 0 && each.every(({ base }) => base === null));
+    if (!this.#effort.spend(near.length * old.length)) return [];
+    const lost = phrasesIn(touched.map(({ base }) => base ?? ''));
+    const similar = fresh.filter((paragraph) => {
+      const phrases = phrasesIn(paragraph.map((place) => textOn(place, side)));
+      const shared = [...phrases].filter((phrase) => lost.has(phrase)).length;
+      return shared > 0 && 3 * shared >= Math.min(phrases.size, lost.size);
+    });
+    if (similar.length > 0) return similar.flat();
+    const isDeleted = ({ lines, base }: LinePlace): boolean => lines[side] === null && saysSomething(base ?? '');
+    const isOnlyDeletion = old.every(isDeleted) && near.filter(isDeleted).every((place) => old.includes(place));
+    const additions = near.filter((place) => saysSomething(newLine(place, side)?.text ?? ''));
+    const [only = []] = fresh;
+    const isProseOnly =
+      additions.every((place) => only.includes(place)) && only.some((place) => isProse(textOn(place, side)));
+    return isOnlyDeletion && isProseOnly ? [...only] : [];
+  }
+}
+
+/** The paragraphs of one text: that of a side, or the base. */
+class ParagraphIndex {
+  readonly paragraphs: LinePlace[][] = [];
+  readonly #order: readonly LinePlace[];
+  readonly #positions: ReadonlyMap<LinePlace, number>;
+  readonly #byPlace = new Map<LinePlace, Paragraph>();
+
+  /** `textOf` returns null for a place that is not in this text. */
+  constructor(order: readonly LinePlace[], textOf: (place: LinePlace) => string | null) {
+    this.#order = order.filter((place) => textOf(place) !== null);
+    this.#positions = new Map(this.#order.map((place, i) => [place, i]));
+    const texts = this.#order.map((place) => textOf(place) ?? '');
+    const parents = parentsOf(texts);
+    for (const [i, place] of this.#order.entries()) {
+      const text = texts[i] ?? '';
+      if (!isParagraphLine(text) || isFence(texts[parents[i] ?? -1] ?? '')) continue;
+      let paragraph = this.paragraphs.at(-1);
+      if (paragraph === undefined || !continuesParagraph(texts[i - 1] ?? '', text))
+        this.paragraphs.push((paragraph = []));
+      paragraph.push(place);
+      this.#byPlace.set(place, paragraph);
+    }
+  }
+
+  paragraphOf(place: LinePlace): Paragraph {
+    return this.#byPlace.get(place) ?? [];
+  }
+
+  /** Returns the lines directly above and below within the paragraph. */
+  neighboursOf(place: LinePlace): LinePlace[] {
+    const [position, paragraph] = [this.#positions.get(place) ?? 0, this.#byPlace.get(place)];
+    const around = [this.#order[position - 1], this.#order[position + 1]].filter((each) => each !== undefined);
+    return paragraph === undefined ? [] : around.filter((each) => this.#byPlace.get(each) === paragraph);
+  }
+
+  /** Returns the lines from the first to the last paragraph that has one of the places. */
+  span(places: ReadonlySet<LinePlace>): LinePlace[] {
+    const ends = [...places].flatMap((place) => {
+      const paragraph = this.#byPlace.get(place) ?? [place];
+      return [paragraph[0], paragraph.at(-1)].flatMap((end) => (end && this.#positions.get(end)) ?? []);
+    });
+    return ends.length === 0 ? [] : this.#order.slice(Math.min(...ends), Math.max(...ends) + 1);
+  }
+}
+
+function differs({ lines, base }: LinePlace, side: Side): boolean {
+  return lines[side]?.text !== base;
+}
+
+/** Any two paragraphs share some words, but few pairs of words. */
+function phrasesIn(lines: readonly string[]): Set<string> {
+  const words = wordsOf(lines.join(' ').toLowerCase());
+  return new Set(words.slice(1).map((word, i) => `${words[i]} ${word}`));
+}

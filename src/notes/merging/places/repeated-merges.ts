@@ -1,0 +1,106 @@
+/**
+ * Two rooms can merge the same two changes. Each result has a stamp that the other room has not seen, but it is no news there: that
+ * room has its own result, or a person has changed or deleted it since.
+ *
+ *     both rooms merged    a person in room 1    room 2       result
+ *     We meet at ten.      We meet at noon.      no change    We meet at noon.
+ *     > We meet at eight.
+ */
+import { isLogWriter, sameStamp, stampKey, type Stamp } from '../../stamps/clock.ts';
+import type { EarlierLine } from '../../stamps/earlier-lines.ts';
+import { sameEdit, type LineId, type StampedLine } from '../../stamps/lines.ts';
+import type { StampedNote } from '../../stamps/stamped-note.ts';
+import { isVersionHeading } from '../../text/second-version.ts';
+import { saysSomething } from '../words/line-syntax.ts';
+import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
+import { wordsOf } from '../words/tokens.ts';
+import { groupBy } from './group-by.ts';
+import type { LineHistories } from './line-histories.ts';
+
+/** Beyond these bounds, the result of a merge counts as a change. */
+const mostInputs = 200;
+const mostMergesInRow = 8;
+
+/** Neighbouring lines that merges of one side have written, and the texts that these merges replaced. */
+interface MergedRun {
+  readonly lines: StampedLine[];
+  readonly inputs: EarlierLine[];
+}
+
+/** Returns the IDs of the lines of each side that are unseen, but bring no news. */
+export function repeatedMerges(
+  notes: Both<StampedNote>,
+  lines: Both<ReadonlyMap<LineId, StampedLine>>,
+  histories: LineHistories,
+): Both<ReadonlySet<LineId>> {
+  const runs = forBoth((side) => {
+    // A side that has left an input as it was has not made this merge. It may lack the deletion that was the reason for it.
+    const isUnmerged = ({ id }: EarlierLine): boolean => {
+      const line = lines[otherSide(side)].get(id);
+      return line !== undefined && histories.isCommon(line.stamp);
+    };
+    const all = mergedRuns(notes[side], [...lines[side].values()], histories);
+    return all.filter((run) => hasCommonInputs(run, side, histories) && !run.inputs.some(isUnmerged));
+  });
+  return forBoth((side) => {
+    // If neither room has touched its result, one of the two must stay.
+    const untouched = new Set(runs[otherSide(side)].flatMap(({ inputs }) => inputs.map(({ id }) => id)));
+    const repeated = runs[side].filter(({ inputs }) => !inputs.some(({ id }) => untouched.has(id)));
+    const settled = [...lines[side].values()].filter((line) => wasSettled(line, otherSide(side), histories));
+    return new Set([...repeated.flatMap((run) => run.lines), ...settled].map(({ id }) => id));
+  });
+}
+
+/** A committed note does not tell the inputs of its merges. But a draft knows that a person has changed or deleted this very line. */
+function wasSettled(line: StampedLine, side: Side, histories: LineHistories): boolean {
+  // Two laptops in different time zones give one second version different headings.
+  const isSameText = (text: string): boolean => text === line.text || [text, line.text].every(isVersionHeading);
+  const isSettled = ({ text, edit, replacedBy, until }: EarlierLine): boolean =>
+    replacedBy !== null && !histories.isCommon(until) && isSameText(text) && sameEdit(edit, line.edit);
+  return !histories.isCommon(line.stamp) && histories.textsOf(line.id, side).some(isSettled);
+}
+
+function mergedRuns(note: StampedNote, lines: readonly StampedLine[], histories: LineHistories): MergedRun[] {
+  const isInput = ({ replacedBy, until }: EarlierLine): boolean =>
+    replacedBy === null && !isLogWriter(until.writer) && !histories.isCommon(until);
+  const byMerge = groupBy(note.earlier.filter(isInput), ({ until }) => stampKey(until));
+  if (byMerge.size === 0) return [];
+  const keyOf = (id: LineId, merge: Stamp): string => `${stampKey(merge)} ${id}`;
+  const written = new Set([...lines, ...note.earlier].map(({ id, stamp }) => keyOf(id, stamp)));
+  // An input belongs to the line that the merge has made of it. The merge may have put a dropped line into any of its lines.
+  const inputsOf = groupBy([...byMerge.values()].flat(), ({ id, until }) =>
+    written.has(keyOf(id, until)) ? keyOf(id, until) : stampKey(until),
+  );
+  const runs: MergedRun[] = [];
+  for (const [i, line] of lines.entries()) {
+    const [key, above] = [stampKey(line.stamp), lines[i - 1]];
+    if (!byMerge.has(key)) continue;
+    let run = runs.at(-1);
+    if (run === undefined || run.lines.at(-1) !== above) runs.push((run = { lines: [], inputs: [] }));
+    const isFirstOfMerge = run.lines.length === 0 || !sameStamp(above?.stamp ?? line.stamp, line.stamp);
+    const sources = [keyOf(line.id, line.stamp), ...(isFirstOfMerge ? [key] : [])];
+    // A quote comes from the line above it.
+    if (isFirstOfMerge && above && isVersionHeading(line.text)) sources.push(keyOf(above.id, line.stamp));
+    run.lines.push(line);
+    run.inputs.push(...sources.flatMap((source) => inputsOf.get(source)?.slice(0, mostInputs) ?? []));
+  }
+  return runs.filter(({ inputs }) => inputs.length < mostInputs);
+}
+
+/** Returns true if the merges have combined texts, and if the other side has seen all of them. */
+function hasCommonInputs({ lines, inputs }: MergedRun, side: Side, histories: LineHistories): boolean {
+  const isKnown = (id: LineId, stamp: Stamp, depth = 0): boolean => {
+    if (histories.isCommon(stamp)) return true;
+    const own = histories.textsOf(id, side).filter(({ until }) => sameStamp(until, stamp));
+    const isMerge = own.length > 1 && own.every(({ replacedBy }) => replacedBy === null);
+    return isMerge && depth < mostMergesInRow && own.every((each) => isKnown(id, each.stamp, depth + 1));
+  };
+  // One input for each line means that a rule has rewritten it for a reason elsewhere, such as a new column.
+  const rewritten = lines.filter((line) => inputs.some(({ id }) => id === line.id));
+  const combines = inputs.filter(({ text }) => saysSomething(text)).length > Math.max(1, rewritten.length);
+  if (!combines || !inputs.every(({ id, stamp }) => isKnown(id, stamp))) return false;
+  // A split, a join or a move can have brought words from an unseen text of another line.
+  const texts = [...new Set(inputs.map(({ id }) => id))].flatMap((id) => histories.textsOf(id, side));
+  const known = new Set(texts.flatMap(({ text, stamp }) => (histories.isCommon(stamp) ? wordsOf(text) : [])));
+  return lines.every(({ text }) => isVersionHeading(text) || wordsOf(text).every((word) => known.has(word)));
+}

@@ -1,0 +1,46 @@
+/** Code is exact, so two changes that fit as text may not fit as a program. */
+import { criticMarksOf } from '../../markdown/note-comments.ts';
+import { ParsedNote } from '../../markdown/parsed-note.ts';
+import { criticMarksIn } from '../../text/critic-marks.ts';
+import { doubtStructure, isInCode, isTouchedBy, resultLines, textOn } from '../places/places.ts';
+import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
+import { sides, type Both } from '../words/sides.ts';
+
+/** Doubts different changes of both sides in one line of code, or in neighbouring lines. One finding is enough for a block. */
+export function doubtNeighboursInCode({ places }: AlignedLines, parents: Both<Parents>): void {
+  const lines = places.filter((place) => place.lines.some((line) => line !== null));
+  const isSameChange = (place: LinePlace): boolean => place.lines[0]?.text === place.lines[1]?.text;
+  const isChangedCode = (place: LinePlace): boolean => !isSameChange(place) && isInCode(place, parents);
+  const doubtedBlocks = new Set<LinePlace | undefined>();
+  for (const [i, place] of lines.entries()) {
+    const near = lines
+      .slice(i, i + 2)
+      .filter((each) => sides.some((side) => isTouchedBy(each, side)) && isChangedCode(each));
+    if (!near.includes(place) || !sides.every((side) => near.some((each) => isTouchedBy(each, side)))) continue;
+    const block = parents[0].get(place) ?? parents[1].get(place);
+    // A deleted line cannot carry a finding.
+    const shown = doubtedBlocks.has(block) ? undefined : lines.slice(i).find(({ result }) => result.length > 0);
+    if (shown !== undefined) doubtStructure(shown);
+    doubtedBlocks.add(block);
+  }
+}
+
+/** One side comments on `make clean`, and the other side puts that line between fences. There, the comment is part of the command. */
+export function doubtCommentsInCode({ places, notes }: AlignedLines): void {
+  const hasComment = (text: string): boolean => text.includes('{>>');
+  if (!places.some((place) => sides.some((side) => place.isChanged[side] && hasComment(textOn(place, side))))) return;
+  const commentsIn = (text: string): Set<string> =>
+    new Set(criticMarksOf(ParsedNote.of(text)).map(({ source }) => source));
+  const lines = resultLines(places);
+  const shown = commentsIn(lines.map(({ line }) => line.text).join('\n'));
+  const hidden = lines.flatMap(({ line, place }) =>
+    criticMarksIn(line.text).flatMap(({ type, source }) =>
+      type === 'comment' && !shown.has(source) ? { source, place } : [],
+    ),
+  );
+  if (hidden.length === 0) return;
+  const texts = notes.map(({ text }) => text.toString()).map((text) => ({ text, comments: commentsIn(text) }));
+  // A side that has the comment in code has put it there, or has seen it there.
+  for (const { source, place } of hidden)
+    if (texts.every(({ text, comments }) => comments.has(source) || !text.includes(source))) doubtStructure(place);
+}

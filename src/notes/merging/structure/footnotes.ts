@@ -1,0 +1,65 @@
+/**
+ * A label has one definition. If both sides have taken the same label for a new footnote, one of them gets a free number:
+ *
+ *     side 0            side 1            result
+ *     Cats purr.[^1]    Cats purr.        Cats purr.[^1]
+ *     Dogs bark.        Dogs bark.[^1]    Dogs bark.[^2]
+ *     [^1]: Cat book    [^1]: Dog book    [^1]: Cat book
+ *                                         [^2]: Dog book
+ */
+import { groupBy } from '../places/group-by.ts';
+import { doubtStructure, resultLines, textOn, type AlignedLines } from '../places/places.ts';
+import { definedLabel } from '../words/line-syntax.ts';
+import { forBoth, sides } from '../words/sides.ts';
+
+const footnoteLabel = /\[\^[^\s[\]]{1,100}\]/g;
+
+export function renumberFootnotes({ places, orders, stamp }: AlignedLines): void {
+  const changed = forBoth((side) => orders[side].filter((place) => place.isChanged[side]));
+  const written = forBoth((side) =>
+    groupBy(
+      changed[side].map((place) => textOn(place, side)),
+      definedLabel,
+    ),
+  );
+  const clashes = [...written[0].keys()].flatMap((label) =>
+    label?.startsWith('[^') && written[1].has(label) ? label : [],
+  );
+  if (clashes.length === 0) return;
+  const old = new Set(places.flatMap(({ base }) => labelsIn(base ?? '')));
+  const used = new Set([...old, ...places.flatMap((place) => sides.flatMap((side) => labelsIn(textOn(place, side))))]);
+  const newLabels = forBoth(() => new Map<string, string>());
+  let number = 1;
+  for (const label of clashes.sort()) {
+    const [first = '', second = ''] = forBoth((side) => written[side].get(label)?.[0]);
+    if (old.has(label) || first === second) continue;
+    while (used.has(`[^${number}]`)) number += 1;
+    // The alphabet decides, because the order of the sides depends on the order of return.
+    newLabels[first < second ? 1 : 0].set(label, `[^${number++}]`);
+  }
+  for (const side of sides) {
+    for (const place of changed[side]) {
+      const line = place.lines[side];
+      const text = line?.text.replace(footnoteLabel, (label) => newLabels[side].get(label.toLowerCase()) ?? label);
+      if (line === null || text === undefined || text === line.text) continue;
+      place.lines[side] = { ...line, text };
+      place.result = place.result.map((each) => ({ ...each, text, stamp }));
+    }
+  }
+}
+
+/** Doubts a label of a footnote or link that the result defines more often than either side. */
+export function doubtRepeatedDefinitions({ places, notes }: AlignedLines): void {
+  const definitions = groupBy(resultLines(places), ({ line }) => definedLabel(line.text));
+  const repeated = [...definitions].filter(([label, lines]) => label !== undefined && lines.length > 1);
+  if (repeated.length === 0) return;
+  const before = notes.map(({ text }) => groupBy(text.iterLines(), definedLabel));
+  for (const [label, lines] of repeated) {
+    const last = lines.at(-1);
+    if (last && before.every((each) => (each.get(label)?.length ?? 0) < lines.length)) doubtStructure(last.place);
+  }
+}
+
+function labelsIn(line: string): string[] {
+  return line.toLowerCase().match(footnoteLabel) ?? [];
+}

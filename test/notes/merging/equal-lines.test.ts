@@ -1,0 +1,79 @@
+import { inAnyOrder, paste, stories, type Action, type Notice, type Story } from './typing.ts';
+
+/** Both people add the same lines at the end, once by typing and once by pasting. */
+function bothAdd(name: string, base: string, added: string, times: 1 | 2): Story[] {
+  const change = `${base}{>${added}}`;
+  return [change, paste(change)].map((action, i) => {
+    return [`${name}, ${i === 0 ? 'typed' : 'pasted'}`, base, [action], [action], base + added.repeat(times), 'doubt'];
+  });
+}
+
+// prettier-ignore
+stories('equal new lines', [
+  ...bothAdd('an item counts once', '- tea', '\n- milk', 1),
+  ...bothAdd('a numbered item counts once', '1. tea', '\n2. milk', 1),
+  ...bothAdd('a Chinese item that begins with a numeral counts once', '- 茶', '\n- 三明治', 1),
+  ...bothAdd('a heading with a date counts once', 'Log', '\n## 2026-03-14', 1),
+  ...bothAdd('an expense counts twice', '- stamps 5', '\n- bus ticket 3 EUR', 2),
+  ...bothAdd('a row with an amount counts twice', '| bread | 4 |', '\n| bus | 3 |', 2),
+  ...bothAdd('a task with an amount counts twice', '- [ ] Shop', '\n- [ ] Pay Eva 30', 2),
+  ...bothAdd('a plain line with a time counts twice', 'Calls', '\n14:30 Meier', 2),
+  ...bothAdd('an amount in words counts twice', '- tea', '\n- two coffees', 2),
+  ...bothAdd('a Chinese amount counts twice', '- 午饭', '\n- 打车三十元', 2),
+  ...bothAdd('two expenses count twice', '- stamps 5', '\n- bus 3\n- tea 2', 2),
+  ['a filled form with an amount counts twice', 'Log', [paste('g{>\n## Taxi\nFare: 30}')], [paste('g{>\n## Taxi\nFare: 30}')], 'Log\n## Taxi\nFare: 30\n## Taxi\nFare: 30', 'silent'],
+  ['a list counts by line', '- tea', [paste('a{>\n- milk\n- bus 3}')], [paste('a{>\n- milk\n- bus 3}')], '- tea\n- milk\n- bus 3\n- bus 3', 'doubt'],
+  ['an expense counts twice at different places', '- tea 1\n- jam 2', [paste('1{>\n- bus 3}')], [paste('2{>\n- bus 3}')], '- tea 1\n- bus 3\n- jam 2\n- bus 3', 'silent'],
+  ['an empty item gets one item', '- ', ['- {>milk}'], ['- {>milk}'], '- milk', 'doubt'],
+  ['an empty item gets two expenses', '- ', ['- {>bus 3}'], [paste('- {>bus 3}')], '- bus 3\n- bus 3', 'doubt'],
+  ['an empty row gets two expenses', '| | |', [paste('|{ | > bus | 3 }')], [paste('|{ | > bus | 3 }')], '| bus | 3 |\n| bus | 3 |', 'doubt'],
+  ['both stay under different headings', '# Mon\n# Tue', [paste('Mon{>\n- feed}')], [paste('Tue{>\n- feed}')], '# Mon\n- feed\n# Tue\n- feed', 'silent'],
+  ['a corrected amount counts once', 'Hall 800\nEnd', ['{800>700}'], ['{800>700}'], 'Hall 700\nEnd', 'silent'],
+  ['also if both write its line anew', 'Catering 800\nEnd', ['{Catering 800\n>}', paste('{>Catering 700\n}End')], ['{Catering 800\n>}', paste('{>Catering 700\n}End')], 'Catering 700\nEnd', 'doubt'],
+]);
+
+/** Both people paste a form at the end, and fill it in. */
+function form(name: string, empty: string, a: [string, string], b: [string, string], notice: Notice = 'silent'): Story {
+  const fill = ([old, value]: [string, string]): Action[] => [paste(`Visits{>${empty}}`), `{${old}>${value}}`];
+  const results = inAnyOrder('Visits', empty.replace(...a), empty.replace(...b));
+  return [name, 'Visits', fill(a), fill(b), results, notice];
+}
+
+const visit = '\n\n## Visit\nPlace: office\nName: ?\nPaid: no';
+const steps = '\n- [ ] Keys\n- [ ] Badge\n- [ ] Laptop';
+
+// prettier-ignore
+stories('new blocks that differ stay whole', [
+  form('a section', visit, ['?', 'Meier'], ['?', 'Okafor']),
+  form('different fields', visit, ['?', 'Meier'], ['no', 'yes']),
+  form('a form that one leaves empty', visit, ['Name: ?', 'Name: Meier'], ['?', '']),
+  form('a section with empty lines', visit.replaceAll('e\n', 'e\n\n'), ['?', 'Meier'], ['?', 'Okafor']),
+  form('a Chinese form', '\n\n## 拜访\n地点：办公室\n姓名：？\n已付：否', ['？', '王丽'], ['？', '李明']),
+  form('a table', '\n\n| what | value |\n| - | - |\n| Place | office |\n| Name | ? |', ['?', 'Meier'], ['?', 'Okafor']),
+  form('an item with children', '\n- Visit\n  - office\n  - ?', ['?', 'Meier'], ['?', 'Okafor']),
+  form('subsections', '\n\n## Visit\n### Place\noffice\n### Name\n?', ['?', 'Meier'], ['?', 'Okafor']),
+  form('a list of fields', '\n- Place: office\n- Name: ?', ['?', 'Meier'], ['?', 'Okafor'], 'doubt'),
+  form('a checklist', steps, ['[ ] Keys', '[x] Keys'], ['[ ] Badge', '[x] Badge'], 'doubt'),
+  ['typed sections', 'Log', ['g{>\n## Call\nby phone\nMeier}'], ['g{>\n## Call\nby phone\nOkafor}'], inAnyOrder('Log', '\n## Call\nby phone\nMeier', '\n## Call\nby phone\nOkafor'), 'silent'],
+  ['lines below an equal paste', 'Log', [paste('g{>\n## Call\nby phone}'), 'phone{>\nMeier}'], [paste('g{>\n## Call\nby phone}'), 'phone{>\nOkafor}'], inAnyOrder('Log', '\n## Call\nby phone\nMeier', '\n## Call\nby phone\nOkafor'), 'silent'],
+]);
+
+const food = '## Food\n- tea\n- bread\n\n';
+const costs = '## Costs\n- bus 3\n- tea 2\n\n';
+const minutes = '## Decisions\n\nWe keep the hall for the 12 weeks of the summer.\n\n- Ines drives\n- Omar cooks';
+const restore = (text: string): Action => paste(`{>${text}}##`);
+
+// prettier-ignore
+stories('a text that two people paste is there once', [
+  ['a paragraph, on both sides of an empty line', 'One.\n\nThree.', [paste('One.{>\n\nTwo.}')], [paste('{>Two.\n\n}Three')], 'One.\n\nTwo.\n\nThree.', 'doubt'],
+  ['an overwritten note', 'x', [paste(`{x>${minutes}}`)], ['{x>}', paste(`{>${minutes}}`)], minutes, 'doubt'],
+  ['a section in which one types on', '## End', [restore(food)], [restore(food), 'tea{> and milk}'], `${food.replace('tea', 'tea and milk')}## End`, 'doubt'],
+  ['a section, at different places', '## A\n## B', [paste(`{>${food}}## A`)], [paste(`{>${food}}## B`)], [`${food}## A\n## B`, `## A\n${food}## B`], 'doubt'],
+]);
+
+// prettier-ignore
+stories('a deleted text that two people bring back is there once', [
+  ['a row with an amount', '| bread | 4 |', [paste('4 |{>\n| bus | 3 |}')], [paste('4 |{>\n| bus | 3 |}')], '| bread | 4 |\n| bus | 3 |', 'doubt'],
+  ['a section with amounts', '## End', [restore(costs)], [restore(costs)], `${costs}## End`, 'doubt'],
+  ['a section to which each adds an item', '## End', [restore(food), 'tea{>\n- jam}'], [restore(food), 'bread{>\n- rice}'], '## Food\n- tea\n- jam\n- bread\n- rice\n\n## End', 'doubt'],
+], `| bus | 3 |\n${costs}${food}`);

@@ -1,0 +1,92 @@
+import { describe, expect, it } from 'vitest';
+import { tagChanges, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
+import { nextStamp } from '../../../src/notes/stamps/clock.ts';
+import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
+import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
+import { applyStep } from '../../../src/notes/stamps/steps.ts';
+import { committed, editBy, log, merge } from './apart.ts';
+import { noticeOf, paste, shown, stories, typed, type Action, type Notice } from './typing.ts';
+
+const rename = (tag: string, to: string): TagEdit => ({ type: 'rename', tag, to });
+const remove = (tag: string): TagEdit => ({ type: 'remove', tag });
+const toOffice = rename('work', 'office');
+
+function after(base: string, editor: string, actions: readonly (Action | TagEdit)[], writer: string): StampedNote {
+  return actions.reduce((note, action) => {
+    if (typeof action === 'string' || 'paste' in action) return typed(note, editor, [action], writer);
+    const steps = tagChanges(note.text, action);
+    let step = steps.next();
+    while (step.done !== true) step = steps.next();
+    const edit = { ...editBy(editor), sequence: mechanicalSequence };
+    return applyStep(note, step.value!, nextStamp(note.clock, writer), edit);
+  }, committed(base));
+}
+
+const ideas = 'Ideas\n- an idea #work\n- a plan';
+const dropIdea = '{- an idea #work\n>}';
+const properties = '---\ntags: [work, club]\n---\nText';
+
+describe('a renamed or removed tag revives nothing and doubles nothing', () => {
+  // prettier-ignore
+  const list: [name: string, base: string, ana: (Action | TagEdit)[], bo: (Action | TagEdit)[], result: string, notice?: Notice][] = [
+    ['a rename and a deletion', ideas, [toOffice], [dropIdea], 'Ideas\n- a plan'],
+    ['a removal and a deletion', ideas, [remove('work')], [dropIdea], 'Ideas\n- a plan'],
+    ['two renames in a row and a deletion', ideas, [toOffice, rename('office', 'job')], [dropIdea], 'Ideas\n- a plan'],
+    ['a merge of tags and a deletion', 'Top\n- a #work #office', [toOffice], ['{\n- a #work #office>}'], 'Top'],
+    ['a removal within a sentence and a deletion', 'Top\nGo to #work, then home.', [remove('work')], ['{\nGo to #work, then home.>}'], 'Top'],
+    ['a Chinese rename and a deletion', '想法\n- 一个主意 #工作', [rename('工作', '公司')], ['{\n- 一个主意 #工作>}'], '想法'],
+    ['a rename and a deleted row', '| a | #work |\n| b | c |', [toOffice], ['{| a | #work |\n>}'], '| b | c |'],
+    ['a rename and a deleted property', properties, [toOffice], ['{---\ntags: [work, club]\n---\n>}'], 'Text'],
+    ['a rename and new words', ideas, [toOffice], ['{an>a good}'], 'Ideas\n- a good idea #office\n- a plan'],
+    ['a removal and words behind the tag', ideas, [remove('work')], ['#work{> (Eva)}'], 'Ideas\n- an idea (Eva)\n- a plan'],
+    ['a rename and a rewritten line', ideas, [toOffice], ['{an idea>call the bank today}'], 'Ideas\n- call the bank today #office\n- a plan'],
+    ['a rename and a tick', '- [ ] Pay #work', [toOffice], ['[{ >x}]'], '- [x] Pay #office'],
+    ['a rename and a move', ideas, [toOffice], [dropIdea, paste('plan{>\n- an idea #work}')], 'Ideas\n- a plan\n- an idea #office'],
+    ['a rename and a split', 'We plan a lot. It is for #work', [toOffice], ['lot.{ >\n\n}'], 'We plan a lot.\n\nIt is for #office'],
+    ['a rename and a tag within it', ideas, [toOffice], ['#work{>/soon}'], 'Ideas\n- an idea #office/soon\n- a plan'],
+    ['a rename of a parent and another child', '- a #work/x', [toOffice], ['/{x>y}'], '- a #office/y'],
+    ['a rename into a child', `${ideas} #work`, [rename('work', 'work/old')], ['{an>my}'], 'Ideas\n- my idea #work/old\n- a plan #work/old'],
+    ['a rename and a new line with the tag', ideas, [toOffice], ['plan{>\n- more #work}'], 'Ideas\n- an idea #office\n- a plan\n- more #office'],
+    ['a rename and the tag in new code', ideas, [toOffice], ['plan{> `#work`}'], 'Ideas\n- an idea #office\n- a plan `#work`'],
+    ['a rename and another tag in its place', ideas, [toOffice], ['#{work>home}'], 'Ideas\n- an idea #home\n- a plan'],
+    ['a rename and a further property tag', properties, [toOffice], ['club{>, home}'], '---\ntags: [office, club, home]\n---\nText'],
+    ['the same rename', ideas, [toOffice], [toOffice], 'Ideas\n- an idea #office\n- a plan'],
+    ['two renames, of which the later one wins', properties, [toOffice], [rename('work', 'job')], '---\ntags: [job, club]\n---\nText'],
+    ['a rename and a removal', ideas, [remove('work')], [toOffice], 'Ideas\n- an idea\n- a plan'],
+    ['renames of two tags', '- a #work #club', [toOffice], [rename('club', 'choir')], '- a #office #choir'],
+    ['a removed line of tags, and a further tag', 'Text\n\n#work', [remove('work')], ['#work{> #soon}'], 'Text\n#soon'],
+    ['but words before a rename keep a line', ideas, ['{an>my}', toOffice], [dropIdea], 'Ideas\n- my idea #office\n- a plan', 'doubt'],
+    ['but a tag that a person changes keeps a line', ideas, [paste('#{work>done}')], [dropIdea], 'Ideas\n- an idea #done\n- a plan', 'doubt'],
+  ];
+  it.each(list.map((each) => [each[0], each] as const))('%s', (_name, [, base, ana, bo, result, notice = 'silent']) => {
+    for (const [anasWriter, bosWriter] of [
+      [log, 'Bo'],
+      ['Ana', log],
+      ['Ana', 'Bo'],
+      ['Zoe', 'Bo'],
+    ] as const) {
+      const merged = merge(after(base, 'Ana', ana, anasWriter), after(base, 'Bo', bo, bosWriter));
+      expect([shown(merged.note), noticeOf(merged)]).toEqual([result, notice]);
+    }
+  });
+
+  it('a line that got a rename from one room is still a change for a third room', () => {
+    const both = merge(after(ideas, 'Ana', [toOffice], 'Ana'), after(ideas, 'Bo', ['{an>my}'], 'Bo')).note;
+    expect(shown(merge(both, after(ideas, 'Chen', [dropIdea], log), 'Chen').note)).toContain('- my idea #office');
+  });
+});
+
+// prettier-ignore
+stories('a tag that someone took from a note does not come back', [
+  ['with a changed line', ideas, [dropIdea], ['{an>my}'], 'Ideas\n- my idea\n- a plan', 'doubt'],
+  ['with a changed line of tags', 'Text\n#work', ['{\n#work>}'], ['#work{> #soon}'], 'Text\n#soon', 'silent'],
+  ['within a sentence', 'Top\nGo to #work, then home.', ['{\nGo to #work, then home.>}'], ['{Go>Run}'], 'Top\nRun to work, then home.', 'doubt'],
+  ['as a child', 'Top\n- a #work/x', ['{\n- a #work/x>}'], ['/{x>y}'], 'Top\n- a', 'doubt'],
+  ['with a moved line', ideas, [dropIdea], [dropIdea, paste('plan{>\n- an idea #work}')], 'Ideas\n- a plan\n- an idea', 'doubt'],
+  ['with an emptied item', ideas, ['{an idea #work>}'], ['{an>my}'], 'Ideas\n- my idea\n- a plan', 'silent'],
+  ['in a second version', 'Meet at nine #work', ['{nine #work>ten}'], ['{nine>eight}'], 'Meet at eight ‖ Meet at ten', 'two-versions'],
+  ['with a changed property', '---\ntags: [work]\nby: Ana\n---', ['{tags: [work]\n>}'], ['work{>, club}'], '---\ntags: [club]\nby: Ana\n---', 'doubt'],
+  ['in Chinese', '想法\n- 主意 #工作', ['{\n- 主意 #工作>}'], ['{>好}主意'], '想法\n- 好主意', 'doubt'],
+  ['but stays if the note still has it', `${ideas} #work`, [dropIdea], ['{an>my}'], 'Ideas\n- my idea #work\n- a plan #work', 'doubt'],
+  ['but can be written anew', ideas, [dropIdea], ['plan{> #work}'], 'Ideas\n- a plan #work', 'silent'],
+]);
