@@ -184,6 +184,13 @@ describe('a merge that another room has made too is no new change', () => {
     for (const here of [settled, inLog(settled)]) expect(shown(merged(here, inRoom('Room2')))).toBe(shown(settled));
   });
 
+  it('also if the other room has merged news in the next line, and has deleted a line', () => {
+    const [ana, bo] = [typed(base, 'Ana', ['{nine>ten}', '[{ >x}]']), typed(base, 'Bo', ['{nine>eight}'])];
+    const settled = inLog(choose(merge(ana, bo, 'Room1').note, 3, 'first'));
+    const second = merge(ana, typed(bo, 'Dee', ['Pay{> now}', '{- tea\n>}']), 'Room2').note;
+    expect(shown(merged(settled, second))).toBe('Top\nWe meet at ten. The tent is red.\n- [x] Pay now\nEnd');
+  });
+
   it('but a change of its result is one', () => {
     const [ana, bo] = [typed(base, 'Ana', ['{nine>ten}']), typed(base, 'Bo', ['{red>blue}'])];
     const deleted = inLog(replaceAll(merge(ana, bo, 'Room1').note, ''));

@@ -32,6 +32,9 @@ describe('a renamed or removed tag revives nothing and doubles nothing', () => {
     ['a rename and a deletion', ideas, [toOffice], [dropIdea], 'Ideas\n- a plan'],
     ['a removal and a deletion', ideas, [remove('work')], [dropIdea], 'Ideas\n- a plan'],
     ['two renames in a row and a deletion', ideas, [toOffice, rename('office', 'job')], [dropIdea], 'Ideas\n- a plan'],
+    ['a rename that is undone and a deletion', ideas, [toOffice, rename('office', 'work')], [dropIdea], 'Ideas\n- a plan'],
+    ['a removal from a list of tags and a deletion', 'Top\n- a #x, #work, #y', [remove('work')], ['{\n- a #x, #work, #y>}'], 'Top'],
+    ['a removal from a property and its deletion', properties, [remove('work')], ['{tags: [work, club]>by: Bo}'], '---\nby: Bo\n---\nText'],
     ['a merge of tags and a deletion', 'Top\n- a #work #office', [toOffice], ['{\n- a #work #office>}'], 'Top'],
     ['a removal within a sentence and a deletion', 'Top\nGo to #work, then home.', [remove('work')], ['{\nGo to #work, then home.>}'], 'Top'],
     ['a Chinese rename and a deletion', '想法\n- 一个主意 #工作', [rename('工作', '公司')], ['{\n- 一个主意 #工作>}'], '想法'],
@@ -55,6 +58,7 @@ describe('a renamed or removed tag revives nothing and doubles nothing', () => {
     ['a rename and a removal', ideas, [remove('work')], [toOffice], 'Ideas\n- an idea\n- a plan'],
     ['renames of two tags', '- a #work #club', [toOffice], [rename('club', 'choir')], '- a #office #choir'],
     ['a removed line of tags, and a further tag', 'Text\n\n#work', [remove('work')], ['#work{> #soon}'], 'Text\n#soon'],
+    ['but marks before a rename stay', ideas, ['{>**}an', 'an{>**}', toOffice], ['{idea>aim}'], 'Ideas\n- **an** aim #office\n- a plan', 'doubt'],
     ['but words before a rename keep a line', ideas, ['{an>my}', toOffice], [dropIdea], 'Ideas\n- my idea #office\n- a plan', 'doubt'],
     ['but a tag that a person changes keeps a line', ideas, [paste('#{work>done}')], [dropIdea], 'Ideas\n- an idea #done\n- a plan', 'doubt'],
   ];

@@ -4,6 +4,8 @@ import { splicesOf } from '../../text/allowed-part.ts';
 import { tagChanges, type TagEdit } from './tag-edits.ts';
 import { writtenTags } from './written-tags.ts';
 
+const mostChangedTags = 64;
+
 export interface TaggedLine {
   readonly text: string;
   readonly tags: readonly string[];
@@ -17,14 +19,23 @@ export function taggedLines(texts: readonly string[]): TaggedLine[] {
   return lines;
 }
 
-/** Returns true if two lines have the same words besides their tags. A tag in a sentence can lose its `#`, and stay as a word. */
+/** Returns the tags that only the first line has, each once. */
+export function tagsOnlyIn(line: TaggedLine, other: TaggedLine): string[] {
+  const others = new Set(other.tags);
+  return [...new Set(line.tags)].filter((tag) => !others.has(tag));
+}
+
+/** Returns true if two lines are equal but for some tags and their separators. A tag in a sentence can lose its `#`, and stay as a word. */
 export function differOnlyInTags(before: TaggedLine, after: TaggedLine): boolean {
-  const wordsIn = (text: string): string[] => text.match(/\p{sc=Han}|(?:(?!\p{sc=Han})[\p{L}\p{N}])+/gu) ?? [];
-  const ofTags = new Set(wordsIn([...before.tags, ...after.tags].join(' ')));
+  const names = [...tagsOnlyIn(before, after), ...tagsOnlyIn(after, before)].sort((a, b) => b.length - a.length);
+  if (names.length === 0 || names.length > mostChangedTags) return before.text === after.text;
+  // A name has no character with a meaning in a pattern.
+  const tag = new RegExp(`[,，]?["']?#?(?:${names.join('|')})["']?[,，]?`, 'g');
   const rest = ({ text }: TaggedLine): string =>
-    wordsIn(text)
-      .filter((word) => !ofTags.has(word))
-      .join(' ');
+    text
+      .replace(/(?<=\S)\s+/g, '')
+      .replace(tag, '')
+      .replace(/^\s*[-+*]?$|[,，](?=#)/g, '');
   return rest(before) === rest(after);
 }
 

@@ -45,6 +45,7 @@ export class Paragraphs {
     return this.#old.paragraphs.filter(
       (old) =>
         old.length > 1 &&
+        old.length <= mostLinesInPassage &&
         old.some((_, i) => this.#isContested(old, i)) &&
         isHardWrapped(old.map(({ base }) => base ?? '')),
     );
@@ -55,8 +56,10 @@ export class Paragraphs {
     const places = new Set([...old, ...sides.flatMap((side) => this.#replacementOf(old, side))]);
     for (let size = 0; size < places.size;) {
       size = places.size;
-      for (const index of [this.#old, ...this.#ofSides]) for (const place of index.span(places)) places.add(place);
-      if (places.size > mostLinesInPassage || !this.#effort.spend(places.size)) return null;
+      for (const index of [this.#old, ...this.#ofSides]) {
+        if (places.size > mostLinesInPassage || !this.#effort.spend(places.size)) return null;
+        for (const place of index.span(places)) places.add(place);
+      }
     }
     const oldLines = this.#old.span(places);
     const isAccountedFor = (place: LinePlace): boolean => place.base === null || oldLines.includes(place);

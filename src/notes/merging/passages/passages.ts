@@ -8,11 +8,10 @@
  *                              We eat soup.                               We eat rice.
  */
 import type { StampedLine } from '../../stamps/lines.ts';
-import { isTouchedBy, newLine, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { isTouchedBy, newLine, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { Effort } from '../words/effort.ts';
 import { isBlank } from '../words/line-syntax.ts';
-import { forBoth, sides, type Both, type Side } from '../words/sides.ts';
-import { wordsOf } from '../words/tokens.ts';
+import { forBoth, sides, type Both } from '../words/sides.ts';
 import { Paragraphs, type ParagraphSpan } from './paragraphs.ts';
 import { mostLinesInPassage, WordFlows } from './word-flows.ts';
 
@@ -72,7 +71,7 @@ function passageOfLines(linked: readonly LinePlace[], flows: WordFlows): Passage
   const lines = forBoth((side) => inOrder[side].flatMap((place) => place.lines[side] ?? []));
   const host = linked.find((place) => !place.lines.includes(null)) ?? inOrder[0][0];
   if (host === undefined || lines.some((own) => own.every(({ text }) => isBlank(text)))) return null;
-  return { host, places, base: baseOf(places, inOrder), lines };
+  return { host, places, base: baseOf(places, inOrder, flows), lines };
 }
 
 /** Adds what either side has between the linked lines, such as empty lines and headings. */
@@ -88,8 +87,13 @@ function withLinesBetween(linked: readonly LinePlace[], flows: WordFlows): LineP
 }
 
 /** Puts the bases of the old lines together, with the empty lines that a side still has between them. */
-function baseOf(places: readonly LinePlace[], inOrder: Both<readonly LinePlace[]>): string {
-  const old = places.filter(({ base }) => base !== null && !isBlank(base)).sort(byOldOrder(inOrder));
+function baseOf(places: readonly LinePlace[], inOrder: Both<readonly LinePlace[]>, flows: WordFlows): string {
+  // A side that has both of two lines may have moved one of them next to the other.
+  const byOldOrder = (a: LinePlace, b: LinePlace): number => {
+    const order = inOrder.find((each) => each.includes(a) && each.includes(b));
+    return order === undefined ? flows.oldIndexOf(a) - flows.oldIndexOf(b) : order.indexOf(a) - order.indexOf(b);
+  };
+  const old = places.filter(({ base }) => base !== null && !isBlank(base)).sort(byOldOrder);
   const lines = old.flatMap((place, i) => {
     const next = old[i + 1];
     return [place.base ?? '', ...(next === undefined ? [] : emptyLinesBetween(place, next, inOrder))];
@@ -107,30 +111,4 @@ function emptyLinesBetween(above: LinePlace, below: LinePlace, inOrder: Both<rea
     order.includes(place) ? leadingEmptyLines(order.slice(order.indexOf(place) + 1)) : [];
   const candidates = inOrder.flatMap((order) => [following(order, above), following([...order].reverse(), below)]);
   return candidates.find(({ length }) => length > 0) ?? [];
-}
-
-/** If no side has both of two old lines, a side has joined them. Then the order of their words in that side's text decides. */
-function byOldOrder(inOrder: Both<readonly LinePlace[]>): (a: LinePlace, b: LinePlace) => number {
-  const wordsOn = (side: Side): string[] => inOrder[side].flatMap((place) => wordsOf(textOn(place, side)));
-  const texts = forBoth((side) => ` ${wordsOn(side).join(' ')} `);
-  return (a, b) => {
-    const order = inOrder.find((each) => each.includes(a) && each.includes(b));
-    if (order !== undefined) return order.indexOf(a) - order.indexOf(b);
-    const [best] = texts
-      .map((text) => [findWords(a.base ?? '', text), findWords(b.base ?? '', text)] as const)
-      .sort((x, y) => y[0].count + y[1].count - x[0].count - x[1].count);
-    return best === undefined ? 0 : best[0].position - best[1].position;
-  };
-}
-
-/** Finds up to four consecutive words of a line in a text whose words have single spaces around them. */
-function findWords(line: string, text: string): { readonly count: number; readonly position: number } {
-  const words = wordsOf(line).slice(0, 50);
-  for (let count = Math.min(4, words.length); count > 0; count -= 1) {
-    for (let start = 0; start + count <= words.length; start += 1) {
-      const position = text.indexOf(` ${words.slice(start, start + count).join(' ')} `);
-      if (position >= 0) return { count, position };
-    }
-  }
-  return { count: 0, position: 0 };
 }

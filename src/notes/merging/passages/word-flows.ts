@@ -24,14 +24,20 @@ export class WordFlows {
   /** All places in the order of the merge, and among them the lines that both sides deleted. */
   readonly places: readonly LinePlace[];
   readonly #orders: Both<readonly LinePlace[]>;
+  readonly #oldOrder: readonly LinePlace[];
   readonly #quoted: ReadonlySet<LinePlace>;
   readonly #effort: Effort;
   readonly #indexes = new Map<readonly LinePlace[], Map<LinePlace, number>>();
   readonly #flows = forBoth(() => new Map<LinePlace, Flow>());
 
-  constructor({ places, orders, deletedByBoth }: AlignedLines, quoted: ReadonlySet<LinePlace>, effort: Effort) {
+  constructor(
+    { places, orders, oldOrder, deletedByBoth }: AlignedLines,
+    quoted: ReadonlySet<LinePlace>,
+    effort: Effort,
+  ) {
     this.places = withDeletedLines(places, deletedByBoth);
     this.#orders = orders;
+    this.#oldOrder = oldOrder;
     this.#quoted = quoted;
     this.#effort = effort;
   }
@@ -50,6 +56,10 @@ export class WordFlows {
   sorted(places: readonly LinePlace[], side: Side): LinePlace[] {
     const indexOf = (place: LinePlace): number => this.#indexIn(this.#orders[side], place) ?? 0;
     return places.filter(({ lines }) => lines[side] !== null).sort((a, b) => indexOf(a) - indexOf(b));
+  }
+
+  oldIndexOf(place: LinePlace): number {
+    return this.#indexIn(this.#oldOrder, place) ?? 0;
   }
 
   /** Returns the places of a side from the first to the last of the given ones. */

@@ -14,11 +14,13 @@ import { isVersionHeading } from '../../text/second-version.ts';
 import { saysSomething } from '../words/line-syntax.ts';
 import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
 import { wordsOf } from '../words/tokens.ts';
+import { WordBag } from '../words/word-bag.ts';
 import { groupBy } from './group-by.ts';
 import type { LineHistories } from './line-histories.ts';
 
 /** Beyond these bounds, the result of a merge counts as a change. */
-const mostInputs = 200;
+const mostRuns = 200;
+const mostDroppedLines = 100;
 const mostMergesInRow = 8;
 
 /** Neighbouring lines that merges of one side have written, and the texts that these merges replaced. */
@@ -67,24 +69,33 @@ function mergedRuns(note: StampedNote, lines: readonly StampedLine[], histories:
   if (byMerge.size === 0) return [];
   const keyOf = (id: LineId, merge: Stamp): string => `${stampKey(merge)} ${id}`;
   const written = new Set([...lines, ...note.earlier].map(({ id, stamp }) => keyOf(id, stamp)));
-  // An input belongs to the line that the merge has made of it. The merge may have put a dropped line into any of its lines.
+  // An input belongs to the line that the merge has made of it. The lines that a merge has dropped stand under its stamp alone.
   const inputsOf = groupBy([...byMerge.values()].flat(), ({ id, until }) =>
     written.has(keyOf(id, until)) ? keyOf(id, until) : stampKey(until),
   );
+  const inputsAt = ({ id }: StampedLine, merge: Stamp): EarlierLine[] => inputsOf.get(keyOf(id, merge)) ?? [];
   const runs: MergedRun[] = [];
   for (const [i, line] of lines.entries()) {
-    const [key, above] = [stampKey(line.stamp), lines[i - 1]];
-    if (!byMerge.has(key)) continue;
+    if (!byMerge.has(stampKey(line.stamp))) continue;
+    const [above, own] = [lines[i - 1], inputsAt(line, line.stamp)];
     let run = runs.at(-1);
-    if (run === undefined || run.lines.at(-1) !== above) runs.push((run = { lines: [], inputs: [] }));
-    const isFirstOfMerge = run.lines.length === 0 || !sameStamp(above?.stamp ?? line.stamp, line.stamp);
-    const sources = [keyOf(line.id, line.stamp), ...(isFirstOfMerge ? [key] : [])];
+    // A line with an input from each side was merged by itself.
+    if (run === undefined || run.lines.at(-1) !== above || own.length > 1) runs.push((run = { lines: [], inputs: [] }));
     // A quote comes from the line above it.
-    if (isFirstOfMerge && above && isVersionHeading(line.text)) sources.push(keyOf(above.id, line.stamp));
+    const quoted = above !== undefined && isVersionHeading(line.text) ? inputsAt(above, line.stamp) : [];
     run.lines.push(line);
-    run.inputs.push(...sources.flatMap((source) => inputsOf.get(source)?.slice(0, mostInputs) ?? []));
+    run.inputs.push(...own, ...quoted.filter((input) => !run.inputs.includes(input)));
   }
-  return runs.filter(({ inputs }) => inputs.length < mostInputs);
+  return runs.slice(0, mostRuns).map((run) => {
+    const merges = new Set(run.lines.map(({ stamp }) => stampKey(stamp)));
+    const dropped = [...merges].flatMap((merge) => inputsOf.get(merge) ?? []).slice(0, mostDroppedLines);
+    const words = WordBag.of(run.lines.map(({ text }) => text).join('\n'));
+    const wentIntoRun = ({ text }: EarlierLine): boolean => {
+      const own = WordBag.of(text);
+      return own.size > 0 && 3 * own.shared(words) >= own.size;
+    };
+    return { lines: run.lines, inputs: [...run.inputs, ...dropped.filter(wentIntoRun)] };
+  });
 }
 
 /** Returns true if the merges have combined texts, and if the other side has seen all of them. */
@@ -96,11 +107,12 @@ function hasCommonInputs({ lines, inputs }: MergedRun, side: Side, histories: Li
     return isMerge && depth < mostMergesInRow && own.every((each) => isKnown(id, each.stamp, depth + 1));
   };
   // One input for each line means that a rule has rewritten it for a reason elsewhere, such as a new column.
-  const rewritten = lines.filter((line) => inputs.some(({ id }) => id === line.id));
+  const ids = new Set(inputs.map(({ id }) => id));
+  const rewritten = lines.filter(({ id }) => ids.has(id));
   const combines = inputs.filter(({ text }) => saysSomething(text)).length > Math.max(1, rewritten.length);
   if (!combines || !inputs.every(({ id, stamp }) => isKnown(id, stamp))) return false;
   // A split, a join or a move can have brought words from an unseen text of another line.
-  const texts = [...new Set(inputs.map(({ id }) => id))].flatMap((id) => histories.textsOf(id, side));
+  const texts = [...ids].flatMap((id) => histories.textsOf(id, side));
   const known = new Set(texts.flatMap(({ text, stamp }) => (histories.isCommon(stamp) ? wordsOf(text) : [])));
   return lines.every(({ text }) => isVersionHeading(text) || wordsOf(text).every((word) => known.has(word)));
 }

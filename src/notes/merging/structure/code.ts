@@ -12,16 +12,19 @@ export function doubtNeighboursInCode({ places }: AlignedLines, parents: Both<Pa
   const isSameChange = (place: LinePlace): boolean => place.lines[0]?.text === place.lines[1]?.text;
   const isChangedCode = (place: LinePlace): boolean => !isSameChange(place) && isInCode(place, parents);
   const doubtedBlocks = new Set<LinePlace | undefined>();
+  let isDue = false;
   for (const [i, place] of lines.entries()) {
-    const near = lines
-      .slice(i, i + 2)
-      .filter((each) => sides.some((side) => isTouchedBy(each, side)) && isChangedCode(each));
-    if (!near.includes(place) || !sides.every((side) => near.some((each) => isTouchedBy(each, side)))) continue;
+    const near = lines.slice(i, i + 2).filter(isChangedCode);
     const block = parents[0].get(place) ?? parents[1].get(place);
-    // A deleted line cannot carry a finding.
-    const shown = doubtedBlocks.has(block) ? undefined : lines.slice(i).find(({ result }) => result.length > 0);
-    if (shown !== undefined) doubtStructure(shown);
-    doubtedBlocks.add(block);
+    const areNeighbours = near.includes(place) && sides.every((side) => near.some((each) => isTouchedBy(each, side)));
+    if (areNeighbours && !doubtedBlocks.has(block)) {
+      doubtedBlocks.add(block);
+      isDue = true;
+    }
+    // A deleted line cannot carry a finding, so the next line gets it.
+    if (!isDue || place.result.length === 0) continue;
+    doubtStructure(place);
+    isDue = false;
   }
 }
 
@@ -39,8 +42,12 @@ export function doubtCommentsInCode({ places, notes }: AlignedLines): void {
     ),
   );
   if (hidden.length === 0) return;
-  const texts = notes.map(({ text }) => text.toString()).map((text) => ({ text, comments: commentsIn(text) }));
   // A side that has the comment in code has put it there, or has seen it there.
-  for (const { source, place } of hidden)
-    if (texts.every(({ text, comments }) => comments.has(source) || !text.includes(source))) doubtStructure(place);
+  const hiddenBefore = notes.flatMap((note) => {
+    const text = note.text.toString();
+    const comments = commentsIn(text);
+    return criticMarksIn(text).flatMap(({ source }) => (comments.has(source) ? [] : source));
+  });
+  const known = new Set(hiddenBefore);
+  for (const { source, place } of hidden) if (!known.has(source)) doubtStructure(place);
 }

@@ -9,8 +9,15 @@
  */
 import type { TagEdit } from '../../markdown/tags/tag-edits.ts';
 import { isWithin } from '../../markdown/tags/tag-names.ts';
-import { differOnlyInTags, linesAfter, taggedLines, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
+import {
+  differOnlyInTags,
+  linesAfter,
+  taggedLines,
+  tagsOnlyIn,
+  type TaggedLine,
+} from '../../markdown/tags/tagged-lines.ts';
 import { mayHaveTags } from '../../markdown/tags/written-tags.ts';
+import type { Stamp } from '../../stamps/clock.ts';
 import { isMechanical, type EditName } from '../../stamps/lines.ts';
 import { tagKey, withParentTags } from '../../text/tags-and-links.ts';
 import { groupBy } from '../places/group-by.ts';
@@ -22,7 +29,7 @@ import {
   type AlignedLines,
   type LinePlace,
 } from '../places/places.ts';
-import { forBoth, otherSide, sides, type Side } from '../words/sides.ts';
+import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
 
 /** Each change reads the whole note again. */
 const mostChanges = 32;
@@ -35,39 +42,35 @@ export interface SideTagEdit {
   readonly by: EditName | null;
 }
 
+type LineTags = ReadonlyMap<LinePlace, TaggedLine | undefined>;
+/** The number of times that a note has each tag, by key. A child counts for its parents too. */
+type TagCounts = ReadonlyMap<string, number>;
+
 /** Returns the changes that `applyTagChanges` must make, in their order. */
 export function setAsideTagEdits({ oldOrder, orders, stamp }: AlignedLines): SideTagEdit[] {
   const touched = oldOrder.filter((place) => sides.some((side) => isTouchedBy(place, side)));
+  const isAboutTags = ({ base, lines }: LinePlace): boolean =>
+    mayHaveTags(base ?? '') || lines.some((line) => isMechanical(line?.edit ?? null));
   const mayHaveProperties = oldOrder[0]?.base?.startsWith('---') === true;
-  if (!mayHaveProperties && !touched.some(({ base }) => mayHaveTags(base ?? ''))) return [];
+  if (!mayHaveProperties && !touched.some(isAboutTags)) return [];
   const old = tagsByPlace(oldOrder, ({ base }) => base ?? '');
   const present = forBoth((side) => tagsByPlace(orders[side], (place) => textOn(place, side)));
-  const [oldCounts, counts] = [countTags(old), forBoth((side) => countTags(present[side]))];
+  const counts = forBoth((side) => countTags(present[side]));
 
-  const retagged = sides.flatMap((side) =>
-    touched.flatMap((place) => {
+  const mechanical: SideTagEdit[] = [];
+  for (const place of touched) {
+    const isContested = sides.every((side) => isTouchedBy(place, side));
+    for (const side of sides) {
       const [line, before, after] = [place.lines[side], old.get(place), present[side].get(place)];
-      if (!line || !before || !after || !isMechanical(line.edit) || !differOnlyInTags(before, after)) return [];
-      const edits = editsBetween(before.tags, after.tags, counts[side]);
-      const isContested = isTouchedBy(place, otherSide(side));
-      return edits.length === 0 ? [] : { place, side, line, edits, isContested };
-    }),
-  );
-  for (const { place, side, line } of retagged.filter(({ isContested }) => isContested)) {
-    const other = place.lines[otherSide(side)];
-    place.lines[side] = { ...line, text: place.base ?? '' };
-    place.isChanged[side] = false;
-    place.result = other === null ? [] : [place.isChanged[otherSide(side)] ? other : { ...other, stamp }];
+      if (!line || !before || !after || !place.isChanged[side]) continue;
+      if (!isMechanical(line.edit) || !differOnlyInTags(before, after)) continue;
+      const edits = editsBetween(before, after, counts[side]);
+      for (const edit of edits ?? []) mechanical.push({ edit, side, by: line.edit });
+      // A tag that an undo has put back merges like a word, but keeps no deleted line either.
+      if (isContested && (edits !== null || place.lines.includes(null))) setAside(place, side, stamp);
+    }
   }
-
-  const mechanical = retagged.flatMap(({ side, line, edits }) => edits.map((edit) => ({ edit, side, by: line.edit })));
-  const taken = sides.flatMap((side) =>
-    [...oldCounts]
-      // A side that has the tag more often than before has written it anew.
-      .filter(([tag, count]) => !counts[side].has(tag) && (counts[otherSide(side)].get(tag) ?? 0) <= count)
-      .map(([tag]): SideTagEdit => ({ edit: { type: 'remove', tag }, side, by: null })),
-  );
-  return inOrder([...mechanical, ...taken.filter(({ edit }) => counts.some((each) => each.has(edit.tag)))]);
+  return inOrder([...mechanical, ...takenTags(countTags(old), counts)]);
 }
 
 export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes: readonly SideTagEdit[]): void {
@@ -90,36 +93,47 @@ export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes:
   }
 }
 
-/** Of one side, the rename of a tag counts rather than its removal. Between the sides, a removal wins, and else the later rename. */
-function inOrder(changes: readonly SideTagEdit[]): SideTagEdit[] {
-  const isRename = ({ edit }: SideTagEdit): number => Number(edit.type === 'rename');
-  const renamesFirst = [...changes].sort((a, b) => isRename(b) - isRename(a));
-  const distinct = [...groupBy(renamesFirst, ({ side, edit }) => `${side} ${tagKey(edit.tag)}`).values()].flatMap(
-    (all) => all.slice(0, 1),
-  );
-  const renames = distinct.filter(isRename);
-  const isRenamed = ({ edit, side }: SideTagEdit): boolean =>
-    renames.some(
-      (each) => each.side === side && (isWithin(edit.tag, each.edit.tag) || isWithin(each.edit.tag, edit.tag)),
-    );
-  const removals = distinct.filter((change) => !isRename(change) && !isRenamed(change));
-  const keyOf = ({ edit }: SideTagEdit): string => JSON.stringify(edit);
-  const laterFirst = (a: SideTagEdit, b: SideTagEdit): number =>
-    (b.by?.atMs ?? 0) - (a.by?.atMs ?? 0) || (keyOf(a) < keyOf(b) ? -1 : 1);
-  return [...removals, ...renames.sort(laterFirst)].slice(0, mostChanges);
+/** Gives a side the base again, as if it had not changed the line. */
+function setAside(place: LinePlace, side: Side, stamp: Stamp): void {
+  const [line, other] = [place.lines[side], place.lines[otherSide(side)]];
+  place.lines[side] = line && { ...line, text: place.base ?? '' };
+  place.isChanged[side] = false;
+  place.result = other === null ? [] : [place.isChanged[otherSide(side)] ? other : { ...other, stamp }];
 }
 
-/** `remaining`: the tags that the whole note has afterwards. If it has no `work`, then `work/a` became `office/a` because `work` was renamed. */
-function editsBetween(
-  before: readonly string[],
-  after: readonly string[],
-  remaining: ReadonlyMap<string, number>,
-): TagEdit[] {
-  const [lost, gained] = [before.filter((tag) => !after.includes(tag)), after.filter((tag) => !before.includes(tag))];
-  if (new Set(gained).size > new Set(lost).size) return [];
-  const names = [...new Set(gained)];
-  return [...new Set(lost)].map((tag, i): TagEdit => {
-    const [from, to] = [tag.split('/'), names[i]?.split('/')];
+/** Returns the old tags that only one side still has. If it has one more often than before, it has written it anew. */
+function takenTags(old: TagCounts, counts: Both<TagCounts>): SideTagEdit[] {
+  return sides.flatMap((side) =>
+    [...old].flatMap(([tag, count]): SideTagEdit[] => {
+      const left = counts[otherSide(side)].get(tag) ?? 0;
+      return !counts[side].has(tag) && left > 0 && left <= count
+        ? [{ edit: { type: 'remove', tag }, side, by: null }]
+        : [];
+    }),
+  );
+}
+
+/** A tag that a side has renamed is not also removed by it. Between the sides, a removal wins, and else the later rename. */
+function inOrder(changes: readonly SideTagEdit[]): SideTagEdit[] {
+  const keyOf = ({ edit, side }: SideTagEdit): string => `${JSON.stringify(edit)} ${side}`;
+  const distinct = [...groupBy(changes, keyOf).values()].flatMap((equal) => equal.slice(0, 1));
+  const renames = distinct.filter(({ edit }) => edit.type === 'rename').slice(0, mostChanges);
+  const isRenamed = ({ edit: { tag }, side }: SideTagEdit): boolean =>
+    renames.some((each) => each.side === side && (isWithin(tag, each.edit.tag) || isWithin(each.edit.tag, tag)));
+  const removals = distinct.filter((change) => change.edit.type === 'remove' && !isRenamed(change));
+  renames.sort((a, b) => (b.by?.atMs ?? 0) - (a.by?.atMs ?? 0) || (keyOf(a) < keyOf(b) ? -1 : 1));
+  return [...removals.slice(0, mostChanges), ...renames];
+}
+
+/**
+ * Returns null if the line has gained a tag. `remaining`: the tags of the whole note afterwards. If it has no `work`, then `work/a` became
+ * `office/a` because `work` was renamed.
+ */
+function editsBetween(before: TaggedLine, after: TaggedLine, remaining: TagCounts): TagEdit[] | null {
+  const [lost, gained] = [tagsOnlyIn(before, after), tagsOnlyIn(after, before)];
+  if (gained.length > lost.length) return null;
+  return lost.map((tag, i): TagEdit => {
+    const [from, to] = [tag.split('/'), gained[i]?.split('/')];
     if (to === undefined) return { type: 'remove', tag };
     const isParentGone = (): boolean => !remaining.has(tagKey(from.slice(0, -1).join('/')));
     while (from.length > 1 && to.length > 1 && from.at(-1) === to.at(-1) && isParentGone()) {
@@ -130,21 +144,14 @@ function editsBetween(
   });
 }
 
-function tagsByPlace(
-  order: readonly LinePlace[],
-  textOf: (place: LinePlace) => string,
-): Map<LinePlace, TaggedLine | undefined> {
+function tagsByPlace(order: readonly LinePlace[], textOf: (place: LinePlace) => string): LineTags {
   const lines = taggedLines(order.map(textOf));
   return new Map(order.map((place, i) => [place, lines[i]]));
 }
 
-/** Counts by key. A child counts for its parents too. */
-function countTags(lines: ReadonlyMap<LinePlace, TaggedLine | undefined>): Map<string, number> {
-  const keys = [...lines.values()].flatMap((line) => line?.tags ?? []).flatMap((tag) => withParentTags([tagKey(tag)]));
-  return new Map(
-    Array.from(
-      groupBy(keys, (key) => key),
-      ([key, all]) => [key, all.length],
-    ),
-  );
+function countTags(lines: LineTags): TagCounts {
+  const counts = new Map<string, number>();
+  for (const tag of [...lines.values()].flatMap((line) => line?.tags ?? []))
+    for (const key of withParentTags([tagKey(tag)])) counts.set(key, (counts.get(key) ?? 0) + 1);
+  return counts;
 }
