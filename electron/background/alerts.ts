@@ -85,8 +85,9 @@ export class Alerts {
 
   #announceMention(mention: NewMention): void {
     this.#heldMention = this.#isProjecting ? mention : null;
-    const { mentions, mentionsAdvice } = this.#messages();
-    if (!this.#isProjecting) this.#notifier.show('mention', mentions(mention.by, mention.title), mentionsAdvice);
+    const { mentions, mentionsAdvice, visitorOf } = this.#messages();
+    const by = mention.visitor === undefined ? mention.by : visitorOf(mention.visitor, mention.by);
+    if (!this.#isProjecting) this.#notifier.show('mention', mentions(by, mention.title), mentionsAdvice);
   }
 
   #announceJoinRequests(): void {

@@ -27,6 +27,8 @@ export interface LevelRules {
   readonly storesDoubts: boolean;
   /** A draft with only mechanical edits prevents no deletion, and leaves its note in the bin. */
   readonly knowsMechanicalEdits: boolean;
+  /** Lines, revisions and the last change of a note keep the name of a visitor (text/edit-authors.ts). */
+  readonly namesVisitors: boolean;
   /** An imported note remembers that its time is older than its place in the log (`NoteSummary.dated`). */
   readonly keepsDates: boolean;
   /** A large deletion begins a revision (deletions.ts), and so does the writing after a restored version. */
@@ -51,6 +53,7 @@ const level1: LevelRules = {
   storesDoubts: false,
   keepsDates: false,
   knowsMechanicalEdits: false,
+  namesVisitors: false,
   separatesDeletions: false,
   guardsBin: false,
   noteRevisionBytes: 256 * 1024,
@@ -69,6 +72,7 @@ const level2: LevelRules = {
   storesDoubts: false,
   keepsDates: true,
   knowsMechanicalEdits: false,
+  namesVisitors: false,
   separatesDeletions: true,
   guardsBin: false,
   // Any revision fits: the longest text has 3 MB, and the most scattered change of it counts 7 MB.
@@ -89,6 +93,7 @@ const level4: LevelRules = {
   storesDoubts: true,
   guardsBin: true,
   knowsMechanicalEdits: true,
+  namesVisitors: true,
 };
 
 /** A member stops at a level above `supportedFeatureLevel`, before it applies another command. */

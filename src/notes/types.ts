@@ -12,6 +12,14 @@ export type EditorId = string;
  */
 export type ChangeJson = readonly (number | readonly [number, ...string[]])[];
 
+/** A place at which a person has changed the text. See text/edit-authors.ts. */
+export interface EditAuthor {
+  /** The name of a visitor. Null: the person at the laptop. */
+  readonly visitor: string | null;
+  /** A position in the text before the edit. */
+  readonly at: number;
+}
+
 /** Limits that every member checks in `apply`, at every feature level. Text lengths are in UTF-16 code units. */
 export const limits = {
   titleLength: 200,
@@ -26,6 +34,7 @@ export const limits = {
   /** Not counting Raftpad's own registers. */
   registers: 10_000,
   nameLength: 80,
+  visitorNameLength: 40,
   addresses: 16,
   addressLength: 300,
   /** The number of edits that a note keeps, to rebase late edits over them. */
@@ -40,6 +49,7 @@ export const limits = {
    */
   editLength: 131_072,
   editParts: 10_000,
+  editAuthors: 256,
   /**
    * Limits the time to rebase one edit (about 0.1 s), because every member is blocked meanwhile. Counts the parts of
    * the edit times the edits that it is rebased over, and the changed places of those edits. An edit above the limit is
@@ -58,6 +68,8 @@ export const limits = {
   idLength: 120,
   /** Editors of one note. They are never forgotten, because a repeated edit could then duplicate text. */
   editors: 1_000,
+  /** From this number of editors on, further visitors get no name in the revisions. Members need the other places. */
+  editorsForVisitors: 500,
   /** The size of the bin in a snapshot. The bin also has at most `notes` notes. */
   binBytes: 32 * 1024 * 1024,
   /** Remembered notes that left the bin, to give late edits the right reason for their rejection. */
@@ -107,7 +119,13 @@ export type Command =
   /** A person has read a doubt of the note, from feature level 4 on. Like a pin, this does not count as a change. */
   | { readonly type: 'settle-doubt'; readonly note: NoteId; readonly doubt: number; readonly sequence: number }
   /** Begins a new revision for the member's next edit, which restores an earlier version. The replaced text stays a version. */
-  | ({ readonly type: 'begin-revision'; readonly note: NoteId; readonly sequence: number } & Timed)
+  | ({
+      readonly type: 'begin-revision';
+      readonly note: NoteId;
+      readonly sequence: number;
+      /** From feature level 4 on: the revision is for the next edit of this visitor. */
+      readonly visitor?: string;
+    } & Timed)
   /** Removes the notes that were deleted up to the log index `upTo`. The person has not seen later ones. */
   | { readonly type: 'empty-bin'; readonly upTo: number }
   /**
@@ -123,6 +141,8 @@ export type Command =
       readonly continues?: boolean; // absent: false
       /** The edit was made in a break. Its author has checked it against the edits up to `base`, and wants to check later ones too. */
       readonly afterBreak?: true;
+      /** From feature level 4 on. Absent: no visitor has a part in the edit. */
+      readonly authors?: readonly EditAuthor[];
     } & Timed)
   /**
    * Brings a draft to the log, from feature level 2 on. Uses no sequence number, because any member may bring a draft, any number of
@@ -278,6 +298,8 @@ export interface NoteSummary {
   readonly changedIndex: number;
   /** The member that made the last change. */
   readonly changedBy: string;
+  /** Present if a visitor of that member made the change. */
+  readonly changedByVisitor?: string | undefined;
   /** The time of the last change on the clock of that member, in milliseconds since 1970. */
   readonly changedAtMs: number;
   /** Present if `changedAtMs` is the date of an imported text, so that `changedIndex` says nothing about its age. */

@@ -14,6 +14,8 @@ export interface AuthorMark {
   /** Set if others have the same colour. */
   readonly initials: string | undefined;
   readonly isKnown: boolean;
+  /** The margin may cut the name behind its first words, so a visitor has a look of its own. */
+  readonly isVisitor: boolean;
 }
 
 /** Replaces all marks, which are in order. Lines outside the viewport need none. */
@@ -73,10 +75,11 @@ class AuthorBar implements LayerMarker {
   }
 
   draw(): HTMLElement {
-    const { name, color, initials, isKnown } = this.#mark;
+    const { name, color, initials, isKnown, isVisitor } = this.#mark;
     const element = document.createElement('div');
     element.dataset['testid'] = 'line-author';
     element.className = isKnown ? 'cm-author' : 'cm-author cm-author-unknown';
+    element.classList.toggle('cm-author-visitor', isVisitor);
     element.style.setProperty('--person', color === null ? 'var(--ink-3)' : `var(--p${color + 1})`);
     element.title = name;
     element.appendChild(document.createElement('span')).textContent = name;
@@ -93,7 +96,7 @@ class AuthorBar implements LayerMarker {
 
   #looksLike(other: AuthorBar): boolean {
     const [a, b] = [this.#mark, other.#mark];
-    return a.name === b.name && a.color === b.color && a.initials === b.initials && a.isKnown === b.isKnown;
+    return (['name', 'color', 'initials', 'isKnown', 'isVisitor'] as const).every((key) => a[key] === b[key]);
   }
 
   #position(element: HTMLElement): void {
@@ -125,6 +128,8 @@ const theme = EditorView.theme({
     overflow: 'hidden',
     textOverflow: 'ellipsis',
   },
+  '.cm-author-visitor::after': { borderRightStyle: 'double' },
+  '.cm-author-visitor > span': { fontStyle: 'italic' },
   // The name is then only a tooltip, and the bar needs a wider target.
   '.cm-author-narrow > span': { visibility: 'hidden' },
   '.cm-author > b': {

@@ -100,6 +100,7 @@ export const notesEn = {
     following: (name: string) => `Following ${name}`,
     stop: 'Stop',
     visitor: (name: string) => `${name} (visitor)`,
+    through: (visitor: string, host: string) => `${visitor}, through ${host}`,
     writtenBy: (name: string) => `New from ${name}`,
   },
 

@@ -30,7 +30,8 @@ export const sharingEn = {
       : 'these notes, including their comments and %%remarks%%';
     return `Anyone with this code can ${access === 'write' ? 'read and change' : 'read'} ${subject}. So can someone who tampers with this network. For secrets, use the app.`;
   },
-  history: 'What visitors write appears under your name in the history.',
+  history: 'The history shows what visitors write under the names that they choose, together with yours.',
+  historyBeforeUpdate: 'Until all laptops are updated, what visitors write appears under your name in the history.',
   laterTagged: (tag: string): string =>
     `Every note that gets #${tag}, or a tag below it, is shared too. A typed tag counts when it is finished.`,
   laterNotes: 'Every new note of this group is shared too.',

@@ -31,6 +31,8 @@
   import Backlinks from './organizing/Backlinks.svelte';
   import { linkTargets } from './organizing/link-targets.ts';
   import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
+  import { isOwnChange } from '../../state/notes/own-change.ts';
+  import { authorName } from './author-name.ts';
   import Following from './presence/Following.svelte';
   import LineAuthors from './presence/LineAuthors.svelte';
   import { notePresence } from './presence/note-presence.ts';
@@ -248,7 +250,8 @@
     {/if}
     <span class="edited">
       {#if line !== null && line.changedAtMs > 0}
-        {@const by = line.changedByMember === app.member.self ? null : app.member.nameOf(line.changedByMember)}
+        {@const author = { name: app.member.nameOf(line.changedByMember), visitor: line.changedByVisitor }}
+        {@const by = isOwnChange(line, app.member.self) ? null : authorName(author)}
         {t.window.edited(i18n.isJustNow(line.changedAtMs) ? null : i18n.shortTime(line.changedAtMs), by)}
       {/if}
     </span>

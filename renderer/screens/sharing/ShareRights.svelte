@@ -1,10 +1,14 @@
 <!-- Says whom a link gives what, and what it does not protect. -->
 <script lang="ts">
   import type { SharedScope, VisitAccess } from '../../../src/api/contract.ts';
+  import { visitorNamesLevel } from '../../../src/api/visits/visitor.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
 
   let { scope, access }: { scope: SharedScope; access: VisitAccess } = $props();
+  const app = useApp();
   const t = $derived(i18n.messages.sharing);
+  const namesVisitors = $derived((app.member.cluster?.featureLevel.current ?? 0) >= visitorNamesLevel);
 </script>
 
 <div data-testid="share-rights">
@@ -14,7 +18,7 @@
     <p>{t.rights(access, scope.type === 'note')}</p>
     {#if scope.type === 'tag'}<p>{t.laterTagged(scope.tag)}</p>{/if}
     {#if scope.type === 'all'}<p>{t.laterNotes}</p>{/if}
-    {#if access === 'write'}<p>{t.history}</p>{/if}
+    {#if access === 'write'}<p>{namesVisitors ? t.history : t.historyBeforeUpdate}</p>{/if}
   {/if}
 </div>
 

@@ -1,6 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { ClusterStatus, NoteLine } from '../../../src/api/contract.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
+import { isOwnChange } from './own-change.ts';
 
 /** The log entry and the time of a change. A draft has a new time, and gets its entry later. */
 type ChangeMark = readonly [index: number, atMs: number];
@@ -46,7 +47,7 @@ export class UnreadNotes {
     const seen = this.#seen.get(line.note);
     const [index, atMs] = seen ?? [0, null];
     if (index === unseen[0]) return true;
-    if (this.#key === null || line.dated === true || line.changedByMember === this.#place.self) return false;
+    if (this.#key === null || line.dated === true || isOwnChange(line, this.#place.self)) return false;
     if (line.changedAtMs === atMs) return false;
     return line.draftHolders !== null || line.changedIndex > Math.max(index, this.#readIndex);
   }
@@ -57,7 +58,7 @@ export class UnreadNotes {
 
   /** Call this before a line replaces its earlier version. */
   changing(before: NoteLine, after: NoteLine): void {
-    if (after.changedByMember === this.#place.self && this.has(before)) this.#set(after.note, unseen);
+    if (isOwnChange(after, this.#place.self) && this.has(before)) this.#set(after.note, unseen);
   }
 
   seeAll(lines: readonly NoteLine[]): void {

@@ -1,4 +1,4 @@
-<!-- A person: a coloured circle with the initial of the laptop's name. A dashed circle is offline. -->
+<!-- A person: a coloured circle with the initial of the laptop's name. A dashed circle is offline. A visitor is a grey square. -->
 <script lang="ts">
   import { initialOf } from './initials.ts';
 
@@ -11,18 +11,22 @@
     /** Pixels. */
     size?: number;
     offline?: boolean;
+    /** Takes neither `color` nor `initials`, which belong to members. */
+    isVisitor?: boolean;
   }
-  let { name, color, initials, size = 24, offline = false }: Props = $props();
+  let { name, color, initials, size = 24, offline = false, isVisitor = false }: Props = $props();
+  const letters = $derived(isVisitor ? undefined : initials);
 </script>
 
 <span
   class="face"
   class:offline
+  class:visitor={isVisitor}
   title={name}
   aria-hidden="true"
   style:--size={`${size}px`}
   style:--person={`var(--p${color + 1})`}
-  data-initials={initials}>{initials === undefined ? initialOf(name) : ''}</span
+  data-initials={letters}>{letters === undefined ? initialOf(name) : ''}</span
 >
 
 <style>
@@ -43,6 +47,12 @@
   /* Two letters as text would count as a word that the label of a button lacks. */
   [data-initials]::before {
     content: attr(data-initials);
+  }
+  .visitor {
+    border: 1px solid var(--ink-3);
+    border-radius: 25%;
+    background: var(--raised);
+    color: var(--ink-2);
   }
   .offline {
     border: 1.5px dashed var(--away);

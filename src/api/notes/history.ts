@@ -30,6 +30,15 @@ export interface HistoryResults {
   'history.authors': LineAuthors;
 }
 
+/** The person at a laptop, or a visitor of that laptop. */
+export interface AuthorLine {
+  readonly member: string;
+  /** The name of the member. */
+  readonly name: string;
+  /** The name that a visitor has chosen. Nothing proves it. Absent before feature level 4, where the member stands in. */
+  readonly visitor?: string;
+}
+
 export interface LineAuthors {
   /** The local text that the ranges refer to, see `DocumentState`. The epoch is '' if nobody has the note open. */
   readonly epoch: string;
@@ -41,7 +50,7 @@ export interface LineAuthors {
     readonly from: number;
     readonly to: number;
     /** Null: nobody has changed the lines since feature level 2. `color`: as in `MemberLine`, and null for a former member. */
-    readonly by: { readonly member: string; readonly name: string; readonly color: number | null } | null;
+    readonly by: (AuthorLine & { readonly color: number | null }) | null;
   }[];
 }
 
@@ -50,7 +59,7 @@ export interface VersionLine {
   /** Identifies the version: the log entry that began the revision. */
   readonly index: number;
   /** In the order of their first edit. */
-  readonly authors: readonly { readonly member: string; readonly name: string }[];
+  readonly authors: readonly AuthorLine[];
   /** The time of the last edit on the clock of its author, but never in the future. 0: not known. */
   readonly atMs: number;
   /** `oldest`: the text before the oldest kept revision. Its authors and time are not known any more. */

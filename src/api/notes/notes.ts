@@ -126,6 +126,8 @@ export interface NoteLine {
   /** The name of the member that made the last change. */
   readonly changedBy: string;
   readonly changedByMember: string;
+  /** Present if a visitor of that member made the change: see `AuthorLine.visitor`. */
+  readonly changedByVisitor?: string | undefined;
   /** The time of the last change on the clock of that member, and at most the present time here. 0: not known. */
   readonly changedAtMs: number;
   /** Present if `changedAtMs` is the date of an imported text. The time then decides the place in the list. */

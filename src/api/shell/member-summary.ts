@@ -14,7 +14,8 @@ export const folderContentsSchema = z.object({
 });
 
 /** `by`: the name of the author. `title`: the title of the note. */
-const newMention = z.object({ atMs: z.number(), by: name, title: name });
+/** With `visitor`, `by` is the name of the host. */
+const newMention = z.object({ atMs: z.number(), by: name, visitor: name.optional(), title: name });
 
 export const memberSummarySchema = z.object({
   member: z.string().max(200),

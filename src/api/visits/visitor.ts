@@ -23,6 +23,9 @@ export const visitLimits = {
   nameLength: 40,
 } as const;
 
+/** From this feature level on, the history keeps the names of visitors. Before, the name of the host stands in. */
+export const visitorNamesLevel = 4;
+
 /** The member sends a batch at least this often, even an empty one. A longer silence means that the connection is dead. */
 export const visitHeartbeatMs = 2_000;
 

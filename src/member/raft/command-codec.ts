@@ -7,7 +7,8 @@
  */
 import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
 import { longestWithheld, type WithheldLines } from '../../notes/laptop/host.ts';
-import type { ChangeJson, Command } from '../../notes/types.ts';
+import { validAuthors, type WithAuthors } from '../../notes/text/edit-authors.ts';
+import { limits, type ChangeJson, type Command } from '../../notes/types.ts';
 import { DecodeError, decoding, required, text, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { decodeSetRegister, encodeSetRegister } from './register-codec.ts';
@@ -52,7 +53,7 @@ const digestBytes = 16;
 /** Longest texts and lists that are taken into memory: far above what the state machine accepts. */
 const shortText = 4_096;
 const countLimits = {
-  editNote: { changes: 1_000_000, changes$: { replace: { insertedLines: 2_000_000 } } },
+  editNote: { changes: 1_000_000, changes$: { replace: { insertedLines: 2_000_000 } }, authors: limits.editAuthors },
   introduceMember: { addresses: 1_024 },
   withholdLines: { names: 1_024 },
 };
@@ -81,13 +82,22 @@ function commandToWire(command: Exclude<LogCommand, { type: 'set-register' }>): 
     case 'settle-doubt':
       return { settleDoubt: { note: command.note, doubt: command.doubt, sequence: command.sequence } };
     case 'begin-revision':
-      return { beginRevision: { note: command.note, sequence: command.sequence, ...timeToWire(command) } };
+      return {
+        beginRevision: {
+          note: command.note,
+          sequence: command.sequence,
+          ...timeToWire(command),
+          ...visitorMark(command),
+        },
+      };
     case 'empty-bin':
       return { emptyBin: { upTo: command.upTo } };
     case 'edit-note': {
       const { note, base, sequence, changes, continues } = command;
       const edit = { note, base, sequence, changes: changes.map(changePartToWire), ...timeToWire(command) };
-      return { editNote: { ...edit, ...(continues && { continues }), ...breakMark(command) } };
+      return {
+        editNote: { ...edit, authors: authorsToWire(command), ...(continues && { continues }), ...breakMark(command) },
+      };
     }
     case 'merge-note': {
       const { note, delta, part, parts, data, onlyIfCovers } = command;
@@ -142,6 +152,7 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
       continues: continues ?? false,
       ...timeFromWire(wire.editNote),
       ...breakMark(wire.editNote),
+      ...authorsFromWire(wire.editNote.authors),
     };
   }
   if (wire.mergeNote) return mergeFromWire(wire.mergeNote);
@@ -170,7 +181,12 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
   if (wire.settleDoubt)
     return { type: 'settle-doubt', ...numbered(wire.settleDoubt), doubt: wholeNumber(wire.settleDoubt.doubt, 'doubt') };
   if (wire.beginRevision)
-    return { type: 'begin-revision', ...numbered(wire.beginRevision), ...timeFromWire(wire.beginRevision) };
+    return {
+      type: 'begin-revision',
+      ...numbered(wire.beginRevision),
+      ...timeFromWire(wire.beginRevision),
+      ...visitorMark(wire.beginRevision),
+    };
   if (wire.emptyBin) return { type: 'empty-bin', upTo: wholeNumber(wire.emptyBin.upTo, 'upTo') };
   if (wire.setRegister) {
     const { name, value } = wire.setRegister;
@@ -300,6 +316,18 @@ function numbered({ note, sequence }: raftpad.RestoreNote): { readonly note: str
 
 function breakMark({ afterBreak }: { readonly afterBreak?: boolean }): { afterBreak?: true } {
   return afterBreak === true ? { afterBreak } : {};
+}
+
+function visitorMark({ visitor }: { readonly visitor?: string }): { visitor?: string } {
+  return visitor === undefined ? {} : { visitor };
+}
+
+export function authorsToWire({ authors = [] }: WithAuthors): raftpad.EditAuthor[] {
+  return authors.map(({ visitor, at }) => (visitor === null ? { at } : { visitor, at }));
+}
+
+export function authorsFromWire(wire: readonly raftpad.EditAuthor[]): WithAuthors {
+  return validAuthors(wire.map(({ visitor = null, at }) => ({ visitor, at })));
 }
 
 function timeToWire({ atMs }: { readonly atMs?: number }): { atMs?: number } {

@@ -1,4 +1,5 @@
 /** The messages with which neighbours share drafts. docs/protocol.md describes the protocol. */
+import type { WithAuthors } from '../text/edit-authors.ts';
 import type { ChangeJson, EditorId, NoteId } from '../types.ts';
 
 /** Names one version of a note: a hash of its clock, in 16 hexadecimal digits. */
@@ -14,7 +15,7 @@ export const groupCount = 256;
 export const maximumHops = 8;
 
 /** An edit of a draft. `editor` and `sequence` name it wherever it is applied. */
-export interface DraftEdit {
+export interface DraftEdit extends WithAuthors {
   /** The version that `changes` applies to. */
   readonly base: VersionId;
   readonly editor: EditorId;

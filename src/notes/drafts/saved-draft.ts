@@ -3,6 +3,7 @@ import { decodeDraft, draftLimits, encodeDraft } from '../stamps/encoding.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyStep } from '../stamps/steps.ts';
 import { parseChanges } from '../text/change-json.ts';
+import { validAuthors } from '../text/edit-authors.ts';
 import { differenceOf, withDifference } from './byte-difference.ts';
 import type { DraftStep } from './messages.ts';
 
@@ -17,7 +18,10 @@ export function differenceRecord(version: StampedNote, previous: StampedNote): U
 }
 
 export function stepsRecord(steps: readonly DraftStep[]): Uint8Array {
-  const rows = steps.map((each) => [each.writer, each.step, each.editor, each.sequence, each.atMs, each.changes]);
+  const rows = steps.map(({ writer, step, editor, sequence, atMs, changes, authors }) => {
+    const row = [writer, step, editor, sequence, atMs, changes];
+    return authors === undefined ? row : [...row, authors];
+  });
   return record(kinds.steps, new TextEncoder().encode(JSON.stringify(rows)));
 }
 
@@ -42,11 +46,11 @@ function afterRecord(version: StampedNote | null, kind: number | undefined, byte
 
 function afterRow(version: StampedNote | null, row: unknown): StampedNote | null {
   if (version === null || !Array.isArray(row)) return null;
-  const [writer, step, editor, sequence, atMs, json] = row as unknown[];
+  const [writer, step, editor, sequence, atMs, json, authors] = row as unknown[];
   const changes = parseChanges(json, version.text.length);
   if (changes === null || typeof writer !== 'string' || typeof editor !== 'string') return null;
   if (typeof step !== 'number' || typeof sequence !== 'number' || typeof atMs !== 'number') return null;
-  return applyStep(version, changes, { writer, step }, { editor, sequence, atMs });
+  return applyStep(version, changes, { writer, step }, { editor, sequence, atMs, ...validAuthors(authors) });
 }
 
 function parseRows(bytes: Uint8Array): unknown[] | null {

@@ -34,10 +34,26 @@ export interface AuthoredEdit extends Authorship {
   readonly changes: ChangeSet;
   readonly before: Text;
   readonly after: Text;
+  /** The numbers of further people who have typed a part of the edit. */
+  readonly coauthors?: readonly number[];
 }
 
 /** Adds an edit to the pieces of the newest revision, or begins a revision. */
 export function groupEdit(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelRules): Regrouped {
+  const grouped = groupByFirstAuthor(pieces, edit, rules);
+  if (edit.coauthors === undefined || edit.coauthors.length === 0) return grouped;
+  const [first, ...later] = grouped.pieces;
+  const last = withCoauthors(lastOf(grouped.pieces), edit.coauthors);
+  return { ...grouped, pieces: later.length === 0 ? [last] : [first, ...later.slice(0, -1), last] };
+}
+
+function withCoauthors(piece: Revision, coauthors: readonly number[]): Revision {
+  const startMs = Math.max(0, piece.atMs - piece.durationMs);
+  const added = coauthors.filter((editor) => !piece.authors.some((each) => each.editor === editor));
+  return { ...piece, authors: [...piece.authors, ...added.map((editor) => ({ editor, startMs }))] };
+}
+
+function groupByFirstAuthor(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelRules): Regrouped {
   if (pieces === null) return beginAfter([], 'writing', edit);
   const [first] = pieces;
   const last = lastOf(pieces);

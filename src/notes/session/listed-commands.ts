@@ -3,6 +3,7 @@ import type { ChangeSet } from '@codemirror/state';
 import { isLargeDeletion, sizeOfChange } from '../revisions/deletions.ts';
 import { isWithinPause } from '../revisions/grouping.ts';
 import { changesToJson, insertedLength, parseChangesOfAnyLength } from '../text/change-json.ts';
+import { authorsIn, isVisitorName, validAuthors } from '../text/edit-authors.ts';
 import { joinEdits } from '../text/own-text.ts';
 import type { Edit } from '../text/rebase.ts';
 import { limits } from '../types.ts';
@@ -27,7 +28,7 @@ export type WaitingCommand =
   /** `base`: the version that the person knew. Null: the version at the time of sending. */
   | { readonly type: 'delete-note'; readonly base: number | null }
   | { readonly type: 'restore-note' }
-  | { readonly type: 'begin-revision' }
+  | { readonly type: 'begin-revision'; readonly visitor?: string }
   | { readonly type: 'pin-note'; readonly pinned: boolean }
   | { readonly type: 'settle-doubt'; readonly doubt: number }
   | WaitingEdit;
@@ -128,18 +129,20 @@ export function numberedCommand(
   if (type === 'pin-note') return { type, note, pinned: command.pinned, sequence };
   if (type === 'settle-doubt') return { type, note, doubt: command.doubt, sequence };
   if (type === 'rename-note') return { type, note, title: command.title, sequence, atMs };
+  if (type === 'begin-revision') return { type, note, sequence, atMs, ...visitorIn(command) };
   return { type, note, sequence, atMs };
 }
 
 export function commandToJson(command: Listed): WaitingCommandsJson['commands'][number] {
   const { type, atMs } = command;
   if (type === 'delete-note') return { type, base: command.base, atMs };
-  if (type === 'restore-note' || type === 'begin-revision') return { type, atMs };
+  if (type === 'restore-note') return { type, atMs };
+  if (type === 'begin-revision') return { type, atMs, ...visitorIn(command) };
   if (type === 'pin-note') return { type, pinned: command.pinned, atMs };
   if (type === 'settle-doubt') return { type, doubt: command.doubt, atMs };
   if (type !== 'edit-note') return { type, title: command.title, atMs };
   const { changes, continues, isRest, sinceMs } = command;
-  return { type, changes: changesToJson(changes), continues, isRest, sinceMs, atMs };
+  return { type, changes: changesToJson(changes), continues, isRest, sinceMs, atMs, ...authorsIn(command) };
 }
 
 /** Returns null if the JSON is invalid. */
@@ -162,7 +165,8 @@ function restoreCommand(json: unknown): Listed | null {
   if (!isCount(atMs)) return null;
   const listed = { upTo: 0, atMs };
   if (type === 'delete-note') return base === null || isCount(base) ? { type, base, ...listed } : null;
-  if (type === 'restore-note' || type === 'begin-revision') return { type, ...listed };
+  if (type === 'restore-note') return { type, ...listed };
+  if (type === 'begin-revision') return { type, ...listed, ...visitorIn(json) };
   if (type === 'pin-note') return typeof pinned === 'boolean' ? { type, pinned, ...listed } : null;
   if (type === 'settle-doubt') return isCount(doubt) ? { type, doubt, ...listed } : null;
   if (type === 'create-note' || type === 'rename-note')
@@ -170,7 +174,9 @@ function restoreCommand(json: unknown): Listed | null {
   const changes = parseChangesOfAnyLength(json['changes']);
   if (type !== 'edit-note' || changes === null || typeof continues !== 'boolean' || typeof isRest !== 'boolean')
     return null;
-  return isCount(sinceMs) ? { type, changes, continues, isRest, sinceMs, ...listed } : null;
+  return isCount(sinceMs)
+    ? { type, changes, continues, isRest, sinceMs, ...listed, ...validAuthors(json['authors']) }
+    : null;
 }
 
 function restoreInFlight(json: unknown, note: NoteId, lastSequence: number): NoteCommand | null {
@@ -179,14 +185,28 @@ function restoreInFlight(json: unknown, note: NoteId, lastSequence: number): Not
   if (!isCount(atMs)) return null;
   if (type === 'create-note' && typeof title === 'string') return { type, note, title, atMs };
   if (!isCount(sequence) || sequence > lastSequence) return null;
-  if (type === 'restore-note' || type === 'begin-revision') return { type, note, sequence, atMs };
+  if (type === 'restore-note') return { type, note, sequence, atMs };
+  if (type === 'begin-revision') return { type, note, sequence, atMs, ...visitorIn(json) };
   if (type === 'pin-note' && typeof pinned === 'boolean') return { type, note, pinned, sequence };
   if (type === 'settle-doubt' && isCount(doubt)) return { type, note, doubt, sequence };
   if (type === 'delete-note' && isCount(base)) return { type, note, base, sequence, atMs };
   if (type === 'rename-note' && typeof title === 'string') return { type, note, title, sequence, atMs };
   const changes = parseChangesOfAnyLength(json['changes']);
   if (type !== 'edit-note' || !isCount(base) || changes === null || typeof continues !== 'boolean') return null;
-  return { type, note, base, sequence, changes: changesToJson(changes), continues, atMs };
+  return {
+    type,
+    note,
+    base,
+    sequence,
+    changes: changesToJson(changes),
+    continues,
+    atMs,
+    ...validAuthors(json['authors']),
+  };
+}
+
+function visitorIn({ visitor }: { readonly visitor?: unknown }): { readonly visitor?: string } {
+  return isVisitorName(visitor) ? { visitor } : {};
 }
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -1,6 +1,8 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
+import { authorOf, type Author } from '../text/author-ids.ts';
 import { parseChanges } from '../text/change-json.ts';
+import { byVisitor } from '../text/edit-authors.ts';
 import { visitorOf } from './client-ids.ts';
 import { documentChange, pendingRangesOf, refusedEdit } from './document-change.ts';
 import type { DocumentChange, LocalEditResult, PendingRanges } from './document-change.ts';
@@ -57,6 +59,13 @@ interface HeldDraft {
   readonly draft: SessionDraft;
   /** The value of `settledCount` when the draft began. */
   readonly settledBefore: number;
+}
+
+export interface ReviewedPush {
+  /** See `LocalDocument.pushReviewed`. */
+  readonly kept: ChangeSet | null;
+  /** The name of the visitor. Null: the name of the host stands in. */
+  readonly name: string | null;
 }
 
 /** Visitors who begin within this time share a revision. Otherwise the first letters of a class would need sixty commits in a row. */
@@ -139,7 +148,7 @@ export class NoteSession {
   }
 
   /** The edits that lead from the draft, or else from `base`, to the local text. */
-  get waitingEdits(): readonly { readonly changes: ChangeSet; readonly atMs: number }[] {
+  get waitingEdits(): readonly (Edit & { readonly atMs: number })[] {
     return this.#edits.edits;
   }
 
@@ -166,9 +175,9 @@ export class NoteSession {
   }
 
   /** The author of the last uncommitted change, if any. */
-  get changedBy(): EditorId | null {
-    if (this.#edits.atMs !== null || this.#waiting.atMs !== null) return this.editor;
-    return this.draft?.lastChange?.editor ?? null;
+  get changedBy(): Author | null {
+    if (this.#edits.atMs !== null || this.#waiting.atMs !== null) return authorOf(this.editor, this.#edits.visitor);
+    return this.draft?.lastChange ?? null;
   }
 
   /** The list that takes new edits and titles. */
@@ -307,18 +316,20 @@ export class NoteSession {
     epoch: string,
     version: number,
     updates: readonly PushedUpdate[],
-    kept: ChangeSet | null,
+    { kept, name }: ReviewedPush,
     atMs: number,
   ): LocalEditResult {
     if (epoch !== this.#document.epoch) return refusedEdit('stale-document');
     const visitor = visitorOf(updates[0]?.clientId ?? '');
     const isFirst = !this.#received.some(({ clientId }) => visitorOf(clientId) === visitor);
     const result = this.#document.pushReviewed(version, updates, kept);
-    if (isFirst && result.type === 'accepted' && Math.abs(atMs - this.#visitRevisionAtMs) >= sharedRevisionMs) {
+    if (result.type === 'refused') return refusedEdit(result.reason);
+    if (isFirst && Math.abs(atMs - this.#visitRevisionAtMs) >= sharedRevisionMs) {
       this.#visitRevisionAtMs = atMs;
-      this.beginRevision(atMs);
+      this.beginRevision(atMs, name);
     }
-    return this.#pushed(result, atMs);
+    const edits = result.edits.map((edit) => (name === null ? edit : { ...edit, ...byVisitor(name, edit.changes) }));
+    return this.#pushed({ ...result, edits }, atMs);
   }
 
   /** Applies a script's splices to the local text. `beginsRevision`: the replaced text stays a version of the history. */
@@ -343,8 +354,8 @@ export class NoteSession {
     this.#waiting.add({ type: 'settle-doubt', doubt }, atMs);
   }
 
-  beginRevision(atMs: number): void {
-    if (this.draft === null) this.#waiting.add({ type: 'begin-revision' }, atMs);
+  beginRevision(atMs: number, visitor: string | null = null): void {
+    if (this.draft === null) this.#waiting.add({ type: 'begin-revision', ...(visitor !== null && { visitor }) }, atMs);
   }
 
   delete(atMs: number): void {

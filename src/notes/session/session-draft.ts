@@ -9,8 +9,10 @@ import { changeBetween } from '../stamps/difference.ts';
 import { mechanicalSequence, type EditName } from '../stamps/lines.ts';
 import { newNote, type StampedNote } from '../stamps/stamped-note.ts';
 import { applyStep, repeatEdit, retitle } from '../stamps/steps.ts';
+import { authorOf } from '../text/author-ids.ts';
 import { changesToJson, parseChanges } from '../text/change-json.ts';
 import { disturbs } from '../text/disturbance.ts';
+import { authorsIn, visitorAt } from '../text/edit-authors.ts';
 import { rebaseOver, type Edit } from '../text/rebase.ts';
 import { keepsPairs } from '../text/unicode.ts';
 import { limits, type EditorId, type NoteId } from '../types.ts';
@@ -29,7 +31,7 @@ export interface RecentChange extends Edit {
 }
 
 /** The author and the time of the last change of a draft. */
-export type DraftChange = Pick<EditName, 'editor' | 'atMs'>;
+export type DraftChange = Pick<EditName, 'editor' | 'visitor' | 'atMs'>;
 
 /** An edit that is older is made again by its author. */
 const recentChanges = 200;
@@ -182,7 +184,7 @@ export class SessionDraft {
     const command = this.#waiting.takeForSending();
     if (command?.type !== 'edit-note') return null;
     const { sequence, changes, continues = false, atMs = 0 } = command;
-    return { base: this.id, editor: this.#waiting.editor, sequence, changes, continues, atMs };
+    return { base: this.id, editor: this.#waiting.editor, sequence, changes, continues, atMs, ...authorsIn(command) };
   }
 
   /** Makes the waiting commands steps of this laptop. The local text stays as it is. */
@@ -211,13 +213,14 @@ export class SessionDraft {
     const { editor } = this.#waiting;
     for (const [i, command] of commands.entries()) {
       const { atMs } = command;
+      const authors = command.type === 'edit-note' ? authorsIn(command) : {};
       if ('title' in command) {
         const name = { editor, sequence: writer.nextSequence(), atMs };
         this.#replace(retitle(this.#version, command.title, writer.nextStamp(), name), null);
       } else if (command.type !== 'edit-note') continue;
       else if (i === 0 && sent?.type === 'edit-note') {
         // Rule 3: the edit may have arrived.
-        const name = { editor, sequence: sent.sequence, atMs: sent.atMs ?? 0 };
+        const name = { editor, sequence: sent.sequence, atMs: sent.atMs ?? 0, ...authors };
         this.#replace(
           repeatEdit(this.#version, command.changes, writer.nextStamp(), name, wasProposed),
           command,
@@ -225,7 +228,7 @@ export class SessionDraft {
         );
       } else this.#step(command, { editor, sequence: writer.nextSequence(), atMs }, writer.nextStamp(), atMs);
       this.changedHere();
-      this.#lastChange = { editor, atMs };
+      this.#lastChange = { ...authorOf(editor, visitorAt(authors)), atMs };
     }
   }
 
@@ -240,10 +243,11 @@ export class SessionDraft {
     if (since.some(({ step }) => step === null || (step.editor === editor && step.sequence === sequence))) return null;
     const made = parseChanges(edit.changes, since[0]?.changes.length ?? this.#version.text.length);
     if (made === null) return null;
-    const { changes } = since.reduce<Edit>(rebaseOver, { changes: made, continues });
+    const rebased = since.reduce<Edit>(rebaseOver, { changes: made, continues, ...authorsIn(edit) });
+    const { changes } = rebased;
     if (changes.newLength > limits.noteLength) return null;
     const step = { base: this.id, editor, sequence, changes: changesToJson(changes), continues, atMs };
-    return { ...step, ...writer.nextStamp() };
+    return { ...step, ...authorsIn(rebased), ...writer.nextStamp() };
   }
 
   /** Applies a step of the stand-in. Returns its effect on the local text, or null if the step does not fit. */
@@ -254,8 +258,13 @@ export class SessionDraft {
     const changes = parseChanges(step.changes, text.length);
     if (changes === null || changes.newLength > limits.noteLength || !keepsPairs(changes, text)) return null;
     const { editor, sequence, atMs, continues, writer } = step;
-    this.#step({ changes, continues }, { editor, sequence, atMs }, { writer, step: step.step }, nowMs);
-    this.#lastChange = { editor, atMs };
+    this.#step(
+      { changes, continues, ...authorsIn(step) },
+      { editor, sequence, atMs },
+      { writer, step: step.step },
+      nowMs,
+    );
+    this.#lastChange = { ...authorOf(editor, visitorAt(step)), atMs };
     const meant = this.#waiting.applied({ ...step, version: this.#waiting.version + 1 }, changes);
     if (meant.type === 'remote') return meant.edit;
     this.#isOwn = true;
@@ -287,10 +296,11 @@ export class SessionDraft {
 
   #step(edit: Edit, name: EditName, stamp: Stamp, appliedAtMs: number): void {
     const { changes, continues } = edit;
-    const step = { base: this.id, ...name, ...stamp, changes: changesToJson(changes), continues };
+    const authored = { ...name, ...authorsIn(edit) };
+    const step = { base: this.id, ...authored, ...stamp, changes: changesToJson(changes), continues };
     this.#unsaved?.push(step);
     this.#uncommitted = this.#uncommitted?.composeDesc(changes.desc) ?? null;
-    this.#continueWith(applyStep(this.#version, changes, stamp, name), {
+    this.#continueWith(applyStep(this.#version, changes, stamp, authored), {
       changes,
       continues,
       step,

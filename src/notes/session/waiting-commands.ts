@@ -1,6 +1,7 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import { changesToJson, sameChanges } from '../text/change-json.ts';
+import { authorsIn, movedAuthors, visitorAt } from '../text/edit-authors.ts';
 import { OwnText } from '../text/own-text.ts';
 import { rebaseAll } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
@@ -194,7 +195,8 @@ export class WaitingCommands {
     this.#guard = { upTo: this.#added, rounds: mostGuardedRounds };
     const sent = this.sentEdit;
     if (sent === null || this.#inFlight?.type !== 'edit-note') return;
-    this.#inFlight = { ...this.#inFlight, base: this.#version, changes: changesToJson(sent.changes), afterBreak: true };
+    const rebased = { base: this.#version, changes: changesToJson(sent.changes), ...authorsIn(sent) };
+    this.#inFlight = { ...this.#inFlight, ...rebased, afterBreak: true };
   }
 
   /** Counts a command that a draft holds. */
@@ -251,9 +253,20 @@ export class WaitingCommands {
     return this.#commands.flatMap((each) => (each.type === 'settle-doubt' ? each.doubt : []));
   }
 
-  /** The time of the last waiting change, if any. A pin or a settled doubt is no change. */
+  /** The time of the last waiting change, if any. */
   get atMs(): number | null {
-    return this.#commands.filter(({ type }) => type !== 'pin-note' && type !== 'settle-doubt').at(-1)?.atMs ?? null;
+    return this.#lastChange?.atMs ?? null;
+  }
+
+  /** The visitor who has made the last waiting change, if any. */
+  get visitor(): string | null {
+    const last = this.#lastChange;
+    return last?.type === 'edit-note' ? visitorAt(last) : null;
+  }
+
+  /** A pin or a settled doubt is no change. */
+  get #lastChange(): Listed | undefined {
+    return this.#commands.filter(({ type }) => type !== 'pin-note' && type !== 'settle-doubt').at(-1);
   }
 
   /** Returns all waiting edits as one change of the confirmed text, or null. */
@@ -431,13 +444,22 @@ export class WaitingCommands {
       if (rest !== null) {
         // The second part of a long insertion must directly follow the first.
         const continues = first.continues || OwnText.empty.afterOwn(changes).isContinuedBy(rest);
-        others.unshift({ ...first, changes: rest, continues, isRest: true });
+        others.unshift({ ...first, changes: rest, continues, isRest: true, ...movedAuthors(first, changes) });
       }
       const { continues } = first;
       this.#commands = [{ ...first, changes, upTo: rest === null ? first.upTo : this.#settled }, ...others];
       const sequence = ++this.#sequence;
       const base = this.#version;
-      const edit = { type: first.type, note, base, sequence, changes: changesToJson(changes), continues, atMs };
+      const edit = {
+        type: first.type,
+        note,
+        base,
+        sequence,
+        changes: changesToJson(changes),
+        continues,
+        atMs,
+        ...authorsIn(first),
+      };
       this.#inFlight = this.isGuarded ? { ...edit, afterBreak: true } : edit;
     } else if (first.type === 'create-note') {
       this.#inFlight = { type: first.type, note, title: first.title, atMs };

@@ -4,6 +4,7 @@
  */
 import { isLargeDeletion } from '../revisions/deletions.ts';
 import { isWithinPause } from '../revisions/grouping.ts';
+import { authorId } from '../text/author-ids.ts';
 import type { Splice } from '../text/splices.ts';
 import { limits } from '../types.ts';
 import { hasSeen } from './clock.ts';
@@ -209,9 +210,9 @@ function withinLimits(versions: readonly DraftVersion[]): DraftVersion[] {
 function firstAndLast(edits: readonly EditName[]): EditName[] {
   const firsts = new Map<string, EditName>();
   for (const edit of edits) {
-    const first = firsts.get(edit.editor);
+    const first = firsts.get(authorId(edit));
     // The log must see that an author has done more than renaming a tag.
-    if (first === undefined || (isMechanical(first) && !isMechanical(edit))) firsts.set(edit.editor, edit);
+    if (first === undefined || (isMechanical(first) && !isMechanical(edit))) firsts.set(authorId(edit), edit);
   }
   return [...[...firsts.values()].slice(0, versionLimits.edits - 1), ...edits.slice(-1)];
 }

@@ -20,7 +20,7 @@ const fewWords = 20;
 /** Returns false for the text between two keystrokes. Another writer that has this text keeps it with its own change. */
 export function isWorthKeeping(line: StampedLine, { stamp, edit, text }: StampedLine): boolean {
   if (line.stamp.writer !== stamp.writer || edit === null || line.edit?.editor !== edit.editor) return true;
-  if (isMechanical(edit) || isMechanical(line.edit)) return true;
+  if (line.edit.visitor !== edit.visitor || isMechanical(edit) || isMechanical(line.edit)) return true;
   const { start, end } = sharedEnds(line.text, text);
   return Math.abs(edit.atMs - line.edit.atMs) >= pauseMs || line.text.length - start - end >= fewWords;
 }

@@ -11,12 +11,13 @@
  *     repeated = count, (edit, was proposed, count, fingerprint*)*
  *     stamp    = plain, or in format 2: the length of the list of names + 2, the plain `logged` stamp, plain
  *     plain    = 0 for step 0, or: name of the writer, step relative to the previous one
- *     edit     = 0 if unknown, or: name of the editor, sequence and time relative to the previous ones
+ *     edit     = own, or in format 3: the length of the list of names + 2, name of the visitor, own
+ *     own      = 0 if unknown, or: name of the editor, sequence and time relative to the previous ones
  *     name     = position in the list of the names so far, from 1; after the end of the list, the new name follows
  *     relative = 2 * distance, + 1 unless the value is lower; or 0, value
  *
  * The format is 1 unless a stamp needs feature level 3, so a laptop of release 38f6b2b reads all that its group shares. It is 3 only
- * if there is a doubt, and doubts are made from level 4 on.
+ * if there is a doubt or the name of a visitor, which exist from level 4 on.
  *
  * With relative numbers, a line that one edit wrote takes half the bytes (`bench snapshot`).
  */
@@ -149,13 +150,14 @@ function encoded(doubts: readonly DraftDoubt[], write: (bytes: ByteWriter, out: 
   const out = new StampWriter(bytes, []);
   bytes.byte(0);
   write(bytes, out);
-  if (doubts.length > 0)
+  const format = doubts.length > 0 ? 3 : out.format;
+  if (format === 3)
     out.list(doubts, (doubt) => {
       out.stamp(doubt.stamp);
       writeDoubt(bytes, doubt);
     });
   const encoding = bytes.view().slice();
-  encoding[0] = doubts.length > 0 ? 3 : out.format;
+  encoding[0] = format;
   return encoding;
 }
 
@@ -168,7 +170,7 @@ function decoded<Value>(
   try {
     const format = bytes.number();
     if (encoding.length > draftLimits.bytes || format < 1 || format > newest) return null;
-    const input = new StampReader(bytes, [], format === 1 ? 1 : 2);
+    const input = new StampReader(bytes, [], format as StampFormat);
     const value = read(bytes, input);
     const doubts =
       format < 3 ? [] : input.list(doubtLimits.doubts, () => ({ stamp: input.stamp(), ...readDoubt(bytes) }));

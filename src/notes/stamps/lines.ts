@@ -1,14 +1,13 @@
 import { Hasher, type Hash128 } from '../encoding/hash128.ts';
-import type { EditorId } from '../types.ts';
+import type { Author } from '../text/author-ids.ts';
 import { firstStamp, sameStamp } from './clock.ts';
 import type { Stamp } from './clock.ts';
 
 /** Unique within a version of a note. The lines that one edit creates have consecutive IDs. */
 export type LineId = number;
 
-/** Names an edit, and so its author. An edit that is made again must have the same three values. */
-export interface EditName {
-  readonly editor: EditorId;
+/** Names an edit, and so its author. An edit that is made again must have the same values. Only `visitor` can differ between its lines. */
+export interface EditName extends Author {
   readonly sequence: number;
   /** The time on the author's clock, or 0. */
   readonly atMs: number;
@@ -78,7 +77,8 @@ export function pushRun(runs: LineRun[], run: LineRun): void {
     last.id + last.count === run.id &&
     sameStamp(last.stamp, run.stamp) &&
     sameStamp(last.stamp.logged ?? firstStamp, run.stamp.logged ?? firstStamp) &&
-    sameEdit(last.edit, run.edit);
+    sameEdit(last.edit, run.edit) &&
+    last.edit?.visitor === run.edit?.visitor;
   if (continues) runs[runs.length - 1] = { ...last, count: last.count + run.count };
   else runs.push(run);
 }

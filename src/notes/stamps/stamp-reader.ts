@@ -1,5 +1,6 @@
 import type { ByteReader } from '../encoding/byte-reader.ts';
 import { damaged } from '../encoding/snapshot-error.ts';
+import { isVisitorName } from '../text/edit-authors.ts';
 import { limits } from '../types.ts';
 import { firstStamp, isVouchingLog, isWriter, mostWriters } from './clock.ts';
 import type { Clock, Stamp } from './clock.ts';
@@ -29,7 +30,7 @@ export class StampReader {
   /** Most stamps have the writer of the one before. */
   #checkedWriter: string | null = null;
 
-  constructor(bytes: ByteReader, knownNames: Iterable<string>, format: StampFormat = 2) {
+  constructor(bytes: ByteReader, knownNames: Iterable<string>, format: StampFormat = 3) {
     this.#bytes = bytes;
     this.#format = format;
     this.#names = [...knownNames];
@@ -91,14 +92,23 @@ export class StampReader {
   #plainStamp(writer: string | null): Stamp {
     if (writer === null) return firstStamp;
     const step = (this.#previous.step = this.#relative(this.#previous.step));
-    const isValid = writer === this.#checkedWriter || isWriter(writer) || (this.#format === 2 && isVouchingLog(writer));
+    const isValid = writer === this.#checkedWriter || isWriter(writer) || (this.#format >= 2 && isVouchingLog(writer));
     if (step === 0 || !isValid) throw damaged('a stamp is invalid');
     this.#checkedWriter = writer;
     return { writer, step };
   }
 
   edit(): EditName | null {
-    const editor = this.#name();
+    const visitorMark = this.#names.length + 2;
+    const position = this.#bytes.number(this.#format < 3 ? visitorMark - 1 : visitorMark);
+    if (position !== visitorMark) return this.#plainEdit(this.#name(position));
+    const visitor = this.#name();
+    const edit = this.#plainEdit(this.#name());
+    if (edit === null || !isVisitorName(visitor)) throw damaged('the edit of a visitor is invalid');
+    return { ...edit, visitor };
+  }
+
+  #plainEdit(editor: string | null): EditName | null {
     if (editor === null) return null;
     const previous = this.#previous;
     previous.sequence = this.#relative(previous.sequence);

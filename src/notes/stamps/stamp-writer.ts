@@ -8,7 +8,7 @@ import type { StampedNote } from './stamped-note.ts';
 /** The numbers that are written as a difference to their previous value. */
 export type Series = 'step' | 'sequence' | 'time';
 
-/** Format 2 adds the stamps of feature level 3, and format 3 the doubts of level 4. All else has the same bytes in each format. */
+/** Format 2 adds the stamps of feature level 3, and format 3 the doubts and visitors of level 4. All else has the same bytes in each format. */
 export type StampFormat = 1 | 2 | 3;
 
 export function storableTime(atMs: number): number {
@@ -59,7 +59,7 @@ export class StampWriter {
 
   stamp(stamp: Stamp): void {
     if (stamp.logged !== undefined) {
-      this.#format = 2;
+      this.#needs(2);
       this.#bytes.number(this.#names.size + 2);
       this.#plainStamp(stamp.logged);
     }
@@ -67,12 +67,17 @@ export class StampWriter {
   }
 
   #plainStamp({ writer, step }: Stamp): void {
-    if (isVouchingLog(writer)) this.#format = 2;
+    if (isVouchingLog(writer)) this.#needs(2);
     this.#name(step === 0 ? null : writer);
     if (step > 0) this.#next('step', step);
   }
 
   edit(edit: EditName | null): void {
+    if (edit?.visitor !== undefined) {
+      this.#needs(3);
+      this.#bytes.number(this.#names.size + 2);
+      this.#name(edit.visitor);
+    }
     this.#name(edit?.editor ?? null);
     if (edit === null) return;
     this.#next('sequence', edit.sequence);
@@ -82,6 +87,10 @@ export class StampWriter {
   list<Item>(items: readonly Item[], write: (item: Item) => void): void {
     this.#bytes.number(items.length);
     for (const item of items) write(item);
+  }
+
+  #needs(format: StampFormat): void {
+    if (format > this.#format) this.#format = format;
   }
 
   #name(name: string | null): void {

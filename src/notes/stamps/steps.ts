@@ -1,7 +1,9 @@
 /** The steps of a writer, except merges. The caller chooses the stamp, and must never use one twice for a note. */
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
+import { authorOf } from '../text/author-ids.ts';
 import { followDoubts } from '../text/doubts.ts';
+import { visitorAt, type WithAuthors } from '../text/edit-authors.ts';
 import { clockAfter, isLogWriter } from './clock.ts';
 import type { Stamp } from './clock.ts';
 import { isWorthKeeping, withEarlier } from './earlier-lines.ts';
@@ -15,8 +17,11 @@ import { isRepeated, joinRepeated, repeatedEdit } from './repeated-edits.ts';
 import { linesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
 
+/** An edit with the people who have typed it. */
+type AuthoredName = EditName & WithAuthors;
+
 /** Applies an edit. Its new lines get the same IDs wherever it is applied. */
-export function applyStep(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: EditName): StampedNote {
+export function applyStep(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: AuthoredName): StampedNote {
   return keystroke(note, changes, stamp, edit) ?? stepOf(note, changes, stamp, edit).after;
 }
 
@@ -25,11 +30,11 @@ export function repeatEdit(
   note: StampedNote,
   changes: ChangeSet,
   stamp: Stamp,
-  edit: EditName,
+  edit: AuthoredName,
   wasProposed: boolean,
 ): StampedNote {
   const { after, written } = stepOf(note, changes, stamp, edit);
-  return { ...after, repeated: joinRepeated(note.repeated, [repeatedEdit(edit, wasProposed, written)]) };
+  return { ...after, repeated: joinRepeated(note.repeated, [repeatedEdit(nameAt(edit), wasProposed, written)]) };
 }
 
 export function retitle(note: StampedNote, title: string, stamp: Stamp, edit: EditName): StampedNote {
@@ -47,7 +52,7 @@ export function restamp(note: StampedNote, isInDoubt: (stamp: Stamp) => boolean,
 }
 
 /** Gives the result of `stepOf` for the log's change within one line, and null otherwise. Halves the time to apply a keystroke. */
-function keystroke(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: EditName): StampedNote | null {
+function keystroke(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: AuthoredName): StampedNote | null {
   if (!isLogWriter(stamp.writer)) return null;
   let [first, last] = [Infinity, 0];
   changes.desc.iterChangedRanges((from, to) => ([first, last] = [Math.min(first, from), to]));
@@ -60,7 +65,7 @@ function keystroke(note: StampedNote, changes: ChangeSet, stamp: Stamp, edit: Ed
   return {
     title,
     text,
-    runs: note.runs.restamp(old.number - 1, { stamp, edit }),
+    runs: note.runs.restamp(old.number - 1, { stamp, edit: nameAt(edit, old.from, old.to) }),
     clock: clockAfter(note.clock, stamp),
     repeated,
     earlier,
@@ -72,7 +77,7 @@ function stepOf(
   note: StampedNote,
   changes: ChangeSet,
   stamp: Stamp,
-  edit: EditName,
+  name: AuthoredName,
 ): { after: StampedNote; written: StampedLine[] } {
   const text = applyChanges(changes, note.text);
   const written: StampedLine[] = [];
@@ -80,11 +85,12 @@ function stepOf(
   const places: RunReplacement[] = [];
   let nextId: LineId | undefined;
   const newId = (): LineId => {
-    nextId ??= firstFreeId(note.runs, edit, text.lines);
+    nextId ??= firstFreeId(note.runs, name, text.lines);
     return nextId++;
   };
   for (const { from, to, newFrom, newTo } of changedLines(changes, note.text, text)) {
     const old = linesOf(note, from, to);
+    const edit = nameAt(name, note.text.line(from + 1).from, note.text.line(to).to);
     const texts = [...text.iterLines(newFrom + 1, newTo + 1)];
     const pairs = pairTexts(
       old.map((line) => line.text),
@@ -112,6 +118,13 @@ function stepOf(
   const earlier = withEarlier(note.earlier, replaced);
   const doubts = followDoubts(note.doubts, changes, text);
   return { after: { title, text, runs, clock: clockAfter(note.clock, stamp), repeated, earlier, doubts }, written };
+}
+
+/** Returns the name that the lines in a range of the earlier text get. Absent: the name of the whole edit. */
+function nameAt(edit: AuthoredName, from?: number, to?: number): EditName {
+  if (edit.authors === undefined) return edit;
+  const { editor, sequence, atMs } = edit;
+  return { ...authorOf(editor, visitorAt(edit, from, to)), sequence, atMs };
 }
 
 /** The lines from `from` to before `to` became those from `newFrom` to before `newTo`. */

@@ -18,6 +18,7 @@ import { keepBoth, mergedVersion } from '../stamps/merge.ts';
 import { fromLines, linesOf } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
+import { authorId, type Author } from '../text/author-ids.ts';
 import { locateDoubts, type Doubt, type DoubtSide } from '../text/doubts.ts';
 import { keepsPairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
@@ -48,13 +49,13 @@ export interface AcceptedMerge {
   /** False if the draft has only renamed or removed tags. Only from feature level 4 on does that count. */
   readonly isWriting: boolean;
   /** The last author. Null if the merge changes neither title nor text. */
-  readonly lastChange: (ApplyContext & { readonly atMs: number }) | null;
+  readonly lastChange: (ApplyContext & { readonly atMs: number; readonly visitor: string | null }) | null;
 }
 
 interface MergedVersion {
   readonly index: number;
   readonly atMs: number;
-  readonly authors: readonly { readonly editor: EditorId; readonly startMs: number }[];
+  readonly authors: readonly { readonly author: Author; readonly startMs: number }[];
   readonly before: Text;
   readonly changes: ChangeSet;
 }
@@ -96,7 +97,7 @@ export function judgeDraft(
 
   const byLine = changeBetween(committed, merged);
   const changes = rules.followsSplitLines ? acrossLines(byLine, committed.text) : byLine;
-  const bringer = { editor: context.member, sequence: 0, atMs: validTime(command.atMs) };
+  const bringer: EditName = { editor: context.member, sequence: 0, atMs: validTime(command.atMs) };
   const authored = delta.versions.map((version) => {
     const edits = version.edits.filter(({ editor }) => isKnown(editor));
     return { ...version, edits: edits.length > 0 ? edits : [bringer] };
@@ -114,7 +115,10 @@ export function judgeDraft(
     .map(({ edit }) => edit)
     .filter((edit) => !committed.repeated.some((known) => sameEdit(known.edit, edit)))
     .sort((a, b) => a.sequence - b.sequence);
-  const lastChange = last === undefined ? null : { index: context.index, member: last.editor, atMs: last.atMs };
+  const lastChange =
+    last === undefined
+      ? null
+      : { index: context.index, member: last.editor, visitor: last.visitor ?? null, atMs: last.atMs };
   const doubts = locateDoubts(unseenDoubts(delta.doubts, committed.clock), merged.text)
     .filter(({ from }) => from !== null)
     .map((doubt) => storedDoubt(doubt, note.changedBy));
@@ -175,7 +179,8 @@ function separateVersions(
 }
 
 function authorship(edits: readonly EditName[]): Pick<MergedVersion, 'atMs' | 'authors'> {
-  const starts = new Map<EditorId, number>();
-  for (const { editor, atMs } of edits) if (!starts.has(editor)) starts.set(editor, atMs);
-  return { atMs: edits.at(-1)?.atMs ?? 0, authors: Array.from(starts, ([editor, startMs]) => ({ editor, startMs })) };
+  const firsts = new Map<string, EditName>();
+  for (const edit of edits) if (!firsts.has(authorId(edit))) firsts.set(authorId(edit), edit);
+  const authors = Array.from(firsts.values(), (edit) => ({ author: edit, startMs: edit.atMs }));
+  return { atMs: edits.at(-1)?.atMs ?? 0, authors };
 }

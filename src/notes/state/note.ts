@@ -1,7 +1,9 @@
 import { Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
+import { authorId, authorOf, authorWithId, type Author } from '../text/author-ids.ts';
 import { changesToJson } from '../text/change-json.ts';
 import { followDoubts, joinDoubts, type Doubt } from '../text/doubts.ts';
+import { authorsIn, isVisitorName, visitorAt } from '../text/edit-authors.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import type { LevelRules } from '../feature-levels.ts';
 import { isTitle } from '../text/names.ts';
@@ -23,7 +25,7 @@ import { editName, logStamp, unpacked } from './note-stamps.ts';
 import type { NoteStamps } from './note-stamps.ts';
 import { rebaseEdit } from './rebase-edit.ts';
 import type { Hashing } from './state-digest.ts';
-import { validTime } from './valid-values.ts';
+import { isId, validTime } from './valid-values.ts';
 import { limits } from '../types.ts';
 import type {
   AcceptedEdit,
@@ -52,6 +54,8 @@ export type EditResult =
   | { readonly type: 'refused'; readonly reason: NoEffectReason };
 
 const previewLength = 120;
+/** Stands for the visitors whose names a note has no room for. */
+const unnamedVisitor = '?';
 
 /**
  * One note with its text and history. The note is the central authority of CodeMirror's collaborative editing: it
@@ -67,11 +71,15 @@ export class Note {
   #stamps: NoteStamps | null;
   #titles: readonly HeldTitle[];
   #doubts: readonly Doubt[];
-  /** Separate from the history, so that a repeated edit counts as a duplicate even after the history has dropped it. */
+  /**
+   * Separate from the history, so that a repeated edit counts as a duplicate even after the history has dropped it. A visitor has an
+   * entry under its `authorId`, which only gives the revisions a number.
+   */
   #editors: ReadonlyMap<EditorId, EditorProgress>;
   /** The same map while no capture uses it; null if it must be copied before the next change. */
   #ownEditors: Map<EditorId, EditorProgress> | null = null;
   #changedIndex: number;
+  /** See `authorId`. */
   #changedBy: string;
   #changedAtMs: number;
   #isDated: boolean;
@@ -144,8 +152,9 @@ export class Note {
     return this.#changedIndex;
   }
 
-  get changedBy(): string {
-    return this.#changedBy;
+  /** For a visitor, this is the host. */
+  get changedBy(): EditorId {
+    return authorWithId(this.#changedBy).editor;
   }
 
   /** The number of accepted edits. */
@@ -203,7 +212,8 @@ export class Note {
     const last = this.#lastOf(member, command.sequence);
     if (typeof last === 'string') return last;
     const atMs = validTime(command.atMs);
-    const by = { index, editor: last.number, atMs, previousAtMs: last.atMs };
+    const visitor = rules.namesVisitors && isVisitorName(command.visitor) ? command.visitor : null;
+    const by = { index, editor: this.#numberOfAuthor(authorOf(member, visitor)), atMs, previousAtMs: last.atMs };
     this.#revisions = this.#revisions.withRestore(by, this.#text, rules);
     this.#progress(member, { ...last, sequence: command.sequence, atMs });
     return null;
@@ -233,7 +243,7 @@ export class Note {
   changedSince(version: number, member: string): EditorId | null {
     const edits = this.#history.originsSince(version);
     // The authors of dropped edits are not known any more.
-    if (edits === null) return this.#changedBy;
+    if (edits === null) return this.changedBy;
     const own = this.#editors.get(member)?.number;
     const last = edits.filter((edit) => edit.author !== own && isByPerson(edit)).at(-1);
     return last === undefined ? null : ([...this.#editors.keys()][last.author] ?? null);
@@ -244,20 +254,25 @@ export class Note {
     const editor = context.member;
     const last = this.#lastOf(editor, sequence);
     if (typeof last === 'string') return refused(last);
-    const changes = rebaseEdit(command, last.version, this.#history, this.#text, rules);
-    if (typeof changes === 'string') {
+    const rebased = rebaseEdit(command, last.version, this.#history, this.#text, rules);
+    if (typeof rebased === 'string') {
       // The rejection is final: if a late copy could succeed, it would collide with the next edit of the sender. The
       // next edit needs a newer base. Otherwise, one member could make all others repeat the same work.
       this.#progress(editor, { ...last, sequence, version: this.version });
-      return refused(changes);
+      return refused(rebased);
     }
+    const { changes, authors = [] } = rebased;
     const atMs = validTime(command.atMs);
-    const by = { index: context.index, editor: last.number, atMs, previousAtMs: last.atMs };
+    const [first = last.number, ...coauthors] = new Set(
+      authors.map(({ visitor }) => this.#numberOfAuthor(authorOf(editor, visitor))),
+    );
+    const by = { index: context.index, editor: first, coauthors, atMs, previousAtMs: last.atMs };
+    const name = { ...editName(command, editor), ...authorsIn(rebased) };
     const stamped = this.stamped();
     const step =
       stamped === null || writer === null
         ? null
-        : applyStep(stamped, changes, logStamp(stamped, writer, context), editName(command, editor));
+        : applyStep(stamped, changes, logStamp(stamped, writer, context), name);
     const after = step?.text ?? applyChanges(changes, this.#text);
     this.#revisions = this.#revisions.withEdit({ ...by, changes, before: this.#text, after }, rules);
     this.#text = after;
@@ -267,7 +282,7 @@ export class Note {
       command.afterBreak && rules.guardsEditsAfterBreak ? ({ continues, afterBreak: true } as const) : { continues };
     this.#history.push({ author: last.number, sequence, changes, ...origin });
     this.#progress(editor, { number: last.number, sequence, accepted: sequence, version: this.version, atMs });
-    this.#touch(context, atMs);
+    this.#touch(context, atMs, visitorAt(rebased));
     return {
       type: 'edited',
       edit: { version: this.version, editor, sequence, changes: changesToJson(changes), ...origin },
@@ -285,22 +300,19 @@ export class Note {
     { member: bringer, index }: ApplyContext,
     rules: LevelRules,
   ): AcceptedEdit {
-    const numberOf = (editor: EditorId): number => {
-      const progress = this.#progressOf(this.hasRoomFor(editor) ? editor : bringer);
-      if (progress.number === this.#editors.size) this.#progress(editor, progress);
-      return progress.number;
-    };
+    const numberOf = (author: Author): number =>
+      this.hasRoomFor(author.editor) ? this.#numberOfAuthor(author) : this.#numberOf(bringer);
     const mark = isWriting || !rules.knowsMechanicalEdits ? { sequence: 0, continues: false } : mechanicalMark;
-    this.#history.push({ author: numberOf(bringer), changes, ...mark });
+    this.#history.push({ author: this.#numberOf(bringer), changes, ...mark });
     for (const { authors, ...version } of versions) {
-      const numbered = new Map(authors.map(({ editor, startMs }) => [numberOf(editor), startMs]));
+      const numbered = new Map(authors.map(({ author, startMs }) => [numberOf(author), startMs]));
       this.#revisions = this.#revisions.withVersion({ ...version, authors: numbered }, rules);
     }
     for (const edit of usedUp) this.#useUp(edit);
     [this.#text, this.#stamps] = [merged.text, merged];
     this.#doubts = joinDoubts(followDoubts(this.#doubts, changes, merged.text), doubts);
     this.#retitle(merged.title.text, index);
-    if (lastChange !== null) this.#touch(lastChange, lastChange.atMs);
+    if (lastChange !== null) this.#touch(lastChange, lastChange.atMs, lastChange.visitor);
     this.#changed();
     return { version: this.version, editor: bringer, changes: changesToJson(changes), ...mark };
   }
@@ -350,13 +362,15 @@ export class Note {
   }
 
   summary(): NoteSummary {
+    const { editor, visitor } = authorWithId(this.#changedBy);
     return {
       note: this.id,
       title: this.#title,
       pinned: this.#pinned,
       version: this.version,
       changedIndex: this.#changedIndex,
-      changedBy: this.#changedBy,
+      changedBy: editor,
+      ...(visitor !== undefined && { changedByVisitor: visitor }),
       changedAtMs: this.#changedAtMs,
       ...(this.#isDated ? { dated: true } : {}),
       preview: previewOf(this.#text),
@@ -411,6 +425,21 @@ export class Note {
     return this.#editors.get(editor) ?? { number: this.#editors.size, sequence: 0, accepted: 0, version: 0, atMs: 0 };
   }
 
+  /** Returns the number of an editor, who gets the next one if necessary. Requires room for the editor. */
+  #numberOf(editor: EditorId): number {
+    const progress = this.#progressOf(editor);
+    if (progress.number === this.#editors.size) this.#progress(editor, progress);
+    return progress.number;
+  }
+
+  #numberOfAuthor(author: Author): number {
+    const ofMember = this.#numberOf(author.editor);
+    if (author.visitor === undefined) return ofMember;
+    const isNamed = this.#editors.has(authorId(author)) || this.#editors.size < limits.editorsForVisitors;
+    const id = authorId(isNamed ? author : { ...author, visitor: unnamedVisitor });
+    return isId(id) && this.hasRoomFor(id) ? this.#numberOf(id) : ofMember;
+  }
+
   /** Only the next number can be used up. A jump would let a false draft block an editor for ever. */
   #useUp({ editor, sequence }: EditName): void {
     const last = this.#lastOf(editor, sequence);
@@ -432,9 +461,10 @@ export class Note {
     this.#title = title;
   }
 
-  #touch(context: ApplyContext, atMs: number | undefined): void {
+  #touch(context: ApplyContext, atMs: number | undefined, visitor: string | null = null): void {
+    const id = authorId(authorOf(context.member, visitor));
     this.#changedIndex = context.index;
-    this.#changedBy = context.member;
+    this.#changedBy = visitor === null || isId(id) ? id : context.member;
     this.#isDated &&= atMs === this.#changedAtMs;
     this.#changedAtMs = validTime(atMs);
     this.#changed();

@@ -28,6 +28,7 @@ import type { Clock, Writer } from '../stamps/clock.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { RevisionBudget } from './revision-budget.ts';
 import type { NotePast } from '../revisions/versions.ts';
+import { authorWithId } from '../text/author-ids.ts';
 import type { Doubt } from '../text/doubts.ts';
 import { isTitle } from '../text/names.ts';
 import type { Hashing } from './state-digest.ts';
@@ -281,7 +282,7 @@ export class Notebook {
 
   writersOf(id: NoteId): readonly string[] {
     const note = this.#find(id);
-    return note === undefined ? [] : [...note.past().editors, note.changedBy];
+    return note === undefined ? [] : [...note.past().editors.map((id) => authorWithId(id).editor), note.changedBy];
   }
 
   /** Returns true for a note that is in the bin or left it. */

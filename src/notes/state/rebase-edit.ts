@@ -1,10 +1,11 @@
-import type { ChangeSet, Text } from '@codemirror/state';
+import type { Text } from '@codemirror/state';
 import type { LevelRules } from '../feature-levels.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
 import { changedPlaces, insertedLength, parseChanges } from '../text/change-json.ts';
 import { rebaseOver } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
 import { deletedRanges, touchesAny } from '../text/deleted-ranges.ts';
+import { validAuthors } from '../text/edit-authors.ts';
 import { keepsPairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
 import type { AcceptedEdit, Command, NoEffectReason } from '../types.ts';
@@ -18,14 +19,14 @@ export function isFromBreak({
   return afterBreak === true || (sequence === 0 && !continues);
 }
 
-/** Returns the change of the note's present text, or the reason to reject the edit. `ownVersion`: see `EditorProgress`. */
+/** Returns the edit for the note's present text, or the reason to reject the edit. `ownVersion`: see `EditorProgress`. */
 export function rebaseEdit(
-  { base, changes: json, continues = false, afterBreak }: Extract<Command, { type: 'edit-note' }>,
+  { base, changes: json, continues = false, afterBreak, authors }: Extract<Command, { type: 'edit-note' }>,
   ownVersion: number,
   history: NoteHistory,
   text: Text,
   rules: LevelRules,
-): ChangeSet | NoEffectReason {
+): Edit | NoEffectReason {
   if (!Number.isSafeInteger(base) || base < ownVersion || base > history.version) return 'bad-base';
   if (base < history.oldestVersion) return 'base-too-old';
   if (!Array.isArray(json)) return 'bad-change';
@@ -38,11 +39,12 @@ export function rebaseEdit(
   if (made === null) return 'bad-change';
   if (insertedLength(made) > limits.editLength) return 'too-large';
 
-  let rebased: Edit = { changes: made, continues };
+  let rebased: Edit = { changes: made, continues, ...(rules.namesVisitors && validAuthors(authors)) };
   let work = 0;
   for (const accepted of since) {
     // The edit can grow with each step, because an insertion splits a deletion of the surrounding text.
     work += changedPlaces(rebased.changes);
+    if (rebased.authors !== undefined) work += rebased.authors.length * changedPlaces(accepted.changes);
     if (work > limits.rebaseWork) return 'base-too-old';
     // Ana's `D` is held up in a broken connection, while Bo deletes its line. A rebase would glue it to a word of another line.
     if (rules.returnsEditsOfDeletedText && touchesAny(rebased.changes, deletedRanges(accepted.changes)))
@@ -50,5 +52,5 @@ export function rebaseEdit(
     rebased = rebaseOver(rebased, accepted);
   }
   if (rebased.changes.newLength > limits.noteLength) return 'too-large';
-  return keepsPairs(rebased.changes, text) ? rebased.changes : 'bad-change';
+  return keepsPairs(rebased.changes, text) ? rebased : 'bad-change';
 }

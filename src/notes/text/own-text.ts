@@ -1,4 +1,5 @@
 import type { ChangeSet } from '@codemirror/state';
+import { joinedAuthors } from './edit-authors.ts';
 import { insertionsOf } from './rebase.ts';
 import type { Edit } from './rebase.ts';
 
@@ -77,6 +78,11 @@ export function joinEdits(first: Edit, next: Edit): Edit | null {
     first.continues === next.continues ||
     !hasInsertion ||
     OwnText.empty.afterOwn(first.changes).isContinuedBy(next.changes);
-  if (!canJoin) return null;
-  return { changes: first.changes.compose(next.changes), continues: (hasInsertion ? first : next).continues };
+  const authors = canJoin ? joinedAuthors(first, next) : null;
+  if (authors === null) return null;
+  return {
+    changes: first.changes.compose(next.changes),
+    continues: (hasInsertion ? first : next).continues,
+    ...authors,
+  };
 }

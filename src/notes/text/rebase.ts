@@ -6,8 +6,9 @@
  */
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
+import { movedAuthors, type WithAuthors } from './edit-authors.ts';
 
-export interface Edit {
+export interface Edit extends WithAuthors {
   readonly changes: ChangeSet;
   /** True if each insertion starts directly after text that the same editor has inserted. */
   readonly continues: boolean;
@@ -21,7 +22,8 @@ export interface Edit {
  */
 export function rebaseOver<Own extends Edit>(edit: Own, accepted: Edit): Own {
   const isFirst = edit.continues && !accepted.continues;
-  return { ...edit, changes: withoutCommonReplacements(edit.changes, accepted.changes).map(accepted.changes, isFirst) };
+  const changes = withoutCommonReplacements(edit.changes, accepted.changes).map(accepted.changes, isFirst);
+  return { ...edit, changes, ...movedAuthors(edit, accepted.changes) };
 }
 
 /** Rebases consecutive `edits` over `accepted`, and `accepted` over all of them. */

@@ -246,6 +246,7 @@ export declare namespace raftpad {
             writer?: string;
             step?: number;
             hops?: number;
+            authors: raftpad.EditAuthor[];
         }
         namespace Edit {
             const codec: () => Codec<Edit>;
@@ -1479,6 +1480,7 @@ export declare namespace raftpad {
         note?: string;
         sequence?: number;
         atMs?: number;
+        visitor?: string;
     }
     namespace BeginRevision {
         const codec: () => Codec<BeginRevision>;
@@ -1529,11 +1531,21 @@ export declare namespace raftpad {
         continues?: boolean;
         atMs?: number;
         afterBreak?: boolean;
+        authors: raftpad.EditAuthor[];
     }
     namespace EditNote {
         const codec: () => Codec<EditNote>;
         function encode(obj: Partial<EditNote>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<EditNote>): EditNote;
+    }
+    interface EditAuthor {
+        visitor?: string;
+        at?: number;
+    }
+    namespace EditAuthor {
+        const codec: () => Codec<EditAuthor>;
+        function encode(obj: Partial<EditAuthor>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<EditAuthor>): EditAuthor;
     }
     interface ChangePart {
         keep?: number;

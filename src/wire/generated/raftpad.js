@@ -1492,12 +1492,19 @@ export var raftpad;
                             w.uint32(80);
                             w.uint32(obj.hops);
                         }
+                        if (obj.authors != null && obj.authors.length > 0) {
+                            for (const value of obj.authors) {
+                                w.uint32(90);
+                                raftpad.EditAuthor.codec().encode(value, w);
+                            }
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
                     }, (reader, length, opts = {}) => {
                         const obj = {
-                            changes: []
+                            changes: [],
+                            authors: []
                         };
                         const end = length == null ? reader.len : reader.pos + length;
                         while (reader.pos < end) {
@@ -1546,6 +1553,15 @@ export var raftpad;
                                 }
                                 case 10: {
                                     obj.hops = reader.uint32();
+                                    break;
+                                }
+                                case 11: {
+                                    if (opts.limits?.authors != null && obj.authors.length === opts.limits.authors) {
+                                        throw new MaxLengthError('Decode error - repeated field "authors" had too many elements');
+                                    }
+                                    obj.authors.push(raftpad.EditAuthor.codec().decode(reader, reader.uint32(), {
+                                        limits: opts.limits?.authors$
+                                    }));
                                     break;
                                 }
                                 default: {
@@ -9462,6 +9478,10 @@ export var raftpad;
                         w.uint32(24);
                         w.uint64Number(obj.atMs);
                     }
+                    if (obj.visitor != null) {
+                        w.uint32(34);
+                        w.string(obj.visitor);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -9481,6 +9501,10 @@ export var raftpad;
                             }
                             case 3: {
                                 obj.atMs = reader.uint64Number();
+                                break;
+                            }
+                            case 4: {
+                                obj.visitor = reader.string();
                                 break;
                             }
                             default: {
@@ -9783,12 +9807,19 @@ export var raftpad;
                         w.uint32(56);
                         w.bool(obj.afterBreak);
                     }
+                    if (obj.authors != null && obj.authors.length > 0) {
+                        for (const value of obj.authors) {
+                            w.uint32(66);
+                            raftpad.EditAuthor.codec().encode(value, w);
+                        }
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
                 }, (reader, length, opts = {}) => {
                     const obj = {
-                        changes: []
+                        changes: [],
+                        authors: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
@@ -9827,6 +9858,15 @@ export var raftpad;
                                 obj.afterBreak = reader.bool();
                                 break;
                             }
+                            case 8: {
+                                if (opts.limits?.authors != null && obj.authors.length === opts.limits.authors) {
+                                    throw new MaxLengthError('Decode error - repeated field "authors" had too many elements');
+                                }
+                                obj.authors.push(raftpad.EditAuthor.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.authors$
+                                }));
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
@@ -9847,6 +9887,60 @@ export var raftpad;
         }
         EditNote.decode = decode;
     })(EditNote = raftpad.EditNote || (raftpad.EditNote = {}));
+    let EditAuthor;
+    (function (EditAuthor) {
+        let _codec;
+        EditAuthor.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.visitor != null) {
+                        w.uint32(10);
+                        w.string(obj.visitor);
+                    }
+                    if (obj.at != null) {
+                        w.uint32(16);
+                        w.uint32(obj.at);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.visitor = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.at = reader.uint32();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, EditAuthor.codec());
+        }
+        EditAuthor.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, EditAuthor.codec(), opts);
+        }
+        EditAuthor.decode = decode;
+    })(EditAuthor = raftpad.EditAuthor || (raftpad.EditAuthor = {}));
     let ChangePart;
     (function (ChangePart) {
         let _codec;

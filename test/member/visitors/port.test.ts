@@ -187,6 +187,7 @@ it('a name stays one short line of text', async () => {
     ['😀'.repeat(30)]: '😀'.repeat(20),
     [`e${'\u0301'.repeat(30)}`]: 'e\u0301\u0301\u0301',
     '\u200b\u3164': '?',
+    [`Bo${'\u3164\u2800'.repeat(15)}.`]: 'Bo .',
   };
   for (const name of Object.keys(names)) await VisitorClient.enter(link.url, { name });
   const { visitors } = (await ana.call('visits.list', {})).visits[0]!;

@@ -6,8 +6,8 @@ import { Reader } from './reader.ts';
 import { Typist } from './typist.ts';
 
 /** Ana shares `#work` with Mia. "Offer" has the tag, and "Salaries" has not. Bo and Chen are her colleagues. */
-export async function sharedWork(access: VisitAccess = 'read') {
-  const office = await Office.open({ laptops: 3 });
+export async function sharedWork(access: VisitAccess = 'read', laptops = 3) {
+  const office = await Office.open({ laptops });
   onTestFinished(() => office.close());
   const { time } = office;
   const [ana, bo, chen] = office.laptops as [Laptop, Laptop, Laptop];

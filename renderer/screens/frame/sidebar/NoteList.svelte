@@ -3,6 +3,7 @@
   import { tick, untrack } from 'svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import { isOwnChange } from '../../../state/notes/own-change.ts';
   import type { NoteGroup } from '../../../state/notes/note-list.ts';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { aiming } from '../../../ui/input/aiming.ts';
@@ -46,9 +47,9 @@
   /** In a list by title, a note moves when the person names it. */
   const ownTitle = $derived.by((): string | null => {
     const line = shown.order === 'title' ? app.notes.find(app.notes.selected ?? '') : null;
-    return line !== null && line.changedByMember === app.member.self ? line.title : null;
+    return line !== null && isOwnChange(line, app.member.self) ? line.title : null;
   });
-  const isNewest = $derived(notes?.[0]?.note === app.notes.selected && notes[0].changedByMember === app.member.self);
+  const isNewest = $derived(notes?.[0]?.note === app.notes.selected && isOwnChange(notes[0], app.member.self));
 
   $effect(() => {
     void filter;

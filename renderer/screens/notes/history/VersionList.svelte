@@ -7,6 +7,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { plainPreview } from '../plain-preview.ts';
   import type { HistoryState } from './history-state.svelte.ts';
+  import { authorName } from '../author-name.ts';
   import { authorNames, changedWords } from './version-words.ts';
 
   interface Props {
@@ -55,14 +56,15 @@
         onkeydown={(event) => void keydown(event, place)}
       >
         <span class="faces">
-          {#each authors.slice(0, 2) as { member, name }, i (i)}<Face
-              {name}
-              color={app.member.colorOf(member)}
-              initials={app.member.initialsOf(member)}
+          {#each authors.slice(0, 2) as author, i (i)}<Face
+              name={authorName(author)}
+              isVisitor={author.visitor !== undefined}
+              color={app.member.colorOf(author.member)}
+              initials={app.member.initialsOf(author.member)}
               size={22}
             />{/each}
         </span>
-        <b title={i18n.fullList(authors.map(({ name }) => name))}>{authorNames(version, app.member.self)}</b>
+        <b title={i18n.fullList(authors.map(authorName))}>{authorNames(version, app.member.self)}</b>
         {#if atMs > 0}<time>{i18n.isJustNow(atMs) ? t.window.now : i18n.timeOfDay(atMs)}</time>{/if}
         <small>
           {#if marksWaiting && version.waiting}{t.history.waitingVersion}{/if}

@@ -1,13 +1,15 @@
-import type { ChangedText, VersionLine } from '../../../../src/api/contract.ts';
+import type { AuthorLine, ChangedText, VersionLine } from '../../../../src/api/contract.ts';
 import { withSpelledOutComments } from '../../../../src/notes/markdown/note-comments.ts';
 import { withoutCutComment } from '../../../../src/notes/text/critic-marks.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
+import { authorName } from '../author-name.ts';
 import { plainPreview } from '../plain-preview.ts';
 
 /** `self`: the member of this laptop. */
 export function authorNames({ authors }: VersionLine, self: string | null): string {
   const { you, earlier } = i18n.messages.history;
-  return authors.length === 0 ? earlier : i18n.list(authors.map(({ member, name }) => (member === self ? you : name)));
+  const isSelf = ({ member, visitor }: AuthorLine): boolean => member === self && visitor === undefined;
+  return authors.length === 0 ? earlier : i18n.list(authors.map((each) => (isSelf(each) ? you : authorName(each))));
 }
 
 /** Names a version by its time and authors. */

@@ -17,6 +17,7 @@
   import type { DocumentSession } from '../../../state/sync/document-session.ts';
   import Face from '../../../ui/people/Face.svelte';
   import { authorsSwitch } from '../../../state/notes/authors-switch.svelte.ts';
+  import { authorName } from '../author-name.ts';
 
   let { note, view, session }: { note: string; view: EditorView; session: DocumentSession } = $props();
 
@@ -76,9 +77,11 @@
     for (const { from: anchor, to: head, by } of answer.ranges) {
       const shown = session.toEditor({ epoch: answer.epoch, version: answer.version, anchor, head });
       if (shown === null) return askSoon(); // the editor has another version
-      const initials = app.member.initialsOf(by?.member ?? '');
-      const look = { name: by?.name ?? t.unknown, color: by?.color ?? null, initials, isKnown: by !== null };
-      marks.push({ from: shown.anchor, to: shown.head, ...look });
+      const isVisitor = by?.visitor !== undefined;
+      const member = isVisitor ? null : by;
+      const look = { color: member?.color ?? null, initials: app.member.initialsOf(member?.member ?? '') };
+      const name = by === null ? t.unknown : authorName(by);
+      marks.push({ from: shown.anchor, to: shown.head, name, ...look, isKnown: by !== null, isVisitor });
     }
     isRecorded = answer.isRecorded;
     view.dispatch({ effects: showAuthors.of(marks) });

@@ -111,12 +111,10 @@ export class MentionWatch {
       this.#knownLines.set(note, new Set([...known].slice(-2 * Math.max(now.length, 50))));
       const line = added.length === 0 || events.isOver ? null : noteList.line(note);
       if (line === null || this.#isOld(line)) continue;
-      const authors = added
-        .slice(0, mostAskedAuthors)
-        .map(({ at, by }) => by ?? this.#otherAuthor(note, at, line.changedByMember));
-      const by = authors.find((name) => name !== null);
-      if (by === undefined) continue;
-      this.latest = { atMs: this.#options.clock.dateMs(), by, title: line.title };
+      const authors = added.slice(0, mostAskedAuthors).map(({ at, by }) => this.#otherAuthor(line, at, by));
+      const author = authors.find((each) => each !== null);
+      if (author === undefined) continue;
+      this.latest = { atMs: this.#options.clock.dateMs(), ...author, title: line.title };
       events.updateStatus();
     }
   }
@@ -147,12 +145,17 @@ export class MentionWatch {
     return (documents.local(note) ?? notes.document(note))?.text;
   }
 
-  /** Returns the name of the last author of a line. Null: it is this laptop's person. */
-  #otherAuthor(note: NoteId, at: number, lastEditor: string): string | null {
-    const { self, versions, noteList } = this.#options;
-    const author = versions.authors(note, at, at).ranges[0]?.by;
-    if ((author?.member ?? lastEditor) === self) return null;
-    return author?.name ?? noteList.line(note)?.changedBy ?? null;
+  /**
+   * Returns the author of the mention at a position. Null: it is this laptop's person.
+   *
+   * @param signature the name in a comment. A visitor can type any name there, so it counts only in the line of a member
+   */
+  #otherAuthor(line: NoteLine, at: number, signature: string | null): Pick<NewMention, 'by' | 'visitor'> | null {
+    const { self, versions } = this.#options;
+    const author = versions.authors(line.note, at, at).ranges[0]?.by;
+    if (author?.visitor !== undefined) return { by: author.name, visitor: author.visitor };
+    if (signature !== null) return { by: signature };
+    return (author?.member ?? line.changedByMember) === self ? null : { by: author?.name ?? line.changedBy };
   }
 }
 

@@ -9,7 +9,7 @@ import { systemClock, type LaptopClock } from '../../../system/clock.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { commentHashes } from './comment-hashes.ts';
-import type { Documents } from '../editing/documents.ts';
+import type { Documents, LocalNote } from '../editing/documents.ts';
 
 export type NoteFilter = (note: Pick<NoteLine, 'note' | 'title'>) => boolean;
 
@@ -49,9 +49,11 @@ export class NoteList {
     const local = documents.local(note);
     const known = summary ?? (local !== null && documents.isArriving(note) ? this.#newSummary(note, local.text) : null);
     if (known === null || local?.isDeleted === true) return null;
-    const changedAtMs = local?.changedAtMs ?? null;
-    const last = changedAtMs === null ? {} : { changedAtMs, changedBy: local?.changedBy ?? self };
-    const shown = { ...known, ...last, title: local?.title ?? known.title, pinned: local?.pinned ?? known.pinned };
+    const shown = {
+      ...withLastChange(known, local),
+      title: local?.title ?? known.title,
+      pinned: local?.pinned ?? known.pinned,
+    };
     const text = (local ?? notes.document(note))?.text;
     const comments = text === undefined ? [] : commentHashes(text, () => directory.nameOf(self));
     const line = {
@@ -84,6 +86,14 @@ export class NoteList {
       preview: previewOf(text),
     };
   }
+}
+
+/** An uncommitted change is later than all committed ones. */
+function withLastChange(summary: NoteSummary, local: LocalNote | null): NoteSummary {
+  const changedAtMs = local?.changedAtMs ?? null;
+  if (local === null || changedAtMs === null) return summary;
+  const { editor, visitor } = local.changedBy ?? { editor: local.editor };
+  return { ...summary, changedAtMs, changedBy: editor, changedByVisitor: visitor };
 }
 
 export function noteLine(summary: NoteSummary, nameOf: (member: string) => string, waiting: boolean): NoteLine {

@@ -1,12 +1,13 @@
 import { presentableDiff } from '@codemirror/merge';
 import type { Text } from '@codemirror/state';
 import type { VersionLine } from '../../../api/contract.ts';
-import type { LineAuthors } from '../../../api/notes/history.ts';
+import type { AuthorLine, LineAuthors } from '../../../api/notes/history.ts';
 import { describeRevision } from '../../../notes/revisions/describe-revision.ts';
 import { canKeep } from '../../../notes/revisions/revisions.ts';
 import { stepsBack, type NotePast, type RevisionStep } from '../../../notes/revisions/versions.ts';
 import { lineAuthors } from '../../../notes/stamps/line-authors.ts';
 import { newNote } from '../../../notes/stamps/stamped-note.ts';
+import { authorId, authorWithId, type Author } from '../../../notes/text/author-ids.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
 import { longDifferences } from '../../../notes/text/text-diff.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -52,10 +53,10 @@ export class NoteVersions {
     changesOf(version).iterChangedRanges((fromBefore, toBefore, from, to) => {
       splices.push({ from, to, insert: before.sliceString(fromBefore, toBefore) });
     });
-    const authors = [...new Set(edits.map(({ editor }) => editor))];
+    const authors = [...new Set(edits.map(authorId))];
     return {
       index,
-      authors: authors.map((member) => ({ member, name: this.#options.directory.nameOf(member) })),
+      authors: authors.map((id) => this.#authorLine(authorWithId(id))),
       atMs: Math.min(edits.at(-1)?.atMs ?? 0, this.#options.clock.dateMs()),
       what:
         isFirst && before.length === 0
@@ -85,7 +86,7 @@ export class NoteVersions {
         index,
         authors: authors
           .flatMap(({ editor }) => past.editors[editor] ?? [])
-          .map((member) => ({ member, name: this.#options.directory.nameOf(member) })),
+          .map((id) => this.#authorLine(authorWithId(id))),
         // A future time is wrong. The revision happened before the next one.
         atMs: atMs <= nowMs ? atMs : (lines.at(-1)?.atMs ?? nowMs),
         what: { type: 'changed', ...describeRevision(step) },
@@ -154,17 +155,21 @@ export class NoteVersions {
   }
 
   authors(note: NoteId, from: number, to: number): LineAuthors {
-    const { self, notes, documents, directory } = this.#options;
+    const { notes, documents, directory } = this.#options;
     const session = documents.local(note);
-    const { text } = session ?? this.#pastOf(note);
+    if (session === null && notes.past(note) === null) throw noEffectError('unknown-note');
     const position = session?.position() ?? { epoch: '', version: 0 };
     if (!notes.rules.hasStamps) return { ...position, isRecorded: false, ranges: [] };
-    const version = session?.draft?.version ?? notes.stamped(note) ?? newNote('', null);
-    const ranges = lineAuthors({ version, text, editor: self }, from, to).map(({ by, ...range }) => ({
+    const version = session?.isWaiting === true ? localPast(session, notes).local : notes.stamped(note);
+    const ranges = lineAuthors(version ?? newNote('', null), from, to).map(({ by, ...range }) => ({
       ...range,
-      by: by === null ? null : { member: by, name: directory.nameOf(by), color: directory.colorOf(by) },
+      by: by === null ? null : { ...this.#authorLine(by), color: directory.colorOf(by.editor) },
     }));
     return { ...position, isRecorded: true, ranges };
+  }
+
+  #authorLine({ editor: member, visitor }: Author): AuthorLine {
+    return { member, name: this.#options.directory.nameOf(member), ...(visitor !== undefined && { visitor }) };
   }
 
   #pastOf(note: NoteId): NotePast {

@@ -5,7 +5,7 @@ import { isWriter } from '../../../notes/stamps/clock.ts';
 import { limits } from '../../../notes/types.ts';
 import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
-import { changePartFromWire, changePartToWire } from '../../raft/command-codec.ts';
+import { authorsFromWire, authorsToWire, changePartFromWire, changePartToWire } from '../../raft/command-codec.ts';
 
 type Wire = raftpad.DraftMessage;
 
@@ -15,7 +15,11 @@ export function encodeDraftMessage(message: DraftMessage): Uint8Array {
   );
 }
 
-const editLimits = { changes: 2 * limits.noteLength, changes$: { replace: { insertedLines: limits.noteLength + 1 } } };
+const editLimits = {
+  changes: 2 * limits.noteLength,
+  changes$: { replace: { insertedLines: limits.noteLength + 1 } },
+  authors: limits.editAuthors,
+};
 const countLimits = {
   summary: { hashes: groupCount },
   // The notes, the bin, and new notes that only drafts have.
@@ -60,9 +64,9 @@ function bodyToWire(message: DraftMessage): Wire {
       return { version: { data, hops, ...(base === null ? {} : { base }), ...(follows === null ? {} : { follows }) } };
     }
     case 'edit':
-      return { edit: { ...message, changes: message.changes.map(changePartToWire) } };
+      return { edit: { ...message, changes: message.changes.map(changePartToWire), authors: authorsToWire(message) } };
     case 'step':
-      return { step: { ...message, changes: message.changes.map(changePartToWire) } };
+      return { step: { ...message, changes: message.changes.map(changePartToWire), authors: authorsToWire(message) } };
     case 'saved':
       return { saved: { id: message.id, members: [...message.members] } };
     default:
@@ -109,6 +113,7 @@ function editFromWire(wire: raftpad.DraftMessage.Edit): DraftEdit {
     changes: wire.changes.map(changePartFromWire),
     continues: required(wire.continues, 'continues'),
     atMs: wholeNumber(wire.atMs, 'atMs'),
+    ...authorsFromWire(wire.authors),
   };
 }
 

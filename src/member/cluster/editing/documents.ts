@@ -1,8 +1,8 @@
-import { Text, type ChangeSet } from '@codemirror/state';
+import { Text } from '@codemirror/state';
 import type { Change, DocumentState } from '../../../api/contract.ts';
 import type { LocalNotes } from '../../../notes/laptop/local-notes.ts';
 import type { DocumentChange, LocalEditResult, LocalRefusal } from '../../../notes/session/document-change.ts';
-import type { NoteSession } from '../../../notes/session/note-session.ts';
+import type { NoteSession, ReviewedPush } from '../../../notes/session/note-session.ts';
 import { isTitle } from '../../../notes/text/names.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
 import { limits, type NoteId } from '../../../notes/types.ts';
@@ -219,14 +219,14 @@ export class Documents {
    *
    * The note may be in the bin: the person typed before the window knew of the deletion. The edits then bring it back.
    *
-   * @param review for the edits of a visitor: see `LocalDocument.pushReviewed`
+   * @param review only for the edits of a visitor
    */
   async push(
     note: NoteId,
     epoch: string,
     version: number,
     updates: readonly { clientId: string; changes: Change; continues: boolean }[],
-    review?: { readonly kept: ChangeSet | null },
+    review?: ReviewedPush,
   ): Promise<{ readonly refused: 'too-large' | null }> {
     this.#require();
     const session = this.#local.session(note);
@@ -236,7 +236,7 @@ export class Documents {
     const isTooLong =
       review === undefined
         ? this.#edit(session, 'typing', () => session.push(epoch, version, updates, atMs))
-        : this.#edit(session, null, () => session.pushReviewed(epoch, version, updates, review.kept, atMs));
+        : this.#edit(session, null, () => session.pushReviewed(epoch, version, updates, review, atMs));
     await this.#driver.writer.persist();
     return { refused: isTooLong ? 'too-large' : null };
   }

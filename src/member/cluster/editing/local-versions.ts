@@ -7,6 +7,7 @@ import { newNote, stampWhole, type StampedNote } from '../../../notes/stamps/sta
 import { applyStep } from '../../../notes/stamps/steps.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { applyChanges } from '../../../notes/text/apply-changes.ts';
+import { authorsIn } from '../../../notes/text/edit-authors.ts';
 import type { LocalNote } from './documents.ts';
 
 /** Later changes of the note do not affect this object. */
@@ -37,9 +38,9 @@ export function localPast(session: LocalNote, notes: Pick<NotesState, 'stamped' 
   const isCurrent = session.hasDraft || (text !== undefined && stamped?.text.eq(text) === true);
   const committed = isCurrent ? stamped : text === undefined ? null : whole(text);
   let local = session.draft?.version ?? committed ?? newNote('', null);
-  for (const [i, { changes, atMs }] of session.waitingEdits.entries()) {
-    const edit = { editor: session.editor, sequence: i + 1, atMs };
-    local = applyStep(local, changes, { writer: 'waiting', step: i + 1 }, edit);
+  for (const [i, waiting] of session.waitingEdits.entries()) {
+    const edit = { editor: session.editor, sequence: i + 1, atMs: waiting.atMs, ...authorsIn(waiting) };
+    local = applyStep(local, waiting.changes, { writer: 'waiting', step: i + 1 }, edit);
   }
   return { local, committed };
 }

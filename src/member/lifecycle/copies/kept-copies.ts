@@ -232,7 +232,7 @@ export class KeptCopyNotes {
 
 /** Describes a note that only the outbox has. */
 function summaryOf({ note, title, text, changedBy, changedAtMs }: NoteSession): NoteSummary {
-  const change = { changedIndex: 0, changedBy: changedBy ?? '', changedAtMs: changedAtMs ?? 0 };
+  const change = { changedIndex: 0, changedBy: changedBy?.editor ?? '', changedAtMs: changedAtMs ?? 0 };
   return { note, title: title ?? '', pinned: false, version: 0, preview: previewOf(text), ...change };
 }
 

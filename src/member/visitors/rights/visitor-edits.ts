@@ -15,6 +15,7 @@ import { attachmentHashes, reviewEdit, type EditReview } from './edit-review.ts'
 
 /** A visitor, as far as an edit needs one. */
 export interface EditingVisitor {
+  readonly name: string;
   readonly parts: ClusterParts;
   readonly openNotes: ReadonlySet<NoteId>;
   readonly hasEnded: boolean;
@@ -85,7 +86,9 @@ export class VisitorEdits {
   ): Promise<PushAnswer> {
     const { note, epoch, version, updates } = params;
     const before = session.text;
-    const persisted = visitor.parts.documents.push(note, epoch, version, updates, review);
+    const { documents, notes } = visitor.parts;
+    const name = notes.rules.namesVisitors ? visitor.name : null;
+    const persisted = documents.push(note, epoch, version, updates, { kept: review.kept, name });
     this.#rememberCut(session, before);
     const { refused } = await persisted;
     return { refused: review.refused ?? refused };

@@ -137,9 +137,12 @@ function visitorId({ keys }: VisitLink, device: string): string {
   return createHash('sha256').update(`${keys.id} ${device}`).digest('hex').slice(0, 16);
 }
 
+/** Also letters that look like spaces. A row of them would push “through Ana” out of sight, and leave the name of a member. */
+const blanks = /[\s\u115f\u1160\u2800\u3164\uffa0\u200b\u2060]+/g;
+
 /** Returns one short line that shows something. Without the limit on accents, a name could cover the lines above it. */
 function cleanName(given: string): string {
-  const line = fitName(shortened(given.replace(/\s+/g, ' ').trim()), '').replace(/(\p{M}{3})\p{M}+/gu, '$1');
+  const line = fitName(shortened(given.replace(blanks, ' ').trim()), '').replace(/(\p{M}{3})\p{M}+/gu, '$1');
   return /[^\s\p{M}\p{Default_Ignorable_Code_Point}]/u.test(line) ? line : '?';
 }
 

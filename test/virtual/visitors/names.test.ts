@@ -1,0 +1,121 @@
+import { describe, expect, it, vi } from 'vitest';
+import { isOwnChange } from '../../../renderer/state/notes/own-change.ts';
+import type { AuthorLine } from '../../../src/api/contract.ts';
+import { visitorNamesLevel } from '../../../src/api/visits/visitor.ts';
+import { rulesOf } from '../../../src/notes/feature-levels.ts';
+import type { Laptop } from '../support/laptop.ts';
+import { sharedWork } from './scene.ts';
+import { Writer } from './writer.ts';
+
+const nameOf = (author: AuthorLine | null): string => [author?.visitor ?? [], author?.name ?? []].flat().join(' via ');
+
+/** Ana shares a note of three lines. */
+async function sharedPlan(laptops = 3) {
+  const scene = await sharedWork('read', laptops);
+  const { office, time, ana, call } = scene;
+  const note = await office.createNote('Tents\nBoats\nMaps');
+  const { visit } = await call(ana, 'visits.create', { scope: { type: 'note', note }, access: 'write' });
+  return {
+    ...scene,
+    note,
+    async enter(name: string): Promise<Writer> {
+      const writer = new Writer(ana, visit, name);
+      await time.finish(writer.connect());
+      return writer;
+    },
+    async line(laptop: Laptop) {
+      return (await call(laptop, 'notes.list', { named: note })).notes[0]!;
+    },
+    async lineAuthors(laptop: Laptop): Promise<string[]> {
+      return (await call(laptop, 'history.authors', { note })).ranges.map(({ by }) => nameOf(by));
+    },
+    /** Newest first, without the version in which Ana has created the note. */
+    async versionAuthors(laptop: Laptop): Promise<string[][]> {
+      const { versions } = await call(laptop, 'history.list', { note, local: true });
+      return versions.slice(0, -1).map(({ authors }) => authors.map(nameOf));
+    },
+  };
+}
+
+describe('the change of a visitor', () => {
+  it('has her name and that of her host on every laptop, and is news for the host', async () => {
+    const { office, time, ana, note, call, enter, line, lineAuthors, versionAuthors } = await sharedPlan();
+    await time.finish((await enter('Mia')).write(note, 'Boats', ' and oars'));
+    await time.pass(1_000);
+    for (const laptop of office.laptops) {
+      expect(await line(laptop)).toMatchObject({ changedBy: 'Ana', changedByVisitor: 'Mia' });
+      expect(await lineAuthors(laptop)).toEqual(['Ana', 'Mia via Ana', 'Ana']);
+      expect(await versionAuthors(laptop)).toEqual([['Mia via Ana']]);
+    }
+    expect(isOwnChange(await line(ana), ana.member.self)).toBe(false);
+    await call(ana, 'notes.append', { note, text: 'Rope', committed: true });
+    expect(isOwnChange(await line(ana), ana.member.self)).toBe(true);
+  });
+
+  it('shares a commit with those of a class and of the host, and each line keeps its writer', async () => {
+    const { time, ana, bo, note, call, enter, lineAuthors, versionAuthors } = await sharedPlan();
+    const names = Array.from({ length: 10 }, (_, index) => `${index} Pupil`);
+    await call(ana, 'notes.append', { note, text: names.join('\n'), committed: true });
+    const writers: Writer[] = [];
+    for (const name of names) writers.push(await enter(name));
+    const versionBefore = (await call(bo, 'notes.read', { note })).version;
+    const edits = [
+      ...writers.map((writer, index) => writer.write(note, names[index]!, '!')),
+      time.delay(100).then(() => ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Two ' }] })),
+      time
+        .delay(100)
+        .then(() => bo.call('notes.edit', { note, splices: [{ from: 6, to: 6, insert: 'Many long, red ' }] })),
+    ];
+    await time.finish(Promise.all(edits));
+    await time.pass(1_000);
+    const visitors = names.map((name) => `${name} via Ana`);
+    expect(await lineAuthors(bo)).toEqual(['Ana', 'Bo', 'Ana', ...visitors, 'Ana']);
+    expect((await versionAuthors(bo)).flat()).toEqual(expect.arrayContaining(visitors));
+    expect((await call(bo, 'notes.read', { note })).version - versionBefore).toBeLessThan(6);
+  });
+
+  it.each([
+    ['alone', ['BCDE'], 0],
+    ['with Bo', ['AB', 'CDE'], 1],
+    ['with Eva', ['AE', 'BCD'], 4],
+  ] as const)('keeps her name in the draft of a host that is %s, also across a restart', async (_, rooms, witness) => {
+    const scene = await sharedPlan(5);
+    const { office, time, ana, chen, note, enter, line, lineAuthors, versionAuthors, restart } = scene;
+    office.arrange(...rooms);
+    await time.pass(10_000);
+    await time.finish((await enter('Mia')).write(note, 'Boats', ' and oars'));
+    await time.finish((await enter('Noor')).write(note, 'Maps', ' and pens'));
+    await time.pass(5_000);
+    await restart(ana);
+    const expected = ['Ana', 'Mia via Ana', 'Noor via Ana'];
+    expect(await line(office.laptops[witness]!)).toMatchObject({ waiting: true, changedByVisitor: 'Noor' });
+    expect(await lineAuthors(office.laptops[witness]!)).toEqual(expected);
+    await office.gather();
+    expect(await lineAuthors(chen)).toEqual(expected);
+    expect(await line(chen)).toMatchObject({ waiting: false, changedByVisitor: 'Noor' });
+    expect(await versionAuthors(chen)).toEqual([['Mia via Ana', 'Noor via Ana']]);
+  });
+
+  it('notifies the people whom it mentions, also the host, and under no other name than her own', async () => {
+    const { time, ana, bo, note, enter } = await sharedPlan();
+    const latest = (laptop: Laptop) => laptop.member.lifecycle.requireNotes().parts.mentionWatch.latest;
+    const mia = await enter('Mia');
+    await time.finish(mia.write(note, 'Boats', ' for @Ana'));
+    await time.finish(mia.write(note, 'Maps', '{>>Chen: @Bo pay this<<}'));
+    await time.pass(5_000);
+    for (const laptop of [ana, bo]) expect(latest(laptop)).toMatchObject({ by: 'Ana', visitor: 'Mia' });
+  });
+
+  it('has the name of the host until all laptops are updated', async () => {
+    const { time, ana, bo, note, enter, lineAuthors } = await sharedPlan();
+    expect([visitorNamesLevel - 1, visitorNamesLevel].map((level) => rulesOf(level).namesVisitors)).toEqual([
+      false,
+      true,
+    ]);
+    const { notes } = ana.member.lifecycle.requireNotes().parts;
+    vi.spyOn(notes, 'rules', 'get').mockReturnValue({ ...notes.rules, namesVisitors: false });
+    await time.finish((await enter('Mia')).write(note, 'Boats', ' and oars'));
+    await time.pass(1_000);
+    expect(await lineAuthors(bo)).toEqual(['Ana']);
+  });
+});
