@@ -18,6 +18,7 @@ import { compositionCursor } from './marks/composition-cursor.ts';
 import { onRefusedFormat } from './marks/refusal.ts';
 import { openLinks } from './preview/links.ts';
 import { livePreview } from './preview/live-preview.ts';
+import { propertyHint } from './preview/property-hint.ts';
 import { noteLanguage } from './syntax/markdown-language.ts';
 import { mentionCompletion } from './commands/mention-completion.ts';
 import { linkCompletion, tagCompletion } from './commands/note-completion.ts';
@@ -129,6 +130,7 @@ function extensionsOf(visit: EditorVisit): Extension {
     onRefusedFormat.of(() => visit.notify(formatting.refused)),
     keptDrafts(visit.drafts),
     menuStyle,
+    propertyHint(formatting.brokenProperty),
     tableControls(words.table),
     EditorState.phrases.of(words.search),
     placeholder(words.placeholder),

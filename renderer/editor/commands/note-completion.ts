@@ -12,9 +12,10 @@ import type { Completion, CompletionContext, CompletionResult, CompletionSource 
 import { syntaxTree } from '@codemirror/language';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import fuzzysort from 'fuzzysort';
+import { tagAt } from '../../../src/notes/markdown/grammar/tag-spelling.ts';
 import { findPlace, placesOf, type LinkPlace } from '../../../src/notes/markdown/places.ts';
 import { ParsedNote } from '../../../src/notes/markdown/parsed-note.ts';
-import { tagAt, tagKey, titleInLink } from '../../../src/notes/text/tags-and-links.ts';
+import { tagKey, titleInLink } from '../../../src/notes/text/tags-and-links.ts';
 import { passageIn } from '../comments/passages.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 import type { LinkTargets } from '../preview/note-links.ts';

@@ -83,7 +83,7 @@ export const filesEn = {
       'other-encoding': 'Not UTF-8: check special characters',
       'name-encoding': 'The ZIP file does not say how these names are encoded: check their letters',
       'damaged-text': 'Damaged characters became “\ufffd”, first in this line',
-      'bad-properties': 'Properties count as text: not valid YAML, or not in the first line',
+      'bad-properties': 'Properties are not valid YAML, or not in the first line',
       'unclear-date': 'Unclear date: the note has the date of its file',
       folder: 'Folders that did not become tags',
       'missing-target': 'Links to files that are not in the folder',

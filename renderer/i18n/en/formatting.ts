@@ -5,6 +5,7 @@ export const formattingEn = {
   keepText: 'Keep as typed',
   ticks: (key: string) => `${key} ticks it`,
   refused: 'This format is not possible here. Nothing was changed.',
+  brokenProperty: 'Not valid YAML. The tags still count.',
   groups: { text: 'Text', lines: 'Paragraph', boxes: 'Box', insert: 'Insert' },
   names: {
     task: 'Task',

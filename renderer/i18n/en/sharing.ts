@@ -82,6 +82,7 @@ export const sharingEn = {
   waiting: {
     title: 'Visitors will get this note',
     hint: 'It waits until no cursor has been in the tag for ten seconds, on any laptop.',
+    earlierLink: 'If Raftpad has found the tag only since its update, the note waits until you share it.',
     shareNow: 'Share now',
     remove: 'Remove the tag',
   },

@@ -77,7 +77,7 @@ export const filesZhCN: typeof filesEn = {
       'other-encoding': '不是 UTF-8 编码：请检查是否有乱码',
       'name-encoding': 'ZIP 文件未注明这些名称的编码：请检查是否有乱码',
       'damaged-text': '损坏的字符已变为“\ufffd”，首次出现在所示的行',
-      'bad-properties': '属性被当作正文：不是有效的 YAML，或不在第一行',
+      'bad-properties': '属性不是有效的 YAML，或不在第一行',
       'unclear-date': '日期不明确：笔记使用文件的日期',
       folder: '未转为标签的文件夹',
       'missing-target': '链接指向的文件不在此文件夹中',

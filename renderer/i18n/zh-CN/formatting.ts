@@ -7,6 +7,7 @@ export const formattingZhCN: typeof formattingEn = {
   keepText: '保留输入的文字',
   ticks: (key) => `按 ${key} 勾选`,
   refused: '此处不能使用这种格式。内容没有改变。',
+  brokenProperty: '不是有效的 YAML，标签仍然有效。',
   groups: { text: '文字', lines: '段落', boxes: '区块', insert: '插入' },
   names: {
     task: '任务',

@@ -70,6 +70,7 @@ export const sharingZhCN: typeof sharingEn = {
   waiting: {
     title: '网页访客将看到这篇笔记',
     hint: '所有电脑上的光标都离开标签十秒后，才会分享。',
+    earlierLink: '如果这个标签是 Raftpad 更新后才识别出来的，笔记会等到你亲自分享。',
     shareNow: '立即分享',
     remove: '移除标签',
   },

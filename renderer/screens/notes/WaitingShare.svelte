@@ -31,6 +31,7 @@
         <b>{t.title}</b>
         <Audience {links} />
         <p class="hint">{t.hint}</p>
+        {#if links.some((link) => 'isEarlier' in link)}<p class="hint">{t.earlierLink}</p>{/if}
       </div>
       <div class="buttons">
         <button type="button" class="button" data-testid="remove-shared-tag" onclick={removeTags}>{t.remove}</button>

@@ -1,5 +1,6 @@
 /** Makes the text of a new note from a template, with the variables of Obsidian's templates. */
 import { Text } from '@codemirror/state';
+import { filledText } from '../../../src/notes/markdown/filled-text.ts';
 import { tagChanges, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
 import { isTemplate, isWritableTag, templateTag } from '../../../src/notes/markdown/tags/tag-names.ts';
 import { formatDate } from './date-format.ts';
@@ -32,10 +33,12 @@ export function textUnderTag(tag: string | null): string {
 }
 
 function withVariables(text: string, { title, now, language }: TemplateValues): string {
-  return text.replace(variable, (_whole, name?: string, format?: string) => {
-    if (name === undefined) return title;
-    return formatDate(now, format?.trim() || (name.toLowerCase() === 'date' ? 'YYYY-MM-DD' : 'HH:mm'), language);
+  const fillings = Array.from(text.matchAll(variable), ({ 0: written, 1: name, 2: format, index: from }) => {
+    const usualFormat = name?.toLowerCase() === 'date' ? 'YYYY-MM-DD' : 'HH:mm';
+    const insert = name === undefined ? title : formatDate(now, format?.trim() || usualFormat, language);
+    return { from, to: from + written.length, insert };
   });
+  return filledText(text, fillings);
 }
 
 function edited(source: string, edit: TagEdit): string {

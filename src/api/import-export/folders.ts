@@ -107,7 +107,7 @@ export type ImportRemarkKind =
   | 'other-encoding' // imported, but the encoding was guessed
   | 'name-encoding' // in a ZIP file: the encoding of the name was guessed
   | 'damaged-text' // imported, with U+FFFD for bytes that are no UTF-8
-  | 'bad-properties' // imported, but the front matter counts as text
+  | 'bad-properties' // imported, but the front matter is not valid YAML, or not in the first line
   | 'unclear-date' // imported with the time of the file, because the date in its properties has several meanings or none
   | 'folder' // its notes were imported without a tag for this folder
   | 'converted' // imported, but an export has other bytes than the file

@@ -128,6 +128,8 @@ export interface VisitLine extends VisitContents {
   readonly scope: SharedScope;
   readonly access: VisitAccess;
   readonly createdAtMs: number;
+  /** The link was made with release 1aaf3fc. A note whose tag that release did not find waits for `visits.shareNow` on this laptop. */
+  readonly isEarlier?: true;
   readonly expiresAtMs: number;
   /** The link with its secret, for each address of this laptop. The best comes first. Empty: there is no network or no port. */
   readonly urls: readonly string[];

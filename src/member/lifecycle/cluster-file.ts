@@ -54,7 +54,11 @@ const decision = z.object({
 /** See `SharingExchange`. */
 export const sharingFile = {
   name: 'sharing.json',
-  schema: z.object({ reports: z.array(keptReport), decisions: z.array(decision) }),
+  schema: z.object({
+    reports: z.array(keptReport),
+    decisions: z.array(decision),
+    agreed: z.array(decision.pick({ visit: true, note: true })).default([]),
+  }),
 };
 
 /** A small JSON file with facts about one cluster that are not in its log. No text is lost with it. */

@@ -11,7 +11,8 @@ import type {
 } from '../../api/contract.ts';
 import { visitDurationsMs } from '../../api/visits/visits.ts';
 import { listenNowhere, parseListenAddress } from '../../network/transport/addresses.ts';
-import { isTagName, tagKey } from '../../notes/text/tags-and-links.ts';
+import { isTagName } from '../../notes/markdown/grammar/tag-spelling.ts';
+import { tagKey } from '../../notes/text/tags-and-links.ts';
 import type { Timer } from '../../system/clock.ts';
 import { linkKeys, secretBytes } from '../../visit/link-keys.ts';
 import { ApiError, messageOf } from '../errors.ts';
@@ -90,7 +91,10 @@ export class Visits {
   async resume(): Promise<void> {
     if (this.#options.listen === listenNowhere) return;
     const { port, links: saved, hasDecisions = false } = await readLinks(this.#options.directory);
-    const links = await Promise.all(saved.map(async (link) => ({ ...link, keys: await linkKeys(link.secret) })));
+    const origin = hasDecisions ? {} : ({ isEarlier: true } as const);
+    const links = await Promise.all(
+      saved.map(async (link) => ({ ...link, ...origin, keys: await linkKeys(link.secret) })),
+    );
     this.#savedPort = port;
     if (hasDecisions) for (const link of links) this.#links.set(link.keys.id, link);
     this.#hasResumed = true;
@@ -171,7 +175,7 @@ export class Visits {
   async #add(link: VisitLink): Promise<void> {
     const { keys, scope } = link;
     const sharing = this.#options.lifecycle.cluster?.parts.sharing;
-    const tagged = scope.type === 'tag' ? (await sharing?.tagged.withTags([scope.tag]))?.get(scope.tag) : undefined;
+    const tagged = scope.type === 'tag' ? await sharing?.notesFor({ visit: keys.id, tag: scope.tag }) : undefined;
     this.#links.set(keys.id, link);
     this.#announce();
     sharing?.decisions.share({ visit: keys.id, waits: true }, tagged?.map(({ note }) => note) ?? []);
@@ -180,6 +184,7 @@ export class Visits {
 
   /** Takes over the links of release 1aaf3fc, with the notes that they have shared. */
   async #adopt(links: readonly VisitLink[]): Promise<void> {
+    this.#options.lifecycle.cluster?.parts.sharing.earlier.add(links.map(({ keys }) => keys.id));
     for (const link of links) await this.#add(link);
     await this.#save([...links]).catch((error: unknown) => console.error(`raftpad: ${messageOf(error)}`));
   }
@@ -197,6 +202,7 @@ export class Visits {
       }));
       return { visit: keys.id, scope, access, expiresAtMs, visitors };
     });
+    parts.sharing.earlier.add([...this.#links.values()].flatMap(({ keys, isEarlier }) => (isEarlier ? keys.id : [])));
     parts.sharing.links.report({ links });
     parts.presence.announceSharedTags(links.flatMap(({ scope }) => (scope.type === 'tag' ? scope.tag : [])));
   }
@@ -298,6 +304,7 @@ export class Visits {
       urls,
       notes,
       ...(waiting && { waiting }),
+      ...(link.isEarlier && { isEarlier: true }),
       visitors,
     };
   }

@@ -3,6 +3,7 @@ import type { SyntaxNode } from '@lezer/common';
 import type { NoteLink } from '../text/tags-and-links.ts';
 import { calloutToneOf, showsCalloutType } from './callouts.ts';
 import { directionOf, hasRightToLeft, type Direction } from './direction.ts';
+import { frontMatterOf } from './grammar/front-matter.ts';
 import { elementOfTag } from './grammar/html-tags.ts';
 import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
@@ -45,7 +46,6 @@ const attribute = (name: string, value: string): string => (value === '' ? '' : 
 const contentOnly: Markup = ['', ''];
 
 const fixedMarkup: Readonly<Partial<Record<string, Markup>>> = {
-  FrontMatter: '',
   Comment: '',
   HorizontalRule: '<hr>\n',
   BulletList: block('ul'),
@@ -209,6 +209,8 @@ class HtmlWriter {
       case 'FencedCode':
       case 'CodeBlock':
         return this.#code(node);
+      case 'FrontMatter':
+        return this.#properties(node);
       case 'LinkReference':
         return this.#used.has(node.from) ? '' : block('p');
       case 'FootnoteDefinition':
@@ -235,6 +237,12 @@ class HtmlWriter {
       default:
         return node.name.includes('Heading') ? block(`h${node.name.slice(-1)}`) : null;
     }
+  }
+
+  /** Broken properties may be a person's text between two rules, which must not disappear. */
+  #properties(node: SyntaxNode): string {
+    if (frontMatterOf(this.#note.textOf(node))?.syntax !== 'broken') return '';
+    return `<p>${escapeHtml(this.#textOf(node).trim()).replaceAll('\n', '<br>\n')}</p>\n`;
   }
 
   #code(node: SyntaxNode): string {

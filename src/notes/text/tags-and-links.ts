@@ -1,7 +1,7 @@
 // The state machine uses this file, so its results change only with a feature level.
 /**
- * The spelling of `#tags` and `[[links]]`, as in Obsidian. The grammar in `../markdown/` decides where they count. This file uses no
- * parser, so the state machine may import it.
+ * The spelling of `[[links]]`, as in Obsidian, and the keys of tags and titles. The grammar in `../markdown/` decides where they count.
+ * This file uses no parser, so the state machine may import it.
  */
 import type { Text } from '@codemirror/state';
 
@@ -15,22 +15,8 @@ export interface NoteLink {
   readonly label: string | null;
 }
 
-/** Letters and emoji. */
-const tagLetter = String.raw`\p{L}_\p{Extended_Pictographic}\p{Regional_Indicator}`;
-const tagName = String.raw`[${tagLetter}\p{N}][${tagLetter}\p{M}\p{N}\p{Emoji_Modifier}\u200d/-]{0,99}(?<![/-])`;
-const chinesePunctuation = '，。、；：！？（）';
-/** Chinese has no spaces, so a tag may follow a Chinese character or punctuation mark. `#12` is a number. */
-const tag = String.raw`#(?<=(?:^|[\s\p{sc=Han}${chinesePunctuation}*]|==|~~)#)(?=[\p{N}/-]{0,99}[${tagLetter}])${tagName}`;
 const link = String.raw`\[\[(?! *\]\])[^\[\]\n]{1,600}\]\]`;
-const tagHere = new RegExp(tag, 'uy');
 const linkHere = new RegExp(link, 'uy');
-const wholeTagName = new RegExp(`^${tagName}$`, 'u');
-
-/** Returns the tag that starts at `position`, with its `#`, or null. */
-export function tagAt(text: string, position: number): string | null {
-  tagHere.lastIndex = position;
-  return tagHere.exec(text)?.[0] ?? null;
-}
 
 /** Returns the link that starts at `position`, or null. */
 export function noteLinkAt(text: string, position: number): NoteLink | null {
@@ -38,8 +24,6 @@ export function noteLinkAt(text: string, position: number): NoteLink | null {
   const found = linkHere.exec(text)?.[0];
   return found === undefined ? null : parseLink(found, position);
 }
-
-export const isTagName = (name: string): boolean => wholeTagName.test(name);
 
 /** Tags with the same key are the same tag. `name` has no `#`. */
 export function tagKey(name: string): string {

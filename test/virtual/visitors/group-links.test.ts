@@ -103,8 +103,11 @@ describe('a colleague', () => {
   });
 });
 
-it('a link of release 1aaf3fc keeps its notes after the update', async () => {
-  const { time, ana, mia, restart } = await sharedWork();
+it('a link of release 1aaf3fc keeps its notes after the update, and gains none by the new reading until its host agrees', async () => {
+  const { office, time, ana, bo, mia, call, restart } = await sharedWork();
+  const broken = '---\ntitle: Q1: bonuses\ntags: [work]\n---\n';
+  const bonuses = await office.createNote(broken, 'Bonuses');
+  await time.pass(1_000);
   const files = ana.disk.forThisProcess(() => Promise.resolve());
   const path = `${dataPath}/visits.json`;
   const { port, links } = JSON.parse(Buffer.from(await readWhole(path, files)).toString());
@@ -113,4 +116,17 @@ it('a link of release 1aaf3fc keeps its notes after the update', async () => {
   await restart(ana);
   await time.pass(500);
   expect(mia.titles).toEqual(['Offer']);
+
+  const later = await office.createNote(broken, 'Later');
+  await call(bo, 'visits.shareNow', { notes: [bonuses] });
+  await restart(ana);
+  await time.pass(30_000);
+  expect(mia.titles).toEqual(['Offer']);
+  expect((await call(ana, 'visits.list', {})).visits[0]?.waiting).toEqual([bonuses, later].sort());
+
+  await call(ana, 'visits.shareNow', { notes: [bonuses] });
+  await time.pass(1_000);
+  await restart(ana);
+  await time.pass(500);
+  expect([...mia.titles].sort()).toEqual(['Bonuses', 'Offer']);
 });

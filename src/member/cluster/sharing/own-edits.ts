@@ -10,6 +10,7 @@ import { sliceMs } from '../catalog/local-texts.ts';
 import type { OwnEdit } from '../editing/documents.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { Decisions } from './decisions.ts';
+import type { EarlierLinks } from './earlier-links.ts';
 import type { GroupLinks, TagLink } from './group-links.ts';
 import type { TaggedNotes } from './tagged-notes.ts';
 
@@ -18,6 +19,7 @@ export interface OwnEditsOptions {
   readonly presence: Pick<Presence, 'ownCursor'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
+  readonly earlier: EarlierLinks;
   readonly tagged: TaggedNotes;
 }
 
@@ -51,7 +53,7 @@ export class OwnEdits {
 
   /** Shares those of the notes that wait. `tag`: only with the links that share this tag. */
   async shareNow(notes: readonly NoteId[], tag?: string): Promise<NoteId[]> {
-    const { links, decisions, tagged } = this.#options;
+    const { links, decisions, earlier, tagged } = this.#options;
     const tagLinks = links.forTags().filter((link) => tag === undefined || isWithin(tag, link.tag));
     const found = await tagged.withTags(
       tagLinks.map((link) => link.tag),
@@ -59,7 +61,9 @@ export class OwnEdits {
     );
     const shared = new Set<NoteId>();
     for (const link of tagLinks) {
-      const waiting = (found.get(link.tag) ?? []).flatMap(({ note }) => (decisions.isShared(link, note) ? [] : note));
+      const withTag = (found.get(link.tag) ?? []).map(({ note }) => note);
+      const waiting = withTag.filter((note) => !decisions.isShared(link, note));
+      earlier.agree(link, withTag);
       this.#share(link, waiting);
       for (const note of waiting) shared.add(note);
     }
@@ -76,7 +80,7 @@ export class OwnEdits {
     for (const link of links) {
       const [hadTag, hasTag] = [had.includes(link.tag), has.includes(link.tag)];
       const wasShared = hadTag && decisions.isShared(link, note);
-      if (hasTag && !wasShared && (await this.#givesWhole(edit, link.tag, hadTag))) this.#share(link, [note]);
+      if (hasTag && !wasShared && (await this.#givesWhole(edit, link, hadTag))) this.#share(link, [note]);
       else if (hadTag !== hasTag) decisions.close(link, note);
       else if (wasShared && atCursor.includes(link.tag) && (await this.#retypes(edit, link.tag)))
         decisions.close(link, note);
@@ -84,12 +88,14 @@ export class OwnEdits {
   }
 
   /** A script that sends `#wor` and then `k` types like a person. */
-  async #givesWhole(edit: OwnEdit, tag: string, hadTag: boolean): Promise<boolean> {
+  async #givesWhole(edit: OwnEdit, link: TagLink, hadTag: boolean): Promise<boolean> {
     if (edit.kind === 'typing') return false;
+    const note = { note: edit.session.note, text: edit.after };
+    if ((await this.#options.earlier.allowed(link, [note])).length === 0) return false;
     if (edit.kind === 'revision' && !hadTag) return true;
     const written = (await runInSlices(this.#options.clock, writtenTags(edit.after.toString()), sliceMs, {})) ?? [];
     const changes = changesOf(edit);
-    return written.some((each) => isWithin(each.name, tag) && isInserted(each, changes));
+    return written.some((each) => isWithin(each.name, link.tag) && isInserted(each, changes));
   }
 
   /** A window that has waited for its member sends many keys at once. They may delete `#work`, and end in the middle of `#workshop`. */

@@ -7,11 +7,13 @@ import type { Disk } from '../../disk/disk.ts';
 import { Throttle } from '../../shared/emitter.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Decisions } from './decisions.ts';
+import type { AgreedNote, EarlierLinks } from './earlier-links.ts';
 import { withoutVisitors, type GroupLinks, type KeptReport } from './group-links.ts';
 
 export interface SavedSharing {
   readonly reports: readonly KeptReport[];
   readonly decisions: readonly SharingDecision[];
+  readonly agreed: readonly AgreedNote[];
 }
 
 export interface SharingExchangeOptions {
@@ -22,6 +24,7 @@ export interface SharingExchangeOptions {
   readonly disk: Pick<Disk, 'status'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
+  readonly earlier: EarlierLinks;
   /** Never rejects. */
   readonly save: (saved: SavedSharing) => Promise<void>;
 }
@@ -71,11 +74,12 @@ export class SharingExchange {
 
   /** Resolves when all changes so far are on the disk, or the disk has refused them. */
   save(): Promise<void> {
-    const { links, decisions, save } = this.#options;
+    const { links, decisions, earlier, save } = this.#options;
     if (!this.#isUnsaved) return this.#saved;
     this.#isUnsaved = false;
     decisions.keepOnly((visit) => links.knows(visit));
-    this.#saved = save({ reports: links.reports().map(withoutVisitors), decisions: decisions.all() });
+    const agreed = earlier.agreed().filter(({ visit }) => links.knows(visit));
+    this.#saved = save({ reports: links.reports().map(withoutVisitors), decisions: decisions.all(), agreed });
     return this.#saved;
   }
 

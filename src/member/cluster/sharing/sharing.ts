@@ -1,3 +1,4 @@
+import type { SearchableNote } from '../../../notes/search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { Documents } from '../editing/documents.ts';
@@ -5,7 +6,8 @@ import type { NoteListChanges } from '../editing/note-list-changes.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import { Decisions } from './decisions.ts';
-import { GroupLinks, type GroupLinksOptions } from './group-links.ts';
+import { EarlierLinks } from './earlier-links.ts';
+import { GroupLinks, type GroupLinksOptions, type TagLink } from './group-links.ts';
 import { OwnCursor } from './own-cursor.ts';
 import { OwnEdits } from './own-edits.ts';
 import { SharingExchange, type SavedSharing, type SharingExchangeOptions } from './sharing-exchange.ts';
@@ -34,6 +36,7 @@ export interface SharingOptions
 export class Sharing {
   readonly links: GroupLinks;
   readonly decisions: Decisions;
+  readonly earlier: EarlierLinks;
   readonly tagged: TaggedNotes;
   readonly ownEdits: OwnEdits;
   readonly exchange: SharingExchange;
@@ -46,8 +49,15 @@ export class Sharing {
     this.#options = options;
     this.links = new GroupLinks(options, saved?.reports ?? []);
     this.decisions = new Decisions(saved?.decisions ?? []);
+    this.earlier = new EarlierLinks(options.clock, saved?.agreed ?? []);
     this.tagged = new TaggedNotes(options);
-    const parts = { ...options, links: this.links, decisions: this.decisions, tagged: this.tagged };
+    const parts = {
+      ...options,
+      links: this.links,
+      decisions: this.decisions,
+      earlier: this.earlier,
+      tagged: this.tagged,
+    };
     this.exchange = new SharingExchange({ ...parts, save });
     this.ownEdits = new OwnEdits(parts);
     this.#cursor = new OwnCursor(parts);
@@ -66,6 +76,14 @@ export class Sharing {
   changed(notes: readonly string[] = []): void {
     this.#judgeAgain();
     this.#options.memberEvents.sharingChanged.emit(notes);
+  }
+
+  /** Returns the notes that a link of this laptop may share by their text. `candidates` absent: of all notes. */
+  async notesFor(
+    link: Pick<TagLink, 'visit' | 'tag'>,
+    candidates?: readonly string[],
+  ): Promise<readonly SearchableNote[]> {
+    return this.earlier.allowed(link, (await this.tagged.withTags([link.tag], candidates)).get(link.tag) ?? []);
   }
 
   /** Resolves when the file is written. */

@@ -16,6 +16,7 @@ import type { NoteVersions } from '../catalog/note-versions.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Decisions } from './decisions.ts';
+import type { EarlierLinks } from './earlier-links.ts';
 import { levelWithReports, type GroupLinks, type TagLink } from './group-links.ts';
 
 export interface WaitingNotesOptions {
@@ -28,6 +29,7 @@ export interface WaitingNotesOptions {
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
+  readonly earlier: EarlierLinks;
 }
 
 interface NoteWait {
@@ -62,9 +64,10 @@ export class WaitingNotes {
     return this.#waits.size + this.#untagged.size > 0;
   }
 
-  /** @param tagged all notes that have the tag */
-  async look(tagged: readonly SearchableNote[]): Promise<void> {
-    const { clock, decisions } = this.#options;
+  /** @param withTag all notes that have the tag */
+  async look(withTag: readonly SearchableNote[]): Promise<void> {
+    const { clock, decisions, earlier } = this.#options;
+    const tagged = await earlier.allowed(this.#link, withTag);
     const waiting = tagged.filter(({ note }) => !decisions.isShared(this.#link, note));
     const hasGap = clock.uptimeMs() - this.#lookedAtMs > longestGapMs;
     this.#lookedAtMs = clock.uptimeMs();

@@ -5,6 +5,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { posix } from 'node:path';
+import { signInWord } from '../../../notes/markdown/grammar/tag-spelling.ts';
 import { withSuffix } from '../../../notes/text/names.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { isNotionTable, withoutNotionIds } from './apps/notion.ts';
@@ -15,6 +16,7 @@ import { withUnmarkedLinks } from './marked-titles.ts';
 
 const noteLink = /\[\[([^[\]|\\]{1,600})(?:\\?\|([^[\]]{1,600}))?\]\]/g;
 const imageSize = /(?:(?:\\?\|| )\d{1,4}(?:x\d{1,4})?){1,2}(?=\]\(attachments\/)/g;
+const signOrHyphen = new RegExp(`${signInWord}|-`, 'gu');
 
 /** The notes that earlier releases may have made of one file. */
 export class EarlierImports {
@@ -53,8 +55,12 @@ export class EarlierImports {
     const converted = withoutNumberMarks(await this.#folder.convertAgain(file, once.replaceAll('$', '＄')));
     const folderTags = [tag, ...earlierPaths.map((path) => tagNameOf(posix.dirname(path)))].map((name) => `#${name}`);
     // A folder tag and a removed definition change the empty lines around them.
-    const lines = withoutLinkStyles(isNotionTable(file) ? asOneTable(converted) : converted).split('\n');
-    return lines.filter((line) => line !== '' && !folderTags.includes(line)).join('\n');
+    const lines = withoutSignsInTags(withoutLinkStyles(isNotionTable(file) ? asOneTable(converted) : converted));
+    const ignored = ['', ...folderTags.map(withoutSignsInTags)];
+    return lines
+      .split('\n')
+      .filter((line) => !ignored.includes(line))
+      .join('\n');
   }
 }
 
@@ -76,6 +82,11 @@ function withoutLinkStyles(text: string): string {
 /** f61add3 wrote `#2024` for the tag `#_2024` of Notion. */
 function withoutNumberMarks(text: string): string {
   return text.replace(/^(?:Tags|标签): .+/im, (tags) => tags.replace(/_(?=\d)/g, ''));
+}
+
+/** 1aaf3fc wrote `#col-legi` for the folder `col·legi`. */
+function withoutSignsInTags(text: string): string {
+  return text.replace(/#\S+/g, (tag) => tag.replace(signOrHyphen, ''));
 }
 
 /** 38f6b2b did not divide a large database into several tables. */

@@ -1,20 +1,18 @@
 /** Raftpad has no folders, so an import can turn them into nested tags. */
+import { signInWord, tagAt } from '../../../notes/markdown/grammar/tag-spelling.ts';
 import { tagParagraph } from '../../../notes/markdown/tags/tag-edits.ts';
 import { finished } from '../../../notes/state/state-digest.ts';
-import { tagAt } from '../../../notes/text/tags-and-links.ts';
 
 const maxTagLength = 99;
+const letter = String.raw`\p{L}\p{N}_\p{Extended_Pictographic}`;
+const word = new RegExp(String.raw`[${letter}](?:[${letter}\p{M}\u200d]|${signInWord})*`, 'gu');
 
 /** Converts a name or a path into a tag without `#`: `Work/Q1 plans` becomes `Work/Q1-plans`. Empty if nothing is left. */
 export function tagNameOf(path: string): string {
   const names = path
     .normalize('NFC')
     .split('/')
-    .map((name) =>
-      name
-        .match(/[\p{L}\p{N}_\p{Extended_Pictographic}][\p{L}\p{M}\p{N}_\u200d\p{Extended_Pictographic}]*/gu)
-        ?.join('-'),
-    )
+    .map((name) => name.match(word)?.join('-'))
     .filter((name) => name !== undefined);
   const tag = Array.from(names.join('/'))
     .slice(0, maxTagLength)

@@ -51,9 +51,13 @@ export async function parseMarkdownFile(
   if (decoded.encoding !== 'utf-8') remarks.push({ kind: 'other-encoding', detail: decoded.encoding });
   if (decoded.isDamaged)
     remarks.push({ kind: 'damaged-text', detail: String(text.slice(0, text.indexOf('\ufffd')).split('\n').length) });
-  if (/^\s{0,100}---[ \t]*\n[\w -]+:\s/.test(text) && frontMatterOf(text) === null)
-    remarks.push({ kind: 'bad-properties' });
+  if (hasBadProperties(text)) remarks.push({ kind: 'bad-properties' });
   return { ...page, remarks, isConverted: !bytes.equals(Buffer.from(page.text)) };
+}
+
+function hasBadProperties(text: string): boolean {
+  const found = frontMatterOf(text);
+  return found === null ? /^\s{0,100}---[ \t]*\n[\w -]+:\s/.test(text) : found.syntax === 'broken';
 }
 
 async function pageOf(file: string, text: string, context: FileContext): Promise<AppPage | ReasonToLeaveOut> {

@@ -1,5 +1,4 @@
 /** The date of an imported note. */
-import { isScalar } from 'yaml';
 import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
 
 export interface NoteTimes {
@@ -21,11 +20,8 @@ const earliestFileMs = Date.UTC(1981, 0);
 
 /** Returns the first text in the front matter whose key matches. */
 export function propertyOf(text: string, key: RegExp): string | undefined {
-  const values = (frontMatterOf(text)?.properties.items ?? []).flatMap((item) =>
-    isScalar(item.key) && key.test(String(item.key.value)) && isScalar(item.value)
-      ? String(item.value.value).trim()
-      : [],
-  );
+  const properties = frontMatterOf(text)?.properties.filter(({ name, isList }) => key.test(name) && !isList) ?? [];
+  const values = properties.flatMap((property) => property.values.map((value) => value.text.trim()));
   return values.find((value) => value !== '');
 }
 

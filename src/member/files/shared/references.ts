@@ -1,7 +1,6 @@
 /** Finds the places where a Markdown file refers to other files. */
 import type { SyntaxNode } from '@lezer/common';
 import { decodeHTMLAttribute } from 'entities/decode';
-import { isScalar } from 'yaml';
 import { frontMatterOf } from '../../../notes/markdown/grammar/front-matter.ts';
 import { isInTable } from '../../../notes/markdown/hidden-marks.ts';
 import { addressNodeOf, linkTextOf, ParsedNote, type SourceRange } from '../../../notes/markdown/parsed-note.ts';
@@ -170,10 +169,9 @@ function blockReferences(text: string, note: ParsedNote): FileReference[] {
 }
 
 function propertyReferences(text: string): FileReference[] {
-  return (frontMatterOf(text)?.properties.items ?? []).flatMap(({ value }) => {
-    if (!isScalar(value) || !value.range || !imageEnding.test(String(value.value))) return [];
-    const target = fileAt('property', String(value.value), '');
-    const [from, to] = value.range;
+  const values = frontMatterOf(text)?.properties.flatMap((property) => (property.isList ? [] : property.values)) ?? [];
+  return values.flatMap(({ text: address, from, to }) => {
+    const target = imageEnding.test(address) ? fileAt('property', address, '') : null;
     return target === null ? [] : { ...target, from, to, isEmbedded: true, place: 'front matter' as const };
   });
 }

@@ -18,6 +18,8 @@ const savedLink = z.object({
   access: visitAccess,
   createdAtMs: z.number(),
   expiresAtMs: z.number(),
+  /** The link was made with release 1aaf3fc: see `EarlierLinks`. */
+  isEarlier: z.literal(true).optional(),
 });
 
 const savedVisits = z.object({

@@ -54,10 +54,10 @@ export class SharedNotes {
 
   async #texts(link: VisitLink, candidates: readonly NoteId[] | undefined): Promise<readonly SearchableNote[]> {
     const { scope, keys } = link;
-    const { tagged, decisions } = this.partsOf(link).sharing;
-    if (scope.type !== 'tag') return tagged.textsOf(narrowed(scope, candidates));
-    const withTag = (await tagged.withTags([scope.tag], candidates)).get(scope.tag) ?? [];
-    return withTag.filter(({ note }) => decisions.isShared({ visit: keys.id, waits: true }, note));
+    const { sharing } = this.partsOf(link);
+    if (scope.type !== 'tag') return sharing.tagged.textsOf(narrowed(scope, candidates));
+    const withTag = await sharing.notesFor({ visit: keys.id, tag: scope.tag }, candidates);
+    return withTag.filter(({ note }) => sharing.decisions.isShared({ visit: keys.id, waits: true }, note));
   }
 
   *#attachmentsIn(notes: readonly SearchableNote[]): Generator<void, Set<string>> {

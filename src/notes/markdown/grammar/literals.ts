@@ -1,7 +1,7 @@
 /** The constructs that need no partner elsewhere in the paragraph. Other marks have no effect across their borders. */
-import { tagAt } from '../../text/tags-and-links.ts';
 import type { InlineRule } from './inline-rule.ts';
 import { isBetweenPrices } from './prices.ts';
+import { tagAt } from './tag-spelling.ts';
 
 /**
  * Backticks without a partner read the rest of the paragraph. That happens once for each length, so the length has a limit. Backticks

@@ -1,8 +1,8 @@
 /** Finds the tag that a person may still be typing. Reads only the line or the properties, so it is fast enough for each key. */
 import type { Text } from '@codemirror/state';
 import type { TextSelection } from '../../text/selections.ts';
-import { tagAt } from '../../text/tags-and-links.ts';
 import { maxFrontMatterLength } from '../grammar/front-matter.ts';
+import { tagAt } from '../grammar/tag-spelling.ts';
 import { isWithin } from './tag-names.ts';
 import { propertyTags } from './written-tags.ts';
 

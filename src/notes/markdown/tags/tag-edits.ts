@@ -2,8 +2,9 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { criticMarksIn } from '../../text/critic-marks.ts';
 import type { Splice } from '../../text/splices.ts';
-import { tagAt, tagKey } from '../../text/tags-and-links.ts';
+import { tagKey } from '../../text/tags-and-links.ts';
 import { frontMatterOf } from '../grammar/front-matter.ts';
+import { tagAt } from '../grammar/tag-spelling.ts';
 import { isWithin, renamedTag } from './tag-names.ts';
 import { removalRanges, staysAsWord, type PlacedTag } from './tag-removal.ts';
 import { writtenTags, type WrittenTag } from './written-tags.ts';

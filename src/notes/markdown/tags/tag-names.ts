@@ -1,5 +1,6 @@
 /** The rules for nested tags. A name is written without `#`, and a key is the result of `tagKey`. */
-import { tagAt, tagKey } from '../../text/tags-and-links.ts';
+import { tagKey } from '../../text/tags-and-links.ts';
+import { tagAt } from '../grammar/tag-spelling.ts';
 
 export const templateTag = 'template';
 

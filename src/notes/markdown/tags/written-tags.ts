@@ -1,10 +1,11 @@
 /** Finds the places at which a note has its tags. Code, formulas and addresses have none. */
 import type { SyntaxNode } from '@lezer/common';
-import { isScalar, isSeq, type Scalar } from 'yaml';
 import { withoutCriticMarks } from '../../text/critic-marks.ts';
-import { isTagName, tagKey } from '../../text/tags-and-links.ts';
+import { tagKey } from '../../text/tags-and-links.ts';
 import { frontMatterOf } from '../grammar/front-matter.ts';
 import { parserSkipping } from '../grammar/note-parser.ts';
+import { isTagProperty, type PropertyValue } from '../grammar/properties.ts';
+import { isTagName } from '../grammar/tag-spelling.ts';
 import { isTag, ParsedNote, type SourceRange } from '../parsed-note.ts';
 
 export interface WrittenTag {
@@ -46,17 +47,15 @@ export function* textTags(
   return tags;
 }
 
-/** Reads `tags: a, b` and every kind of YAML list in the front matter. Spaces within a tag become hyphens. */
+/** Reads `tags: a, b` and every kind of YAML list in the properties `tags` and `tag`. Spaces within a tag become hyphens. */
 export function propertyTags(text: string): WrittenTag[] {
-  const { source = '', properties } = frontMatterOf(text) ?? {};
-  const { value } = properties?.items.find(({ key }) => isScalar(key) && /^tags?$/i.test(String(key.value))) ?? {};
-  return (isSeq(value) ? value.items : [value]).flatMap((item) => (isScalar(item) ? tagsInScalar(item, source) : []));
+  const { source = '', properties = [] } = frontMatterOf(text) ?? {};
+  return properties.filter(isTagProperty).flatMap(({ values }) => values.flatMap((value) => tagsIn(value, source)));
 }
 
-function tagsInScalar(scalar: Scalar, source: string): WrittenTag[] {
-  const [start = 0, valueEnd = 0] = scalar.range ?? [];
+function tagsIn({ text, from: start, to: valueEnd }: PropertyValue, source: string): WrittenTag[] {
   // YAML takes `#travel` for a comment.
-  const names = String(scalar.value) || (/^.*/.exec(source.slice(start))?.[0] ?? '');
+  const names = text || (/^#\S.*/.exec(source.slice(start))?.[0] ?? '');
   const end = Math.max(valueEnd, start + names.length);
   const tags: WrittenTag[] = [];
   let position = start;

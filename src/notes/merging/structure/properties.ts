@@ -1,5 +1,4 @@
 /** Properties count only at the very top of a note, and each name has one value. */
-import { isScalar } from 'yaml';
 import { frontMatterOf } from '../../markdown/grammar/front-matter.ts';
 import { groupBy } from '../places/group-by.ts';
 import { doubtStructure, newLine, resultLines, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
@@ -60,8 +59,8 @@ function lineCountOf(text: string): number {
 
 /** Returns the indexes of the lines in which each name stands. */
 function namesIn(text: string): Map<string, number[]> {
-  const keys = frontMatterOf(text)?.properties.items.flatMap(({ key }) => (isScalar(key) ? key : [])) ?? [];
-  const lineOf = (position = 0): number => text.slice(0, position).split('\n').length - 1;
-  const byName = groupBy(keys, ({ value }) => String(value).toLowerCase());
-  return new Map(Array.from(byName, ([name, all]) => [name, all.map(({ range }) => lineOf(range?.[0]))]));
+  const keys = frontMatterOf(text)?.properties ?? [];
+  const lineOf = (position: number): number => text.slice(0, position).split('\n').length - 1;
+  const byName = groupBy(keys, ({ name }) => name.toLowerCase());
+  return new Map(Array.from(byName, ([name, all]) => [name, all.map(({ from }) => lineOf(from))]));
 }

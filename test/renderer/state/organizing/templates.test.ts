@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { parse } from 'yaml';
 import { formatDate } from '../../../../renderer/state/organizing/date-format.ts';
 import { textFromTemplate, textUnderTag, titleFromTemplate } from '../../../../renderer/state/organizing/templates.ts';
 import { tagsAndLinksOf } from '../../../../src/notes/markdown/note-contents.ts';
@@ -13,6 +14,23 @@ it('a note from a template has its variables filled in, and is no template', () 
   expect(textFromTemplate('---\nday: {{date}}\ntags: [template, a]\n---', values, null)).toBe(
     '---\nday: 2027-01-02\ntags: [a]\n---',
   );
+});
+
+it.each(['Q1: plans', 'a, b', '#1 "best"', "Bo's \\ [x]", '- a', '@home', '*', 'null', '{a}', 'a # b', '会议：预算'])(
+  'the title %j stays one value in each kind of property',
+  (title) => {
+    const yaml = `a: {{title}}\nb: "{{title}}"\nc: '{{title}}'\nd: [x, {{title}}]\ne:\n  - On {{date}} {{title}}\nf: |-\n  {{title}}`;
+    const text = textFromTemplate(`---\n${yaml}\ntags: [template, a]\n---`, { ...values, title }, null);
+    expect(parse(text.slice(0, -'---'.length))).toEqual({
+      ...{ a: title, b: title, c: title, d: ['x', title], e: [`On 2027-01-02 ${title}`], f: title },
+      tags: ['a'],
+    });
+  },
+);
+
+it('a filled link in a property stays a link', () => {
+  const text = textFromTemplate('---\nup: [[{{title}}]]\n---\n{{title}}', { ...values, title: 'a, b' }, null);
+  expect(text).toBe('---\nup: "[[a, b]]"\n---\na, b');
 });
 
 it('a note from a template gets the tag under which it begins, unless that is the tag of templates', () => {

@@ -1,0 +1,43 @@
+/** Says quietly which line of the properties is not valid YAML. The hint waits while the cursor is in that line. */
+import type { EditorState, Extension } from '@codemirror/state';
+import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
+import { frontMatterOf, withoutVariables, type FrontMatter } from '../../../src/notes/markdown/grammar/front-matter.ts';
+import { parseYaml, propertiesInYaml } from '../../../src/notes/markdown/grammar/properties.ts';
+import { frameAt } from '../marks/frames.ts';
+
+/** Each of them is parsed by itself. */
+const mostProperties = 200;
+const flaws = new WeakMap<FrontMatter, number>();
+
+export function propertyHint(hint: string): Extension {
+  const flawedLine = Decoration.line({ class: 'cm-broken-property', attributes: { 'data-hint': hint } });
+  const decorate = (state: EditorState): DecorationSet => {
+    const frame = state.sliceDoc(0, 3) === '---' ? frameAt(state, 0) : null;
+    const found = frame && frontMatterOf(state.sliceDoc(0, frame.to));
+    if (found?.syntax !== 'broken') return Decoration.none;
+    const flaw = flaws.get(found) ?? flawIn(found);
+    flaws.set(found, flaw);
+    const { from, to } = state.doc.lineAt(flaw);
+    const { head } = state.selection.main;
+    return from <= head && head <= to ? Decoration.none : Decoration.set(flawedLine.range(from));
+  };
+  return [EditorView.decorations.compute(['doc', 'selection'], decorate), style];
+}
+
+/** Returns a position in the first broken property. If each is valid by itself, the flaw stands above them. */
+function flawIn({ source, properties }: FrontMatter): number {
+  for (const { from, to } of properties.slice(0, mostProperties)) {
+    const yaml = withoutVariables(source.slice(from, to));
+    if (propertiesInYaml(yaml) === null) return Math.min(to, from + (parseYaml(yaml).errors[0]?.pos[0] ?? 0));
+  }
+  return source.search(/\n\s*\S/) + 1;
+}
+
+const style = EditorView.theme({
+  '.cm-broken-property::after': {
+    content: 'attr(data-hint)',
+    marginInlineStart: '16px',
+    color: 'var(--ink-2)',
+    font: 'italic 12px var(--sans)',
+  },
+});

@@ -1,0 +1,74 @@
+import type { Text } from '@codemirror/state';
+import { hadTagBefore } from '../../../notes/markdown/tags/earlier-reading.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
+import { runInSlices } from '../../shared/time-slices.ts';
+import { sliceMs } from '../catalog/local-texts.ts';
+import type { TagLink } from './group-links.ts';
+
+export interface AgreedNote {
+  readonly visit: string;
+  readonly note: NoteId;
+}
+
+interface NoteWithText {
+  readonly note: NoteId;
+  readonly text: Text;
+}
+
+/**
+ * The links that this laptop made with release 1aaf3fc. Today, more notes have their tags, for example in broken properties. Nobody
+ * chose to share those, so each of them waits until it is shared on this laptop.
+ */
+export class EarlierLinks {
+  readonly #clock: LaptopClock;
+  /** The results of `hadTagBefore`, for each link. */
+  readonly #readings = new Map<string, WeakMap<Text, boolean>>();
+  readonly #agreed = new Map<string, Set<NoteId>>();
+
+  constructor(clock: LaptopClock, agreed: readonly AgreedNote[]) {
+    this.#clock = clock;
+    for (const { visit, note } of agreed) this.#agreedFor(visit).add(note);
+  }
+
+  add(visits: readonly string[]): void {
+    for (const visit of visits) if (!this.#readings.has(visit)) this.#readings.set(visit, new WeakMap());
+  }
+
+  /** Returns those of the notes with its tag that a link may share. For other links, these are all. */
+  async allowed<Note extends NoteWithText>(
+    link: Pick<TagLink, 'visit' | 'tag'>,
+    notes: readonly Note[],
+  ): Promise<readonly Note[]> {
+    const readings = this.#readings.get(link.visit);
+    if (readings === undefined) return notes;
+    await runInSlices(this.#clock, readInto(readings, notes, link.tag), sliceMs, {});
+    return notes.filter(({ note, text }) => readings.get(text) === true || this.#agreedFor(link.visit).has(note));
+  }
+
+  agree({ visit }: Pick<TagLink, 'visit'>, notes: readonly NoteId[]): void {
+    if (this.#readings.has(visit)) for (const note of notes) this.#agreedFor(visit).add(note);
+  }
+
+  agreed(): AgreedNote[] {
+    return [...this.#agreed].flatMap(([visit, notes]) => Array.from(notes, (note) => ({ visit, note })));
+  }
+
+  #agreedFor(visit: string): Set<NoteId> {
+    const notes = this.#agreed.get(visit) ?? new Set();
+    this.#agreed.set(visit, notes);
+    return notes;
+  }
+}
+
+function* readInto(
+  readings: WeakMap<Text, boolean>,
+  notes: readonly NoteWithText[],
+  tag: string,
+): Generator<void, void> {
+  for (const { text } of notes) {
+    if (readings.has(text)) continue;
+    readings.set(text, yield* hadTagBefore(text.toString(), tag));
+    yield;
+  }
+}

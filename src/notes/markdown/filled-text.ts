@@ -1,0 +1,70 @@
+/**
+ * Fills in the variables of a template. In a property, the result stays one value, whatever characters it has. With the title `Q1: plans`:
+ *
+ *     title: {{title}}         title: "Q1: plans"
+ *     day: {{date}}            day: 2026-03-14
+ *     up: [[{{title}}]]        up: "[[Q1: plans]]"
+ */
+import { visit, type Scalar } from 'yaml';
+import type { Splice } from '../text/splices.ts';
+import { frontMatterOf, withoutVariables } from './grammar/front-matter.ts';
+import { parseYaml, propertiesInYaml } from './grammar/properties.ts';
+import type { SourceRange } from './parsed-note.ts';
+
+interface PlacedScalar extends SourceRange {
+  readonly type: Scalar['type'];
+}
+
+/** `fillings` are in the order of the text. */
+export function filledText(text: string, fillings: readonly Splice[]): string {
+  const masked = withoutVariables(text);
+  const isIn = (range: SourceRange, { from, to }: SourceRange): boolean => range.from <= from && to <= range.to;
+  const values = scalarsIn(masked).flatMap((scalar) => {
+    const own = fillings.filter((filling) => isIn(scalar, filling));
+    return own.length === 0 ? [] : filledValue(text, scalar, own);
+  });
+  const others = fillings.filter((filling) => !values.some((value) => isIn(value, filling)));
+  return filled(
+    text,
+    { from: 0, to: text.length },
+    [...values, ...others].sort((a, b) => a.from - b.from),
+  );
+}
+
+/** Reads each property by itself, because another one may be broken. */
+function scalarsIn(text: string): PlacedScalar[] {
+  const scalars: PlacedScalar[] = [];
+  for (const { from, to } of frontMatterOf(text)?.properties ?? [])
+    visit(parseYaml(text.slice(from, to)), {
+      Scalar(_key, { type, range }) {
+        if (range) scalars.push({ type, from: from + range[0], to: from + range[1] });
+      },
+    });
+  return scalars;
+}
+
+function filledValue(text: string, { type, from, to }: PlacedScalar, fillings: readonly Splice[]): Splice {
+  const escaped = (escape: (value: string) => string): Splice => {
+    const inserts = fillings.map((filling) => ({ ...filling, insert: escape(filling.insert) }));
+    return { from, to, insert: filled(text, { from, to }, inserts) };
+  };
+  if (type === 'QUOTE_DOUBLE') return escaped((value) => JSON.stringify(value).slice(1, -1));
+  if (type === 'QUOTE_SINGLE') return escaped((value) => value.replaceAll("'", "''"));
+  const plain = escaped((value) => value);
+  const value = plain.insert.replace(/\s*\n\s*/g, ' ');
+  if (type !== 'PLAIN' || needsNoQuotes(value)) return plain;
+  const isLink = text.startsWith('[[', from - 2) && text.startsWith(']]', to);
+  return isLink
+    ? { from: from - 2, to: to + 2, insert: JSON.stringify(`[[${value}]]`) }
+    : { from, to, insert: JSON.stringify(value) };
+}
+
+/** A list in brackets is the strictest place for a value. */
+function needsNoQuotes(value: string): boolean {
+  return propertiesInYaml(`name: [${value}]`)?.[0]?.values[0]?.text === value;
+}
+
+function filled(text: string, { from, to }: SourceRange, fillings: readonly Splice[]): string {
+  const parts = fillings.map((filling, i) => text.slice(fillings[i - 1]?.to ?? from, filling.from) + filling.insert);
+  return parts.join('') + text.slice(fillings.at(-1)?.to ?? from, to);
+}

@@ -1,0 +1,94 @@
+/** Reads the names and values of properties: as YAML if they are valid, and else line by line. Positions refer to the given text. */
+import { isMap, isScalar, isSeq, parseDocument, type Document, type Scalar } from 'yaml';
+
+interface Span {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Reaches from its name to the end of its last line. */
+export interface Property extends Span {
+  readonly name: string;
+  readonly nameTo: number;
+  readonly isList: boolean;
+  /** The one text, or the texts of a list. Leaves out `null` and `~`, and all that lies deeper. */
+  readonly values: readonly PropertyValue[];
+}
+
+/** The range includes quotation marks, and the text does not. */
+export interface PropertyValue extends Span {
+  readonly text: string;
+}
+
+type NamedProperty = Omit<Property, 'to'>;
+
+const emptyValue = /^(?:~|null|Null|NULL)$/;
+/** People also write `tags:a`, and `tags：旅行` with a Chinese input method. */
+const nameAtStartOfLine = /^(?:(tags?)[ \t]*[:：]|([^\s#>:-][^:\n]{0,99}):(?=\s|$))/gim;
+
+export const isTagProperty = ({ name }: Pick<Property, 'name'>): boolean => /^tags?$/i.test(name);
+
+/** All values stay strings, and a name may stand twice. */
+export const parseYaml = (yaml: string): Document.Parsed =>
+  parseDocument(yaml, { schema: 'failsafe', uniqueKeys: false, prettyErrors: false });
+
+/** Returns null unless the text is a valid mapping. */
+export function propertiesInYaml(yaml: string): Property[] | null {
+  const { contents, errors } = parseYaml(yaml);
+  if (errors.length > 0 || !isMap(contents)) return null;
+  const named = contents.items.flatMap(({ key, value }): NamedProperty[] => {
+    if (!isScalar(key)) return [];
+    const values = (isSeq(value) ? value.items : [value]).flatMap((item) => (isScalar(item) ? valueOf(item) : []));
+    return [{ name: String(key.value), from: key.range[0], nameTo: key.range[1], isList: isSeq(value), values }];
+  });
+  return withEnds(named, yaml);
+}
+
+/** Each line that begins with a name begins a property, so a flaw in one of them does not reach the next. */
+export function propertiesByLine(yaml: string): Property[] {
+  const names = [...yaml.matchAll(nameAtStartOfLine)];
+  const named = names.map(({ 0: head, 1: tags, 2: other, index: from }, i): NamedProperty => {
+    const written = (tags ?? other ?? '').trimEnd();
+    const values = looseValues(yaml, { from: from + head.length, to: names[i + 1]?.index ?? yaml.length });
+    return { name: unquoted(written), from, nameTo: from + written.length, ...values };
+  });
+  return withEnds(named, yaml);
+}
+
+function valueOf({ value, type, range }: Scalar): PropertyValue[] {
+  const [from = 0, to = 0] = range ?? [];
+  return type === 'PLAIN' && emptyValue.test(String(value)) ? [] : [{ text: String(value), from, to }];
+}
+
+function withEnds(properties: readonly NamedProperty[], yaml: string): Property[] {
+  return properties.map((property, i) => {
+    const source = yaml.slice(property.from, properties[i + 1]?.from);
+    return { ...property, to: property.from + source.trimEnd().length };
+  });
+}
+
+/** `[a, #b]` or `[a, b`, but no `[[link]]`. */
+const inBrackets = /^\s*\[(?!\[)([^\]]*)/d;
+const quotedItems = /^[ \t]*((?:"[^"\n]*"|'[^'\n]*')[ \t]*,.*)/d;
+const itemBetweenCommas = /("[^"\n]*"|'[^'\n]*'|[^\s,][^,\n]*)/dg;
+/** The rest of the first line or the indented line below it, and each item of a list below. */
+const lineOrItem = /(?:^[ \t]*(?:\n[ \t]+(?!-))?|\n[ \t]*-[ \t]*)(\S.*)/dg;
+
+function looseValues(yaml: string, { from, to }: Span): Pick<Property, 'isList' | 'values'> {
+  const source = yaml.slice(from, to);
+  const [listFrom, listTo] = (inBrackets.exec(source) ?? quotedItems.exec(source))?.indices?.[1] ?? [];
+  const hasCommas = listFrom !== undefined;
+  const items = [...source.slice(listFrom, listTo).matchAll(hasCommas ? itemBetweenCommas : lineOrItem)];
+  const values = items.flatMap(({ 1: item = '', indices }): PropertyValue[] => {
+    const written = (hasCommas ? item : withoutComment(item)).trimEnd();
+    const start = from + (listFrom ?? 0) + (indices?.[1]?.[0] ?? 0);
+    return emptyValue.test(written) ? [] : [{ text: unquoted(written), from: start, to: start + written.length }];
+  });
+  return { isList: hasCommas || /^[ \t]*\n/.test(source), values };
+}
+
+/** `#a #b` stays whole, because people mean tags by it. */
+const withoutComment = (item: string): string =>
+  /^(?:"[^"]*"|'[^']*'|#\S.*|.*?(?=(?:^|\s)#|$))/.exec(item)?.[0] ?? item;
+
+const unquoted = (text: string): string => text.replace(/^(["'])(.*?)\1?$/, '$2');

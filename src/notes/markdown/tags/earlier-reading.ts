@@ -1,0 +1,24 @@
+/** Release 1aaf3fc found fewer tags in properties. Its links for visitors keep that reading. */
+import { beginsWithEmptyLine, frontMatterOf } from '../grammar/front-matter.ts';
+import { isTagProperty } from '../grammar/properties.ts';
+import { signInWord } from '../grammar/tag-spelling.ts';
+import { isWithin } from './tag-names.ts';
+import { propertyTags, writtenTags, type WrittenTag } from './written-tags.ts';
+
+const sign = new RegExp(signInWord, 'u');
+
+/** Returns true if that release has found the tag too. The text must have the tag today. */
+export function* hadTagBefore(text: string, tag: string): Generator<void, boolean> {
+  const found = frontMatterOf(text);
+  if (found === null) return true;
+  const isWanted = ({ name }: WrittenTag): boolean => isWithin(name, tag);
+  // These properties were Markdown, as they are today below an empty line.
+  if (found.syntax !== 'valid' || beginsWithEmptyLine(text)) return (yield* writtenTags(`\n${text}`)).some(isWanted);
+  const inProperties = propertyTags(text).filter(isWanted);
+  if (inProperties.length === 0) return true;
+  // Only the first list counted, and no name with such a sign.
+  const firstListTo = found.properties.find(isTagProperty)?.to ?? 0;
+  if (inProperties.some(({ name, range }) => range !== null && range.to <= firstListTo && !sign.test(name)))
+    return true;
+  return (yield* writtenTags(text)).some((each) => !each.isProperty && isWanted(each));
+}
