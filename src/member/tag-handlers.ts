@@ -1,4 +1,5 @@
 import type { TagProgress, TagResults } from '../api/contract.ts';
+import type { ColourTest } from './cluster/catalog/note-index.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { ApiError } from './errors.ts';
 import type { Client, Handlers } from './server/rpc.ts';
@@ -9,10 +10,18 @@ export function tagHandlers(
   parts: () => ClusterParts,
   visits: Pick<Visits, 'previewRename'>,
 ): Pick<Handlers, keyof TagResults> {
+  /** A colour that a link shares is always a tag, so that people see what visitors get. */
+  const colourTest = (colours = true): ColourTest => {
+    const shared = new Set(parts().sharing.links.forTags().map(({ tag }) => tag));
+    return (tag) => colours || shared.has(tag);
+  };
   return {
-    'tags.list': async () => ({ tags: await parts().noteIndex.tags() }),
-    'tags.tree': ({ withinMs = Infinity }) => parts().noteIndex.tree(withinMs),
-    'tags.notes': async ({ tag }) => ({ notes: await parts().noteIndex.tagged(tag) }),
+    'tags.list': async ({ colours, notes }) => ({ tags: await parts().noteIndex.tags(colourTest(colours), notes && new Set(notes)) }),
+    'tags.tree': ({ withinMs = Infinity, colours }) => parts().noteIndex.tree(withinMs, colourTest(colours)),
+    'tags.notes': async ({ tag, colours }) => {
+      const { noteIndex } = parts();
+      return { notes: await (tag === null ? noteIndex.untagged(colourTest(colours)) : noteIndex.tagged(tag)) };
+    },
     'tags.add': async ({ tag, notes }, client) => {
       const { tagEditor, sharing } = parts();
       const result = await tagEditor.edit({ type: 'add', tag }, notes, progressTo(client));

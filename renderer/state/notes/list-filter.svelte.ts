@@ -47,7 +47,7 @@ export class ListFilter {
 /** Returns null if a later search has cancelled this one. */
 async function notesIn(scope: ListScope, connection: MemberConnection): Promise<ScopedNotes | null> {
   if (scope.type === 'tag') {
-    const { notes } = await connection.call('tags.notes', { tag: scope.tag });
+    const { notes } = await connection.call('tags.notes', { tag: scope.tag, colours: false });
     return byNote(notes.map((note) => [note, null]));
   }
   const { hits } = await connection.call('search', { text: scope.text, operators: true, all: true });

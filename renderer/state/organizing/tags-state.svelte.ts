@@ -53,6 +53,12 @@ export class TagsState {
     this.#toast = toast;
     this.#shares = shares;
     connection.on('retagging', (progress) => (this.#progress = progress));
+    // A colour is a folder while a link shares it.
+    let links = 0;
+    connection.on('visits', ({ visits, elsewhere = [] }) => {
+      if (visits.length + elsewhere.length !== links) void this.#tree?.load();
+      links = visits.length + elsewhere.length;
+    });
   }
 
   /** Until the first answer: the last tree of this group, or null. */
@@ -85,7 +91,8 @@ export class TagsState {
 
   /** After a start, the member reads all notes. With thousands of them and no last tree, the tags of the latest ones appear first. */
   async #askForTree(): Promise<Results['tags.tree']> {
-    const tree = await this.#connection.call('tags.tree', this.tree === null ? { withinMs: firstTreeMs } : {});
+    const limit = this.tree === null ? { withinMs: firstTreeMs } : {};
+    const tree = await this.#connection.call('tags.tree', { ...limit, colours: false });
     if (tree.isComplete) rememberTree(tree);
     else setTimeout(() => void this.#tree?.load());
     return tree;

@@ -1,20 +1,22 @@
 import { z } from 'zod';
 import type { NewlyShared } from '../shared/newly-shared.ts';
-import { none, noteId, tag, withinMs } from '../shared/parameters.ts';
+import { noteId, tag, withinMs } from '../shared/parameters.ts';
 
 const notes = z.array(noteId).max(100_000);
+/** False: a tag such as `#1a1a1a` that stands only in running text does not count, unless a link shares it. */
+const colours = z.boolean().optional();
 
 /**
  * A change of tags is an ordinary edit of each note, so it needs no majority. It resolves when all edits are on this disk. Its
  * client receives `retagging` events.
  */
 export const tagMethods = {
-  /** Returns up to 1,000 tags, the most used first. */
-  'tags.list': none,
+  /** Returns up to 1,000 tags, the most used first. `notes`: only the tags of these. */
+  'tags.list': z.object({ colours, notes: notes.optional() }).strict(),
   /** Returns all tags with their children. Counts the first 10,000 tags of each note. */
-  'tags.tree': z.object({ withinMs }).strict(),
+  'tags.tree': z.object({ withinMs, colours }).strict(),
   /** Returns the notes with a tag, last changed first. Null: the notes without any tag. */
-  'tags.notes': z.object({ tag: tag.nullable() }).strict(),
+  'tags.notes': z.object({ tag: tag.nullable(), colours }).strict(),
   'tags.add': z.object({ tag, notes }).strict(),
   /**
    * Renames a tag and its children in all notes. If `to` exists, the two are merged. Fails with `shares-more` if a link of any member

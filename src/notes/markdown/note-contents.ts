@@ -2,6 +2,7 @@
 import { tagKey, type NoteLink } from '../text/tags-and-links.ts';
 import { parserSkipping } from './grammar/note-parser.ts';
 import { ParsedNote } from './parsed-note.ts';
+import { placedTags } from './tags/lines-of-tags.ts';
 import { mayHaveTags, propertyTags, textTags, type WrittenTag } from './tags/written-tags.ts';
 
 export interface TagsAndLinks {
@@ -9,6 +10,8 @@ export interface TagsAndLinks {
   readonly tags: readonly string[];
   /** Each spelling of these tags once. */
   readonly tagNames: readonly string[];
+  /** Those of the `tags` that look like `#1a1a1a`, and stand only in running text. Absent if there is none. */
+  readonly colours?: readonly string[];
   /** In the order of the text. Includes embedded links (`![[…]]`), without the exclamation mark. */
   readonly links: readonly NoteLink[];
 }
@@ -24,7 +27,7 @@ export function tagsAndLinksOf(text: string): TagsAndLinks {
 
 export function* tagsAndLinksInSteps(text: string): Generator<void, TagsAndLinks> {
   const properties = propertyTags(text);
-  if (!mayHaveAny(text)) return contents(properties, []);
+  if (!mayHaveAny(text)) return contents(text, properties, []);
   const note = yield* ParsedNote.inSteps(text, parser);
   const links: NoteLink[] = [];
   note.tree.iterate({
@@ -33,10 +36,20 @@ export function* tagsAndLinksInSteps(text: string): Generator<void, TagsAndLinks
       if (link !== null) links.push(link);
     },
   });
-  return contents([...properties, ...(yield* textTags(note))], links);
+  return contents(text, [...properties, ...(yield* textTags(note))], links);
 }
 
-function contents(written: readonly WrittenTag[], links: readonly NoteLink[]): TagsAndLinks {
+function contents(text: string, written: readonly WrittenTag[], links: readonly NoteLink[]): TagsAndLinks {
   const tagNames = [...new Set(written.map(({ name }) => name))];
-  return { tags: [...new Set(tagNames.map(tagKey))], tagNames, links };
+  const colours = tagNames.some(looksLikeColour) ? coloursAmong(text, written) : [];
+  return { tags: [...new Set(tagNames.map(tagKey))], tagNames, links, ...(colours.length > 0 && { colours }) };
+}
+
+/** `#facade` is a word. */
+const looksLikeColour = (name: string): boolean => /^(?=.*\d)(?:[\da-f]{6}|[\da-f]{8})$/i.test(name);
+
+function coloursAmong(text: string, written: readonly WrittenTag[]): string[] {
+  const tags = placedTags(text, written).filter(({ name }) => looksLikeColour(name));
+  const meant = new Set(tags.filter(({ isWord }) => !isWord).map(({ name }) => tagKey(name)));
+  return [...new Set(tags.map(({ name }) => tagKey(name)))].filter((key) => !meant.has(key));
 }

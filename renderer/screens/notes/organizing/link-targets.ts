@@ -12,7 +12,7 @@ export function linkTargets(app: AppState, note: string): LinkTargets {
     titles: () => app.notes.notes?.map(({ title }) => title) ?? [],
     textOf: (title) => textOf(app, title).catch(() => null),
     tags: () =>
-      app.connection.call('tags.list', {}).then(
+      app.connection.call('tags.list', { colours: false }).then(
         ({ tags }) => tags.map(({ tag }) => tag),
         () => [],
       ),

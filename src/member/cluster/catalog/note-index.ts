@@ -16,6 +16,8 @@ interface IndexEntry {
   readonly tags: readonly string[];
   /** The spellings of the first tags and of their parents, by key. */
   readonly counted: ReadonlyMap<string, string>;
+  /** See `TagsAndLinks`. */
+  readonly colours: ReadonlySet<string> | undefined;
   /** The first link to each title key. */
   readonly links: ReadonlyMap<string, MatchRange>;
 }
@@ -28,9 +30,11 @@ interface CountedTag extends TagBranch {
 
 interface TagTally {
   readonly branches: ReadonlyMap<string, CountedTag>;
-  /** A number of notes. */
-  readonly untagged: number;
+  readonly untagged: NoteId[];
 }
+
+/** Returns true if a tag counts although all notes use it as a colour. */
+export type ColourTest = (tag: string) => boolean;
 
 type NoteVisitor = (note: SearchableNote, entry: IndexEntry) => void;
 
@@ -51,32 +55,34 @@ export class NoteIndex {
     this.#options = options;
   }
 
-  /** Returns the most used tags first. */
-  async tags(): Promise<TagCount[]> {
-    const { branches } = await this.#countTags(localTexts(this.#options));
+  /** Returns the most used tags first. `among` absent: of all notes. */
+  async tags(countsColour: ColourTest, among?: ReadonlySet<NoteId>): Promise<TagCount[]> {
+    const notes = localTexts(this.#options).filter(({ note }) => among?.has(note) ?? true);
+    const { branches } = await this.#countTags(notes, countsColour);
     return Array.from(branches.values(), ({ tag, notes }) => ({ tag, notes }))
       .sort((a, b) => b.notes - a.notes || (a.tag < b.tag ? -1 : 1))
       .slice(0, maximumTags);
   }
 
   /** Reads the last changed notes first, and begins no further note after `withinMs`. */
-  async tree(withinMs: number): Promise<TagResults['tags.tree']> {
+  async tree(withinMs: number, countsColour: ColourTest): Promise<TagResults['tags.tree']> {
     const notes = new TimedNotes(this.#options.clock, localTexts(this.#options), withinMs);
-    const { branches, untagged } = await this.#countTags(notes);
+    const { branches, untagged } = await this.#countTags(notes, countsColour);
     const tags: TagBranch[] = [];
     for (const branch of branches.values()) {
       const parent = branch.tag.slice(0, Math.max(0, branch.tag.lastIndexOf('/')));
       (branches.get(parent)?.children ?? tags).push(branch);
     }
-    return { tags, untagged, isComplete: notes.isComplete };
+    return { tags, untagged: untagged.length, isComplete: notes.isComplete };
   }
 
-  /** `tag` null: returns the notes without any tag. */
-  async tagged(tag: string | null): Promise<NoteId[]> {
-    const key = tag === null ? null : tagKey(tag);
-    return (await this.withTags((tags) => (key === null ? tags.length === 0 : hasTag(tags, key)))).map(
-      ({ note }) => note,
-    );
+  async tagged(tag: string): Promise<NoteId[]> {
+    const key = tagKey(tag);
+    return (await this.withTags((tags) => hasTag(tags, key))).map(({ note }) => note);
+  }
+
+  async untagged(countsColour: ColourTest): Promise<NoteId[]> {
+    return (await this.#countTags(localTexts(this.#options), countsColour)).untagged;
   }
 
   /** Returns the notes whose tags pass a test. `notes`: the local texts, unless given. */
@@ -102,12 +108,14 @@ export class NoteIndex {
     return found;
   }
 
-  async #countTags(notes: Iterable<SearchableNote>): Promise<TagTally> {
+  async #countTags(notes: Iterable<SearchableNote>, countsColour: ColourTest): Promise<TagTally> {
     const branches = new Map<string, CountedTag>();
-    let untagged = 0;
-    await this.#visit((_note, { counted }) => {
-      if (counted.size === 0) untagged += 1;
+    const folders = new Set<string>();
+    const withoutFolder: { readonly note: NoteId; readonly tags: readonly string[] }[] = [];
+    await this.#visit(({ note }, { tags, counted, colours }) => {
+      if (tags.length === (colours?.size ?? 0)) withoutFolder.push({ note, tags });
       for (const [tag, name] of counted) {
+        if (colours?.has(tag) !== true || countsColour(tag)) folders.add(tag);
         const branch = branches.get(tag) ?? { tag, name, notes: 0, children: [] };
         branches.set(tag, branch);
         branch.notes += 1;
@@ -115,7 +123,9 @@ export class NoteIndex {
         if (name < branch.name) branch.name = name;
       }
     }, notes);
-    return { branches, untagged };
+    for (const tag of branches.keys()) if (!folders.has(tag)) branches.delete(tag);
+    const untagged = withoutFolder.filter(({ tags }) => !tags.some((tag) => folders.has(tag)));
+    return { branches, untagged: untagged.map(({ note }) => note) };
   }
 
   async #visit(visit: NoteVisitor, notes: Iterable<SearchableNote> = localTexts(this.#options)): Promise<void> {
@@ -133,11 +143,11 @@ export class NoteIndex {
 }
 
 function* entryOf(text: Text): Generator<void, IndexEntry> {
-  const { tags, tagNames, links } = yield* tagsAndLinksInSteps(text.toString());
+  const { tags, tagNames, colours, links } = yield* tagsAndLinksInSteps(text.toString());
   const places = links.map(({ title, from, to }) => [titleKey(title), [from, to]] as const);
   const counted = new Map(firstTagsWithParents(tagNames).map((name) => [tagKey(name), name]));
   // A part of a string would keep the whole string in memory.
-  return structuredClone({ tags, counted, links: new Map(places.reverse()) });
+  return structuredClone({ tags, counted, colours: colours && new Set(colours), links: new Map(places.reverse()) });
 }
 
 function firstTagsWithParents(names: readonly string[]): string[] {

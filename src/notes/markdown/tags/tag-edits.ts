@@ -5,8 +5,9 @@ import type { Splice } from '../../text/splices.ts';
 import { tagKey } from '../../text/tags-and-links.ts';
 import { frontMatterOf } from '../grammar/front-matter.ts';
 import { tagAt } from '../grammar/tag-spelling.ts';
+import { placedTags, type PlacedTag } from './lines-of-tags.ts';
 import { isWithin, renamedTag } from './tag-names.ts';
-import { removalRanges, staysAsWord, type PlacedTag } from './tag-removal.ts';
+import { removalSplices } from './tag-removal.ts';
 import { writtenTags, type WrittenTag } from './written-tags.ts';
 
 /** `rename` and `remove` include the children of `tag`. A rename to a tag that exists merges the two. */
@@ -14,8 +15,6 @@ export type TagEdit =
   | { readonly type: 'add'; readonly tag: string }
   | { readonly type: 'remove'; readonly tag: string }
   | { readonly type: 'rename'; readonly tag: string; readonly to: string };
-
-type NamedTag = PlacedTag & Pick<WrittenTag, 'name'>;
 
 /** Returns the names of a note's tags after an edit. */
 export function tagsAfter(names: readonly string[], edit: TagEdit): string[] {
@@ -53,46 +52,41 @@ export function* tagParagraph(text: string, tag: string): Generator<void, Splice
 const insertion = (position: number, insert: string): Splice => ({ from: position, to: position, insert });
 
 function* splicesFor(text: string, tags: readonly WrittenTag[], edit: TagEdit): Generator<void, Splice[]> {
-  const placed = tags.flatMap(({ range, ...tag }) => (range === null ? [] : { ...tag, ...range }));
+  const placed = placedTags(text, tags);
   switch (edit.type) {
     case 'add':
       if (tags.some(({ name }) => tagKey(name) === tagKey(edit.tag))) return [];
       return [joinLastTags(text, placed, edit.tag) ?? (yield* tagParagraph(text, edit.tag))];
     case 'remove':
-      return removals(
-        text,
-        placed.filter(({ name }) => isWithin(name, edit.tag)),
-      );
+      return removalSplices(text, placed, ({ name }) => isWithin(name, edit.tag));
     case 'rename':
       return renames(text, placed, edit.tag, edit.to);
   }
 }
 
 /** A note that ends with a line of tags gets the next one in that line. */
-function joinLastTags(text: string, tags: readonly NamedTag[], tag: string): Splice | null {
+function joinLastTags(text: string, tags: readonly PlacedTag[], tag: string): Splice | null {
   const last = tags.at(-1);
-  if (last === undefined || last.isProperty || text.slice(last.to).trim() !== '') return null;
-  const words = text.slice(text.lastIndexOf('\n', last.from) + 1, last.to).split(' ');
-  return words.every((word) => tagAt(word, 0) === word) ? insertion(last.to, ` #${tag}`) : null;
+  if (last === undefined || last.isProperty || last.isWord || text.slice(last.to).trim() !== '') return null;
+  return insertion(last.to, ` #${tag}${lineEndAt(text, last.to)}`);
 }
 
-function removals(text: string, tags: readonly PlacedTag[]): Splice[] {
-  return removalRanges(text, tags).map(({ from, to }) => ({ from, to, insert: '' }));
-}
+/** A letter that someone types at the end of the note must not continue a new tag. */
+const lineEndAt = (text: string, position: number): string => (position === text.length ? '\n' : '');
 
 /** A merge writes no tag twice into one list: `#trip #travel` becomes `#travel`. */
-function renames(text: string, tags: readonly NamedTag[], from: string, to: string): Splice[] {
+function renames(text: string, tags: readonly PlacedTag[], from: string, to: string): Splice[] {
   const lines = Text.of(text.split('\n'));
-  const entryOf = (tag: NamedTag, name: string): string =>
+  const entryOf = (tag: PlacedTag, name: string): string =>
     `${tag.isProperty ? 0 : lines.lineAt(tag.from).number} ${tagKey(name)}`;
   const staying = new Set(tags.filter(({ name }) => !isWithin(name, from)).map((tag) => entryOf(tag, tag.name)));
-  const isTwice = (tag: NamedTag): boolean =>
-    staying.has(entryOf(tag, renamedTag(tag.name, from, to))) && !staysAsWord(text, tag);
+  const isTwice = (tag: PlacedTag): boolean =>
+    staying.has(entryOf(tag, renamedTag(tag.name, from, to))) && !tag.isWord;
   const affected = tags.filter(({ name }) => isWithin(name, from));
   const renamed = affected.filter((tag) => !isTwice(tag));
   return [
     ...renamed.flatMap((tag) => replaceLevels(text, tag, from.split('/').length, to)),
-    ...removals(text, affected.filter(isTwice)),
+    ...removalSplices(text, tags, (tag) => isWithin(tag.name, from) && isTwice(tag)),
   ];
 }
 

@@ -30,12 +30,12 @@ export function differOnlyInTags(before: TaggedLine, after: TaggedLine): boolean
   const names = [...tagsOnlyIn(before, after), ...tagsOnlyIn(after, before)].sort((a, b) => b.length - a.length);
   if (names.length === 0 || names.length > mostChangedTags) return before.text === after.text;
   // A name has no character with a meaning in a pattern.
-  const tag = new RegExp(`[,，]?["']?#?(?:${names.join('|')})["']?[,，]?`, 'g');
+  const tag = new RegExp(`[,，、]?["']?#?(?:${names.join('|')})["']?[,，、]?`, 'g');
   const rest = ({ text }: TaggedLine): string =>
     text
       .replace(/(?<=\S)\s+/g, '')
       .replace(tag, '')
-      .replace(/^\s*[-+*]?$|[,，](?=#)/g, '');
+      .replace(/^\s*[-+*]?$|[,，、](?=#)/g, '');
   return rest(before) === rest(after);
 }
 

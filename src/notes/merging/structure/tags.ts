@@ -5,7 +5,7 @@
  *     base            side 0                    side 1               result
  *     - idea #work    renames work to office    deletes the line
  *     - idea #work    renames work to office    - good idea #work    - good idea #office
- *     - idea #work    deletes the line          - good idea #work    - good idea
+ *     - idea #work    deletes the line          - good idea #work    - good idea work
  */
 import type { TagEdit } from '../../markdown/tags/tag-edits.ts';
 import { isWithin } from '../../markdown/tags/tag-names.ts';

@@ -34,6 +34,21 @@ it('the tree counts a note once for each parent, and keeps the spelling', async 
   expect([notes.includes(bare), notes.length]).toEqual([true, untagged]);
 });
 
+it('a colour in running text is a tag for scripts, and a folder only if a note means it or a link shares it', async () => {
+  const poster = await writeNote(eva, 'Poster', 'Letters #1A1A1A on #ffeedd80');
+  await writeNote(eva, 'Cafe', 'At #cafe24, #facade\n\n#cafe24');
+  const folders = async (colours: boolean): Promise<string[]> =>
+    (await eva.call('tags.tree', { colours })).tags.map(({ tag }) => tag).filter((tag) => /^[\da-f]+$/.test(tag)).sort();
+  expect(await folders(true)).toEqual(['1a1a1a', 'cafe24', 'facade', 'ffeedd80']);
+  expect(await folders(false)).toEqual(['cafe24', 'facade']);
+  expect((await eva.call('tags.notes', { tag: '1a1a1a' })).notes).toEqual([poster]);
+  expect((await eva.call('tags.notes', { tag: null })).notes).not.toContain(poster);
+  expect((await eva.call('tags.notes', { tag: null, colours: false })).notes).toContain(poster);
+  const { visit } = await eva.call('visits.create', { scope: { type: 'tag', tag: '1a1a1a' } });
+  expect(await folders(false)).toEqual(['1a1a1a', 'cafe24', 'facade']);
+  await eva.call('visits.end', { visit });
+});
+
 it('undo takes back a merge only where it happened, and keeps later typing', async () => {
   const notes = [await writeNote(eva, 'A', 'Rope #old/gear'), await writeNote(eva, 'B', 'Map #new')];
   const { change, changed } = await eva.call('tags.rename', { tag: 'OLD', to: 'new' });

@@ -1,0 +1,38 @@
+/** A tag in a line of tags or in the properties only files its note. Anywhere else, its name is also a word of the text. */
+import { tagAt } from '../grammar/tag-spelling.ts';
+import type { SourceRange } from '../parsed-note.ts';
+import type { WrittenTag } from './written-tags.ts';
+
+export interface PlacedTag extends SourceRange, Omit<WrittenTag, 'range'> {
+  readonly isWord: boolean;
+}
+
+/** The import from Notion writes such a label. */
+const label = /^[\s*]*(?:tags?|标签)\**[:：]\**/i;
+/** Makes a heading or the head of a table of the line above. */
+const underline = /\n[ \t]*(?:=+|--+|[-:]*\|[-:| ]*)[ \t]*(?:\n|$)/y;
+
+/** `#trip, #food` and `Tags: #trip` are lines of tags. `- #trip`, `**#trip**` and `Pack #trip` are not. */
+export function isLineOfTags(line: string): boolean {
+  const start = label.exec(line)?.[0].length ?? 0;
+  for (const { 0: word, index } of line.slice(start).matchAll(/#?[^\s,，、#]+|#/g))
+    if (tagAt(line, start + index) !== word) return false;
+  return line.includes('#');
+}
+
+/** Leaves out the tags without a range. Reads each line once, because a line can have 300,000 tags. */
+export function placedTags(text: string, tags: readonly WrittenTag[]): PlacedTag[] {
+  let line = { to: -1, isOfTags: false };
+  return tags.flatMap(({ range, ...tag }) => {
+    if (range === null) return [];
+    if (!tag.isProperty && range.from > line.to) line = lineAt(text, range.from);
+    return { ...tag, ...range, isWord: !tag.isProperty && !line.isOfTags };
+  });
+}
+
+function lineAt(text: string, position: number): { to: number; isOfTags: boolean } {
+  const lineBreak = text.indexOf('\n', position);
+  const to = lineBreak === -1 ? text.length : lineBreak;
+  underline.lastIndex = to;
+  return { to, isOfTags: isLineOfTags(text.slice(text.lastIndexOf('\n', position) + 1, to)) && !underline.test(text) };
+}
