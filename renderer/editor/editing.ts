@@ -16,6 +16,7 @@ import {
 import type { Extension } from '@codemirror/state';
 import { keymap } from '@codemirror/view';
 import type { Command, KeyBinding } from '@codemirror/view';
+import { behindTags } from './marks/behind-tags.ts';
 import { wholeMarksOnClipboard } from './marks/clipboard.ts';
 import { cursorInText, edgeKeys } from './marks/cursor.ts';
 import { keepDetails } from './marks/details-tags.ts';
@@ -77,6 +78,7 @@ export const editing: Extension = [
   dropHardBreaks,
   keepKinds,
   separateText,
+  behindTags,
   pairFences,
   keepDetails,
   keepMarks,

@@ -1,6 +1,7 @@
 /** Makes the text of a new note from a template, with the variables of Obsidian's templates. */
 import { Text } from '@codemirror/state';
 import { filledText } from '../../../src/notes/markdown/filled-text.ts';
+import { isLineOfTags } from '../../../src/notes/markdown/tags/lines-of-tags.ts';
 import { tagChanges, type TagEdit } from '../../../src/notes/markdown/tags/tag-edits.ts';
 import { isTemplate, isWritableTag, templateTag } from '../../../src/notes/markdown/tags/tag-names.ts';
 import { formatDate } from './date-format.ts';
@@ -22,14 +23,15 @@ export function titleFromTemplate(title: string, values: Omit<TemplateValues, 't
 /** The new note is no template itself. `tag`: the tag under which the person begins the note. */
 export function textFromTemplate(template: string, values: TemplateValues, tag: string | null): string {
   const text = withVariables(edited(template, { type: 'remove', tag: templateTag }), values);
-  return tag === null || isTemplate([tag]) ? text : edited(text, { type: 'add', tag });
+  const tagged = tag === null || isTemplate([tag]) ? text : edited(text, { type: 'add', tag });
+  return isLineOfTags(tagged.slice(tagged.lastIndexOf('\n') + 1)) ? `${tagged}\n` : tagged;
 }
 
-/** Returns the text of an empty note under a tag. The first line is left to the person. */
+/** Returns the text of an empty note under a tag. The first and the last line are left to the person. */
 export function textUnderTag(tag: string | null): string {
   if (tag === null) return '';
   // Only front matter can hold a tag such as `2024`.
-  return isWritableTag(tag) ? `\n\n#${tag}` : `---\ntags: [${tag}]\n---\n`;
+  return isWritableTag(tag) ? `\n\n#${tag}\n` : `---\ntags: [${tag}]\n---\n`;
 }
 
 function withVariables(text: string, { title, now, language }: TemplateValues): string {

@@ -49,6 +49,11 @@ it.each(['trip/spain', '2024'])('a new note under %s has that tag', (tag) => {
   expect(tagsAndLinksOf(textUnderTag(tag)).tags).toEqual([tag]);
 });
 
+it('a letter at the end of a new note continues no tag', () => {
+  for (const text of [textUnderTag('trip'), textFromTemplate('Text\n\n#trip #template', values, null)])
+    expect(tagsAndLinksOf(`${text}Hotel`).tags).toEqual(['trip']);
+});
+
 it.each([
   ['dddd, MMMM Do YYYY', 'en', 'Saturday, January 2nd 2027'],
   ['ddd D MMM YY, h:mm:ss A', 'en', 'Sat 2 Jan 27, 3:04:05 PM'],

@@ -1,0 +1,56 @@
+/**
+ * A person who clicks below the text or presses Ctrl+End wants to write on. If the note ends with a line of tags, the next letter
+ * therefore begins a new line. `keep-marks.ts` explains the examples.
+ *
+ *     '‸a⏎⏎#trip' Mod-End "b" → 'a⏎⏎#trip⏎b‸'
+ *     '‸a⏎⏎#trip' Mod-End Compose:"好" → 'a⏎⏎#trip⏎好‸'
+ *     '‸a⏎⏎#trip' Mod-End " #b" → 'a⏎⏎#trip #b‸'
+ *     '#trip‸' "s" → '#trips‸'
+ *     '‸' "#tr" Mod-End "ip" → '#trip‸'
+ */
+import { EditorState, StateEffect, StateField, Transaction, type Extension } from '@codemirror/state';
+import { EditorView, keymap } from '@codemirror/view';
+import { isLineOfTags } from '../../../src/notes/markdown/tags/lines-of-tags.ts';
+import { isInCode, isTextKey } from './nodes.ts';
+
+const jump = StateEffect.define<'key' | 'click'>();
+
+/** The way in which the cursor has come to the end of the note. */
+const arrival = StateField.define<'typed' | 'jumped' | 'other'>({
+  create: () => 'other',
+  update(before, transaction) {
+    const { effects, docChanged, selection, newDoc, newSelection } = transaction;
+    for (const effect of effects)
+      if (effect.is(jump)) return effect.value === 'key' && before === 'typed' ? before : 'jumped';
+    if (transaction.annotation(Transaction.remote) === true || (!docChanged && selection === undefined)) return before;
+    if (newSelection.main.from < newDoc.length) return 'other';
+    if (!docChanged) return before;
+    return transaction.isUserEvent('input.type') ? 'typed' : 'other';
+  },
+});
+
+const newLine = EditorState.transactionFilter.of((transaction) => {
+  const { startState: state, newDoc } = transaction;
+  const end = state.doc.length;
+  if (state.field(arrival) !== 'jumped' || !isTextKey(transaction) || state.selection.main.from < end) return transaction;
+  const { from, text } = state.doc.lineAt(end);
+  const isGlued = newDoc.sliceString(from, end) === text && /\S/.test(newDoc.sliceString(end, end + 1));
+  if (!isGlued || !/\S$/.test(text) || !isLineOfTags(text) || isInCode(state, end)) return transaction;
+  return [transaction, { changes: { from: end, insert: '\n' }, sequential: true }];
+});
+
+/** The usual handlers then move the cursor. */
+function noteJump(view: EditorView, way: 'key' | 'click'): false {
+  view.dispatch({ effects: jump.of(way) });
+  return false;
+}
+
+export const behindTags: Extension = [
+  arrival,
+  newLine,
+  keymap.of([{ key: 'Mod-End' }, { mac: 'Cmd-ArrowDown' }].map((key) => ({ ...key, run: (view) => noteJump(view, 'key') }))),
+  EditorView.domEventHandlers({
+    mousedown: ({ clientY }, view) =>
+      clientY > view.documentTop + view.lineBlockAt(view.state.doc.length).bottom && noteJump(view, 'click'),
+  }),
+];
