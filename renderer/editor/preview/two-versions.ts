@@ -4,6 +4,7 @@ import { Prec } from '@codemirror/state';
 import type { Extension, Range } from '@codemirror/state';
 import { Decoration, EditorView, keymap, ViewPlugin, WidgetType } from '@codemirror/view';
 import type { DecorationSet, ViewUpdate } from '@codemirror/view';
+import { keepPropertyVersion, propertyVersionsAt } from '../../../src/notes/markdown/property-versions.ts';
 import { keepVersion, quoteMark, versionsAt } from '../../../src/notes/text/second-version.ts';
 import type { TwoVersions, VersionChoice } from '../../../src/notes/text/second-version.ts';
 
@@ -44,7 +45,7 @@ function visibleVersions({ state: { doc }, viewport }: EditorView): TwoVersions[
   const found: TwoVersions[] = [];
   let { number } = doc.lineAt(viewport.from);
   for (const text of doc.iterLines(number, doc.lineAt(viewport.to).number + 1)) {
-    const versions = text.startsWith(quoteMark) ? versionsAt(doc, doc.line(number)) : null;
+    const versions = text.startsWith(quoteMark) ? (versionsAt(doc, doc.line(number)) ?? propertyVersionsAt(doc, doc.line(number))) : null;
     if (versions !== null) found.push(versions);
     number += 1;
   }
@@ -91,10 +92,11 @@ class Buttons extends WidgetType {
 
 export function keepVersionAt(view: EditorView, position: number, choice: VersionChoice): void {
   const { doc, readOnly } = view.state;
-  const versions = versionsAt(doc, doc.lineAt(position));
+  const ofProperty = propertyVersionsAt(doc, doc.lineAt(position));
+  const versions = ofProperty ?? versionsAt(doc, doc.lineAt(position));
   if (versions === null || readOnly) return;
-  const changes = keepVersion(versions, choice);
-  const selection = { anchor: changes.from + changes.insert.length };
+  const changes = view.state.changes((ofProperty === null ? keepVersion : keepPropertyVersion)(versions, choice));
+  const selection = { anchor: changes.mapPos(versions.to, 1) };
   view.dispatch({ changes, selection, annotations: isolateHistory.of('full') });
   view.focus();
 }

@@ -14,6 +14,8 @@ import type { Splice } from './splices.ts';
 
 export const quoteMark = '> ';
 const headingPattern = /^> \*\*.+ · \d{4}-\d\d-\d\d \d\d:\d\d\*\*(?: \(↑([1-9]\d*)\))?$/;
+/** See `../markdown/property-versions.ts`. Earlier releases show it as an ordinary quote. */
+const propertyHeadingPattern = /^> \*\*.+ · \d{4}-\d\d-\d\d \d\d:\d\d\*\* \(↑ (.+)\)$/;
 
 export interface VersionAuthor {
   readonly name: string;
@@ -37,33 +39,45 @@ export interface TwoVersions {
 
 export type VersionChoice = 'first' | 'second' | 'both';
 
-export function quoteVersion(lines: readonly string[], { name, time }: VersionAuthor, firstLines: number): string[] {
-  const heading = `**${name.trim()} · ${time}**${firstLines === 1 ? '' : ` (↑${firstLines})`}`;
+/** `first`: the number of lines of the first version, or the name of its property. */
+export function quoteVersion(lines: readonly string[], { name, time }: VersionAuthor, first: number | string): string[] {
+  const pointer = typeof first === 'string' ? ` (↑ ${first})` : ` (↑${first})`;
+  const heading = `**${name.trim()} · ${time}**${first === 1 ? '' : pointer}`;
   return [...[heading, ...lines].map((line) => quoteMark + line), ''];
 }
 
 export function isVersionHeading(line: string): boolean {
-  return headingPattern.test(line);
+  return headingPattern.test(line) || propertyHeadingPattern.test(line);
+}
+
+/** Returns the name of the property that a heading points to, or null. */
+export function quotedProperty(heading: string): string | null {
+  return propertyHeadingPattern.exec(heading)?.[1] ?? null;
 }
 
 /** Returns the versions around a line, or null if the line is not the heading of a second version. */
 export function versionsAt(text: Text, heading: Line): TwoVersions | null {
   const match = headingPattern.exec(heading.text);
   if (match === null) return null;
-  const second: string[] = [];
-  let { to } = heading;
-  for (let number = heading.number + 1; number <= text.lines; number += 1) {
-    const line = text.line(number);
-    const isQuoted = line.text.startsWith('>') && !headingPattern.test(line.text);
-    if (isQuoted || line.text === '') ({ to } = line);
-    if (!isQuoted) break;
-    second.push(line.text.replace(/^> ?/, ''));
-  }
+  const { to, second } = quoteBelow(text, heading);
   let top = heading.number;
   for (let above = headingAbove(text, top); above !== null; above = headingAbove(text, top)) top = above;
   const from = text.line(Math.max(1, top - Number(match[1] ?? 1))).from;
   const firstTo = Math.max(0, text.line(top).from - 1);
   return { from, firstTo, quotesAbove: text.sliceString(firstTo, Math.max(0, heading.from - 1)), heading, to, second };
+}
+
+export function quoteBelow(text: Text, heading: Line): Pick<TwoVersions, 'to' | 'second'> {
+  const second: string[] = [];
+  let { to } = heading;
+  for (let number = heading.number + 1; number <= text.lines; number += 1) {
+    const line = text.line(number);
+    const isQuoted = line.text.startsWith('>') && !isVersionHeading(line.text);
+    if (isQuoted || line.text === '') ({ to } = line);
+    if (!isQuoted) break;
+    second.push(line.text.replace(/^> ?/, ''));
+  }
+  return { to, second };
 }
 
 /** Returns the number of the heading whose quote ends directly above a line, or null. */

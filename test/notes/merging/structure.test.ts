@@ -23,14 +23,11 @@ const task = '---\nowner: Ana\nkind: task\n---\nText';
 
 // prettier-ignore
 stories('a property has one value', [
-  ['two values at one place', task, ['Ana{>\ndue: May}'], ['Ana{>\ndue: June}'], inAnyOrder('---\nowner: Ana', '\ndue: May', '\ndue: June', '\nkind: task\n---\nText'), 'doubt'],
-  ['two values at different places', task, ['Ana{>\n截止: 五月}'], ['task{>\n截止: 六月}'], '---\nowner: Ana\n截止: 五月\nkind: task\n截止: 六月\n---\nText', 'doubt'],
-  ['a property that gets the name of a new one', task, ['{kind>type}'], ['{>type: memo\n}owner'], '---\ntype: memo\nowner: Ana\ntype: task\n---\nText', 'doubt'],
   ['the same value', task, ['Ana{>\ndue: 2026-04-01}'], ['task{>\ndue: 2026-04-01}'], '---\nowner: Ana\ndue: 2026-04-01\nkind: task\n---\nText', 'silent'],
   ['different properties', task, ['Ana{>\ndue: May}'], ['task{>\nroom: 12}'], '---\nowner: Ana\ndue: May\nkind: task\nroom: 12\n---\nText', 'silent'],
   ['both begin properties', 'Text', [paste('{>---\ndue: May\n---\n}')], [paste('{>---\nroom: 12\n---\n}')], inAnyOrder('---\n', 'due: May\n', 'room: 12\n', '---\nText'), 'silent'],
   ['new properties and a new first line', 'Text', [paste('{>---\ndue: May\n---\n}')], ['{>- tea\n}Text'], '---\ndue: May\n---\n- tea\nText', 'silent'],
-  ['a new property among removed ones', task, ['{---\nowner: Ana\nkind: task\n---\n>}'], ['Ana{>\ndue: May}'], 'due: May\nText', 'doubt'],
+  ['a new property among removed ones', task, ['{---\nowner: Ana\nkind: task\n---\n>}'], ['Ana{>\ndue: May}'], '---\ndue: May\n---\nText', 'doubt'],
 ]);
 
 const comment = '{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: Is this safe?<<}';

@@ -32,8 +32,8 @@ interface Context {
   readonly isQuoted: (place: LinePlace, side: Side) => boolean;
 }
 
-/** Returns the passages. The host of each has its result afterwards. */
-export function settlePassages(alignment: AlignedLines, sign: Signer, effort: Effort): Passage[] {
+/** Returns the passages. The host of each has its result afterwards. `properties`: these lines are never a paragraph, a split or a join. */
+export function settlePassages(alignment: AlignedLines, properties: readonly LinePlace[], sign: Signer, effort: Effort): Passage[] {
   const { orders, stamp } = alignment;
   const quotes = sides.flatMap((side) =>
     quotesIn(orders[side], (place) => textOn(place, side)).map((quote) => ({ ...quote, side })),
@@ -44,7 +44,7 @@ export function settlePassages(alignment: AlignedLines, sign: Signer, effort: Ef
   const quoted = forBoth((side) => new Set(quotes.flatMap((quote) => (quote.side === side ? quote.all : []))));
   const isQuoted = (place: LinePlace, side: Side): boolean => quoted[side].has(place);
   const context = { stamp, sign, effort, tableHeads: tableHeadsIn(orders[0]), quotesAt, isQuoted };
-  const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1]]), effort);
+  const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1], ...properties]), effort);
   for (const passage of passages) {
     const deleter = sides.find((side) => passage.lines[side].length === 0);
     if (deleter === undefined) {
@@ -218,14 +218,14 @@ function withoutQuoteMark(line: StampedLine): StampedLine {
 }
 
 /** The committed version stays in place, or else the earlier one. */
-function sideThatComesFirst([a, b]: Both<StampedLine | undefined>): Side {
+export function sideThatComesFirst([a, b]: Both<StampedLine | undefined>): Side {
   const rank = (line: StampedLine | undefined): number =>
     line?.edit && !isLogWriter(line.stamp.writer) ? line.edit.atMs + 1 : 0;
   const isSecondFirst = rank(a) === rank(b) ? (a?.text ?? '') > (b?.text ?? '') : rank(a) > rank(b);
   return isSecondFirst ? 1 : 0;
 }
 
-function lastChanged(lines: readonly StampedLine[]): StampedLine | undefined {
+export function lastChanged(lines: readonly StampedLine[]): StampedLine | undefined {
   return [...lines].sort((a, b) => (b.edit?.atMs ?? 0) - (a.edit?.atMs ?? 0))[0];
 }
 

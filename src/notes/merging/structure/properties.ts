@@ -1,13 +1,18 @@
-/** Properties count only at the very top of a note, and each name has one value. */
-import { frontMatterOf } from '../../markdown/grammar/front-matter.ts';
-import { groupBy } from '../places/group-by.ts';
-import { doubtStructure, newLine, resultLines, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
-import { forBoth, sides, type Side } from '../words/sides.ts';
+/** Properties count only at the very top of a note, each name has one value, and valid YAML stays valid. */
+import { isTagProperty, propertiesByLine, propertiesInYaml } from '../../markdown/grammar/properties.ts';
+import { derivedId, type StampedLine } from '../../stamps/lines.ts';
+import { isVersionHeading, quoteMark, quoteVersion } from '../../text/second-version.ts';
+import { textOf } from '../passages/merge-passage.ts';
+import { firstAddedId, lastChanged, sideThatComesFirst, type Signer } from '../passages/settle-passage.ts';
+import { doubtStructure, newLine, resultLines, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { forBoth, otherSide, sides, type Side } from '../words/sides.ts';
+import { lineCountOfProperties, type ContestedProperty, type PairedProperties } from './property-pairs.ts';
+import { hasTags, isPlainTagList, mergedTags, tagListLines } from './tag-lists.ts';
 
 /** New properties stay above the other side's new first line. If both sides have begun properties, they share one pair of dashes. */
-export function putPropertiesFirst(alignment: AlignedLines): void {
+export function putPropertiesFirst(alignment: AlignedLines, { blocks }: PairedProperties): void {
   const [first, second] = sides
-    .map((side) => ({ side, block: propertiesOn(alignment, side) }))
+    .map((side) => ({ side, block: blocks[side] }))
     .filter(({ side, block }) => block.length > 0 && block.every((place) => newLine(place, side) !== null))
     .map(({ block }) => block);
   if (first === undefined) return;
@@ -21,46 +26,106 @@ export function putPropertiesFirst(alignment: AlignedLines): void {
   alignment.places = [...joined, ...alignment.places.filter((place) => !moved.has(place))];
 }
 
-/** Keeps a property that both sides added once. Doubts one with two values, and one that is no property any more. */
-export function checkProperties(alignment: AlignedLines): void {
-  const blocks = forBoth((side) => propertiesOn(alignment, side));
+/** Judges what the rules for lines have made of each property, and mends it as a whole. */
+export function keepPropertiesValid(alignment: AlignedLines, properties: PairedProperties, sign: Signer): void {
+  const { blocks, contested } = properties;
+  for (const side of sides) keepChangedProperties(alignment, properties, side);
+  const ends = blocks.map((block) => block.at(-1));
+  const closing = alignment.places.filter((place) => ends.includes(place) && place.result.length > 0).at(-1);
+  if (closing !== undefined) for (const property of contested) settleProperty(alignment, property, closing, sign);
+  doubtLinesOutside(alignment, properties);
+}
+
+/** If one side deletes a property, or all of them, a change of the other side keeps its name above it and the dashes around it. */
+function keepChangedProperties({ stamp }: AlignedLines, { blocks, single }: PairedProperties, side: Side): void {
+  const isDeleted = (place: LinePlace): boolean => place.lines[otherSide(side)] === null;
+  const keep = (places: readonly LinePlace[]): void => {
+    for (const place of places) {
+      const line = place.lines[side];
+      if (line !== null && place.result.length === 0) place.result = [{ ...line, stamp }];
+    }
+  };
+  const block = blocks[side];
+  const changed = single[side].filter(
+    ({ places }) => places.every(isDeleted) && places.some(({ result }) => result.length > 0),
+  );
+  for (const { places } of changed) keep(places);
+  if (changed.length > 0 && blocks[otherSide(side)].length === 0 && block.every(isDeleted))
+    keep([...block.slice(0, 1), ...block.slice(-1)]);
+}
+
+function settleProperty(alignment: AlignedLines, property: ContestedProperty, closing: LinePlace, sign: Signer): void {
+  const { versions, base } = property;
+  const { stamp } = alignment;
+  const places = alignment.places.filter((place) => property.places.has(place));
+  const texts = forBoth((side) => textOf(versions[side].lines));
+  const merged = textOf(resultLines(places).map(({ line }) => line));
+  const isWhole = isOneProperty(merged, property) && standTogether(places, alignment);
+  const newest = forBoth((side) => lastChanged(versions[side].lines));
+  const first = sideThatComesFirst(newest);
+  const [kept, other, host] = [versions[first], newest[otherSide(first)], places[0]];
+  if (other === undefined || host === undefined) return;
+
+  if (versions.every(isTagProperty) && texts.every(isPlainTagList)) {
+    const tags = mergedTags(base, texts);
+    for (const place of places) place.finding = null;
+    if (isWhole && hasTags(merged, tags)) return;
+    const lines = tagListLines(kept.name, tags, texts).map((text, i): StampedLine => {
+      const known = i === 0 ? kept.lines[0] : versions.flatMap((each) => each.lines).find((each) => each.text === text);
+      return { id: known?.id ?? derivedId(host.id, text), text, stamp, edit: known?.edit ?? other.edit };
+    });
+    return replaceResult(places, lines);
+  }
+  if (isWhole) return;
+  replaceResult(places, kept.lines.map((line) => ({ ...line, stamp })));
+  if (texts[0] === texts[1]) return;
+  host.finding = 'two-versions';
+  const second = texts[otherSide(first)].split('\n');
+  if (isQuoted(second, alignment)) return;
+  const quote = other.edit === null ? second : quoteVersion(second, sign(other.edit), kept.name);
+  // With the IDs of any other quote, an early merge can be taken back.
+  closing.appended.push(...quote.map((text, i) => ({ id: firstAddedId(other) + 1 + i, text, stamp, edit: other.edit })));
+}
+
+/** A flaw that a side had already is no fault of the merge. */
+function isOneProperty(text: string, { versions }: ContestedProperty): boolean {
+  const wasValid = versions.every(({ lines }) => propertiesInYaml(textOf(lines)) !== null);
+  const [only, ...more] = (wasValid ? propertiesInYaml(text) : propertiesByLine(text)) ?? [];
+  if (only === undefined || more.length > 0 || text.split('\n').some(isVersionHeading)) return false;
+  // Below `by: Ana`, YAML reads an item as more of the same text.
+  return only.isList || !versions.some(({ isList }) => isList);
+}
+
+function standTogether(places: readonly LinePlace[], alignment: AlignedLines): boolean {
+  const own = places.filter(({ result }) => result.length > 0);
+  const all = alignment.places.filter(({ result }) => result.length > 0);
+  const start = all.findIndex((place) => place === own[0]);
+  return own.every((place, i) => all[start + i] === place);
+}
+
+function isQuoted(lines: readonly string[], { places }: AlignedLines): boolean {
+  const note = textOf(resultLines(places).map(({ line }) => line));
+  return note.includes(`)\n${lines.map((line) => `${quoteMark}${line}\n`).join('')}`);
+}
+
+/** The first place gets all lines. */
+function replaceResult(places: readonly LinePlace[], lines: readonly StampedLine[]): void {
+  for (const [i, place] of places.entries()) {
+    place.result = i === 0 ? lines : [];
+    place.appended.length = 0;
+    place.finding = null;
+  }
+}
+
+/** Doubts a changed line that is no property any more. */
+function doubtLinesOutside({ places }: AlignedLines, { blocks }: PairedProperties): void {
   const changed = sides.flatMap((side) =>
     blocks[side].filter((place) => place.isChanged[side] && place.result.length > 0),
   );
   if (changed.length === 0) return;
-  const lines = resultLines(alignment.places);
-  const text = lines.map(({ line }) => line.text).join('\n');
-  const inside = new Set(lines.slice(0, lineCountOf(text)).map(({ place }) => place));
-  const outside = changed.find((place) => !inside.has(place) && alignment.places.includes(place));
-  if (outside !== undefined && !changed.some(({ finding }) => finding === 'two-versions')) doubtStructure(outside);
-
-  const before = alignment.notes.map((note) => namesIn(note.text.toString()));
-  for (const [name, numbers] of namesIn(text)) {
-    const [kept, twin] = numbers.slice(-2).map((number) => lines[number]);
-    if (!kept || !twin || before.some((names) => (names.get(name)?.length ?? 0) >= numbers.length)) continue;
-    const isWholeValue = /: +[^\s|>]/.test(kept.line.text);
-    if (kept.line.text === twin.line.text && isWholeValue && kept.place !== twin.place) {
-      kept.place.result = kept.place.result.map((line) => ({ ...line, stamp: alignment.stamp }));
-      twin.place.result = twin.place.result.filter((line) => line !== twin.line);
-    } else doubtStructure(twin.place);
-  }
-}
-
-/** Returns the places of the properties of a side, with both lines of dashes. */
-function propertiesOn({ orders }: AlignedLines, side: Side): LinePlace[] {
-  const [first] = orders[side];
-  if (first === undefined || !textOn(first, side).startsWith('---')) return [];
-  return orders[side].slice(0, lineCountOf(orders[side].map((place) => textOn(place, side)).join('\n')));
-}
-
-function lineCountOf(text: string): number {
-  return frontMatterOf(text)?.source.split('\n').length ?? 0;
-}
-
-/** Returns the indexes of the lines in which each name stands. */
-function namesIn(text: string): Map<string, number[]> {
-  const keys = frontMatterOf(text)?.properties ?? [];
-  const lineOf = (position: number): number => text.slice(0, position).split('\n').length - 1;
-  const byName = groupBy(keys, ({ name }) => name.toLowerCase());
-  return new Map(Array.from(byName, ([name, all]) => [name, all.map(({ from }) => lineOf(from))]));
+  const lines = resultLines(places);
+  const count = lineCountOfProperties(textOf(lines.map(({ line }) => line)));
+  const inside = new Set(lines.slice(0, count).map(({ place }) => place));
+  const outside = changed.find((place) => !inside.has(place) && places.includes(place));
+  if (outside !== undefined) doubtStructure(outside);
 }

@@ -1,0 +1,30 @@
+/**
+ * A quote would break the properties, so the second version of a property stands below them. Its heading names the property:
+ *
+ *     ---
+ *     status: final
+ *     ---
+ *     > **Bo · 2026-03-14 09:30** (↑ status)
+ *     > status: review
+ */
+import type { Line, Text } from '@codemirror/state';
+import { keepVersion, quoteBelow, quotedProperty } from '../text/second-version.ts';
+import type { TwoVersions, VersionChoice } from '../text/second-version.ts';
+import type { Splice } from '../text/splices.ts';
+import { frontMatterOf, maxFrontMatterLength } from './grammar/front-matter.ts';
+
+/** Returns null if the line is no such heading, or if the property is gone. */
+export function propertyVersionsAt(text: Text, heading: Line): TwoVersions | null {
+  const name = quotedProperty(heading.text);
+  if (name === null) return null;
+  const { properties = [] } = frontMatterOf(text.sliceString(0, Math.min(heading.from, maxFrontMatterLength))) ?? {};
+  const first = properties.find((property) => property.name === name);
+  if (first === undefined) return null;
+  return { from: text.lineAt(first.from).from, firstTo: first.to, quotesAbove: '', heading, ...quoteBelow(text, heading) };
+}
+
+/** A property has one value. So with `both`, the second version stays as text. */
+export function keepPropertyVersion(versions: TwoVersions, choice: VersionChoice): Splice[] {
+  if (choice !== 'second') return [keepVersion(versions, choice)];
+  return [{ from: versions.from, to: versions.firstTo, insert: versions.second.join('\n') }, keepVersion(versions, 'first')];
+}

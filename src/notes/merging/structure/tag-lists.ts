@@ -1,0 +1,43 @@
+/**
+ * Lists of tags merge as sets, in which a removal wins:
+ *
+ *     base            side 0          side 1             result
+ *     tags: [a, b]    tags: [a, c]    tags: [d, b, a]    tags: [a, c, d]
+ */
+import { propertiesByLine } from '../../markdown/grammar/properties.ts';
+import { tagKey } from '../../text/tags-and-links.ts';
+import type { Both } from '../words/sides.ts';
+
+/** The items of a list as they are written, by their keys. */
+type TagItems = ReadonlyMap<string, string>;
+
+/** A comment, a link or a variable would not survive a new spelling of the list. */
+const moreThanTags = /(?:^|\s)#\s|\[\[|[{|>]/;
+
+export const isPlainTagList = (property: string): boolean => !moreThanTags.test(property);
+
+export function mergedTags(base: string, texts: Both<string>): TagItems {
+  const [old, first, second] = [new Map(itemsOf(base)), new Map(itemsOf(texts[0])), new Map(itemsOf(texts[1]))];
+  return new Map([...first, ...second].filter(([key]) => !old.has(key) || (first.has(key) && second.has(key))));
+}
+
+/** A tag may be missing if another one continues it: the merge by word knows when it was only half typed. */
+export function hasTags(property: string, wanted: TagItems): boolean {
+  const keys = itemsOf(property).map(([key]) => key);
+  const isKept = (key: string): boolean => keys.some((each) => each.startsWith(key));
+  return new Set(keys).size === keys.length && keys.every((key) => wanted.has(key)) && [...wanted.keys()].every(isKept);
+}
+
+/** Writes each tag in a line of its own if a side does. */
+export function tagListLines(name: string, tags: TagItems, texts: Both<string>): string[] {
+  const dash = /^ *- /m.exec(texts.join('\n'))?.[0];
+  const items = [...tags.values()];
+  return dash === undefined ? [`${name}: [${items.join(', ')}]`] : [`${name}:`, ...items.map((item) => dash + item)];
+}
+
+function itemsOf(property: string): [key: string, item: string][] {
+  const texts = propertiesByLine(property).flatMap(({ values }) => values.map(({ text }) => text));
+  const names = texts.flatMap((text) => text.split(/[,，]|(?:^|\s)#/)).map((name) => name.trim());
+  const written = (name: string): string => (/^[\p{L}\p{N}][^:[\]#]*$/u.test(name) ? name : JSON.stringify(name));
+  return names.filter((name) => name !== '').map((name) => [tagKey(name), written(name)]);
+}
