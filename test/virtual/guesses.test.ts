@@ -37,7 +37,7 @@ async function texts(): Promise<string[]> {
 
 describe.each([
   ['renames', (laptop: Laptop) => call(laptop, 'tags.rename', { tag: 'work', to: 'office' }), ' #office'],
-  ['removes', (laptop: Laptop) => call(laptop, 'tags.remove', { tag: 'work' }), ''],
+  ['removes', (laptop: Laptop) => call(laptop, 'tags.remove', { tag: 'work' }), ' work'],
 ])('a person who %s a tag', (_name, retag, tag) => {
   it.each(['at once', 'after a restart'])('brings back no deleted line and no deleted note, %s', async (when) => {
     const [ana, bo] = await open();

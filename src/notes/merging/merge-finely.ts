@@ -33,7 +33,7 @@ import { align } from './places/align.ts';
 import { parentsOnSides, type AlignedLines, type DeletionTest, type LinePlace } from './places/places.ts';
 import { doubtCommentsInCode, doubtNeighboursInCode } from './structure/code.ts';
 import { doubtRepeatedDefinitions, renumberFootnotes } from './structure/footnotes.ts';
-import { keepPropertiesValid, putPropertiesFirst } from './structure/properties.ts';
+import { keepChangedProperties, keepPropertiesValid, putPropertiesFirst } from './structure/properties.ts';
 import { pairProperties } from './structure/property-pairs.ts';
 import { applyTagChanges, setAsideTagEdits } from './structure/tags.ts';
 import { Effort } from './words/effort.ts';
@@ -88,6 +88,7 @@ function applyRules(alignment: AlignedLines, sign: Signer): Passage[] {
   const passages = settlePassages(alignment, properties.blocks.flat(), sign, effort);
   keepRejoinedLines(alignment, passages, effort);
   putPropertiesFirst(alignment, properties);
+  keepChangedProperties(alignment, properties);
   const areTwoAmounts = amountTest(alignment, parents, effort);
   keepRestoredTextOnce(alignment, parents, areTwoAmounts, effort);
   followDistantJoins(alignment, sign, effort);

@@ -27,8 +27,11 @@ export function tagsOnlyIn(line: TaggedLine, other: TaggedLine): string[] {
 
 /** Returns true if two lines are equal but for some tags and their separators. A tag in a sentence can lose its `#`, and stay as a word. */
 export function differOnlyInTags(before: TaggedLine, after: TaggedLine): boolean {
-  const names = [...tagsOnlyIn(before, after), ...tagsOnlyIn(after, before)].sort((a, b) => b.length - a.length);
-  if (names.length === 0 || names.length > mostChangedTags) return before.text === after.text;
+  const changed = [...tagsOnlyIn(before, after), ...tagsOnlyIn(after, before)];
+  if (changed.length === 0 || changed.length > mostChangedTags) return before.text === after.text;
+  // A merge of two tags can write one of them twice in a sentence.
+  const twice = after.tags.slice(0, mostChangedTags).filter((name, i) => after.tags.indexOf(name) < i);
+  const names = [...changed, ...twice].sort((a, b) => b.length - a.length);
   // A name has no character with a meaning in a pattern.
   const tag = new RegExp(`[,，、]?["']?#?(?:${names.join('|')})["']?[,，、]?`, 'g');
   const rest = ({ text }: TaggedLine): string =>

@@ -29,7 +29,6 @@ export function putPropertiesFirst(alignment: AlignedLines, { blocks }: PairedPr
 /** Judges what the rules for lines have made of each property, and mends it as a whole. */
 export function keepPropertiesValid(alignment: AlignedLines, properties: PairedProperties, sign: Signer): void {
   const { blocks, contested } = properties;
-  for (const side of sides) keepChangedProperties(alignment, properties, side);
   const ends = blocks.map((block) => block.at(-1));
   const closing = alignment.places.filter((place) => ends.includes(place) && place.result.length > 0).at(-1);
   if (closing !== undefined) for (const property of contested) settleProperty(alignment, property, closing, sign);
@@ -37,7 +36,11 @@ export function keepPropertiesValid(alignment: AlignedLines, properties: PairedP
 }
 
 /** If one side deletes a property, or all of them, a change of the other side keeps its name above it and the dashes around it. */
-function keepChangedProperties({ stamp }: AlignedLines, { blocks, single }: PairedProperties, side: Side): void {
+export function keepChangedProperties(alignment: AlignedLines, properties: PairedProperties): void {
+  for (const side of sides) keepChangedOn(alignment, properties, side);
+}
+
+function keepChangedOn({ stamp }: AlignedLines, { blocks, single }: PairedProperties, side: Side): void {
   const isDeleted = (place: LinePlace): boolean => place.lines[otherSide(side)] === null;
   const keep = (places: readonly LinePlace[]): void => {
     for (const place of places) {
